@@ -10,6 +10,12 @@
 
 typedef struct { const char *name, *text; } Golden;
 
+/* A scenario with churn.  The arguments are the keys of its overlay and its protocol. */
+#define WITH_CHURN(overlay, protocol) \
+    "[scenario]\nduration = 90 s\n[network]\nlatency = uniform(10 ms, 100 ms)\n[overlay]\nnodes = 200\nkind = " overlay \
+    "\n[protocol]\nkind = " protocol "\n[workload w]\nkind = publish\nstart = 40 s\npublications = 16\n" \
+    "[failure churn]\nkind = churn\nsession = exponential(5 min)\ndowntime = exponential(20 s)\nspare = source\n"
+
 static const Golden goldens[] = {
     { "flood-crash",
       "[network]\nlatency = uniform(10 ms, 100 ms)\n[overlay]\nkind = random-regular\ndegree = 8\nnodes = 150\n"
@@ -78,6 +84,14 @@ static const Golden goldens[] = {
       "[scenario]\nduration = 6 h\n[network]\nlatency = uniform(1 us, 10 s)\n[overlay]\nkind = hypercube\n"
       "dimension = 5\n[protocol]\nkind = gossip\nmode = push\ninfect = forever\ninterval = exponential(5 min)\n"
       "fanout = 1\n[workload w]\nkind = publish\npublications = 3\ninterval = 1 h\n" },
+    { "gossipsub", WITH_CHURN("random-regular\ndegree = 16", "gossipsub") },
+    { "cyclon-gossip", WITH_CHURN("cyclon", "gossip") },
+    { "hyparview-plumtree", WITH_CHURN("hyparview", "plumtree") },
+    { "nice", WITH_CHURN("nice\njoin = uniform(0 s, 20 s)", "nice") },
+    { "chord-scribe", WITH_CHURN("chord", "scribe") },
+    { "pastry-splitstream", WITH_CHURN("pastry", "splitstream") },
+    { "pastry-scribe", WITH_CHURN("pastry\ndigit-bits = 1", "scribe") },
+    { "kademlia-broadcast", WITH_CHURN("kademlia", "bucket-broadcast") },
 };
 
 static void line_add(GPtrArray *lines, const char *format, ...) G_GNUC_PRINTF(2, 3);
