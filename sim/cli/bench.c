@@ -167,7 +167,8 @@ static bool measure_load(const BenchLoad *load, const GArray *asked, Format show
     const uint32_t *all = asked->len ? (const uint32_t *)asked->data : standard_sizes;
     for (size_t i = 0; i < (asked->len ? asked->len : G_N_ELEMENTS(standard_sizes)); i++) {
         task.nodes = all[i];
-        if (!asked->len && load->setup && task.nodes < SETUP_LEAST) continue;
+        bool small = load->setup && task.nodes < SETUP_LEAST, large = load->nodes_most && task.nodes > load->nodes_most;
+        if (!asked->len && (small || large)) continue;
         if (!measure(&task, shown, results, error)) return false;
     }
     return true;
@@ -247,9 +248,12 @@ const Command command_bench = {
     .details =
         "WORKLOAD is flood, gossip, tree, timers (failure detectors that set and cancel timeouts), storm (floods from "
         "many sources at once), rough (flooding with churn, loss and slow access links), live (Plumtree over HyParView "
-        "with churn) or stream (many publications down a tree).  The workloads random-regular, erdos-renyi, "
-        "barabasi-albert, watts-strogatz, kary-tree and grid measure only the set-up.  Without WORKLOAD, all "
-        "except stream are measured.  Each run has its own process.\n\n"
+        "with churn), stream (many publications down a tree) or calls (remote procedure calls).\n\n"
+        "The workloads repair (a tree that repairs itself), gossipsub, plumtree, cyclon (gossip over Cyclon), nice, "
+        "scribe, splitstream and kademlia (a broadcast over its buckets) send three publications each.  Most of their "
+        "events maintain the overlay.  By default, they are measured with up to 100000 nodes.\n\n"
+        "The workloads random-regular, erdos-renyi, barabasi-albert, watts-strogatz, kary-tree and grid measure only "
+        "the set-up.  Without WORKLOAD, all except stream are measured.  Each run has its own process.\n\n"
         "An event is a received message, a timer or a publication.  Prints events per second of the event loop and of "
         "the whole process, nanoseconds per event, memory per pending event and per node, the duration of each stage "
         "of the set-up, and the peak memory as a share of the budget: 100 bytes per node, 8 per directed link and 32 "

@@ -8,6 +8,7 @@ typedef struct {
     const char *name;
     const char *text;           /* the scenario, without the numbers of nodes and publications */
     uint32_t publications[5];   /* default numbers for 1,000, 10,000 … 10,000,000 nodes; 0 has the same effect as 1 */
+    uint32_t nodes_most;        /* larger sizes are measured only if --nodes names them; 0: no limit */
     const Protocol *protocol;   /* replaces the protocol of the scenario; may be NULL */
     bool setup;                 /* true if only the set-up is measured */
 } BenchLoad;

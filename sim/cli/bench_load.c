@@ -70,6 +70,11 @@ static const Protocol watcher = {
 #define SETUP(overlay) .setup = true, \
     .text = "[scenario]\nduration = 1 ns\n" LATENCY "[overlay]\n" overlay "\n" FLOOD PUBLISH
 
+/* A scenario with three publications.  They start when the overlay has run for some time. */
+#define PROTOCOL(overlay, protocol, start) .publications = { 3, 3, 3, 3, 3 }, .nodes_most = 100000, \
+    .text = "[scenario]\ndrain = 15 s\n" LATENCY "[overlay]\nkind = " overlay "\n[protocol]\nkind = " protocol "\n" \
+            PUBLISH "start = " start "\n"
+
 const BenchLoad bench_loads[] = {
     { "flood", MESH FLOOD PUBLISH, .publications = { 1000, 200, 50, 10, 1 } },
     { "gossip", MESH "[protocol]\nkind = gossip\nfanout = 4\n" PUBLISH, .publications = { 1000, 200, 50, 5, 1 } },
@@ -85,6 +90,14 @@ const BenchLoad bench_loads[] = {
       "[process server]\nnode = 0..99\ncount = 100\n[process client]\nnode = 100..199\ncount = 100\n"
       "[rpc s]\nserver = server\nsemantics = maybe\nthreads = 0\n"
       "[rpc-client c]\nprocesses = client\nrpc = s\narrivals = 0 s\ncalls = 10000\n" PUBLISH },
+    { "repair", PROTOCOL("kary-tree\narity = 4", "tree\nrepair = grandparent\nrecover = yes", "20 s") },
+    { "gossipsub", PROTOCOL("random-regular\ndegree = 20", "gossipsub", "20 s") },
+    { "plumtree", PROTOCOL("hyparview", "plumtree", "20 s") },
+    { "cyclon", PROTOCOL("cyclon", "gossip\nfanout = 6", "20 s") },
+    { "nice", PROTOCOL("nice\njoin = uniform(0 s, 100 s)", "nice", "120 s") },
+    { "scribe", PROTOCOL("pastry", "scribe", "20 s") },
+    { "splitstream", PROTOCOL("pastry", "splitstream", "20 s") },
+    { "kademlia", PROTOCOL("kademlia", "bucket-broadcast", "20 s") },
     { "random-regular", SETUP("kind = random-regular\ndegree = 8") },
     { "erdos-renyi", SETUP("kind = erdos-renyi\ndegree = 8") },
     { "barabasi-albert", SETUP("kind = barabasi-albert\nedges = 4") },

@@ -19,6 +19,13 @@ for name in flood gossip tree timers storm rough live stream grid; do
     outcome $? "the JSON has $name"
 done
 
+for name in repair gossipsub plumtree nice scribe splitstream kademlia; do
+    "$banyan" bench $name -n 200 -r 1 --format lines | grep -q " m=3 .* delivered=$((3 * 199)) "
+    outcome $? "$name delivers three publications to all nodes"
+done
+"$banyan" bench cyclon -n 200 -r 1 --format lines | grep -q " m=3 .* delivered=5[0-9][0-9] "
+outcome $? "cyclon delivers three publications to most nodes"
+
 "$banyan" bench flood -n 1000 -p 3 -r 1 --threads 2 --format lines > "$work/two"
 grep -q "received=$((3 * (8 + 999 * 7))) " "$work/two"
 outcome $? "two threads receive the same messages"
