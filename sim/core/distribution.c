@@ -148,11 +148,13 @@ static double gamma_quantile(double shape, double u)
     return x;
 }
 
+static double uniform_quantile(const Distribution *law, double u) { return law->a + (law->b - law->a) * u; }
+
 double distribution_quantile(const Distribution *law, double u)
 {
     switch (law->kind) {
     case LAW_CONSTANT:    return law->a;
-    case LAW_UNIFORM:     return law->a + (law->b - law->a) * u;
+    case LAW_UNIFORM:     return uniform_quantile(law, u);
     case LAW_NORMAL:      return normal_quantile(law->a, law->b, u);
     case LAW_LOGNORMAL:   return law->a * exp(law->b * gsl_cdf_ugaussian_Pinv(u));
     case LAW_EXPONENTIAL: return -law->a * log1p(-u);
@@ -165,15 +167,22 @@ double distribution_quantile(const Distribution *law, double u)
     g_assert_not_reached();
 }
 
+double distribution_value(const Distribution *law, uint64_t bits)
+{
+    double u = random_open_from(bits);
+    /* The most common distribution needs no call. */
+    double value = law->kind == LAW_UNIFORM ? uniform_quantile(law, u) : distribution_quantile(law, u);
+    return value < MOST ? value : MOST;
+}
+
 double distribution_draw(const Distribution *law, Random *random)
 {
-    double value = law->kind == LAW_CONSTANT ? law->a : distribution_quantile(law, random_open(random));
-    return fmin(value, MOST);
+    return law->kind == LAW_CONSTANT ? MIN(law->a, MOST) : distribution_value(law, random_bits(random));
 }
 
 SimTime distribution_time(const Distribution *law, Random *random)
 {
-    return (SimTime)llround(distribution_draw(law, random));
+    return time_rounded(distribution_draw(law, random));
 }
 
 double distribution_mean(const Distribution *law)

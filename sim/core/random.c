@@ -3,6 +3,9 @@
 
 #include <Random123/philox.h>
 #include <glib.h>
+#ifdef __x86_64__
+#include <immintrin.h>
+#endif
 #include <stdlib.h>
 #include <string.h>
 
@@ -37,14 +40,57 @@ Random random_stream(uint64_t seed, const char *name, uint64_t index)
     return random_keyed(random_key(seed, name), index);
 }
 
-uint64_t random_bits(Random *random)
+/* Computes the next two numbers of a stream.  Returns the first one and stores the second one. */
+static G_GNUC_NO_INLINE uint64_t block_next(Random *random)
 {
-    if (random->drawn++ & 1) return random->spare;
     philox2x64_ctr_t counter = { { random->index, random->drawn >> 1 } };
     philox2x64_key_t key = { { random->key } };
     philox2x64_ctr_t block = philox2x64(counter, key);
     random->spare = block.v[1];
     return block.v[0];
+}
+
+uint64_t random_bits(Random *random)
+{
+    return random->drawn++ & 1 ? random->spare : block_next(random);
+}
+
+uint64_t random_first(uint64_t key, uint64_t index)
+{
+    return philox2x64(((philox2x64_ctr_t){ { index, 0 } }), ((philox2x64_key_t){ { key } })).v[0];
+}
+
+#ifdef __x86_64__
+typedef uint64_t Eight __attribute__((vector_size(64)));
+
+/* Multiplies the lower 32 bits of each of eight numbers by the lower 32 bits of `factor`. */
+#define TIMES(eight, factor) (Eight)_mm512_mul_epu32((__m512i)(eight), _mm512_set1_epi64((long long)(factor)))
+
+/* random_firsts() for 32 streams, with AVX-512.  Random123 has no such version of Philox; this one is twice as fast. */
+static __attribute__((target("avx512f,avx512dq"))) void firsts_wide(uint64_t key, uint64_t *numbers)
+{
+    const uint64_t factor = PHILOX_M2x64_0;
+    Eight left[4], right[4] = { 0 };
+    memcpy(left, numbers, sizeof left);
+    for (int round = 0; round < PHILOX2x64_DEFAULT_ROUNDS; round++, key += PHILOX_W64_0)
+        for (int i = 0; i < 4; i++) {
+            Eight low = left[i], high = low >> 32;
+            Eight middle = TIMES(low, factor >> 32) + (TIMES(low, factor) >> 32);
+            Eight carried = TIMES(high, factor) + (middle & UINT32_MAX);
+            left[i] = (TIMES(high, factor >> 32) + (middle >> 32) + (carried >> 32)) ^ key ^ right[i];
+            right[i] = low * factor;
+        }
+    memcpy(numbers, left, sizeof left);
+}
+#endif
+
+void random_firsts(uint64_t key, uint64_t *numbers, uint32_t count)
+{
+    uint32_t i = 0;
+#ifdef __x86_64__
+    for (; i + 32 <= count && __builtin_cpu_supports("avx512dq"); i += 32) firsts_wide(key, &numbers[i]);
+#endif
+    for (; i < count; i++) numbers[i] = random_first(key, numbers[i]);
 }
 
 double random_unit(Random *random)
@@ -54,19 +100,23 @@ double random_unit(Random *random)
 
 double random_open(Random *random)
 {
-    return ((double)(random_bits(random) >> 12) + 0.5) * 0x1p-52;
+    return random_open_from(random_bits(random));
+}
+
+/* The rare case of random_below(): `product` may have to be rejected. */
+static G_GNUC_NO_INLINE uint64_t below_again(Random *random, uint64_t bound, unsigned __int128 product)
+{
+    g_assert(bound > 0);
+    while ((uint64_t)product < -bound % bound) product = (unsigned __int128)random_bits(random) * bound;
+    return (uint64_t)(product >> 64);
 }
 
 uint64_t random_below(Random *random, uint64_t bound)
 {
     /* Lemire's method: multiply a random number by `bound` and use the high half of the product.  Reject some products,
      * so that all results have the same probability. */
-    g_assert(bound > 0);
-    for (;;) {
-        unsigned __int128 product = (unsigned __int128)random_bits(random) * bound;
-        uint64_t low = (uint64_t)product;
-        if (low >= bound || low >= -bound % bound) return (uint64_t)(product >> 64);
-    }
+    unsigned __int128 product = (unsigned __int128)random_bits(random) * bound;
+    return G_LIKELY((uint64_t)product > bound) ? (uint64_t)(product >> 64) : below_again(random, bound, product);
 }
 
 void random_shuffle(Random *random, uint32_t *items, uint32_t count)
@@ -91,8 +141,10 @@ void random_shuffle(Random *random, uint32_t *items, uint32_t count)
 static void sample_dense(Random *random, uint32_t count, uint32_t take, uint32_t *out)
 {
     uint32_t left = take;
-    for (uint32_t i = 0; left; i++)
-        if (random_below(random, count - i) < left) out[take - left--] = i;
+    for (uint32_t i = 0; left; i++) {
+        out[take - left] = i;           /* if this number is not taken, the next one overwrites it */
+        left -= random_below(random, count - i) < left;
+    }
 }
 
 /* Floyd's method: step i draws a number from 0 to count-take+i.  If this number is already taken, the step takes

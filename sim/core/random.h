@@ -35,11 +35,18 @@ uint64_t random_replication_seed(uint64_t seed, uint64_t replication);
 /* A random number of 64 bits. */
 uint64_t random_bits(Random *random);
 
+/* Returns the number that random_bits() would return first for the stream random_keyed(key, index). */
+uint64_t random_first(uint64_t key, uint64_t index);
+/* Replaces each number x in the list by random_first(key, x).  This is faster than one call per number. */
+void random_firsts(uint64_t key, uint64_t *numbers, uint32_t count);
+
 /* A uniform random number in [0, 1), a multiple of 2^-53. */
 double random_unit(Random *random);
 
 /* A uniform random number in (0, 1), without 0 and 1, for quantile functions. */
 double random_open(Random *random);
+/* The number that random_open() makes from these 64 random bits. */
+static inline double random_open_from(uint64_t bits) { return ((double)(int64_t)(bits >> 12) + 0.5) * 0x1p-52; }
 
 /* A uniform random whole number in [0, bound), without bias; bound > 0. */
 uint64_t random_below(Random *random, uint64_t bound);

@@ -17,6 +17,13 @@ typedef int64_t SimTime;                /* nanoseconds since the start of the ru
 #define SIM_S  ((SimTime)1000000000)
 #define SIM_NEVER INT64_MAX             /* later than every event */
 
+/* Rounds 0 to 2^62 ns to whole ns.  The result is that of llround(), which is slower. */
+static inline SimTime time_rounded(double ns)
+{
+    SimTime whole = (SimTime)ns;
+    return whole + (ns - (double)whole >= 0.5);
+}
+
 typedef uint32_t NodeId;                /* 0 .. nodes-1 */
 #define NODE_NONE UINT32_MAX
 

@@ -32,14 +32,8 @@ static double square_of_distance(Point a, Point b)
     return (a.x - b.x) * (a.x - b.x) + (a.y - b.y) * (a.y - b.y);
 }
 
-/* Converts the square of a distance to a latency in ns.  Uses sqrt(), because hypot() differs between machines.  Rounds
- * like llround(), which the compiler does not inline. */
-static SimTime distance(double square)
-{
-    double exact = MIN(sqrt(square), 0x1p60);
-    SimTime whole = (SimTime)exact;
-    return whole + (exact - (double)whole >= 0.5);
-}
+/* Converts the square of a distance to a latency in ns.  Uses sqrt(), because hypot() differs between machines. */
+static SimTime distance(double square) { return time_rounded(MIN(sqrt(square), 0x1p60)); }
 
 static SimTime latency(const void *network, NodeId a, NodeId b)
 {

@@ -187,6 +187,22 @@ static void samples_are_uniform_over_subsets(void)
     }
 }
 
+/* The lengths include lists that random_firsts() computes with vector instructions, completely or in part. */
+static void first_numbers_equal_those_of_the_streams(void)
+{
+    Random random = random_stream(1, "test/firsts", 0);
+    for (uint32_t count = 0; count <= 100; count++) {
+        uint64_t key = random_bits(&random), indices[100], numbers[100];
+        for (uint32_t i = 0; i < count; i++) numbers[i] = indices[i] = i % 7 ? random_bits(&random) : UINT64_MAX >> i % 64;
+        random_firsts(key, numbers, count);
+        for (uint32_t i = 0; i < count; i++) {
+            Random stream = random_keyed(key, indices[i]);
+            g_assert_cmpuint(numbers[i], ==, random_bits(&stream));
+            g_assert_cmpuint(numbers[i], ==, random_first(key, indices[i]));
+        }
+    }
+}
+
 #define CASE(name) g_test_add_func("/random/" #name, name)
 
 int main(int argc, char **argv)
@@ -203,5 +219,6 @@ int main(int argc, char **argv)
     CASE(all_permutations_have_equal_probability);
     CASE(samples_are_distinct_ascending_and_in_range);
     CASE(samples_are_uniform_over_subsets);
+    CASE(first_numbers_equal_those_of_the_streams);
     return g_test_run();
 }

@@ -267,6 +267,12 @@ static void lists_split_at_outer_commas(void)
     }
 }
 
+static void rounding_equals_llround(void)
+{
+    static const double values[] = { 0, 0.49999999999999994, 0.5, 1.5, 2.5, 1e9 + 0.25, 0x1p52 - 0.5, 0x1p52 + 1, 0x1p62 };
+    for (size_t i = 0; i < G_N_ELEMENTS(values); i++) g_assert_cmpint(time_rounded(values[i]), ==, llround(values[i]));
+}
+
 #define CASE(name) g_test_add_func("/units/" #name, name)
 
 int main(int argc, char **argv)
@@ -284,5 +290,6 @@ int main(int argc, char **argv)
     CASE(the_locale_does_not_matter);
     CASE(calls_split_into_name_and_arguments);
     CASE(lists_split_at_outer_commas);
+    CASE(rounding_equals_llround);
     return g_test_run();
 }

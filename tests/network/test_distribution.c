@@ -102,6 +102,25 @@ static void wrong_distributions_are_refused(void)
     }
 }
 
+static void the_nearest_node_is_the_first_with_the_lowest_latency(void)
+{
+    /* With the last two, many nodes have equal latencies. */
+    static const char *const latencies[] = { "uniform(10 ms, 90 ms)", "lognormal(40 ms, 1)", "uniform(1 ns, 20 ns)", "5 ms" };
+    NodeId others[150];
+    for (uint32_t i = 0; i < 150; i++) others[i] = 2 * i + 1;
+    for (size_t l = 0; l < G_N_ELEMENTS(latencies); l++) {
+        Fixture *f = fixture_new(latencies[l], 400, 1, PLACEMENT_RANDOM);
+        for (uint32_t count = 1; count <= 150; count++) {
+            NodeId from = 2 * count;
+            uint32_t best = 0;
+            for (uint32_t i = 1; i < count; i++)
+                if (fixture_latency(f, from, others[i]) < fixture_latency(f, from, others[best])) best = i;
+            g_assert_cmpuint(f->variant->nearest(f->network, from, others, count), ==, best);
+        }
+        fixture_free(f);
+    }
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -114,5 +133,6 @@ int main(int argc, char **argv)
     CASE(latencies_follow_the_distribution);
     CASE(infinite_samples_are_limited);
     CASE(wrong_distributions_are_refused);
+    CASE(the_nearest_node_is_the_first_with_the_lowest_latency);
     return g_test_run();
 }
