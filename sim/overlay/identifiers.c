@@ -5,15 +5,6 @@
 
 #include "core/memory.h"
 
-/* Maps each number to a different number that looks random (the last step of SplitMix64). */
-static uint64_t mix(uint64_t x)
-{
-    x += 0x9e3779b97f4a7c15u;
-    x = (x ^ x >> 30) * 0xbf58476d1ce4e5b9u;
-    x = (x ^ x >> 27) * 0x94d049bb133111ebu;
-    return x ^ x >> 31;
-}
-
 typedef struct { uint64_t id; Spot spot; } Entry;
 
 static int by_id(const void *a, const void *b)
@@ -55,15 +46,16 @@ void identifiers_prepare(const void *data, const LiveScope *scope, void *shared)
     Identifiers *identifiers = shared;
     uint32_t each = MAX(config->each, 1), spots = scope->nodes * each;
     identifiers->each = each;
-    identifiers->of = g_new(uint64_t, spots);
+    identifiers->salt = identifiers_hash(scope->seed);
+    if (each > 1 || config->kind == IDS_EVEN) identifiers->of = g_new(uint64_t, spots);
     g_autofree Entry *entries = g_new(Entry, spots);
     for (Spot p = 0; p < spots; p++) {
         NodeId node = p / each;
         /* With this numbering, the identifiers of one node are far apart on the ring if `kind` is IDS_EVEN. */
         uint64_t number = (uint64_t)(p % each) * scope->nodes + node;
         uint64_t even = (uint64_t)(((unsigned __int128)number << 64) / spots);
-        uint64_t id = config->kind == IDS_EVEN ? even : mix(number ^ mix(scope->seed));
-        identifiers->of[p] = id;
+        uint64_t id = config->kind == IDS_EVEN ? even : identifiers_hash(number ^ identifiers->salt);
+        if (identifiers->of) identifiers->of[p] = id;
         if (scope->up[node >> 6] >> (node & 63) & 1) entries[identifiers->count++] = (Entry){ id, p };
     }
     ring_set(identifiers, entries);

@@ -54,7 +54,10 @@ static void routing_start(Node *self)
     const Identifiers *identifiers = overlay_shared(self);
     routing.up[node_id(self)] = true;
     routing.each = identifiers->each;
-    if (!routing.keys) routing.keys = g_memdup2(identifiers->of, routing.nodes * routing.each * sizeof *routing.keys);
+    if (!routing.keys) {
+        routing.keys = g_new(uint64_t, routing.nodes * routing.each);
+        for (Spot spot = 0; spot < routing.nodes * routing.each; spot++) routing.keys[spot] = identifiers_of(self, spot);
+    }
     g_assert_cmpuint(node_key(self, node_id(self)), ==, routing.keys[node_id(self) * routing.each]);
 }
 
