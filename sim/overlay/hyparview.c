@@ -81,9 +81,9 @@ static bool node_remove(NodeId *list, uint32_t *count, NodeId node)
 
 static bool is_neighbor(const Node *self, NodeId node)
 {
-    for (uint32_t i = 0; i < overlay_degree(self); i++)
-        if (overlay_neighbor(self, i) == node) return true;
-    return false;
+    bool found = false;
+    for (uint32_t i = 0; i < overlay_degree(self); i++) found |= overlay_neighbor(self, i) == node;
+    return found;
 }
 
 static uint64_t pack(NodeId node, uint32_t number) { return (uint64_t)node << 32 | number; }
@@ -147,8 +147,8 @@ static NodeId other_neighbor(Node *self, NodeId a, NodeId b)
     NodeId left[1000];
     uint32_t count = 0;
     for (uint32_t i = 0; i < overlay_degree(self); i++) {
-        NodeId node = overlay_neighbor(self, i);
-        if (node != a && node != b) left[count++] = node;
+        NodeId node = left[count] = overlay_neighbor(self, i);
+        count += (node != a) & (node != b);
     }
     return count ? left[random_below(overlay_random(self), count)] : NODE_NONE;
 }

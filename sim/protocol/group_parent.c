@@ -8,17 +8,19 @@ enum { KEY_BYTES = 8, LISTED_MOST = 16 };
  * topic = group * stripes + stripe. */
 static int stripe_bits(const GroupConfig *config) { return __builtin_ctz(config->stripes); }
 
+static uint32_t stripe_of(const GroupConfig *config, uint32_t topic) { return topic & (config->stripes - 1); }
+
 /* Returns the key of a topic.  The keys of a group's stripes differ only in their first bits.  The
  * other bits are a hash of the group number (last step of SplitMix64). */
 uint64_t group_key(const Node *self, uint32_t topic)
 {
     const GroupConfig *config = node_config(self);
-    uint64_t x = (topic / config->stripes + 1) * 0x9e3779b97f4a7c15u;
+    uint64_t x = ((topic >> stripe_bits(config)) + 1) * 0x9e3779b97f4a7c15u;
     x = (x ^ x >> 30) * 0xbf58476d1ce4e5b9u;
     x = (x ^ x >> 27) * 0x94d049bb133111ebu;
     x ^= x >> 31;
     if (config->stripes == 1) return x;
-    return x >> stripe_bits(config) | (uint64_t)(topic % config->stripes) << (64 - stripe_bits(config));
+    return x >> stripe_bits(config) | (uint64_t)stripe_of(config, topic) << (64 - stripe_bits(config));
 }
 
 uint32_t group_prefix(Node *self, NodeId node) { return (uint32_t)(node_key(self, node) >> 32); }
@@ -29,7 +31,7 @@ bool group_is_inner(const Node *self, uint32_t prefix, uint32_t topic)
 {
     const GroupConfig *config = node_config(self);
     if (config->out_degree == PARAM_NO_COUNT) return false;
-    return config->stripes == 1 || prefix >> (32 - stripe_bits(config)) == topic % config->stripes;
+    return config->stripes == 1 || prefix >> (32 - stripe_bits(config)) == stripe_of(config, topic);
 }
 
 /* Guesses which tree belongs to `topic`, without a search.  If a node is in all trees of a group, the guess is usually

@@ -10,7 +10,7 @@ void held_add(Node *self, Held *held, const Message *message, int64_t mark)
         g_free(held->list);
         held->list = more, held->capacity = capacity, held->first = 0;
     }
-    held->list[(held->first + held->count++) % held->capacity] =
+    held->list[(held->first + held->count++) & (held->capacity - 1)] =
         (HeldOne){ mark, message->publication, message->hops };
     held->total++;
     node_hold(self, message->publication);
@@ -19,7 +19,7 @@ void held_add(Node *self, Held *held, const Message *message, int64_t mark)
 void held_drop(Node *self, Held *held)
 {
     node_release(self, held->list[held->first].publication);
-    held->first = (held->first + 1) % held->capacity;
+    held->first = (held->first + 1) & (held->capacity - 1);
     held->count--;
 }
 

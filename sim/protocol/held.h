@@ -13,7 +13,8 @@ typedef struct {
 /* Ring buffer with the oldest publication at `first`.  If all bytes are zero, the buffer is empty. */
 typedef struct {
     HeldOne *list;
-    uint32_t first, count, capacity;
+    uint32_t first, count;
+    uint32_t capacity;          /* 0 or a power of two */
     uint64_t total;             /* number of publications added since the node started */
 } Held;
 
@@ -34,7 +35,7 @@ void held_clear(Node *self, Held *held);
 /* Returns stored publication number `i` (below `count`), counted from the oldest. */
 static inline const HeldOne *held_at(const Held *held, uint32_t i)
 {
-    return &held->list[(held->first + i) % held->capacity];
+    return &held->list[(held->first + i) & (held->capacity - 1)];
 }
 
 /* Finds a publication; NULL if it is not stored. */

@@ -13,11 +13,13 @@ enum { COUNTED = 2 };
 /* Sends a message to the next hop.  Inserts the key before the data of the message. */
 static void forward(Node *self, NodeId next, uint64_t key, const Message *message)
 {
-    g_autofree char *data = g_malloc(sizeof key + message->data_size);
-    memcpy(data, &key, sizeof key);
-    if (message->data_size) memcpy(data + sizeof key, message->data, message->data_size);
+    g_autofree char *data = message->data_size ? g_malloc(sizeof key + message->data_size) : NULL;
+    if (data) {
+        memcpy(data, &key, sizeof key);
+        memcpy(data + sizeof key, message->data, message->data_size);
+    }
     Message wrapped = *message;
-    wrapped.data = data;
+    wrapped.data = data ? (const void *)data : &key;
     wrapped.data_size += (uint32_t)sizeof key;
     wrapped.flags = (message->flags & MESSAGE_PAYLOAD) | MESSAGE_ROUTED | MESSAGE_CONNECTED;
     node_send(self, next, &wrapped);
