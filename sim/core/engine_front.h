@@ -43,8 +43,11 @@ static inline const Pending *engine_ahead(const Engine *engine, uint32_t ahead)
     return ahead < front->count - front->next ? &front->batch[front->next + ahead] : NULL;
 }
 
-/* Prefetches the data of the timer that expires with `event`, which has the class EVENT_TIMER. */
-static inline void engine_fetch_timer(const Engine *engine, const Pending *event)
+/* True if the last returned event was the first of its bucket. */
+static inline bool engine_bucket_begins(const Engine *engine) { return ((const EngineFront *)engine)->next == 1; }
+
+/* Returns the array of timers.  `word` in an event of the class EVENT_TIMER is an index into this array. */
+static inline const Slot *engine_timer_slots(const Engine *engine)
 {
-    __builtin_prefetch(&((const EngineFront *)engine)->timers->slots[event->word], 1);
+    return ((const EngineFront *)engine)->timers->slots;
 }

@@ -34,17 +34,33 @@
         at_; \
     })
 
-/* Index of the first item whose `member` is not below this value, in a list in ascending order of `member`. */
+/* Index of the first item whose `member` is not below this value, in a list in ascending order of `member`.  This
+ * binary search has no branch that depends on the items, because the processor could not predict it. */
 #define list_place(list, count, member, value) \
     ({ \
-        uint32_t low_ = 0, high_ = (count); \
-        while (low_ < high_) { \
-            uint32_t middle_ = low_ + (high_ - low_) / 2; \
-            if ((list)[middle_].member < (value)) low_ = middle_ + 1; \
-            else high_ = middle_; \
-        } \
-        low_; \
+        uint32_t low_ = 0, left_ = (count); \
+        for (; left_ > 1; left_ -= left_ / 2) \
+            low_ += left_ / 2 & -(uint32_t)((list)[low_ + left_ / 2 - 1].member < (value)); \
+        low_ + (left_ && (list)[low_].member < (value)); \
     })
+
+enum { CACHE_LINE = 64 };       /* size of a cache line, bytes */
+
+/* Starts to load one cache line, and does not wait for it.  The address need not be valid. */
+static inline void line_fetch(const void *address)
+{
+    __builtin_prefetch(address);
+    __asm__ volatile("");       /* without this, gcc removes the calls of functions that only prefetch */
+}
+
+/* Like line_fetch(), for all lines that contain these bytes. */
+static inline void memory_fetch(const void *memory, size_t bytes)
+{
+    if (!bytes) return;
+    uintptr_t last = (uintptr_t)memory + bytes - 1;
+    for (uintptr_t at = (uintptr_t)memory; at < last; at += CACHE_LINE) line_fetch((const void *)at);
+    line_fetch((const void *)last);
+}
 
 /* Allocates `count` items of `size` bytes, filled with zeroes.  Large arrays start at a page boundary and use huge
  * pages if the kernel supports them.  If there is not enough memory, the process ends.  Free the items with big_free()

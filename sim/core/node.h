@@ -2,6 +2,10 @@
 /* The interface of a node for protocols, overlays and failure detectors: its id, the
  * time, and the form of messages between nodes. */
 #pragma once
+#ifdef __SSE2__
+#include <emmintrin.h>
+#endif
+
 #include "core/units.h"
 
 typedef struct Node Node;               /* one node of a run */
@@ -32,9 +36,43 @@ static inline Message message_list(uint8_t kind, uint64_t word, uint32_t size, c
                       .data_size = (uint32_t)bytes };
 }
 
+/* An event that a node will handle soon.  It is the argument of fetch(), an optional function of protocols and live
+ * overlays that makes large runs faster.
+ *
+ * fetch() loads the memory for the event into the cache with __builtin_prefetch(), and changes nothing.  Only the first
+ * 64 bytes of the state are already in the cache.  The node can be down, and its state can change before the event. */
+typedef struct {
+    const void *state;          /* state of the protocol or overlay on this node */
+    const Message *message;     /* the message that arrives; NULL if a timer expires */
+    uint32_t tag;               /* tag of the timer */
+    NodeId node, from;          /* this node, and the sender of the message */
+    bool again;                 /* true in the second call for this event; see FETCH_AGAIN */
+} Upcoming;
+
+/* fetch() returns a combination of these bits.  They tell the simulator what else the event will probably need. */
+enum {
+    FETCH_SENDS = 1,            /* the node will send messages */
+    FETCH_NEIGHBORS = 2,        /* the node will use its list of neighbors */
+    FETCH_RANDOM = 4,           /* the node will draw random numbers */
+    FETCH_AGAIN = 8,            /* call fetch() once more, a little later, to follow pointers that it has just loaded */
+    FETCH_GOSSIPS = FETCH_SENDS | FETCH_NEIGHBORS | FETCH_RANDOM,       /* the node will send to random neighbors */
+};
+
 /* The index of a node in a list; `count` if it is not in the list. */
 static inline uint32_t node_find(const NodeId *list, uint32_t count, NodeId node)
 {
+#ifdef __SSE2__
+    /* Compare all nodes, four at a time.  A loop that stops at the node is slower: its end cannot be predicted. */
+    if (count >= 4 && count <= 64) {
+        uint64_t found = 0;
+        for (uint32_t i = 0; i < count; i += 4) {
+            uint32_t at = i < count - 4 ? i : count - 4;
+            __m128i equal = _mm_cmpeq_epi32(_mm_loadu_si128((const void *)&list[at]), _mm_set1_epi32((int)node));
+            found |= (uint64_t)_mm_movemask_ps(_mm_castsi128_ps(equal)) << at;
+        }
+        return found ? (uint32_t)__builtin_ctzll(found) : count;
+    }
+#endif
     uint32_t i = 0;
     while (i < count && list[i] != node) i++;
     return i;

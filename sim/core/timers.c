@@ -44,7 +44,7 @@ bool timers_cancel(Timers *timers, uint64_t id)
 bool timers_take(Timers *timers, uint32_t slot, uint32_t *epoch, uint32_t *tag)
 {
     Slot *s = &timers->slots[slot];
-    bool live = s->generation & 1;
+    bool live = timer_is_pending(s);
     *epoch = s->epoch;
     *tag = s->tag;
     if (live) s->generation++;

@@ -12,6 +12,8 @@ typedef struct {
     uint32_t generation;    /* increases when a timer is added, fires or is cancelled; odd: the timer is pending */
 } Slot;
 
+static inline bool timer_is_pending(const Slot *slot) { return slot->generation & 1; }
+
 typedef struct {
     Slot *slots;
     uint32_t count, room;

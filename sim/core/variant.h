@@ -26,7 +26,7 @@ typedef struct {
  * The other lists are banyan_networks, banyan_overlays, banyan_workloads, banyan_failures and
  * banyan_metrics.  The program sees nothing else that the plug-in defines.  BANYAN_CONTRACT is the version of these
  * headers; the program refuses a plug-in that was built with another version. */
-#define BANYAN_CONTRACT 6
+#define BANYAN_CONTRACT 7
 #define BANYAN_EXPORT __attribute__((visibility("default")))
 #define BANYAN_PLUGIN \
     extern BANYAN_EXPORT const unsigned banyan_contract; \

@@ -9,11 +9,11 @@
 static inline void fetch_ahead(const Graph *graph, const uint32_t *hops, const NodeId *queue, uint32_t left)
 {
     enum { FIRST = 32, LINKS = 16, NEIGHBORS = 6 };     /* how far ahead in the queue to prefetch */
-    if (left > FIRST) __builtin_prefetch(&graph->first[queue[FIRST]]);
-    if (left > LINKS) __builtin_prefetch(&graph->links[graph->first[queue[LINKS]]]);
+    if (left > FIRST) line_fetch(&graph->first[queue[FIRST]]);
+    if (left > LINKS) line_fetch(&graph->links[graph->first[queue[LINKS]]]);
     if (left <= NEIGHBORS) return;
     NodeId v = queue[NEIGHBORS];
-    for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) __builtin_prefetch(&hops[graph->links[i].to], 1);
+    for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) line_fetch(&hops[graph->links[i].to]);
 }
 
 uint32_t graph_hops(const Graph *graph, NodeId source, uint32_t *hops, NodeId *queue)

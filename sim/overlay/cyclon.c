@@ -59,8 +59,9 @@ static const Param params[] = {
 typedef struct { NodeId node; uint32_t age; } Entry;    /* `age` is in periods */
 
 typedef struct {
-    /* The memory of the arrays `cache` and `sent` directly follows this struct. */
-    Entry *cache;
+    /* The memory of these three arrays directly follows this struct. */
+    NodeId *cache;              /* the nodes of the entries */
+    uint32_t *ages;             /* the ages of the entries */
     NodeId *sent;               /* nodes whose entries were sent in the last shuffle */
     uint32_t count, sent_count;
     NodeId asked;               /* partner of the current shuffle */
@@ -81,20 +82,27 @@ static void check(void *data, const Keys *keys)
                       config->shuffle);
 }
 
-static uint32_t find(const State *state, NodeId node) { return list_find(state->cache, state->count, node, node); }
+static uint32_t find(const State *state, NodeId node) { return node_find(state->cache, state->count, node); }
+static Entry entry_get(const State *state, uint32_t at) { return (Entry){ state->cache[at], state->ages[at] }; }
+
+static void entry_set(State *state, uint32_t at, Entry entry)
+{
+    state->cache[at] = entry.node;
+    state->ages[at] = entry.age;
+}
 
 static void entry_add(Node *self, Entry entry)
 {
     State *state = overlay_state(self);
-    state->cache[state->count++] = entry;
+    entry_set(state, state->count++, entry);
     overlay_neighbor_add(self, entry.node);
 }
 
 static Entry entry_remove(Node *self, uint32_t at)
 {
     State *state = overlay_state(self);
-    Entry entry = state->cache[at];
-    state->cache[at] = state->cache[--state->count];
+    Entry entry = entry_get(state, at);
+    entry_set(state, at, entry_get(state, --state->count));
     overlay_neighbor_remove(self, entry.node);
     return entry;
 }
@@ -120,15 +128,19 @@ static void take_in(Node *self, const Entry *list, uint32_t count, const NodeId 
     }
 }
 
-/* Moves up to `count` random entries to the front of the cache; returns their number. */
-static uint32_t draw_front(Node *self, uint32_t count)
+/* Moves up to `count` random entries to the front of the cache, and returns their number.  Copies these entries to
+ * `list`, and their nodes to `nodes`. */
+static uint32_t draw_front(Node *self, uint32_t count, Entry *list, NodeId *nodes)
 {
     State *state = overlay_state(self);
+    Random *random = overlay_random(self);
     count = MIN(count, state->count);
     for (uint32_t i = 0; i < count; i++) {
-        uint32_t pick = i + (uint32_t)random_below(overlay_random(self), state->count - i);
-        Entry entry = state->cache[pick];
-        state->cache[pick] = state->cache[i], state->cache[i] = entry;
+        uint32_t pick = i + (uint32_t)random_below(random, state->count - i);
+        list[i] = entry_get(state, pick);
+        entry_set(state, pick, entry_get(state, i));
+        entry_set(state, i, list[i]);
+        nodes[i] = list[i].node;
     }
     return count;
 }
@@ -140,7 +152,7 @@ static uint32_t partner(Node *self)
     if (config->select == SELECT_RANDOM) return (uint32_t)random_below(overlay_random(self), state->count);
     uint32_t oldest = 0;
     for (uint32_t i = 1; i < state->count; i++)
-        if (state->cache[i].age > state->cache[oldest].age) oldest = i;
+        if (state->ages[i] > state->ages[oldest]) oldest = i;
     return oldest;
 }
 
@@ -151,12 +163,8 @@ static void shuffle(Node *self)
     Entry list[SHUFFLE_MOST];
     state->asked = entry_remove(self, partner(self)).node;
     state->until = node_now(self) + config->timeout;
-    state->sent_count = draw_front(self, config->shuffle - 1);
     list[0] = (Entry){ .node = node_id(self) };
-    for (uint32_t i = 0; i < state->sent_count; i++) {
-        list[i + 1] = state->cache[i];
-        state->sent[i] = state->cache[i].node;
-    }
+    state->sent_count = draw_front(self, config->shuffle - 1, list + 1, state->sent);
     send(self, state->asked, SHUFFLE, list, state->sent_count + 1);
     if (config->retry) state->timeout = overlay_after(self, config->timeout, TIMEOUT);
 }
@@ -164,11 +172,10 @@ static void shuffle(Node *self)
 static void receive_shuffle(Node *self, NodeId from, const Message *message)
 {
     const Config *config = overlay_config(self);
-    State *state = overlay_state(self);
+    Entry list[SHUFFLE_MOST];
     NodeId sent[SHUFFLE_MOST];
-    uint32_t count = draw_front(self, config->shuffle);
-    for (uint32_t i = 0; i < count; i++) sent[i] = state->cache[i].node;
-    send(self, from, ANSWER, state->cache, count);
+    uint32_t count = draw_front(self, config->shuffle, list, sent);
+    send(self, from, ANSWER, list, count);
     take_in(self, message->data, message->data_size / sizeof(Entry), sent, count);
 }
 
@@ -200,12 +207,12 @@ static void walk(Node *self, NodeId joiner, uint32_t ttl)
 {
     const State *state = overlay_state(self);
     uint32_t next = state->count ? (uint32_t)random_below(overlay_random(self), state->count) : 0;
-    if (!ttl || !state->count || state->cache[next].node == joiner) {
+    if (!ttl || !state->count || state->cache[next] == joiner) {
         walk_end(self, joiner);
         return;
     }
     Message message = message_list(WALK, (uint64_t)joiner << 32 | (ttl - 1), ENTRY_BYTES, NULL, 0);
-    overlay_send(self, state->cache[next].node, &message);
+    overlay_send(self, state->cache[next], &message);
 }
 
 static void join(Node *self)
@@ -224,8 +231,9 @@ static void start(Node *self)
 {
     const Config *config = overlay_config(self);
     State *state = overlay_state(self);
-    state->cache = (Entry *)(state + 1);
-    state->sent = (NodeId *)(state->cache + config->cache);
+    state->cache = (NodeId *)(state + 1);
+    state->ages = state->cache + config->cache;
+    state->sent = state->ages + config->cache;
     state->asked = NODE_NONE;
     state->welcomed = config->bootstrap == BOOTSTRAP_CHAIN;
     if (!state->welcomed) join(self);
@@ -237,7 +245,7 @@ static void timer(Node *self, uint32_t tag)
 {
     const Config *config = overlay_config(self);
     State *state = overlay_state(self);
-    for (uint32_t i = 0; tag == TICK && i < state->count; i++) state->cache[i].age++;
+    for (uint32_t i = 0; tag == TICK && i < state->count; i++) state->ages[i]++;
     if (!state->welcomed || !state->count) join(self);
     if (state->count) shuffle(self);
     if (tag == TICK) overlay_after(self, config->period, TICK);
@@ -261,6 +269,16 @@ static void receive(Node *self, NodeId from, const Message *message)
     }
 }
 
+/* Most messages are steps of random walks, which need only the nodes of the cache. */
+static unsigned fetch(const Upcoming *event)
+{
+    enum { ENTRIES = 20 };              /* number of entries that are prefetched */
+    const State *state = event->state;
+    bool walks = event->message && event->message->kind == WALK && (uint32_t)event->message->word;
+    memory_fetch(state + 1, ENTRIES * (walks ? sizeof(NodeId) : sizeof(Entry) + 1));
+    return walks ? FETCH_SENDS | FETCH_RANDOM : FETCH_GOSSIPS;
+}
+
 static bool connects(const void *config) { return ((const Config *)config)->acknowledge; }
 
 static void unreachable(Node *self, NodeId to, const Message *message)
@@ -278,7 +296,7 @@ static double control(const void *data, double nodes, double seconds)
 
 static const LiveOverlay live = {
     .state_size = sizeof(State), .list_size = list_size, .control = control, .connects = connects,
-    .unreachable = unreachable, .start = start, .receive = receive, .timer = timer,
+    .unreachable = unreachable, .start = start, .receive = receive, .timer = timer, .fetch = fetch,
 };
 
 static double degree(const void *config, double nodes) { return 0.7 * ((const Config *)config)->cache; }

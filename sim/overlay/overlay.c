@@ -84,34 +84,3 @@ void overlay_after_random(Node *self, SimTime period, uint32_t tag)
 {
     overlay_after(self, (SimTime)random_below(overlay_random(self), (uint64_t)period), tag);
 }
-
-static void nodes_sort(NodeId *nodes, uint32_t count)
-{
-    enum { FEW = 64 };                  /* up to about this number of nodes, insertion sort is faster than qsort() */
-    if (count > FEW) {
-        qsort(nodes, count, sizeof *nodes, compare_u32);
-        return;
-    }
-    for (uint32_t i = 1; i < count; i++) {
-        NodeId node = nodes[i];
-        uint32_t at = i;
-        for (; at > 0 && nodes[at - 1] > node; at--) nodes[at] = nodes[at - 1];
-        nodes[at] = node;
-    }
-}
-
-void overlay_neighbors_set(Node *self, NodeId *nodes, uint32_t count)
-{
-    uint32_t kept = 0;
-    nodes_sort(nodes, count);
-    for (uint32_t i = 0; i < count; i++)
-        if (nodes[i] != node_id(self) && (kept == 0 || nodes[i] != nodes[kept - 1])) nodes[kept++] = nodes[i];
-    for (uint32_t i = 0, k = 0; i < overlay_degree(self); ) {
-        NodeId neighbor = overlay_neighbor(self, i);
-        while (k < kept && nodes[k] < neighbor) k++;
-        if (k < kept && nodes[k] == neighbor) i++;
-        else overlay_neighbor_remove(self, neighbor);
-    }
-    for (uint32_t k = 0; k < kept; k++)         /* neighbors 0 to k - 1 are nodes[0] to nodes[k - 1] */
-        if (k == overlay_degree(self) || overlay_neighbor(self, k) != nodes[k]) overlay_neighbor_add(self, nodes[k]);
-}

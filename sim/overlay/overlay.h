@@ -47,7 +47,6 @@ typedef struct {
     size_t state_size;          /* size of the state of one node, bytes; the state is 0 before start() */
     size_t (*list_size)(const void *config);        /* (optional) bytes for lists directly after the state, if their
                                                      * length depends on the keys */
-    uint32_t pointers;          /* number of pointers at the start of the state; their memory is prefetched */
     /* Estimates how many control messages a node sends in a run of `seconds`, including its join. */
     double (*control)(const void *config, double nodes, double seconds);
     double (*heap)(const void *config, double nodes);       /* (optional) estimates a node's allocated memory, bytes */
@@ -57,6 +56,7 @@ typedef struct {
     void (*start)(Node *self);                                  /* called when the node comes up; must start to join */
     void (*receive)(Node *self, NodeId from, const Message *message);
     void (*timer)(Node *self, uint32_t tag);                    /* (optional) called when a timer expires */
+    unsigned (*fetch)(const Upcoming *event);                   /* (optional) prefetches memory for an event */
     /* (optional) Called when a connection to `to` fails and `message` does not arrive. */
     void (*unreachable)(Node *self, NodeId to, const Message *message);
     void (*leave)(Node *self);                                  /* (optional) called before a graceful leave */
@@ -133,7 +133,7 @@ bool        overlay_neighbor_remove(Node *self, NodeId other);
  * than calls of overlay_neighbor_add(). */
 void        overlay_neighbors_begin(Node *self, const NodeId *nodes, uint32_t count);
 
-/* Replaces all neighbors.  Sorts `nodes`, which may contain repeated entries and this node. */
+/* Replaces all neighbors.  `nodes` may contain repeated entries and this node; its content is changed. */
 void        overlay_neighbors_set(Node *self, NodeId *nodes, uint32_t count);
 
 uint32_t    overlay_degree(const Node *self);                   /* number of neighbors */

@@ -12,6 +12,7 @@
  * "Randomized rumor spreading", FOCS 2000 (the synchronous random phone-call model). */
 #include <math.h>
 
+#include "core/memory.h"
 #include "protocol/window.h"
 
 typedef enum { MODE_PUSH, MODE_PULL, MODE_PUSH_PULL } Mode;
@@ -85,12 +86,9 @@ static uint32_t draw_targets(Node *self, uint32_t *out)
         /* if `distinct` is set, Floyd's sampling algorithm draws no neighbor twice */
         uint32_t bound = config->distinct ? degree - wanted + n + 1 : degree;
         uint32_t pick = (uint32_t)random_below(random, bound);
-        for (uint32_t i = 0; config->distinct && i < n; i++)
-            if (out[i] == pick) {
-                pick = bound - 1;
-                break;
-            }
-        out[n] = pick;
+        bool taken = false;
+        for (uint32_t i = 0; config->distinct && i < n; i++) taken |= out[i] == pick;
+        out[n] = taken ? bound - 1 : pick;
     }
     return wanted;
 }
@@ -100,8 +98,7 @@ static void send_to_targets(Node *self, const Message *message)
     const Config *config = node_config(self);
     uint32_t few[TARGETS_MOST], capacity = (uint32_t)ceil(config->fanout) + 1;
     uint32_t *targets = capacity <= TARGETS_MOST ? few : g_new(uint32_t, capacity);
-    uint32_t count = draw_targets(self, targets);
-    for (uint32_t i = 0; i < count; i++) node_send_neighbor(self, targets[i], message);
+    node_send_some(self, targets, draw_targets(self, targets), message);
     if (targets != few) g_free(targets);
 }
 
@@ -224,6 +221,14 @@ static void receive(Node *self, NodeId from, const Message *message)
     else if (node_deliver(self, message)) learn(self, message);
 }
 
+static unsigned fetch(const Upcoming *event)
+{
+    enum { PIECES = 8 };                /* maximum number of stored publications that are prefetched */
+    const Window *window = &((const State *)event->state)->window;
+    memory_fetch(window->pieces, MIN(window->count, PIECES) * sizeof(Piece));
+    return event->message && event->message->kind == REQUEST ? 0 : FETCH_GOSSIPS;
+}
+
 /* Returns the share of nodes that receive a publication, if each of them forwards it once to `contacts` nodes that are
  * up. */
 static double reached(double contacts)
@@ -257,5 +262,5 @@ const Protocol protocol_gossip = {
         .params = params, .config_size = sizeof(Config), .check = check,
     },
     .copies = copies, .idle = idle, .state_size = sizeof(State), .once = true,
-    .start = start, .publish = publish, .receive = receive, .timer = timer, .stop = stop,
+    .start = start, .publish = publish, .receive = receive, .timer = timer, .stop = stop, .fetch = fetch,
 };

@@ -150,8 +150,10 @@ static uint32_t *outsiders(Node *self, const Topic *topic, Purpose purpose, uint
     uint32_t *picks = g_new(uint32_t, degree + 1);
     for (uint32_t i = 0; i < degree; i++) {
         NodeId node = node_neighbor(self, i);
-        if (in_mesh(topic, node) || !node_in_group(self, node, topic->group)) continue;
-        if (purpose == TO_TELL || !backs_off(topic, node, node_now(self))) picks[found++] = i;
+        if (!node_in_group(self, node, topic->group)) continue;
+        if (purpose == TO_FILL && backs_off(topic, node, node_now(self))) continue;
+        picks[found] = i;
+        found += !in_mesh(topic, node);
     }
     uint32_t told = MAX(config->d_lazy, (uint32_t)(config->gossip_factor * found));
     *count = MIN(found, purpose == TO_TELL ? told : config->d - topic->count);
@@ -185,11 +187,10 @@ static void fill(Node *self, Topic *topic)
     uint32_t count;
     g_autofree uint32_t *picks = outsiders(self, topic, TO_FILL, &count);
     Message graft = control(GRAFT, topic->group, NULL);
-    for (uint32_t i = 0; i < count; i++) {
-        mesh_add(topic, node_neighbor(self, picks[i]));
-        if (topic->member) node_send_neighbor(self, picks[i], &graft);
-    }
-    if (topic->member) node_counter_add(self, GRAFTS, count);
+    for (uint32_t i = 0; i < count; i++) mesh_add(topic, node_neighbor(self, picks[i]));
+    if (!topic->member) return;
+    node_send_some(self, picks, count, &graft);
+    node_counter_add(self, GRAFTS, count);
 }
 
 static void start(Node *self)
@@ -197,7 +198,7 @@ static void start(Node *self)
     const Config *config = node_config(self);
     State *state = node_state(self);
     const uint32_t *groups = node_groups(self, &state->count);
-    state->topics = g_new0(Topic, state->count + 1);
+    state->topics = g_new0(Topic, MAX(state->count, 1));
     for (uint32_t t = 0; t < state->count; t++) {
         Topic *topic = &state->topics[t];
         topic->group = groups[t];
@@ -237,7 +238,7 @@ static void gossip(Node *self, const Topic *topic)
     uint32_t count;
     g_autofree uint32_t *picks = outsiders(self, topic, TO_TELL, &count);
     Message news = control(IHAVE, topic->group, list);
-    for (uint32_t i = 0; i < count; i++) node_send_neighbor(self, picks[i], &news);
+    node_send_some(self, picks, count, &news);
 }
 
 static void timer(Node *self, uint32_t tag)
@@ -350,6 +351,17 @@ static void receive(Node *self, NodeId from, const Message *message)
     }
 }
 
+static unsigned fetch(const Upcoming *event)
+{
+    const State *state = event->state;
+    const Message *message = event->message;
+    if (message && message->kind == IHAVE) return 0;            /* the node usually has the publications */
+    memory_fetch(state->topics, sizeof(Topic));
+    if (message && message->kind != PUBLISH) return 0;
+    memory_fetch(state->cache.list, MIN(state->cache.capacity, 4) * sizeof(HeldOne));
+    return message ? FETCH_SENDS | FETCH_NEIGHBORS : state->cache.count ? FETCH_GOSSIPS : 0;
+}
+
 static void neighbor_down(Node *self, NodeId other)
 {
     const State *state = node_state(self);
@@ -390,7 +402,7 @@ const Protocol protocol_gossipsub = {
                  "quota of outbound neighbors, peer exchange, limits on IHAVE and IWANT",
         .params = params, .config_size = sizeof(Config), .check = check,
     },
-    .copies = copies, .idle = idle, .heap = heap, .state_size = sizeof(State), .pointers = 2, .once = true,
+    .copies = copies, .idle = idle, .heap = heap, .state_size = sizeof(State), .once = true,
     .counters = counters, .start = start, .publish = publish, .receive = receive, .timer = timer,
-    .neighbor_down = neighbor_down, .stop = stop,
+    .neighbor_down = neighbor_down, .stop = stop, .fetch = fetch,
 };

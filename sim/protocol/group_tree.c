@@ -183,13 +183,25 @@ static void receive_refresh(Node *self, GroupTree *tree, NodeId from, uint32_t t
     else group_tell(self, from, GONE, topic);
 }
 
-void group_fetch(const void *state, const Message *message, bool again)
+unsigned group_fetch(const Upcoming *event)
 {
-    enum { IN_LINE = 64 / sizeof(GroupChild) };
-    const GroupTree *tree = group_likely(state, (uint32_t)message->word);
-    if (tree && !again) __builtin_prefetch(tree);
-    for (uint32_t i = 0; tree && again && i < MIN(tree->count, 4 * IN_LINE); i += IN_LINE)
-        __builtin_prefetch(&tree->children[i]);
+    enum { TREES = 16, CHILDREN = 20 };             /* maximum numbers of trees and children that are prefetched */
+    const GroupTrees *trees = event->state;
+    const Message *message = event->message;
+    if (!message) {
+        if (event->tag == TICK) memory_fetch(trees->trees, MIN(trees->count, TREES) * sizeof(GroupTree));
+        return FETCH_SENDS;
+    }
+    const GroupTree *tree = group_likely(trees, (uint32_t)message->word);
+    if (!event->again) line_fetch(tree);
+    else if (tree) memory_fetch(tree->children, MIN(tree->count, CHILDREN) * sizeof(GroupChild));
+    switch (message->kind) {
+    case HEARTBEAT: case ACCEPT: case ACCEPT_ON_ROUTE: return 0;
+    case REFRESH: case LEAVE: return FETCH_AGAIN;
+    case DATA: return FETCH_AGAIN | FETCH_SENDS;
+    case REJECT: return FETCH_AGAIN | (message->data_size ? FETCH_SENDS | FETCH_RANDOM : FETCH_GOSSIPS);
+    default: return FETCH_AGAIN | FETCH_SENDS | FETCH_RANDOM;
+    }
 }
 
 void group_receive(Node *self, NodeId from, const Message *message)
@@ -291,13 +303,12 @@ void group_timer(Node *self, uint32_t tag)
 /* Allocates the trees of all groups of a node.  Each tree fills one cache line. */
 static void trees_reserve(Node *self, const uint32_t *groups, uint32_t count)
 {
-    enum { LINE = 64 };
     const GroupConfig *config = node_config(self);
     GroupTrees *trees = node_state(self);
     uint32_t joined = 0;
     for (uint32_t i = 0; i < count; i++) joined += node_in_group(self, node_id(self), groups[i]);
     if (!joined) return;
-    trees->trees = aligned_alloc(LINE, joined * config->stripes * sizeof *trees->trees);
+    trees->trees = aligned_alloc(CACHE_LINE, joined * config->stripes * sizeof *trees->trees);
     if (trees->trees) trees->capacity = joined * config->stripes;
 }
 

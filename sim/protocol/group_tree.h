@@ -68,7 +68,7 @@ void group_start(Node *self);
 void group_publish(Node *self, const Message *publication);
 void group_receive(Node *self, NodeId from, const Message *message);
 bool group_forward(Node *self, NodeId from, const Message *message);
-void group_fetch(const void *state, const Message *message, bool again);
+unsigned group_fetch(const Upcoming *event);
 void group_timer(Node *self, uint32_t tag);
 void group_stop(Node *self);
 double group_value(Node *self, uint32_t i);

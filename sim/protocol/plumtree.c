@@ -288,6 +288,18 @@ static void timer(Node *self, uint32_t tag)
     next->timer = node_after(self, config->timeout2, tag);
 }
 
+static unsigned fetch(const Upcoming *event)
+{
+    const State *state = event->state;
+    const Message *message = event->message;
+    if (message && message->kind == PRUNE) return FETCH_NEIGHBORS;
+    line_fetch(&state->missing_count);
+    line_fetch(state->missing);
+    if (message && message->kind == IHAVE) return 0;
+    line_fetch(state->held.list);
+    return FETCH_SENDS | FETCH_NEIGHBORS;
+}
+
 static void publish(Node *self, const Message *publication) { push(self, NODE_NONE, publication); }
 
 static void start(Node *self) { lazy_grow(node_state(self), node_degree(self)); }
@@ -334,7 +346,7 @@ const Protocol protocol_plumtree = {
                 "change all the time and cause about one duplicate per delivery",
         .params = params, .config_size = sizeof(Config),
     },
-    .state_size = sizeof(State), .pointers = 1, .counters = counters,
+    .state_size = sizeof(State), .counters = counters,
     .start = start, .publish = publish, .receive = receive, .timer = timer,
-    .neighbor_up = neighbor_up, .neighbor_down = neighbor_down, .stop = stop,
+    .neighbor_up = neighbor_up, .neighbor_down = neighbor_down, .stop = stop, .fetch = fetch,
 };

@@ -50,7 +50,7 @@ static inline uint32_t bodies_find(Bodies *bodies, const Message *message, bool 
     bodies->free = bodies->list[at - 1].next_free;
     Message *kept = &bodies->list[at - 1].message;
     *kept = *message;
-    if (G_UNLIKELY(kept->data != NULL)) kept->data = g_memdup2(kept->data, kept->data_size);
+    if (G_UNLIKELY(message->data != NULL)) kept->data = g_memdup2(message->data, message->data_size);
     bodies->recent[hash] = at;
     *fresh = true;
     return at - 1;

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/memory.h"
 #include "world/recorder.h"
 
 #include <math.h>
@@ -68,7 +69,7 @@ static uint32_t root_of(uint32_t *parent, uint32_t v)
  * Returns the representative of hop->from, and decreases *count if these were two components. */
 static inline uint32_t join(const World *world, uint32_t *parent, uint32_t x, const Hop *hop, uint32_t *count)
 {
-    if (!bit_get(world->up, hop->to)) return x;
+    if (G_LIKELY(parent[hop->to] == x) || !bit_get(world->up, hop->to)) return x;
     uint32_t y = root_of(parent, hop->to);
     if (x == y || (hop->link != LINK_NONE && link_is_cut(world, hop->from, hop->to, hop->link)) ||
         partition_divides(world, hop->from, hop->to)) return x;
@@ -100,7 +101,7 @@ static double connected_share(const World *world)
         if (!bit_get(world->up, v)) continue;
         uint32_t x = root_of(parent, v);
         const View *view = world->live_nodes ? &world->live_nodes->views[v] : NULL;
-        if (view && v + AHEAD < world->nodes) __builtin_prefetch(view[AHEAD].links);
+        if (view && v + AHEAD < world->nodes) memory_fetch(view[AHEAD].links, view[AHEAD].count * sizeof(Link));
         for (uint32_t i = 0; view && i < view->count; i++)
             x = join(world, parent, x, &(Hop){ v, view->links[i].to, LINK_NONE, 0 }, &count);
         for (uint32_t i = world->graph ? world->graph->first[v] : 0; world->graph && i < world->graph->first[v + 1]; i++)

@@ -228,8 +228,6 @@ double world_lap(gint64 *since);
 bool world_build(World *world, GError **error);
 
 /* node.c */
-/* Sends one copy of a message of a live overlay to each node in the list except the sender. */
-void node_send_each(Node *self, const NodeId *to, uint32_t count, const Message *message);
 /* Plans the arrival of one copy of a message.  `body` is the index of the message in World.bodies. */
 void message_add(World *world, SimTime arrival, NodeId to, NodeId from, uint32_t body);
 /* Breaks the connection over which hop->from sent `message`.  The sender is notified after `delay` ns. */

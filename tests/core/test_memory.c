@@ -51,6 +51,18 @@ static void missing_memory_ends_the_process_with_a_message(void)
     g_test_trap_assert_stderr("*not enough memory for 72057594037927936 bytes*");
 }
 
+static void binary_search_finds_the_first_item_that_is_not_lower(void)
+{
+    struct { uint32_t value; } list[40];
+    for (uint32_t i = 0; i < 40; i++) list[i].value = i / 2 * 3 + 1;        /* 1, 1, 4, 4, 7, … */
+    for (uint32_t count = 0; count <= 40; count++)
+        for (uint32_t wanted = 0; wanted < 64; wanted++) {
+            uint32_t lower = 0;
+            while (lower < count && list[lower].value < wanted) lower++;
+            g_assert_cmpuint(list_place(list, count, value, wanted), ==, lower);
+        }
+}
+
 #define CASE(name) g_test_add_func("/memory/" #name, name)
 
 int main(int argc, char **argv)
@@ -60,5 +72,6 @@ int main(int argc, char **argv)
     CASE(large_arrays_are_page_aligned);
     CASE(an_impossible_size_ends_the_process_with_a_message);
     CASE(missing_memory_ends_the_process_with_a_message);
+    CASE(binary_search_finds_the_first_item_that_is_not_lower);
     return g_test_run();
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Sets of nodes are parsed and resolve to ascending node numbers. */
+#include "core/node.h"
 #include "core/nodes.h"
 
 #include <math.h>
@@ -125,6 +126,20 @@ static void selecting_all_nodes_takes_no_random_number(void)
     g_assert_cmpuint(ids[2], ==, 2);
 }
 
+static void a_search_finds_the_first_equal_node_in_lists_of_any_length(void)
+{
+    for (uint32_t count = 0; count <= 70; count++) {
+        g_autofree NodeId *list = g_new(NodeId, count);         /* the sanitizer notices reads after the end */
+        for (uint32_t i = 0; i < count; i++) list[i] = 100 + i;
+        g_assert_cmpuint(node_find(list, count, 100 + count), ==, count);
+        for (uint32_t i = 0; i < count; i++) g_assert_cmpuint(node_find(list, count, 100 + i), ==, i);
+        for (uint32_t i = count; i-- > 0; ) {
+            list[i] = NODE_NONE;
+            g_assert_cmpuint(node_find(list, count, NODE_NONE), ==, i);
+        }
+    }
+}
+
 #define CASE(name) g_test_add_func("/nodes/" #name, name)
 
 int main(int argc, char **argv)
@@ -135,5 +150,6 @@ int main(int argc, char **argv)
     CASE(members_are_a_share_a_count_or_a_set);
     CASE(every_node_is_chosen_equally_often);
     CASE(selecting_all_nodes_takes_no_random_number);
+    CASE(a_search_finds_the_first_equal_node_in_lists_of_any_length);
     return g_test_run();
 }

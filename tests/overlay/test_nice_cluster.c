@@ -126,6 +126,24 @@ static void unknown_distances_are_estimated_over_the_hub(void)
     nice_cluster_clear(&cluster);
 }
 
+/* In clusters of up to 64 random nodes, some members have the same hash. */
+static void many_nodes_are_found_like_single_ones(void)
+{
+    Random random = random_stream(1, "test/locate", 0);
+    NiceCluster cluster = { 0 };
+    while (cluster.count < NICE_MOST) {
+        NodeId node = (NodeId)random_below(&random, 1000000);
+        if (nice_cluster_find(&cluster, node) == cluster.count) nice_cluster_add(&cluster, node, 0);
+        NiceEntry entries[NICE_MOST];
+        uint8_t indices[NICE_MOST];
+        for (uint32_t i = 0; i < NICE_MOST; i++)
+            entries[i].node = i % 2 ? cluster.members[random_below(&random, cluster.count)] : (NodeId)random_bits(&random);
+        nice_cluster_locate(&cluster, entries, NICE_MOST, indices);
+        for (uint32_t i = 0; i < NICE_MOST; i++) g_assert_cmpuint(indices[i], ==, nice_cluster_find(&cluster, entries[i].node));
+    }
+    nice_cluster_clear(&cluster);
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -134,5 +152,6 @@ int main(int argc, char **argv)
     ADD(the_centre_has_the_smallest_radius);
     ADD(no_other_split_has_a_smaller_radius);
     ADD(unknown_distances_are_estimated_over_the_hub);
+    ADD(many_nodes_are_found_like_single_ones);
     return g_test_run();
 }

@@ -30,6 +30,7 @@
  */
 #include <string.h>
 
+#include "core/memory.h"
 #include "overlay/nice/nice.h"
 
 enum { MESSAGE_BYTES = 26, NODE_BYTES = 6, DISTANCE_BYTES = 2 };
@@ -161,16 +162,23 @@ void nice_beat(Node *self, uint32_t layer)
     overlay_send_each(self, there->cluster.members, there->cluster.count, &message);
 }
 
+/* Records a message from the member with the index `at`.  After its first message, measures the distance to it. */
+static void hear_member(Node *self, NiceCluster *cluster, uint32_t at)
+{
+    NiceHeard *heard = &nice_cluster_heard(cluster)[at];
+    heard->time = node_now(self);
+    if (heard->content) return;         /* an earlier heartbeat has arrived, so the distance is known */
+    uint32_t me = nice_cluster_find(cluster, node_id(self));
+    if (nice_cluster_told(cluster, me, at) != NICE_UNKNOWN) return;
+    SimTime us = overlay_measure(self, cluster->members[at]) / 1000;
+    nice_cluster_tell(cluster, me, at, (uint32_t)MIN(us, NICE_UNKNOWN / 4));
+}
+
 void nice_hear(Node *self, uint32_t layer, NodeId from)
 {
-    NiceState *state = overlay_state(self);
-    NiceCluster *cluster = &nice_at(state, layer)->cluster;
-    uint32_t at = nice_cluster_find(cluster, from), me = nice_cluster_find(cluster, node_id(self));
-    if (at == cluster->count) return;
-    nice_cluster_heard(cluster)[at].time = node_now(self);
-    if (nice_cluster_told(cluster, me, at) != NICE_UNKNOWN) return;             /* the distance was already measured */
-    SimTime us = overlay_measure(self, from) / 1000;
-    nice_cluster_tell(cluster, me, at, (uint32_t)MIN(us, NICE_UNKNOWN / 4));
+    NiceCluster *cluster = &nice_at(overlay_state(self), layer)->cluster;
+    uint32_t at = nice_cluster_find(cluster, from);
+    if (at < cluster->count) hear_member(self, cluster, at);
 }
 
 void nice_keep_super(NiceState *state, const NiceList *list)
@@ -240,12 +248,8 @@ static void receive_heartbeat(Node *self, NodeId from, const NiceList *list, uin
         hear_stranger(self, from, list);
         return;
     }
-    nice_hear(self, layer, from);
-    for (uint32_t i = 0; i < list->head.count; i++) {
-        uint32_t j = nice_cluster_find(&there->cluster, list->entries[i].node);
-        if (j < there->cluster.count && list->entries[i].us != NICE_UNKNOWN)
-            nice_cluster_tell(&there->cluster, at, j, list->entries[i].us);
-    }
+    hear_member(self, &there->cluster, at);
+    nice_cluster_report(&there->cluster, at, list->entries, list->head.count);
     nice_cluster_heard(&there->cluster)[at].content = content;
     if (list->head.leader != from) return;
     if (there->leader == node_id(self)) {
@@ -346,6 +350,49 @@ static void receive(Node *self, NodeId from, const Message *message)
     show(self);
 }
 
+/* Prefetches what a heartbeat needs.  The second call finds the members of layer 0, or the struct of a higher layer. */
+static unsigned heartbeat_fetch(const NiceState *state, const Upcoming *event)
+{
+    uint32_t layer = event->message->word % NICE_LAYERS;
+    bool claims = event->message->word & DIGEST_CLAIMS;
+    if (layer >= state->count) return 0;
+    const NiceCluster *cluster = &nice_at(state, layer)->cluster;
+    if (event->again && !layer) {
+        uint32_t at = nice_cluster_find(cluster, event->from);
+        line_fetch(&nice_cluster_heard(cluster)[at]);
+        memory_fetch(nice_cluster_row(cluster, at), cluster->count * sizeof(uint32_t));
+        line_fetch(&nice_cluster_row(cluster, nice_cluster_find(cluster, event->node))[at]);
+    } else if (event->again || !layer) {
+        memory_fetch(cluster->members, cluster->count * sizeof(NodeId));
+        if (layer) memory_fetch(nice_cluster_heard(cluster), MIN(cluster->count, 16) * sizeof(NiceHeard));
+        if (claims) line_fetch(state->super);
+    } else {
+        line_fetch(cluster);
+    }
+    return FETCH_AGAIN | (claims ? FETCH_NEIGHBORS : 0);
+}
+
+static unsigned fetch(const Upcoming *event)
+{
+    const NiceState *state = event->state;
+    const NiceCluster *cluster = &state->lowest.cluster;
+    const Message *message = event->message;
+    int kind = message && !overlay_carried(message) ? message->kind : -1;
+    if (kind == NICE_PROBE) return FETCH_SENDS;
+    if (kind == NICE_HEARTBEAT) return heartbeat_fetch(state, event);
+    line_fetch(&state->seek);
+    if (kind == NICE_ECHO || !state->count) return 0;
+    if (event->again) {                 /* this node will send its own distances */
+        uint32_t me = nice_cluster_find(cluster, event->node);
+        memory_fetch(nice_cluster_row(cluster, me), cluster->count * sizeof(uint32_t));
+        return 0;
+    }
+    memory_fetch(state->higher, (state->count - 1u) * sizeof(NiceLayer));
+    if (kind == NICE_FIND) return FETCH_SENDS;
+    memory_fetch(cluster->members, cluster->capacity * sizeof(NodeId) + cluster->count * sizeof(NiceHeard));
+    return FETCH_SENDS | (!message ? FETCH_AGAIN : kind >= NICE_UPDATE && kind <= NICE_JOIN ? FETCH_NEIGHBORS : 0);
+}
+
 static void unreachable(Node *self, NodeId to, const Message *message)
 {
     const NiceState *state = overlay_state(self);
@@ -394,9 +441,9 @@ static double control(const void *data, double nodes, double seconds)
 }
 
 static const LiveOverlay live = {
-    .state_size = sizeof(NiceState), .pointers = 1, .control = control,
+    .state_size = sizeof(NiceState), .control = control,
     .start = start, .receive = receive, .timer = timer, .unreachable = unreachable, .leave = leave, .stop = stop,
-    .cluster = cluster,
+    .fetch = fetch, .cluster = cluster,
 };
 
 static double degree(const void *config, double nodes)

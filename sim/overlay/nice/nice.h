@@ -48,20 +48,17 @@ typedef struct {
     NiceLayer lowest;           /* cluster of this node on layer 0 */
     NiceLayer *higher;          /* clusters on the layers 1, 2, …; NULL if this node has never been a leader; owned */
     uint64_t super_content;     /* hash of the leader's last heartbeat; 0 if `super` has changed after that heartbeat */
-    SimTime refined;
+    NodeId *super;              /* if this node does not lead its last layer: members of its leader's cluster on the
+                                 * next layer; owned */
     NodeId super_leader;
     uint8_t super_count;
     uint8_t count;              /* number of layers; 0: this node has not joined */
     bool orphan;                /* this node leads its last layer, so it should be in a cluster on the next layer,
                                  * but is not */
     bool changed;               /* true if a cluster has changed, but the neighbors of this node are not updated yet */
-    NodeId *super;              /* if this node does not lead its last layer: members of its leader's cluster on the
-                                 * next layer; owned */
+    SimTime refined;            /* time of the last search for a nearer leader or a second hierarchy */
     NiceSeek seek;
 } NiceState;
-
-/* A member of a cluster.  `us` is the latency between `node` and the sender of the message, in microseconds. */
-typedef struct { NodeId node; uint32_t us; } NiceEntry;
 
 /* Content of a message that lists the members of a cluster. */
 typedef struct {

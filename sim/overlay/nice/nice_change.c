@@ -54,13 +54,15 @@ static void take_members(Node *self, uint32_t layer, const NiceList *list)
 {
     NiceState *state = overlay_state(self);
     NiceCluster *cluster = &nice_at(state, layer)->cluster;
-    uint32_t both = 0;                          /* number of nodes that are in the cluster and also in the list */
-    for (uint32_t i = 0; i < list->head.count; i++)
-        both += nice_cluster_find(cluster, list->entries[i].node) < cluster->count;
-    if (both == cluster->count && both == list->head.count) return;
-    for (uint32_t i = cluster->count; i-- > 0; )
-        if (!nice_lists(list, cluster->members[i])) drop(self, layer, cluster->members[i]);
-    for (uint32_t i = 0; i < list->head.count; i++) nice_add(self, layer, list->entries[i].node);
+    uint8_t indices[NICE_MOST];
+    bool listed[NICE_MOST + 1] = { false };     /* for each member: true if it is in the list */
+    uint32_t members = cluster->count;
+    nice_cluster_locate(cluster, list->entries, list->head.count, indices);
+    for (uint32_t i = 0; i < list->head.count; i++) listed[indices[i]] = true;
+    for (uint32_t i = members; i-- > 0; )
+        if (!listed[i]) drop(self, layer, cluster->members[i]);
+    for (uint32_t i = 0; listed[members] && i < list->head.count; i++)
+        if (indices[i] == members) nice_add(self, layer, list->entries[i].node);
 }
 
 void nice_adopt(Node *self, uint32_t layer, NodeId leader, const NiceList *list)

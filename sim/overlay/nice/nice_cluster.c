@@ -17,6 +17,24 @@ uint32_t nice_cluster_find(const NiceCluster *cluster, NodeId node)
     return node_find(cluster->members, cluster->count, node);
 }
 
+static uint8_t hash_of(NodeId node) { return (uint8_t)(node * 0x9e3779b1u >> 24); }
+
+/* Uses a hash table of the members, so the time is linear.  If two members have the same hash, the table contains only
+ * one of them; the other one is searched in the list. */
+void nice_cluster_locate(const NiceCluster *cluster, const NiceEntry *entries, uint32_t count, uint8_t *indices)
+{
+    uint8_t table[256];
+    const NodeId *members = cluster->members;
+    const uint32_t absent = cluster->count;
+    memset(table, (int)absent, sizeof table);
+    for (uint32_t i = 0; i < absent; i++) table[hash_of(members[i])] = (uint8_t)i;
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t at = table[hash_of(entries[i].node)];
+        bool collides = members[MIN(at, absent - 1)] != entries[i].node && at != absent;
+        indices[i] = (uint8_t)(G_UNLIKELY(collides) ? node_find(members, absent, entries[i].node) : at);
+    }
+}
+
 /* Gives a cluster space for `capacity` members. */
 static void resize(NiceCluster *cluster, uint32_t capacity)
 {
@@ -80,6 +98,18 @@ NiceCluster nice_cluster_part(const NiceCluster *cluster, const bool part[NICE_M
 void nice_cluster_tell(NiceCluster *cluster, uint32_t from, uint32_t to, uint32_t us)
 {
     nice_cluster_row(cluster, from)[to] = us;
+}
+
+void nice_cluster_report(NiceCluster *cluster, uint32_t from, const NiceEntry *entries, uint32_t count)
+{
+    uint8_t indices[NICE_MOST];
+    uint32_t *row = nice_cluster_row(cluster, from), members = cluster->count, unused;
+    nice_cluster_locate(cluster, entries, count, indices);
+    for (uint32_t i = 0; i < count; i++) {
+        bool valid = (indices[i] < members) & (entries[i].us != NICE_UNKNOWN);
+        uint32_t *const targets[] = { &unused, &row[indices[i]] };      /* faster than a branch */
+        *targets[valid] = entries[i].us;
+    }
 }
 
 uint32_t nice_cluster_distance(const NiceCluster *cluster, uint32_t i, uint32_t j)

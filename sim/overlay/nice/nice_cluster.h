@@ -11,6 +11,9 @@
 enum { NICE_MOST = 64 };                        /* maximum members per cluster */
 #define NICE_UNKNOWN UINT32_MAX
 
+/* A member of a cluster in a message.  `us` is the latency between `node` and the sender in microseconds. */
+typedef struct { NodeId node; uint32_t us; } NiceEntry;
+
 /* What this node has heard from a member. */
 typedef struct {
     SimTime time;               /* time of the last message */
@@ -41,6 +44,10 @@ void nice_cluster_clear(NiceCluster *cluster);
 /* Returns the index of a node; `count` if it is not a member. */
 uint32_t nice_cluster_find(const NiceCluster *cluster, NodeId node);
 
+/* Finds many nodes at once.  Sets indices[i] to the index of entries[i].node, or to cluster->count if this node is not
+ * a member.  `count` is at most NICE_MOST. */
+void nice_cluster_locate(const NiceCluster *cluster, const NiceEntry *entries, uint32_t count, uint8_t *indices);
+
 /* Adds a new node with unknown distances; `now` is the time of its last message.  False if the cluster is full. */
 bool nice_cluster_add(NiceCluster *cluster, NodeId node, SimTime now);
 
@@ -52,6 +59,9 @@ bool nice_cluster_remove(NiceCluster *cluster, NodeId node);
 NiceCluster nice_cluster_part(const NiceCluster *cluster, const bool part[NICE_MOST], bool side);
 
 void nice_cluster_tell(NiceCluster *cluster, uint32_t from, uint32_t to, uint32_t us);
+
+/* Stores the distances that the member with the index `from` has reported.  Ignores nodes that are not members. */
+void nice_cluster_report(NiceCluster *cluster, uint32_t from, const NiceEntry *entries, uint32_t count);
 
 /* Returns the distance from member `from` to member `to`, as reported by `from`; NICE_UNKNOWN if it reported none. */
 static inline uint32_t nice_cluster_told(const NiceCluster *cluster, uint32_t from, uint32_t to)

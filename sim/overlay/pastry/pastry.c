@@ -30,6 +30,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/memory.h"
 #include "overlay/pastry/pastry_table.h"
 
 enum { JOIN, ROWS, ASK_LEAVES, LEAVES, ARRIVED, PROBE, ASK_ENTRY, ENTRY, ASK_ROW };     /* messages */
@@ -126,9 +127,8 @@ static void send_rows(Node *self, NodeId to, uint32_t first, uint32_t last)
     const PastryTable *table = overlay_state(self);
     uint32_t digits = 1u << config->digit_bits, count = 0;
     g_autofree NodeId *list = g_new(NodeId, (last + 1) * digits);
-    for (uint32_t row = first; row <= last; row++)
-        for (uint32_t d = 0; table->rows[row] && d < digits; d++)
-            if (table->rows[row][d] != NODE_NONE && table->rows[row][d] != to) list[count++] = table->rows[row][d];
+    for (uint32_t i = first * digits; i < MIN(last + 1, table->rows) * digits; i++)
+        if (table->entries[i] != NODE_NONE && table->entries[i] != to) list[count++] = table->entries[i];
     send_list(self, to, ROWS, list, count);
 }
 
@@ -165,9 +165,8 @@ static void ask_rows(Node *self)
 {
     const PastryConfig *config = overlay_config(self);
     const PastryTable *table = overlay_state(self);
-    for (uint32_t row = 0; row < pastry_rows(config); row++)
-        for (uint32_t d = 0; table->rows[row] && d < 1u << config->digit_bits; d++)
-            if (table->rows[row][d] != NODE_NONE) send(self, table->rows[row][d], ASK_ROW, row);
+    for (uint32_t i = 0; i < table->rows << config->digit_bits; i++)
+        if (table->entries[i] != NODE_NONE) send(self, table->entries[i], ASK_ROW, i >> config->digit_bits);
 }
 
 static void receive_leaves(Node *self, NodeId from, const Message *message)
@@ -191,10 +190,8 @@ static void receive_arrived(Node *self, NodeId from, const Message *message)
 
 static void answer_entry(Node *self, NodeId from, uint32_t row, uint32_t digit)
 {
-    const PastryConfig *config = overlay_config(self);
-    const PastryTable *table = overlay_state(self);
-    if (row >= pastry_rows(config) || !table->rows[row] || table->rows[row][digit] == NODE_NONE) return;
-    send(self, from, ENTRY, table->rows[row][digit]);
+    NodeId entry = pastry_entry(overlay_config(self), overlay_state(self), row, digit);
+    if (entry != NODE_NONE) send(self, from, ENTRY, entry);
 }
 
 static void receive(Node *self, NodeId from, const Message *message)
@@ -234,7 +231,7 @@ static void repair_entry(Node *self, NodeId node)
     uint32_t row = pastry_digits_shared(config, identifiers_own(self), id), digits = 1u << config->digit_bits;
     uint32_t digit = pastry_digit(config, id, row), first = (uint32_t)random_below(overlay_random(self), digits);
     for (uint32_t i = 0; i < digits; i++) {
-        NodeId other = table->rows[row][(first + i) % digits];
+        NodeId other = pastry_entry(config, table, row, (first + i) % digits);
         if (other == NODE_NONE) continue;
         send(self, other, ASK_ENTRY, (uint64_t)row << 32 | digit);
         return;
@@ -281,9 +278,9 @@ static void start(Node *self)
     const PastryConfig *config = overlay_config(self);
     PastryTable *table = overlay_state(self);
     uint32_t at;
-    table->sides[0].list = g_new(NodeId, config->leaf_set + 1);
+    table->sides[0].list = (NodeId *)(table + 1);
     table->sides[1].list = table->sides[0].list + config->leaf_set / 2;
-    table->rows = g_new0(NodeId *, pastry_rows(config));
+    table->row_bytes = (uint32_t)sizeof(NodeId) << config->digit_bits;
     memset(table->failed, 0xff, sizeof table->failed);
     table->contact = NODE_NONE;
     if (identifiers_ready(self, node_id(self), &at)) pastry_ready(self, at);
@@ -293,12 +290,26 @@ static void start(Node *self)
 
 static void stop(Node *self)
 {
-    const PastryConfig *config = overlay_config(self);
     PastryTable *table = overlay_state(self);
-    for (uint32_t row = 0; table->rows && row < pastry_rows(config); row++) g_free(table->rows[row]);
-    g_clear_pointer(&table->rows, g_free);
-    g_clear_pointer(&table->sides[0].list, g_free);
+    g_clear_pointer(&table->entries, g_free);
+    table->rows = 0;
 }
+
+/* Prefetches the leaves, and the last rows of the routing table, which contain them.  For messages of the protocol,
+ * prefetches all rows. */
+static unsigned fetch(const Upcoming *event)
+{
+    enum { LAST_ROWS = 2, BYTES_MOST = 8 * CACHE_LINE };
+    const PastryTable *table = event->state;
+    memory_fetch(table, sizeof *table + 2 * MIN(table->sides[0].count, 8) * sizeof(NodeId));
+    if (!event->message) return FETCH_SENDS | FETCH_RANDOM;
+    uint32_t rows = overlay_carried(event->message) ? table->rows : MIN(table->rows, LAST_ROWS);
+    size_t skipped = (size_t)(table->rows - rows) * table->row_bytes;
+    if (rows) memory_fetch((const char *)table->entries + skipped, MIN(rows * table->row_bytes, BYTES_MOST));
+    return event->message->kind == PROBE || event->message->kind == LEAVES ? 0 : FETCH_SENDS;
+}
+
+static size_t list_size(const void *config) { return ((const PastryConfig *)config)->leaf_set * sizeof(NodeId); }
 
 static void check(void *data, const Keys *keys)
 {
@@ -315,20 +326,18 @@ static double control(const void *data, double nodes, double seconds)
     return (config->leaf_set + 1) * seconds * SIM_S / (double)config->keep_alive;
 }
 
-/* Estimates the memory of the leaf set and of the used rows of the routing table. */
+/* Estimates the memory of the used rows of the routing table. */
 static double heap(const void *data, double nodes)
 {
-    enum { ALLOCATION = 16 };
     const PastryConfig *config = data;
-    double used = 1 + log2(nodes + 1) / config->digit_bits, row = (sizeof(NodeId) << config->digit_bits) + ALLOCATION;
-    return pastry_rows(config) * sizeof(NodeId *) + used * row + 2 * sizeof(NodeId) * config->leaf_set;
+    return (1 + log2(nodes + 1) / config->digit_bits) * (sizeof(NodeId) << config->digit_bits);
 }
 
 static const LiveOverlay live = {
-    .state_size = sizeof(PastryTable), .pointers = 2, .control = control, .heap = heap, .connected = true,
+    .state_size = sizeof(PastryTable), .list_size = list_size, .control = control, .heap = heap, .connected = true,
     .shared_size = sizeof(Identifiers), .prepare = identifiers_prepare,
     .release = identifiers_release, .start = start, .receive = receive, .timer = timer, .unreachable = unreachable,
-    .stop = stop, .route = pastry_route, .key = identifiers_key,
+    .stop = stop, .fetch = fetch, .route = pastry_route, .key = identifiers_key,
 };
 
 static double degree(const void *config, double nodes)

@@ -52,12 +52,13 @@ bool pastry_is_leaf(const PastryTable *table, NodeId node)
 /* Returns a row of the routing table, and allocates it if necessary. */
 static NodeId *row_make(const PastryConfig *config, PastryTable *table, uint32_t row)
 {
-    if (!table->rows[row]) {
-        size_t size = sizeof(NodeId) << config->digit_bits;
-        table->rows[row] = g_malloc(size);
-        memset(table->rows[row], 0xff, size);
+    if (row >= table->rows) {
+        size_t added = (size_t)(row + 1 - table->rows) * table->row_bytes;
+        table->entries = g_realloc_n(table->entries, row + 1, table->row_bytes);
+        memset(&table->entries[table->rows << config->digit_bits], 0xff, added);
+        table->rows = row + 1;
     }
-    return table->rows[row];
+    return &table->entries[row << config->digit_bits];
 }
 
 /* Returns the table entry for a node.  If its row does not exist, allocates it if `make` is true, else returns NULL. */
@@ -67,8 +68,7 @@ static NodeId *entry_of(Node *self, NodeId node, bool make)
     PastryTable *table = overlay_state(self);
     uint64_t me = identifiers_own(self), id = identifiers_of(self, node);
     uint32_t row = pastry_digits_shared(config, me, id);
-    NodeId *entries = make ? row_make(config, table, row) : table->rows[row];
-    return entries ? &entries[pastry_digit(config, id, row)] : NULL;
+    return make || row < table->rows ? &row_make(config, table, row)[pastry_digit(config, id, row)] : NULL;
 }
 
 static bool is_known(Node *self, NodeId node)
@@ -179,8 +179,8 @@ NodeId pastry_route(Node *self, uint64_t key)
     if (key == me) return best;
     if (leaves_cover(self, key)) return closest_leaf(self, key);
     uint32_t row = pastry_digits_shared(config, me, key);
-    const NodeId *entries = table->rows[row];
-    if (entries && entries[pastry_digit(config, key, row)] != NODE_NONE) return entries[pastry_digit(config, key, row)];
+    NodeId entry = pastry_entry(config, table, row, pastry_digit(config, key, row));
+    if (entry != NODE_NONE) return entry;
     for (uint32_t i = 0; i < overlay_degree(self); i++) {       /* rare: no entry for this digit; use any closer node */
         NodeId node = overlay_neighbor(self, i);
         uint64_t id = identifiers_of(self, node);

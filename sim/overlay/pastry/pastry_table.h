@@ -16,9 +16,11 @@ typedef struct {
 typedef struct { NodeId *list; uint32_t count; } PastrySide;
 
 typedef struct {
-    /* The routing table: rows[row][digit] is a node, or NODE_NONE if no node is known.  Unused rows are NULL. */
-    NodeId **rows;
-    PastrySide sides[2];        /* 0: lower identifiers, 1: higher; sides[0].list owns the memory of both */
+    /* The first `rows` rows of the routing table, one after the other; owned.  A row has one entry per digit: a node,
+     * or NODE_NONE if no node is known.  The other rows are empty. */
+    NodeId *entries;
+    uint32_t rows, row_bytes;
+    PastrySide sides[2];        /* 0: lower identifiers, 1: higher; their lists directly follow this struct in memory */
     NodeId failed[PASTRY_FAILED];       /* nodes that failed since the last probes; pastry_learn() ignores them */
     NodeId contact;             /* node through which this node joins the overlay */
     uint64_t joining;           /* timer id for the next attempt to join */
@@ -28,6 +30,12 @@ typedef struct {
 
 /* Returns the number of rows in the routing table. */
 uint32_t pastry_rows(const PastryConfig *config);
+
+/* Returns an entry of the routing table; NODE_NONE if it is empty. */
+static inline NodeId pastry_entry(const PastryConfig *config, const PastryTable *table, uint32_t row, uint32_t digit)
+{
+    return row < table->rows ? table->entries[row << config->digit_bits | digit] : NODE_NONE;
+}
 
 /* Returns digit number `row` of an identifier. */
 uint32_t pastry_digit(const PastryConfig *config, uint64_t id, uint32_t row);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/memory.h"
 #include "protocol/tree/tree.h"
 
 enum { SINCE_MASK = (1 << TREE_NUMBER_BITS) - 1 };
@@ -160,6 +161,20 @@ static void stop(Node *self)
     g_free(state->more);
 }
 
+/* Prefetches the first tree.  Most events are heartbeats, answers to them and timeouts, which need only a part of it. */
+static unsigned fetch(const Upcoming *event)
+{
+    const TreeView *view = &((const TreeState *)event->state)->first;
+    int kind = event->message ? event->message->kind : -1, tag = event->message ? -1 : (int)event->tag;
+    line_fetch(&view->count);
+    if (kind != TREE_HEARTBEAT && tag != TREE_WATCH) memory_fetch(view->children, view->children ? 2 * CACHE_LINE : 0);
+    if (kind == TREE_ALIVE || tag == TREE_WATCH || tag == TREE_WATCH_CHILDREN) return 0;
+    line_fetch(view->path);
+    if (kind == TREE_HEARTBEAT) return 0;
+    memory_fetch(&view->streams, sizeof(TreeState) - offsetof(TreeView, streams));
+    return FETCH_SENDS | FETCH_NEIGHBORS;
+}
+
 /* Returns the next sibling of each node.  For the last child of a parent, this is the first child.  For an only child,
  * it is NODE_NONE. */
 static NodeId *siblings_of(const NodeId *parents, uint32_t nodes)
@@ -225,8 +240,8 @@ static double heap(const void *config, const RunSize *run) { return 400; }
 
 const Protocol tree_with_repair = {
     .variant = { .name = "tree", .summary = "a tree with repair", .config_size = sizeof(TreeConfig) },
-    .state_size = sizeof(TreeState), .pointers = 2, .shared_size = sizeof(TreeShared), .heap = heap,
+    .state_size = sizeof(TreeState), .shared_size = sizeof(TreeShared), .heap = heap,
     .fixed_overlay = true, .detects = true, .idle = idle, .copies = tree_copies, .counters = tree_counters,
     .prepare = prepare, .release = tree_release, .start = start, .publish = publish, .receive = receive, .timer = timer,
-    .stop = stop,
+    .stop = stop, .fetch = fetch,
 };

@@ -2,16 +2,19 @@
 /* The functions that a live overlay may call (overlay.h). */
 #include "world/live/live_overlay.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "core/compare.h"
 #include "core/memory.h"
 #include "world/availability.h"
 
 size_t live_state_size(const LiveOverlay *live, const void *config)
 {
-    enum { LINE = 64 };         /* states with lists are long, so each begins at a cache line */
-    if (!live->list_size) return (live->state_size + 7) / 8 * 8;
-    return (live->state_size + live->list_size(config) + LINE - 1) / LINE * LINE;
+    if (!live->list_size && !live->fetch) return (live->state_size + 7) / 8 * 8;
+    /* Each of these states begins at a cache line. */
+    size_t size = live->state_size + (live->list_size ? live->list_size(config) : 0);
+    return (size + CACHE_LINE - 1) / CACHE_LINE * CACHE_LINE;
 }
 
 void live_prepare(World *world)
@@ -116,27 +119,6 @@ NodeId overlay_contact(Node *self)
     }
 }
 
-void overlay_send(Node *self, NodeId to, const Message *message)
-{
-    Message marked = *message;
-    marked.flags = MESSAGE_OVERLAY;
-    node_send(self, to, &marked);
-}
-
-void overlay_send_each(Node *self, const NodeId *to, uint32_t count, const Message *message)
-{
-    Message marked = *message;
-    marked.flags = MESSAGE_OVERLAY;
-    node_send_each(self, to, count, &marked);
-}
-
-void overlay_send_connected(Node *self, NodeId to, const Message *message)
-{
-    Message marked = *message;
-    marked.flags = MESSAGE_OVERLAY | MESSAGE_CONNECTED;
-    node_send(self, to, &marked);
-}
-
 bool overlay_carried(const Message *message) { return !(message->flags & MESSAGE_OVERLAY); }
 void overlay_hold(Node *self, uint32_t publication) { node_hold(self, publication); }
 void overlay_release(Node *self, uint32_t publication) { node_release(self, publication); }
@@ -195,13 +177,7 @@ void view_reserve(View *view, uint32_t size)
 /* Returns the index of `other` in the list of neighbors, or the index at which to insert it. */
 static uint32_t view_find(const View *view, NodeId other)
 {
-    uint32_t low = 0, high = view->count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (view->links[middle].to < other) low = middle + 1;
-        else high = middle;
-    }
-    return low;
+    return list_place(view->links, view->count, to, other);
 }
 
 Link *live_link(const World *world, NodeId node, NodeId other)
@@ -273,4 +249,39 @@ bool overlay_neighbor_remove(Node *self, NodeId other)
     if (world->detector) world->detector->lose(self, other);
     if (world->protocol->neighbor_down && world->protocol_started) world->protocol->neighbor_down(self, other);
     return true;
+}
+
+static void nodes_sort(NodeId *nodes, uint32_t count)
+{
+    enum { FEW = 64 };                  /* up to about this number of nodes, insertion sort is faster than qsort() */
+    if (count > FEW) {
+        qsort(nodes, count, sizeof *nodes, compare_u32);
+        return;
+    }
+    for (uint32_t i = 1; i < count; i++) {
+        NodeId node = nodes[i];
+        uint32_t at = i;
+        for (; at > 0 && nodes[at - 1] > node; at--) nodes[at] = nodes[at - 1];
+        nodes[at] = node;
+    }
+}
+
+/* Usually only a few neighbors change, so only the new ones are sorted. */
+void overlay_neighbors_set(Node *self, NodeId *nodes, uint32_t count)
+{
+    enum { FEW = 256 };
+    const View *view = &self->world->live_nodes->views[self->id];
+    uint32_t degree = view->count, added = 0;
+    bool few[FEW];
+    g_autofree bool *many = degree > FEW ? g_new(bool, degree) : NULL;
+    bool *stays = memset(many ? many : few, 0, degree);
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t at = view_find(view, nodes[i]);
+        if (at < degree && view->links[at].to == nodes[i]) stays[at] = true;
+        else if (nodes[i] != self->id) nodes[added++] = nodes[i];
+    }
+    for (uint32_t i = 0, removed = 0; i < degree; i++)
+        if (!stays[i]) overlay_neighbor_remove(self, view->links[i - removed++].to);
+    nodes_sort(nodes, added);
+    for (uint32_t i = 0; i < added; i++) overlay_neighbor_add(self, nodes[i]);
 }

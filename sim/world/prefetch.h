@@ -1,0 +1,241 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Loads the memory of later events into the processor's cache.  Only the event loop in world.c includes this header.
+ *
+ * In a large run, the data of the next node is rarely in the cache.  But the engine knows the next events, so their
+ * memory can be loaded while earlier events are handled.  This takes four steps, because each step finds its addresses
+ * in the memory that the step before has loaded.  Nothing here changes a result.
+ *
+ * Load only what an event probably needs, and only a little at a time.  The processor drops requests if too many are
+ * in progress: to load the memory of 64 events at once was up to twice as slow.
+ */
+#pragma once
+#include "core/engine_front.h"
+#include "core/memory.h"
+#include "world/live/live_overlay.h"
+#include "world/transport/access.h"
+#include "world/transport/channel.h"
+
+/* The four steps.  Each number says how many events earlier the step is taken. */
+enum { AHEAD_CONTENT = 24, AHEAD_STATE = 17, AHEAD_LISTS = 11, AHEAD_LAST = 5, PLANS = 32 };
+
+enum { FETCH_MOST = 4 * CACHE_LINE };   /* at most this number of bytes of each state or list is prefetched */
+
+/* What a run prefetches. */
+typedef enum {
+    PREFETCH_NOTHING,           /* the nodes are so few that their data stays in the cache */
+    PREFETCH_LINKS,             /* the nodes have no state and no queues, as in a flood over a static overlay */
+    PREFETCH_ALL,
+} PrefetchMode;
+
+static PrefetchMode prefetch_mode(const World *world)
+{
+    if (world->nodes < engine_node_order_from / 8) return PREFETCH_NOTHING;
+    return world->graph && !world->state_size && !world->queued ? PREFETCH_LINKS : PREFETCH_ALL;
+}
+
+/* A part of the nodes that handles events: the protocol or the live overlay. */
+typedef struct {
+    const char *states;
+    size_t size;                /* bytes per state */
+    size_t first_bytes;         /* step 2 loads this number of bytes of the state */
+    unsigned (*fetch)(const Upcoming *event);
+    unsigned needs;             /* used instead of the result of fetch() if this function is NULL */
+    const NodeStreams *randoms;
+} Handler;
+
+/* What step 2 has found out about an event. */
+typedef struct {
+    const Handler *handler;     /* NULL: the event needs no further steps */
+    bool both;                  /* true if the protocol handles the event, and needs the state of the overlay, too */
+    bool message;               /* true if a message arrives */
+    uint8_t needs;              /* the result of fetch() in step 3 */
+    uint32_t tag;               /* tag of the timer */
+} FetchPlan;
+
+typedef struct {
+    const World *world;
+    const uint32_t *first;      /* index of each node's first link; NULL if the overlay has no graph */
+    const Link *links;
+    const View *views;          /* NULL if the overlay is static */
+    const NodeLoad *load;
+    Handler protocol, overlay;
+    bool begun;                 /* true if `plans` is valid */
+    FetchPlan plans[PLANS];     /* plans[i % PLANS] belongs to event number i of the current bucket */
+} Prefetch;
+
+static Handler handler_of(const char *states, size_t size, unsigned (*fetch)(const Upcoming *), const NodeStreams *randoms)
+{
+    return (Handler){ .states = states, .size = size, .first_bytes = MIN(size, fetch ? 1 : FETCH_MOST - CACHE_LINE + 1),
+                      .fetch = fetch, .needs = FETCH_SENDS | FETCH_NEIGHBORS, .randoms = randoms };
+}
+
+static void prefetch_init(Prefetch *prefetch, const World *world)
+{
+    const Graph *graph = world->graph;
+    const LiveNodes *live = world->live_nodes;
+    prefetch->world = world;
+    prefetch->first = graph ? graph->first : NULL;
+    prefetch->links = graph ? graph->links : NULL;
+    prefetch->views = live ? live->views : NULL;
+    prefetch->load = world->load;
+    prefetch->begun = false;
+    prefetch->protocol = handler_of(world->states, world->state_size, world->protocol->fetch, &world->randoms);
+    if (!live) return;
+    prefetch->overlay = handler_of(live->states, live->state_size, world->live->fetch, &live->randoms);
+    prefetch->overlay.needs |= FETCH_RANDOM;
+}
+
+static inline FetchPlan *plan_of(Prefetch *prefetch, const Pending *event)
+{
+    return &prefetch->plans[(uintptr_t)event / sizeof *event % PLANS];
+}
+
+/* Step 1: the message or timer of the event, and the position of the node's links. */
+static inline void content_fetch(const Prefetch *prefetch, const Pending *event)
+{
+    const World *world = prefetch->world;
+    uintptr_t body = (uintptr_t)world->bodies.list + event->word * sizeof(Body);
+    uintptr_t timer = (uintptr_t)engine_timer_slots(world->engine) + event->word * sizeof(Slot);
+    uintptr_t is_timer = -(uintptr_t)(pending_class(event) == EVENT_TIMER);     /* all bits: no branch is needed */
+    line_fetch((const void *)((timer & is_timer) | (body & ~is_timer)));
+    line_fetch((const void *)((body + sizeof(Body) - 1) & ~is_timer));
+    if (prefetch->first) line_fetch(&prefetch->first[event->to]);
+}
+
+static inline FetchPlan timer_plan(const Prefetch *prefetch, const Pending *event)
+{
+    const World *world = prefetch->world;
+    const Slot *timer = &engine_timer_slots(world->engine)[event->word];
+    uint32_t owner = timer->tag >> TIMER_OWNER_SHIFT;
+    if (world->incarnations) line_fetch(&world->incarnations[event->to]);
+    if (owner > TIMER_OVERLAY || !timer_is_pending(timer)) return (FetchPlan){ 0 };
+    return (FetchPlan){ .handler = owner == TIMER_OVERLAY ? &prefetch->overlay : &prefetch->protocol,
+                        .tag = timer->tag % (1u << TIMER_OWNER_SHIFT) };
+}
+
+static inline FetchPlan message_plan(const Prefetch *prefetch, const Pending *event)
+{
+    const World *world = prefetch->world;
+    const Message *message = &world->bodies.list[event->word].message;
+    if (G_UNLIKELY(message->flags & (MESSAGE_DETECTOR | MESSAGE_IPC | MESSAGE_RESET | MESSAGE_JUNK))) return (FetchPlan){ 0 };
+    line_fetch(message->data);
+    line_fetch((const void *)((uintptr_t)message->data + MIN(message->data_size, CACHE_LINE)));
+    if (prefetch->views && world->network->fetch) world->network->fetch(world->network_state, event->from);
+    bool own = message->flags & MESSAGE_OVERLAY, asks = message->flags & MESSAGE_ROUTED || world->protocol->clustered;
+    return (FetchPlan){ .handler = own ? &prefetch->overlay : &prefetch->protocol, .message = true, .both = asks && !own };
+}
+
+static inline void state_fetch(const Handler *handler, NodeId node)
+{
+    memory_fetch(handler->states + node * handler->size, handler->first_bytes);
+}
+
+/* Step 2: the state of the node, and the data of the message. */
+static inline __attribute__((always_inline)) void states_fetch(Prefetch *prefetch, const Pending *event)
+{
+    const World *world = prefetch->world;
+    FetchPlan *plan = plan_of(prefetch, event);
+    if (pending_class(event) == EVENT_MESSAGE && event->from != event->to) *plan = message_plan(prefetch, event);
+    else *plan = pending_class(event) == EVENT_TIMER ? timer_plan(prefetch, event) : (FetchPlan){ 0 };
+    if (!plan->handler) return;
+    state_fetch(plan->handler, event->to);
+    if (plan->both) state_fetch(&prefetch->overlay, event->to);
+    if (prefetch->views && world->network->fetch) world->network->fetch(world->network_state, event->to);
+}
+
+/* Calls fetch() of a protocol or overlay, if it has this function.  Returns what else the event needs. */
+static inline unsigned handler_ask(Prefetch *prefetch, const Handler *handler, const Pending *event, bool again)
+{
+    if (!handler->fetch) return handler->needs;
+    const FetchPlan *plan = plan_of(prefetch, event);
+    return handler->fetch(&(Upcoming){
+        .state = handler->states + event->to * handler->size, .node = event->to, .from = event->from, .again = again,
+        .message = plan->message ? &prefetch->world->bodies.list[event->word].message : NULL, .tag = plan->tag,
+    });
+}
+
+/* Step 3: the memory to which the state points, and what the node needs to send messages. */
+static inline __attribute__((always_inline)) void lists_fetch(Prefetch *prefetch, const Pending *event)
+{
+    FetchPlan *plan = plan_of(prefetch, event);
+    const Handler *handler = plan->handler;
+    NodeId node = event->to;
+    if (!handler) return;
+    if (plan->both) handler_ask(prefetch, &prefetch->overlay, event, false);
+    unsigned needs = plan->needs = (uint8_t)handler_ask(prefetch, handler, event, false);
+    if (needs & FETCH_SENDS) line_fetch(&prefetch->load[node]);
+    if (needs & FETCH_RANDOM && handler->randoms->list) line_fetch(&handler->randoms->list[node]);
+    if (!(needs & FETCH_NEIGHBORS)) return;
+    if (prefetch->views) line_fetch(&prefetch->views[node]);
+    if (!prefetch->first) return;
+    const uint32_t *first = &prefetch->first[node];
+    memory_fetch(&prefetch->links[first[0]], MIN((first[1] - first[0]) * sizeof(Link), FETCH_MOST));
+}
+
+/* Step 4: the memory to which the lists of step 3 point. */
+static inline void last_fetch(Prefetch *prefetch, const Pending *event)
+{
+    const FetchPlan *plan = plan_of(prefetch, event);
+    if (plan->needs & FETCH_AGAIN) handler_ask(prefetch, plan->handler, event, true);
+    if (!prefetch->views || !(plan->needs & FETCH_NEIGHBORS)) return;
+    const View *view = &prefetch->views[event->to];
+    if (view->size > VIEW_FEW) memory_fetch(view->links, MIN(view->count * sizeof(Link), FETCH_MOST));
+}
+
+/* Steps 2 to 4 for the queues (stations) of the nodes, and for the messages that wait there. */
+static void stations_fetch(const World *world, const Pending *first, const Pending *second, const Pending *next)
+{
+    const Random *randoms = world->channel->randoms.list;
+    const Waiting *waiting = world->access->waiting.list;
+    if (randoms && first) line_fetch(&randoms[first->to]);
+    if (second) line_fetch(&world->load[second->to]);
+    if (second && world->graph) line_fetch(&world->graph->links[world->graph->first[second->to]]);
+    for (int s = STAGE_SHAPER; s <= STAGE_DOWNLOAD; s++) {
+        const Station *stations = world->access->stages[s].stations;
+        if (!stations) continue;
+        if (first) line_fetch(&stations[first->to]);
+        if (second && stations[second->to].head) {
+            line_fetch(&waiting[stations[second->to].head - 1]);
+            line_fetch(&waiting[stations[second->to].tail - 1]);
+        }
+        if (next && stations[next->to].head) {
+            uint32_t waits = waiting[stations[next->to].head - 1].next;
+            if (waits) line_fetch(&waiting[waits - 1]);
+        }
+    }
+}
+
+/* Takes the first steps for the first events of a bucket.  These events were not known earlier. */
+static G_GNUC_NO_INLINE void prefetch_begin(Prefetch *prefetch)
+{
+    const Engine *engine = prefetch->world->engine;
+    const Pending *event;
+    for (uint32_t i = 0; i < AHEAD_CONTENT && (event = engine_ahead(engine, i)); i++) content_fetch(prefetch, event);
+    for (uint32_t i = 0; i < AHEAD_STATE && (event = engine_ahead(engine, i)); i++) states_fetch(prefetch, event);
+    for (uint32_t i = 0; i < AHEAD_LISTS && (event = engine_ahead(engine, i)); i++) lists_fetch(prefetch, event);
+    prefetch->begun = true;
+}
+
+/* PREFETCH_LINKS: call this before each event is handled. */
+static inline void prefetch_links(const Engine *engine, const Graph *graph, const NodeLoad *load)
+{
+    const Pending *first = engine_ahead(engine, AHEAD_CONTENT), *second = engine_ahead(engine, AHEAD_LISTS);
+    if (first) line_fetch(&graph->first[first->to]);
+    if (!second) return;
+    line_fetch(&graph->links[graph->first[second->to]]);
+    line_fetch(&load[second->to]);
+}
+
+/* PREFETCH_ALL: takes each step for one later event.  Call this before each event is handled. */
+static inline void prefetch_step(Prefetch *prefetch)
+{
+    const World *world = prefetch->world;
+    const Pending *first = engine_ahead(world->engine, AHEAD_CONTENT), *third = engine_ahead(world->engine, AHEAD_LISTS);
+    const Pending *second = engine_ahead(world->engine, AHEAD_STATE), *last = engine_ahead(world->engine, AHEAD_LAST);
+    if (G_UNLIKELY(engine_bucket_begins(world->engine) || !prefetch->begun)) prefetch_begin(prefetch);
+    if (first) content_fetch(prefetch, first);
+    if (second) states_fetch(prefetch, second);
+    if (third) lists_fetch(prefetch, third);
+    if (last) last_fetch(prefetch, last);
+    if (G_UNLIKELY(world->queued)) stations_fetch(world, second, third, last);
+}
