@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "core/memory.h"
-
 /* Number of chunks per allocation.  The first allocation has SLAB_FIRST chunks, and each further one twice as many, up
  * to SLAB_MOST.  So small runs need little memory. */
 enum { SLAB_FIRST = 32, SLAB_MOST = 512 };
@@ -43,13 +41,15 @@ static inline Chunk *chunk_done(Calendar *calendar, Chunk *chunk)
     return next;
 }
 
-G_GNUC_NO_INLINE void calendar_extend(Calendar *calendar, List *list)
+static void list_extend(Calendar *calendar, List *list)
 {
     if (!calendar->free_chunks) slab_add(calendar);
     Chunk *chunk = calendar->free_chunks;
     calendar->free_chunks = chunk->next;
+    memory_fetch(calendar->free_chunks, 4 * CACHE_LINE);
     chunk->next = NULL;
     if (list->head) {
+        list->earlier += list->count;
         list->tail->count = list->count;
         list->tail->next = chunk;
     } else {
@@ -59,7 +59,15 @@ G_GNUC_NO_INLINE void calendar_extend(Calendar *calendar, List *list)
     list->count = 0;
 }
 
-static const List empty = { NULL, NULL, NEAR_IN_CHUNK };
+G_GNUC_NO_INLINE void calendar_extend(Calendar *calendar, uint32_t slot)
+{
+    list_extend(calendar, &calendar->near[slot]);
+    calendar->near_used[slot / 64] |= 1ull << slot % 64;
+}
+
+static const List empty = { NULL, NULL, NEAR_IN_CHUNK, 0 };
+
+static uint32_t list_count(const List *list) { return list->head ? list->earlier + list->count : 0; }
 
 /* The number of events in a chunk of the list. */
 static inline uint32_t chunk_count(const List *list, const Chunk *chunk)
@@ -93,9 +101,10 @@ static SimTime last_before(__int128 bucket, uint32_t width_bits)
     return start > INT64_MAX ? INT64_MAX : (SimTime)start - 1;
 }
 
-/* Updates `late_last` and `near_last` after a change of the current bucket or block. */
+/* Updates `late_last`, `near_last` and `width_mask`.  Call it when the width, the current bucket or the block changes. */
 static void limits_set(Calendar *calendar)
 {
+    calendar->width_mask = (1u << calendar->width_bits) - 1;
     calendar->late_last = last_before((__int128)calendar->bucket + 1, calendar->width_bits);
     calendar->near_last = last_before((__int128)(calendar->block_near + 1) * BUCKETS, calendar->width_bits);
 }
@@ -117,7 +126,7 @@ void calendar_clear(Calendar *calendar)
 
 static void far_append(Calendar *calendar, List *list, Far event)
 {
-    if (list->count >= FAR_IN_CHUNK) calendar_extend(calendar, list);
+    if (list->count >= FAR_IN_CHUNK) list_extend(calendar, list);
     list->tail->far[list->count++] = event;
 }
 
@@ -204,11 +213,7 @@ int64_t calendar_next(const Calendar *calendar)
 
 bool calendar_is_busy(const Calendar *calendar, uint32_t events)
 {
-    if (calendar->near_count < events) return false;
-    const List *list = &calendar->near[first_near_bucket(calendar) & (2 * BUCKETS - 1)];
-    uint32_t count = 0;
-    for (const Chunk *chunk = list->head; chunk && count < events; chunk = chunk->next) count += chunk_count(list, chunk);
-    return count >= events;
+    return calendar->near_count >= events && calendar_count(calendar, first_near_bucket(calendar)) >= events;
 }
 
 int64_t calendar_first(Calendar *calendar, SimTime end)
@@ -224,10 +229,7 @@ int64_t calendar_first(Calendar *calendar, SimTime end)
 
 uint32_t calendar_count(const Calendar *calendar, int64_t bucket)
 {
-    uint32_t count = 0;
-    const List *list = &calendar->near[bucket & (2 * BUCKETS - 1)];
-    for (const Chunk *chunk = list->head; chunk; chunk = chunk->next) count += chunk_count(list, chunk);
-    return count;
+    return list_count(&calendar->near[bucket & (2 * BUCKETS - 1)]);
 }
 
 bool calendar_is_wide(const Calendar *calendar, SimTime first, SimTime last)
@@ -244,7 +246,7 @@ List calendar_detach(Calendar *calendar, int64_t bucket)
     uint32_t slot = (uint32_t)bucket & (2 * BUCKETS - 1);
     uint64_t bit = 1ull << slot % 64;
     List list = list_take(&calendar->near[slot]);
-    for (const Chunk *chunk = list.head; chunk; chunk = chunk->next) calendar->near_count -= chunk->count;
+    calendar->near_count -= list_count(&list);
     calendar->near_used[slot / 64] &= ~bit;
     calendar->near_wide[slot / 64] &= ~bit;
     calendar->bucket = bucket;
@@ -254,21 +256,21 @@ List calendar_detach(Calendar *calendar, int64_t bucket)
 
 void calendar_recycle(Calendar *calendar, List *events)
 {
-    for (Chunk *chunk = events->head; chunk; ) chunk = chunk_done(calendar, chunk);
+    if (events->head) {
+        events->tail->next = calendar->free_chunks;
+        calendar->free_chunks = events->head;
+    }
     *events = empty;
 }
 
-bool calendar_take(Calendar *calendar, int64_t bucket, Pending *out)
+void calendar_take(Calendar *calendar, int64_t bucket, Pending *out)
 {
-    uint32_t slot = (uint32_t)bucket & (2 * BUCKETS - 1);
-    bool wide = calendar->near_wide[slot / 64] >> slot % 64 & 1;
     List list = calendar_detach(calendar, bucket);
     for (const Chunk *chunk = list.head; chunk; chunk = chunk->next) {
         memcpy(out, chunk->near, chunk->count * sizeof(Pending));
         out += chunk->count;
     }
     calendar_recycle(calendar, &list);
-    return wide;
 }
 
 /* Returns the number of the bucket that is stored at index `slot` of the near ring. */

@@ -44,6 +44,9 @@
         low_ + (left_ && (list)[low_].member < (value)); \
     })
 
+/* For short functions of the event loop that must be inlined, even if they have several callers. */
+#define ALWAYS_INLINE inline __attribute__((always_inline))
+
 enum { CACHE_LINE = 64 };       /* size of a cache line, bytes */
 
 /* Starts to load one cache line, and does not wait for it.  The address need not be valid. */

@@ -58,9 +58,9 @@ typedef struct {
     uint64_t *lazy;             /* one bit per neighbor: 1 if lazy; NULL: the bits are in `few` */
     uint64_t few;
     Missing *missing;           /* announcements of missing publications, oldest first */
-    Waiting *waiting;
     uint32_t degree;            /* number of neighbors for which `lazy` has space */
     uint32_t missing_count, missing_capacity, waiting_count, waiting_capacity;
+    Waiting *waiting;
 } State;
 
 static uint64_t *lazy_bits(State *state) { return state->lazy ? state->lazy : &state->few; }
@@ -293,7 +293,6 @@ static unsigned fetch(const Upcoming *event)
     const State *state = event->state;
     const Message *message = event->message;
     if (message && message->kind == PRUNE) return FETCH_NEIGHBORS;
-    line_fetch(&state->missing_count);
     line_fetch(state->missing);
     if (message && message->kind == IHAVE) return 0;
     line_fetch(state->held.list);

@@ -28,11 +28,14 @@ typedef struct {
 void bodies_grow(Bodies *bodies);
 void bodies_clear(Bodies *bodies);
 
+/* Compares the members one by one.  Otherwise gcc would write `b` to memory and read several members at once, and the
+ * processor would wait until all earlier writes are complete. */
 static inline bool message_equal(const Message *a, const Message *b)
 {
-    return a->word == b->word && a->publication == b->publication && a->size == b->size && a->hops == b->hops &&
-           a->kind == b->kind && a->flags == b->flags && a->data_size == b->data_size && !a->data == !b->data &&
-           (!a->data || memcmp(a->data, b->data, a->data_size) == 0);
+    uint32_t small = (uint32_t)((a->hops ^ b->hops) + (a->kind ^ b->kind) + (a->flags ^ b->flags));
+    uint32_t large = (a->publication ^ b->publication) | (a->size ^ b->size) | (a->data_size ^ b->data_size);
+    if ((a->word ^ b->word) | small | large) return false;
+    return a->data && b->data ? memcmp(a->data, b->data, a->data_size) == 0 : a->data == b->data;
 }
 
 /* Returns the index of a body that contains `message`.  If an equal message was sent recently, this is its body.

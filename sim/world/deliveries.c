@@ -2,8 +2,10 @@
 #include "world/deliveries.h"
 
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "core/memory.h"
 #include "world/availability.h"
 #include "world/coding.h"
 #include "world/recorder.h"
@@ -13,7 +15,7 @@
 Deliveries *deliveries_part(const World *world, const PublicationState *publication)
 {
     Deliveries **cell = &world->parts->cells[publication->workload * world->group_count + publication->public.group];
-    if (!*cell) *cell = g_new0(Deliveries, 1);
+    if (!*cell) *cell = own_lines_new(sizeof **cell);
     return *cell;
 }
 
@@ -40,7 +42,7 @@ void deliveries_free(World *world)
     if (!parts) return;
     for (size_t i = 0; i < (size_t)parts->workloads * world->group_count; i++) {
         if (parts->cells[i]) clear(parts->cells[i]);
-        g_free(parts->cells[i]);
+        free(parts->cells[i]);
     }
     for (uint32_t c = 0; parts->classes && c < world->scenario->network.class_count; c++) clear(&parts->classes[c]);
     clear(&world->seen.all);
@@ -84,7 +86,7 @@ typedef struct {
     bool overtaken;             /* the node has already received a later publication of the same source */
 } Delivery;
 
-static void delivery_add(World *world, Deliveries *part, const Publication *publication, const Delivery *delivery)
+static ALWAYS_INLINE void delivery_add(World *world, Deliveries *part, const Publication *publication, const Delivery *delivery)
 {
     part->deliveries++;
     part->delivered += delivery->expected;
@@ -134,7 +136,7 @@ static void count(World *world, PublicationState *publication, NodeId node, cons
     else if (delivery.expected) histogram_add(&publication->latency[1], (uint64_t)delivery.latency);
     delivery_add(world, publication->part, &publication->public, &delivery);
     if (G_UNLIKELY(world->class_of != NULL)) class_add(world, &publication->public, &delivery);
-    recording_delivery(world, publication, node, message->hops);
+    if (world->real || world->recording.deliveries) recording_delivery(world, publication, node, message->hops);
 }
 
 /* Delivers a publication that the node has not received since its last start. */

@@ -36,7 +36,7 @@ void class_count_sent(World *world, NodeId from, const Message *message, int cop
 void class_count_arrived(World *world, NodeId to, const PublicationState *publication, bool duplicate);
 
 /* Counts the copies of a message that a node sends.  If `copies` is -1, it removes a copy that was counted before. */
-static inline void count_sent(World *world, NodeId from, const Message *message, int copies)
+static ALWAYS_INLINE void count_sent(World *world, NodeId from, const Message *message, int copies)
 {
     uint32_t payload = message->flags & MESSAGE_PAYLOAD;
     uint64_t bytes = (uint64_t)copies * (message->size + world->scenario->network.header);

@@ -2,11 +2,10 @@
 #include "world/mail.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "core/memory.h"
+#include "world/ignored.h"
 #include "world/publications.h"
-#include "world/shard.h"
 
 void mail_init(Mail *mail, uint32_t width_bits)
 {
@@ -28,64 +27,116 @@ SimTime mail_next(const Mail *mail)
     return bucket < 0 ? SIM_NEVER : bucket << mail->calendar->width_bits;
 }
 
-void mail_post(Mail *mail, SimTime until)
+void mail_post(const World *sender, Mail *mail, SimTime until)
 {
     mail->bucket = calendar_first(mail->calendar, until);
-    if (mail->bucket >= 0) mail->posted = calendar_detach(mail->calendar, mail->bucket);
+    if (mail->bucket < 0) return;
+    mail->posted = calendar_detach(mail->calendar, mail->bucket);
+    mail->bodies = sender->bodies.list;
+    if (mail->body_room == sender->bodies.size) return;
+    g_free(mail->letter_of);
+    mail->letter_of = g_new0(uint32_t, mail->body_room = sender->bodies.size);
 }
 
-static G_GNUC_NO_INLINE uint32_t letter_add(World *reader, const World *sender, Mail *mail, uint32_t body)
+/* One call of mail_read(). */
+typedef struct {
+    World *reader;
+    Mail *mail;
+    bool removes;               /* true if ignored copies (ignored.h) are removed */
+} Reading;
+
+/* Copies a body of the sender to the reader.  Returns the index of its letter. */
+static G_GNUC_NO_INLINE uint32_t letter_add(const Reading *reading, uint32_t body)
 {
-    if (body >= mail->body_room) {
-        uint32_t room = MAX(body + 1, 2 * mail->body_room);
-        mail->letter_of = g_renew(uint32_t, mail->letter_of, room);
-        memset(mail->letter_of + mail->body_room, 0, (room - mail->body_room) * sizeof(uint32_t));
-        mail->body_room = room;
-    }
-    const Message *message = &sender->shard->posted[body].message;
+    World *reader = reading->reader;
+    Mail *mail = reading->mail;
+    const Message *message = &reading->mail->bodies[body].message;
     bool fresh;
-    list_grow(mail->letters, mail->letter_count, mail->letter_room);
-    mail->letters[mail->letter_count] = (Letter){ body, bodies_find(&reader->bodies, message, &fresh), 0 };
+    Letter letter = { .sent = body, .received = bodies_find(&reader->bodies, message, &fresh) };
+    reader->bodies.list[letter.received].copies++;              /* keeps the body until letters_close() */
     if (fresh && message->publication != PUBLICATION_NONE) publication_use(reader, message->publication);
+    if (reading->removes && is_publication(message)) letter.ignoring = reader->publications[message->publication].seen;
+    list_grow(mail->letters, mail->letter_count, mail->letter_room);
+    mail->letters[mail->letter_count] = letter;
     return mail->letter_of[body] = mail->letter_count++;
 }
 
-/* Converts an event from the sending thread for the receiving thread, `reader`: replaces the sender's index of the
- * message body by the reader's index. */
-static inline Pending event_received(World *reader, const World *sender, Mail *mail, Pending event)
+/* Prefetches the bodies of later messages.  On live overlays, nearly every message has its own body. */
+static inline void bodies_fetch(const Reading *reading, const Chunk *chunk, uint32_t i)
 {
-    uint32_t letter = event.word < mail->body_room ? mail->letter_of[event.word] : UINT32_MAX;
-    if (G_UNLIKELY(letter >= mail->letter_count || mail->letters[letter].sent != event.word))
-        letter = letter_add(reader, sender, mail, event.word);
-    mail->letters[letter].copies++;
-    event.word = mail->letters[letter].received;
-    reader->bodies.list[event.word].copies++;
-    return event;
+    enum { BODY_AHEAD = 16, DATA_AHEAD = 8 };
+    if (i + DATA_AHEAD < chunk->count) line_fetch(reading->mail->bodies[chunk->near[i + DATA_AHEAD].word].message.data);
+    if (i + BODY_AHEAD >= chunk->count) return;
+    uint32_t body = chunk->near[i + BODY_AHEAD].word;
+    memory_fetch(&reading->mail->bodies[body], sizeof(Body));
+    line_fetch(&reading->mail->letter_of[body]);
 }
 
-void mail_read(World *reader, const World *sender, Mail *mail, SimTime until)
+/* Adds the messages of a chunk to the engine of the reader, except ignored copies. */
+static void chunk_read(const Reading *reading, const Chunk *chunk, bool fetches)
 {
-    if (!mail->posted.head) return;
-    uint32_t width_bits = mail->calendar->width_bits;
-    SimTime start = mail->bucket << width_bits;
-    bool removes = can_remove_ignored(reader) && !reader->incarnations && until - start == (1ll << width_bits) - 1 &&
-                   !calendar_is_wide(reader->calendar, start, until);
-    for (const Chunk *chunk = mail->posted.head; chunk; chunk = chunk->next) {
-        Pending events[NEAR_IN_CHUNK];
-        uint32_t count = chunk->count;
-        for (uint32_t i = 0; i < count; i++) events[i] = event_received(reader, sender, mail, chunk->near[i]);
-        if (removes) count = ignored_remove(reader, events, count);
-        for (const Pending *event = events; event < events + count; event++)
-            world_at(reader, start + (event->key >> KEY_CLASS_BITS), EVENT_MESSAGE, event->to, event->from, event->word);
+    Mail *mail = reading->mail;
+    Pending kept[NEAR_IN_CHUNK];        /* in these events, `word` is the index of the letter */
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < chunk->count; i++) {
+        const Pending *event = &chunk->near[i];
+        chunk_fetch_next(chunk, i);
+        if (fetches) bodies_fetch(reading, chunk, i);
+        uint32_t at = mail->letter_of[event->word];
+        if (G_UNLIKELY(at >= mail->letter_count || mail->letters[at].sent != event->word))
+            at = letter_add(reading, event->word);
+        Letter *letter = &mail->letters[at];
+        letter->copies++;
+        kept[count] = *event;
+        kept[count].word = at;
+        count += !letter->ignoring || !bit_get(letter->ignoring, event->to);
     }
+    SimTime start = mail->bucket << mail->calendar->width_bits;
+    for (const Pending *event = kept; event < kept + count; event++) {
+        Letter *letter = &mail->letters[event->word];
+        letter->kept++;
+        world_at(reading->reader, start + (event->key >> KEY_CLASS_BITS), EVENT_MESSAGE, event->to, event->from,
+                 letter->received);
+    }
+}
+
+/* Counts the messages of all letters: the kept ones as copies in flight, the others as ignored copies. */
+static void letters_close(World *reader, const Mail *mail)
+{
+    for (const Letter *letter = mail->letters; letter < mail->letters + mail->letter_count; letter++) {
+        Body *body = &reader->bodies.list[letter->received];
+        if (letter->ignoring) ignored_count(reader, body->message.publication, letter->copies - letter->kept);
+        body->copies += letter->kept;
+        copy_end(reader, letter->received);
+    }
+}
+
+void mail_read(World *reader, Mail *mail, SimTime until)
+{
+    enum { MANY_LETTERS = NEAR_IN_CHUNK / 8 };
+    if (!mail->posted.head) return;
+    SimTime start = mail->bucket << mail->calendar->width_bits;
+    bool whole = until - start == mail->calendar->width_mask && !calendar_is_wide(reader->calendar, start, until);
+    Reading reading = { reader, mail, whole && ignored_can_remove(reader) && !reader->incarnations };
+    uint32_t added = MANY_LETTERS;      /* number of letters that the previous chunk added */
+    for (const Chunk *chunk = mail->posted.head; chunk; chunk = chunk->next) {
+        uint32_t before = mail->letter_count;
+        chunk_read(&reading, chunk, added >= MANY_LETTERS);
+        added = mail->letter_count - before;
+    }
+    letters_close(reader, mail);
 }
 
 void mail_end(World *sender, Mail *mail)
 {
+    enum { AHEAD = 16 };
+    Body *bodies = sender->bodies.list;
     for (uint32_t i = 0; i < mail->letter_count; i++) {
         const Letter *letter = &mail->letters[i];
-        sender->bodies.list[letter->sent].copies -= letter->copies;
-        if (!sender->bodies.list[letter->sent].copies) body_end(sender, letter->sent);
+        if (i + AHEAD < mail->letter_count) memory_fetch(&bodies[letter[AHEAD].sent], sizeof(Body));
+        if (i + AHEAD / 2 < mail->letter_count) line_fetch(bodies[letter[AHEAD / 2].sent].message.data);
+        bodies[letter->sent].copies -= letter->copies;
+        if (!bodies[letter->sent].copies) body_end(sender, letter->sent);
     }
     mail->letter_count = 0;
     calendar_recycle(mail->calendar, &mail->posted);

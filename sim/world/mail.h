@@ -8,15 +8,20 @@
 #pragma once
 #include "world/world_private.h"
 
-/* A message body that the reader has copied.  `sent` is the index of the body at the sender.  `received` is the index
- * of its copy at the reader.  `copies` is the number of posted messages with this body. */
-typedef struct { uint32_t sent, received, copies; } Letter;
+/* A message body that the reader has copied. */
+typedef struct {
+    uint32_t sent, received;    /* index of the body at the sender, and of its copy at the reader */
+    uint32_t copies;            /* number of posted messages with this body */
+    uint32_t kept;              /* number of these messages that the reader has added to its engine */
+    const uint64_t *ignoring;   /* one bit per node: set if the node ignores the message; NULL: no message is removed */
+} Letter;
 
 /* The messages from one shard to another one. */
 typedef struct {
-    Calendar *calendar;
+    _Alignas(2 * CACHE_LINE) Calendar *calendar;        /* the alignment keeps the data of different readers apart */
     List posted;                /* the messages that arrive in the current window */
     int64_t bucket;             /* number of the bucket of `calendar` from which `posted` was taken */
+    const Body *bodies;         /* the bodies of the sender when it posted the messages */
     Letter *letters;
     uint32_t letter_count, letter_room;
     uint32_t *letter_of;        /* for each message body of the sender: index of its letter in `letters`.
@@ -32,6 +37,6 @@ SimTime mail_next(const Mail *mail);
 
 /* The three steps in which threads exchange messages.  Every thread must finish a step before any thread begins the
  * next one. */
-void mail_post(Mail *mail, SimTime until);              /* the sender posts the messages that arrive up to `until` */
-void mail_read(World *reader, const World *sender, Mail *mail, SimTime until);
-void mail_end(World *sender, Mail *mail);               /* the sender frees the messages that were read */
+void mail_post(const World *sender, Mail *mail, SimTime until);     /* posts the messages that arrive up to `until` */
+void mail_read(World *reader, Mail *mail, SimTime until);
+void mail_end(World *sender, Mail *mail);                           /* frees the messages that were read */

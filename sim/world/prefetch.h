@@ -131,7 +131,7 @@ static inline void state_fetch(const Handler *handler, NodeId node)
 }
 
 /* Step 2: the state of the node, and the data of the message. */
-static inline __attribute__((always_inline)) void states_fetch(Prefetch *prefetch, const Pending *event)
+static ALWAYS_INLINE void states_fetch(Prefetch *prefetch, const Pending *event)
 {
     const World *world = prefetch->world;
     FetchPlan *plan = plan_of(prefetch, event);
@@ -155,7 +155,7 @@ static inline unsigned handler_ask(Prefetch *prefetch, const Handler *handler, c
 }
 
 /* Step 3: the memory to which the state points, and what the node needs to send messages. */
-static inline __attribute__((always_inline)) void lists_fetch(Prefetch *prefetch, const Pending *event)
+static ALWAYS_INLINE void lists_fetch(Prefetch *prefetch, const Pending *event)
 {
     FetchPlan *plan = plan_of(prefetch, event);
     const Handler *handler = plan->handler;
@@ -167,6 +167,7 @@ static inline __attribute__((always_inline)) void lists_fetch(Prefetch *prefetch
     if (needs & FETCH_RANDOM && handler->randoms->list) line_fetch(&handler->randoms->list[node]);
     if (!(needs & FETCH_NEIGHBORS)) return;
     if (prefetch->views) line_fetch(&prefetch->views[node]);
+    if (prefetch->world->protocol->neighbor_up) line_fetch(prefetch->protocol.states + node * prefetch->protocol.size);
     if (!prefetch->first) return;
     const uint32_t *first = &prefetch->first[node];
     memory_fetch(&prefetch->links[first[0]], MIN((first[1] - first[0]) * sizeof(Link), FETCH_MOST));

@@ -17,16 +17,22 @@
 #include "world/transport/least_latency.h"
 #include "world/transport/pair_table.h"
 
-enum { BLOCK_BITS_LEAST = 6, BLOCK_BITS_MOST = 12, BLOCKS_EACH = 8 };
+/* Chooses the size of the blocks.  Many blocks divide the work evenly.  But with small blocks, threads often write to
+ * the same cache lines. */
+static uint32_t block_bits_of(uint32_t nodes, uint32_t threads)
+{
+    enum { BITS_LEAST = 6, BITS_LARGE = 12, FEW_EACH = 8, MANY_EACH = 32 };
+    uint32_t bits = BITS_LEAST;
+    while (nodes >> bits > threads * (bits < BITS_LARGE ? FEW_EACH : MANY_EACH)) bits++;
+    return bits;
+}
 
 static Division *division_new(const World *world, uint32_t count)
 {
     Division *division = g_new0(Division, 1);
     uint32_t nodes = world->nodes, least_bits = 63 - (uint32_t)__builtin_clzll((uint64_t)least_latency(world));
     division->window_bits = MIN(least_bits, WIDTH_BITS_MOST);
-    uint32_t bits = BLOCK_BITS_LEAST;
-    while (bits < BLOCK_BITS_MOST && nodes >> bits > count * BLOCKS_EACH) bits++;
-    uint32_t blocks = ((nodes - 1) >> bits) + 1;
+    uint32_t bits = block_bits_of(nodes, count), blocks = ((nodes - 1) >> bits) + 1;
     division->count = count = MIN(count, blocks);
     division->block_bits = bits;
     division->shard_of = g_new(uint8_t, blocks);
@@ -62,7 +68,7 @@ static Channel *channel_new(const World *world)
 
 static Access *access_new(const World *world)
 {
-    Access *access = g_memdup2(world->access, sizeof *access);
+    Access *access = memcpy(own_lines_new(sizeof *access), world->access, sizeof *access);
     access->waiting = (WaitingPool){ 0 };
     return access;
 }
@@ -71,7 +77,7 @@ static Access *access_new(const World *world)
 static void forget(PublicationState *own)
 {
     for (int i = 0; own->latency && i < 2; i++) histogram_clear(&own->latency[i]);
-    g_clear_pointer(&own->latency, g_free);
+    g_clear_pointer(&own->latency, free);
     own->seen = own->had = NULL;
     own->evaluated = true;
 }
@@ -79,31 +85,41 @@ static void forget(PublicationState *own)
 static Shard *shard_new(const World *world, uint32_t index)
 {
     uint32_t count = world->division->count;
-    Shard *shard = g_new0(Shard, 1);
+    Shard *shard = own_lines_new(sizeof *shard);
     shard->index = index;
     shard->unused = g_array_new(FALSE, FALSE, sizeof(uint32_t));
-    shard->mail = g_new0(Mail, count);
-    shard->calendars = g_new(Calendar *, count);
-    for (uint32_t i = 0; i < count; i++) {
-        mail_init(&shard->mail[i], world->division->window_bits);
-        shard->calendars[i] = shard->mail[i].calendar;
-    }
+    shard->mail = own_lines_new(count * sizeof(Mail));
+    for (uint32_t i = 0; i < count; i++) mail_init(&shard->mail[i], world->division->window_bits);
     return shard;
+}
+
+/* Chooses for each block of nodes the calendar in which this shard stores the messages to them. */
+static void calendars_choose(World *world)
+{
+    const Division *division = world->division;
+    uint32_t blocks = ((world->nodes - 1) >> division->block_bits) + 1;
+    world->block_bits = division->block_bits;
+    world->calendars = own_lines_new(blocks * sizeof(Calendar *));
+    for (uint32_t i = 0; i < blocks; i++) {
+        uint32_t owner = division->shard_of[i];
+        world->calendars[i] = owner == world->shard->index ? world->calendar : world->shard->mail[owner].calendar;
+    }
 }
 
 static World *world_of_shard(const World *whole, uint32_t index)
 {
     World *world = own_lines_new(sizeof *whole);
     *world = *whole;
-    size_t publications = (size_t)whole->publication_count + 1;
+    size_t bytes = ((size_t)whole->publication_count + 1) * sizeof *whole->publications;
     world->self.world = world;
     world->shard = shard_new(whole, index);
     world->engine = world_engine(whole, whole->division->count);
-    world->calendar = world->shard->calendars[index] = engine_calendar(world->engine);
+    world->calendar = engine_calendar(world->engine);
+    calendars_choose(world);
     world->bodies.replaced = g_ptr_array_new_with_free_func(g_free);
-    world->publications = g_memdup2(whole->publications, publications * sizeof *whole->publications);
+    world->publications = memcpy(own_lines_new(bytes), whole->publications, bytes);
     world->publishing = publishing_new(whole);
-    world->recorder = g_new0(Recorder, 1);
+    world->recorder = own_lines_new(sizeof(Recorder));
     world->channel = channel_new(whole);
     if (whole->access) world->access = access_new(whole);
     if (whole->stretches) stress_prepare(world);
@@ -127,24 +143,24 @@ static void shard_free(World *world)
     Shard *shard = world->shard;
     for (uint32_t i = 0; i < world->division->count; i++) mail_clear(&shard->mail[i]);
     for (uint32_t i = 0; i < world->publication_count; i++) forget(&world->publications[i]);
-    g_free(shard->mail);
-    g_free(shard->calendars);
+    free(shard->mail);
+    free(world->calendars);
     g_array_unref(shard->unused);
-    g_free(shard);
+    free(shard);
     deliveries_free(world);
     stress_free(world);
     recording_free(world);
     detection_free(world);
-    g_free(world->publications);
+    free(world->publications);
     g_array_unref(world->publishing->running);
     g_array_unref(world->publishing->restarts);
     g_free(world->publishing);
-    g_free(world->recorder);
+    free(world->recorder);
     g_clear_pointer(&world->channel->other_losses, g_hash_table_unref);
     g_clear_pointer(&world->channel->other_arrivals, g_hash_table_unref);
     g_free(world->channel);
     if (world->access) g_free(world->access->waiting.list);
-    g_free(world->access);
+    free(world->access);
     g_free(world->protocol_counters);
     g_clear_pointer(&world->next_hops, g_hash_table_unref);
     engine_free(world->engine);
@@ -184,7 +200,7 @@ void shards_begin(World *world, uint32_t index)
         own->seen = whole->seen;
         own->had = whole->had;
         own->order = whole->order;
-        own->latency = g_new0(Histogram, 2);
+        own->latency = own_lines_new(2 * sizeof(Histogram));
         own->restarts = shard->publishing->restarts->len;
     }
 }

@@ -23,22 +23,11 @@ typedef struct Shard {
     uint32_t index;
     bool stopped;               /* the shard waits until the first thread has taken a sample of the series */
     Mail *mail;                 /* messages to each shard; the item for this shard itself is not used */
-    /* calendars[i] stores the messages to shard i.  calendars[index] is the calendar of this shard's own engine.  All
-     * others belong to `mail`. */
-    Calendar **calendars;
-    const Body *posted;         /* bodies of the messages that this shard has posted; other shards copy them */
     GArray *unused;             /* array of uint32_t: publications that this shard does not use any more */
 } Shard;
 
 void shards_new(World *world, uint32_t count);
 void shards_free(World *world);
-
-/* The calendar in which a shard stores messages to node `to`. */
-static inline Calendar *shard_calendar(const World *world, NodeId to)
-{
-    const Division *division = world->division;
-    return world->shard->calendars[division->shard_of[to >> division->block_bits]];
-}
 
 /* shard_count() is the number of shards, and shard_at() is shard number i.  In a run on one thread, `world` is the only
  * shard. */

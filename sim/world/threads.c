@@ -188,16 +188,13 @@ static void whole_handle(Threads *threads, SimTime from)
 
 static void mails_post(World *shard, SimTime until)
 {
-    shard->shard->posted = shard->bodies.list;
-    for (uint32_t i = 0; i < shard->division->count; i++) mail_post(&shard->shard->mail[i], until);
+    for (uint32_t i = 0; i < shard->division->count; i++) mail_post(shard, &shard->shard->mail[i], until);
 }
 
 static void mails_read(World *shard, SimTime until)
 {
-    for (uint32_t i = 0; i < shard->division->count; i++) {
-        const World *sender = shard->division->shards[i];
-        mail_read(shard, sender, &sender->shard->mail[shard->shard->index], until);
-    }
+    for (uint32_t i = 0; i < shard->division->count; i++)
+        mail_read(shard, &shard->division->shards[i]->shard->mail[shard->shard->index], until);
 }
 
 static void mails_end(World *shard)
@@ -266,6 +263,7 @@ static gpointer work(gpointer data)
 {
     Threads *threads = ((const Work *)data)->threads;
     World *shard = ((const Work *)data)->world;
+    world_start_all(shard);
     while (!threads->done) {
         notice_give(threads, shard);
         meet(threads);

@@ -53,6 +53,8 @@ enum {
     MESSAGE_ROUTED = 32,        /* routed by the live overlay, by key or by destination */
     MESSAGE_DETECTOR = 64,      /* a message of the failure detector */
     MESSAGE_IPC = 128,          /* a packet of a communication model */
+    /* A message with one of these flags does not go directly to the protocol. */
+    MESSAGE_SPECIAL = MESSAGE_RESET | MESSAGE_OVERLAY | MESSAGE_JUNK | MESSAGE_ROUTED | MESSAGE_DETECTOR | MESSAGE_IPC,
 };
 
 /* The module to which a timer belongs.  This number is stored in the timer's tag, from bit TIMER_OWNER_SHIFT up. */
@@ -86,6 +88,10 @@ struct World {
 
     Engine *engine;
     Calendar *calendar;         /* the calendar of `engine` */
+    /* Messages to node v go into calendars[v >> block_bits].  With one thread, this is always `calendar`.  With several
+     * threads, the calendars for the nodes of other threads belong to the mail (mail.h). */
+    Calendar **calendars;
+    uint32_t block_bits;
     /* True if events of different nodes can be handled in any order if less than the lowest latency is between them. */
     bool any_order;
     bool node_order;            /* true if events are handled node by node; `now` can then decrease between two nodes */
@@ -99,6 +105,7 @@ struct World {
     void *shared;               /* state of the protocol that all nodes share */
     uint32_t *groups_published, groups_published_count;         /* groups that receive publications */
     NodeStreams randoms;        /* random streams of the protocol */
+    bool starting;              /* true during world_start_all() */
     bool protocol_started;      /* false while a node has started its overlay but not yet its protocol */
 
     struct Division *division;  /* how threads share the nodes; NULL if the run uses one thread */
@@ -199,6 +206,7 @@ NodeId *world_resolve(const World *world, const Nodes *nodes, Random *random, ui
 
 uint64_t world_timer(Node *self, SimTime delay, uint32_t tag, uint32_t owner);
 void world_start(World *world, NodeId node);    /* starts the overlay and then the protocol of a node that comes up */
+void world_start_all(World *world);             /* starts the nodes of this thread that are up at the start of the run */
 void world_stop(World *world, NodeId node);     /* call this when a node goes down, and for all nodes at the end */
 void world_timer_fire(World *world, const Event *event);
 
@@ -232,12 +240,6 @@ bool world_build(World *world, GError **error);
 void message_add(World *world, SimTime arrival, NodeId to, NodeId from, uint32_t body);
 /* Breaks the connection over which hop->from sent `message`.  The sender is notified after `delay` ns. */
 void connection_reset(World *world, const Hop *hop, SimTime delay, const Message *message);
-/* Whether ignored_remove() can be used in this run. */
-bool can_remove_ignored(const World *world);
-
-/* An EngineFilter (engine.h).  Counts and removes messages whose receiver already has the publication.  Keeps the last
- * copy of each message, because the message body is freed when this copy arrives. */
-uint32_t ignored_remove(void *world, Pending *events, uint32_t count);
 
 /* Call node_arrive() when a message reaches a node.  If the node has queues, the message first passes through them.
  * node_receive() skips these queues. */

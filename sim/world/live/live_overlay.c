@@ -98,6 +98,7 @@ static bool can_contact(const Node *self, NodeId other)
 {
     const World *world = self->world;
     SimTime now = world->now;
+    if (world->starting) return other < self->id && bit_get(world->up, other);      /* as if they started in this order */
     bool joined = bit_get(world->live_nodes->joined, other);
     if (now > 0) joined = up_at(world, other, now) && (up_since(world, other, now) < now || joined);
     return joined && other != self->id;

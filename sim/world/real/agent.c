@@ -91,8 +91,7 @@ static void run(World *world)
     world->protocol_started = true;
     while (clock_ns() < world->real->origin) g_usleep(100);
     world->now = 0;                             /* start() gets time 0 at all nodes that are up from the beginning */
-    for (NodeId v = 0; v < world->nodes; v++)
-        if (bit_get(world->up, v)) world_start(world, v);
+    world_start_all(world);
     while (clock_ns() - world->real->origin < world->end) {
         agent_catch_up(world, 0);
         wait_for_datagrams(world);

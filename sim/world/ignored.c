@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/ignored.h"
+
+#include "core/memory.h"
+#include "world/publications.h"
+
+bool ignored_can_remove(const World *world)
+{
+    return world->protocol->once && !world->queued && !world->trace && !world->class_of && !world->real;
+}
+
+static void counters_count(World *world, uint32_t copies)
+{
+    world->counters.reached += copies;
+    world->counters.arrived[MESSAGE_PAYLOAD] += copies;
+    world->counters.duplicates += copies;
+}
+
+void ignored_count(World *world, uint32_t publication, uint32_t copies)
+{
+    world->publications[publication].arrived += copies;
+    world->publications[publication].duplicates += copies;
+    counters_count(world, copies);
+}
+
+/* Clears the `up` bits of all nodes that go down or come up in `events`.  Returns the nodes whose bits were set. */
+static GArray *changing_nodes(const World *world, const Chunk *events)
+{
+    GArray *nodes = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    for (const Chunk *chunk = events; chunk; chunk = chunk->next)
+        for (const Pending *event = chunk->near; event < chunk->near + chunk->count; event++) {
+            if (pending_class(event) != EVENT_NODE || !bit_get(world->up, event->to)) continue;
+            bit_clear(world->up, event->to);
+            g_array_append_val(nodes, event->to);
+        }
+    return nodes;
+}
+
+/* Copies the events of a chunk to `kept`, except ignored copies, and returns the end of the copied events.  `up` is
+ * NULL if all nodes are up.  An ignored copy is copied, too, but the next event overwrites it.  This is faster than a
+ * branch, which the processor could not predict. */
+static inline Pending *chunk_filter(World *world, const Chunk *chunk, const uint64_t *up, Pending *kept)
+{
+    Body *bodies = world->bodies.list;
+    PublicationState *publications = world->publications;
+    for (uint32_t i = 0, count = chunk->count; i < count; i++) {
+        const Pending event = chunk->near[i];
+        chunk_fetch_next(chunk, i);
+        *kept++ = event;
+        if (G_UNLIKELY(pending_class(&event) != EVENT_MESSAGE)) continue;
+        Body *body = &bodies[event.word];
+        if (G_UNLIKELY(!is_publication(&body->message))) continue;
+        PublicationState *publication = &publications[body->message.publication];
+        if (G_UNLIKELY(!publication->seen || body->copies == 1)) continue;
+        uint32_t ignored = bit_get(publication->seen, event.to);
+        if (up) ignored &= bit_get(up, event.to);
+        body->copies -= ignored;
+        publication->arrived += ignored;
+        publication->duplicates += ignored;
+        kept -= ignored;
+    }
+    return kept;
+}
+
+uint32_t ignored_remove(void *data, const Chunk *events, Pending *kept)
+{
+    World *world = data;
+    /* Some nodes go down or come up in `events`.  Keep all messages to them, because a message can arrive before or
+     * after the change. */
+    g_autoptr(GArray) changing = world->incarnations ? changing_nodes(world, events) : NULL;
+    Pending *end = kept;
+    uint32_t count = 0;
+    for (const Chunk *chunk = events; chunk; chunk = chunk->next) {
+        end = changing ? chunk_filter(world, chunk, world->up, end) : chunk_filter(world, chunk, NULL, end);
+        count += chunk->count;
+    }
+    for (guint i = 0; changing && i < changing->len; i++) bit_set(world->up, g_array_index(changing, NodeId, i));
+    counters_count(world, count - (uint32_t)(end - kept));
+    return (uint32_t)(end - kept);
+}
