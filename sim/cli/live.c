@@ -45,8 +45,8 @@ const Command command_live = {
     .usage = "[SCENARIO] [--listen ADDRESS] [--port PORT] [--no-browser]",
     .summary = "show a web page on which you crash nodes and watch a publication spread",
     .details = "The page shows the variants of the scenario side by side; without SCENARIO, a tree and a mesh of 121 "
-               "nodes. Click a node or a link to make it fail, choose the share of crashed nodes, and publish. 'Save as "
-               "scenario' writes a file with which 'banyan run' repeats the last publication.\n"
+               "nodes. Click a node or a link to make it fail, choose the share of crashed nodes, and publish. "
+               "'Save as scenario' writes a file with which 'banyan run' repeats the last publication.\n"
                "\n"
                "Only browsers on this machine can open the page, unless --listen names an address of this machine. "
                "Then everyone who knows the printed address can take part.",

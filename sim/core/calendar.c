@@ -101,7 +101,7 @@ static SimTime last_before(__int128 bucket, uint32_t width_bits)
     return start > INT64_MAX ? INT64_MAX : (SimTime)start - 1;
 }
 
-/* Updates `late_last`, `near_last` and `width_mask`.  Call it when the width, the current bucket or the block changes. */
+/* Updates `late_last`, `near_last` and `width_mask`.  Call it when the width, the bucket or the block changes. */
 static void limits_set(Calendar *calendar)
 {
     calendar->width_mask = (1u << calendar->width_bits) - 1;
@@ -178,7 +178,8 @@ static int64_t least_bucket(const Calendar *calendar, const List *list)
 {
     int64_t least = INT64_MAX;
     for (const Chunk *chunk = list->head; chunk; chunk = chunk->next)
-        for (uint32_t i = 0; i < chunk_count(list, chunk); i++) least = MIN(least, chunk->far[i].time >> calendar->width_bits);
+        for (uint32_t i = 0; i < chunk_count(list, chunk); i++)
+            least = MIN(least, chunk->far[i].time >> calendar->width_bits);
     return least;
 }
 

@@ -6,7 +6,8 @@
 const Param zmq_params[] = {
     { "processes", PARAM_TEXT, offsetof(ZmqConfig, processes), "", 0, 0,
       "processes with this socket, one socket each: NAME, NAME[0..3], …", NULL },
-    { "process", PARAM_TEXT, offsetof(ZmqConfig, process), "", 0, 0, "the same as `processes`, for a single process", NULL },
+    { "process", PARAM_TEXT, offsetof(ZmqConfig, process), "", 0, 0, "the same as `processes`, for a single process",
+      NULL },
     { "type", PARAM_CHOICE, offsetof(ZmqConfig, type), NULL, 0, 0, "socket type",
       "PAIR|PUB|SUB|REQ|REP|DEALER|ROUTER|PULL|PUSH|XPUB|XSUB" },
     { "bind", PARAM_TEXT, offsetof(ZmqConfig, bind), "", 0, 0,

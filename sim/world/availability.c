@@ -74,7 +74,8 @@ void availability_free(World *world)
 /* Stops a node.  It loses its state and its timers, but the messages that it has sent still arrive. */
 static void node_down(World *world, NodeId node, bool graceful)
 {
-    if (graceful && world->live && world->live->leave && node_is_here(world, node)) world->live->leave(world_node(world, node));
+    if (graceful && world->live && world->live->leave && node_is_here(world, node))
+        world->live->leave(world_node(world, node));
     if (!graceful) detection_crash(world);
     world_stop(world, node);
     bit_clear(world->up, node);

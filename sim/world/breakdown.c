@@ -12,7 +12,10 @@ typedef struct Breakdown { Bins by_depth, by_age; } Breakdown;
 
 static uint32_t log2_of(uint64_t value) { return 63 - (uint32_t)__builtin_clzll(value | 1); }
 
-static uint32_t depth_bin(uint32_t depth) { return depth < DEPTH_SINGLE ? depth : DEPTH_SINGLE + log2_of(depth / DEPTH_SINGLE); }
+static uint32_t depth_bin(uint32_t depth)
+{
+    return depth < DEPTH_SINGLE ? depth : DEPTH_SINGLE + log2_of(depth / DEPTH_SINGLE);
+}
 static uint32_t age_bin(SimTime age) { return age < SIM_S ? 0 : 1 + log2_of((uint64_t)(age / SIM_S)); }
 
 /* Returns an array with the histogram bin of each node, which depends on the node's distance from the source in hops.
@@ -26,7 +29,8 @@ static const uint8_t *depths_of(World *world, NodeId node)
     g_autofree NodeId *queue = g_new(NodeId, world->nodes + 1);
     graph_hops(world->graph, node, hops, queue);
     source->depths = g_new(uint8_t, world->nodes + 1);
-    for (NodeId v = 0; v < world->nodes; v++) source->depths[v] = hops[v] == UINT32_MAX ? BIN_NONE : (uint8_t)depth_bin(hops[v]);
+    for (NodeId v = 0; v < world->nodes; v++)
+        source->depths[v] = hops[v] == UINT32_MAX ? BIN_NONE : (uint8_t)depth_bin(hops[v]);
     return source->depths;
 }
 

@@ -86,7 +86,8 @@ typedef struct {
     bool overtaken;             /* the node has already received a later publication of the same source */
 } Delivery;
 
-static ALWAYS_INLINE void delivery_add(World *world, Deliveries *part, const Publication *publication, const Delivery *delivery)
+static ALWAYS_INLINE void delivery_add(World *world, Deliveries *part, const Publication *publication,
+                                       const Delivery *delivery)
 {
     part->deliveries++;
     part->delivered += delivery->expected;
@@ -119,7 +120,8 @@ static void count_late(World *world, PublicationState *publication, NodeId node)
 static void count(World *world, PublicationState *publication, NodeId node, const Message *message)
 {
     SimTime published = publication->public.published, deadline = world->scenario->settings.deadline;
-    Delivery delivery = { .node = node, .latency = world->now - published, .hops = message->hops, .expected = true, .stayed = true };
+    Delivery delivery = { .node = node, .latency = world->now - published, .hops = message->hops, .expected = true,
+                          .stayed = true };
     if (G_UNLIKELY(deadline >= 0 && delivery.latency > deadline)) {
         count_late(world, publication, node);
         return;
@@ -300,7 +302,8 @@ void deliveries_end(World *world)
 }
 
 /* Adds up `count` cells: cells[0], cells[step], cells[2 * step], …  Reports the sum unless all these cells are NULL. */
-static void part_pass(Deliveries *const *cells, uint32_t count, uint32_t step, const PartUser *user, const char *kind, const char *name)
+static void part_pass(Deliveries *const *cells, uint32_t count, uint32_t step, const PartUser *user, const char *kind,
+                      const char *name)
 {
     Deliveries sum = { .of_class = cells[0] && cells[0]->of_class };
     bool any = false;
@@ -318,7 +321,8 @@ void deliveries_each(const World *world, const PartUser *user)
 {
     const Parts *parts = world->parts;
     uint32_t groups = world->group_count;
-    for (uint32_t g = 1; g < groups; g++) part_pass(&parts->cells[g], parts->workloads, groups, user, "group", world->groups[g].name);
+    for (uint32_t g = 1; g < groups; g++)
+        part_pass(&parts->cells[g], parts->workloads, groups, user, "group", world->groups[g].name);
     for (uint32_t w = 0; w < parts->workloads; w++) {
         bool planned = w < world->scenario->workloads->len;
         const Part *section = planned ? world->scenario->workloads->pdata[w] : &world->scenario->protocol;

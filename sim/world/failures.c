@@ -97,7 +97,8 @@ void failure_node_leave(FailureScope *scope, NodeId node, SimTime at, SimTime un
 
 void failure_node_up(FailureScope *scope, NodeId node, SimTime at)
 {
-    change_add(scope, (Change){ .type = CHANGE_NODE, .node = node, .kind = "restart", .up = true, .of_other = true }, at);
+    Change restart = { .type = CHANGE_NODE, .node = node, .kind = "restart", .up = true, .of_other = true };
+    change_add(scope, restart, at);
 }
 
 void failure_node_absent(FailureScope *scope, NodeId node, SimTime until)

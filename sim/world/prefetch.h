@@ -63,7 +63,8 @@ typedef struct {
     FetchPlan plans[PLANS];     /* plans[i % PLANS] belongs to event number i of the current bucket */
 } Prefetch;
 
-static Handler handler_of(const char *states, size_t size, unsigned (*fetch)(const Upcoming *), const NodeStreams *randoms)
+static Handler handler_of(const char *states, size_t size, unsigned (*fetch)(const Upcoming *),
+                          const NodeStreams *randoms)
 {
     return (Handler){ .states = states, .size = size, .first_bytes = MIN(size, fetch ? 1 : FETCH_MOST - CACHE_LINE + 1),
                       .fetch = fetch, .needs = FETCH_SENDS | FETCH_NEIGHBORS, .randoms = randoms };
@@ -117,12 +118,14 @@ static inline FetchPlan message_plan(const Prefetch *prefetch, const Pending *ev
 {
     const World *world = prefetch->world;
     const Message *message = &world->bodies.list[event->word].message;
-    if (G_UNLIKELY(message->flags & (MESSAGE_DETECTOR | MESSAGE_IPC | MESSAGE_RESET | MESSAGE_JUNK))) return (FetchPlan){ 0 };
+    if (G_UNLIKELY(message->flags & (MESSAGE_DETECTOR | MESSAGE_IPC | MESSAGE_RESET | MESSAGE_JUNK)))
+        return (FetchPlan){ 0 };
     line_fetch(message->data);
     line_fetch((const void *)((uintptr_t)message->data + MIN(message->data_size, CACHE_LINE)));
     if (prefetch->views && world->network->fetch) world->network->fetch(world->network_state, event->from);
     bool own = message->flags & MESSAGE_OVERLAY, asks = message->flags & MESSAGE_ROUTED || world->protocol->clustered;
-    return (FetchPlan){ .handler = own ? &prefetch->overlay : &prefetch->protocol, .message = true, .both = asks && !own };
+    return (FetchPlan){ .handler = own ? &prefetch->overlay : &prefetch->protocol, .message = true,
+                        .both = asks && !own };
 }
 
 static inline void state_fetch(const Handler *handler, NodeId node)
@@ -231,9 +234,10 @@ static inline void prefetch_links(const Engine *engine, const Graph *graph, cons
 static inline void prefetch_step(Prefetch *prefetch)
 {
     const World *world = prefetch->world;
-    const Pending *first = engine_ahead(world->engine, AHEAD_CONTENT), *third = engine_ahead(world->engine, AHEAD_LISTS);
-    const Pending *second = engine_ahead(world->engine, AHEAD_STATE), *last = engine_ahead(world->engine, AHEAD_LAST);
-    if (G_UNLIKELY(engine_bucket_begins(world->engine) || !prefetch->begun)) prefetch_begin(prefetch);
+    const Engine *engine = world->engine;
+    const Pending *first = engine_ahead(engine, AHEAD_CONTENT), *second = engine_ahead(engine, AHEAD_STATE);
+    const Pending *third = engine_ahead(engine, AHEAD_LISTS), *last = engine_ahead(engine, AHEAD_LAST);
+    if (G_UNLIKELY(engine_bucket_begins(engine) || !prefetch->begun)) prefetch_begin(prefetch);
     if (first) content_fetch(prefetch, first);
     if (second) states_fetch(prefetch, second);
     if (third) lists_fetch(prefetch, third);

@@ -37,7 +37,8 @@ void report_value(Report *report, const char *name, double value)
 
 void report_ratio(Report *report, const char *name, double numerator, double denominator)
 {
-    if (denominator != 0) metric_add(report, name, (MetricRow){ NULL, numerator / denominator, numerator, denominator });
+    if (denominator != 0)
+        metric_add(report, name, (MetricRow){ NULL, numerator / denominator, numerator, denominator });
 }
 
 static void note_clear(gpointer note) { g_free(((Note *)note)->name); }
@@ -92,13 +93,16 @@ void recorder_sample(World *world)
     const Counters *now = &world->counters, *last = &recorder->last;
     double connected, duplicates = (double)(now->duplicates - last->duplicates);
     double others = (double)(now->arrived[1] - last->arrived[1]) - duplicates;
-    series_add(world, "available", world->now, world->nodes ? (double)members_up(world, 0, world->up) / world->nodes : 0);
+    series_add(world, "available", world->now,
+               world->nodes ? (double)members_up(world, 0, world->up) / world->nodes : 0);
     increase_add(world, "messages", now->sent[0] + now->sent[1], last->sent[0] + last->sent[1]);
     increase_add(world, "control_messages", now->sent[0], last->sent[0]);
     increase_add(world, "deliveries", recorder->deliveries, recorder->last_deliveries);
     if (others > 0) series_add(world, "redundancy", world->now, duplicates / others);
-    if (world->detector) increase_add(world, "detections", world->seen.detections.detections, recorder->last_detections);
-    if (connected_measure(world, recorder->samples++, &connected)) series_add(world, "connected", world->now, connected);
+    if (world->detector)
+        increase_add(world, "detections", world->seen.detections.detections, recorder->last_detections);
+    if (connected_measure(world, recorder->samples++, &connected))
+        series_add(world, "connected", world->now, connected);
     recorder->last = *now;
     recorder->last_deliveries = recorder->deliveries;
     recorder->last_detections = world->seen.detections.detections;
@@ -247,5 +251,6 @@ void recorder_end(World *world)
         if (note->denominator != 0) report_ratio(&report, note->name, note->value, note->denominator);
         else report_value(&report, note->name, note->value);
     }
-    world->result->event_count = seen->counters.reached + seen->counters.timers + seen->counters.publications + world->packets.arrived;
+    world->result->event_count = seen->counters.reached + seen->counters.timers + seen->counters.publications +
+                                 world->packets.arrived;
 }

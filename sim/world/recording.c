@@ -51,7 +51,8 @@ void recording_prepare(World *world)
     uint32_t last = world->publishing->planned_count;
     while (last > 0 && !is_during_failure(world, world->publications[last - 1].public.published)) last--;
     if (!last) last = world->publishing->planned_count;
-    if (last && world->live) engine_at(world->engine, world->publications[last - 1].public.published, EVENT_MARK, 0, 0, MARK_OVERLAY);
+    if (last && world->live)
+        engine_at(world->engine, world->publications[last - 1].public.published, EVENT_MARK, 0, 0, MARK_OVERLAY);
 }
 
 void recording_free(World *world)
@@ -121,7 +122,8 @@ bool world_position(const World *world, NodeId node, double *x, double *y)
     const Topology *topology = world->topology;
     *x = *y = NAN;
     if (topology->x) *x = topology->x[node], *y = topology->y[node];
-    else if (world->network->position) (void)world->network->position(world->network_state, world_place(world, node), x, y);
+    else if (world->network->position)
+        (void)world->network->position(world->network_state, world_place(world, node), x, y);
     return !isnan(*x) && !isnan(*y);
 }
 

@@ -104,8 +104,9 @@ static double connected_share(const World *world)
         if (view && v + AHEAD < world->nodes) memory_fetch(view[AHEAD].links, view[AHEAD].count * sizeof(Link));
         for (uint32_t i = 0; view && i < view->count; i++)
             x = join(world, parent, x, &(Hop){ v, view->links[i].to, LINK_NONE, 0 }, &count);
-        for (uint32_t i = world->graph ? world->graph->first[v] : 0; world->graph && i < world->graph->first[v + 1]; i++)
-            if (world->graph->links[i].to > v) x = join(world, parent, x, &(Hop){ v, world->graph->links[i].to, i, 0 }, &count);
+        const Graph *graph = world->graph;
+        for (uint32_t i = graph ? graph->first[v] : 0; graph && i < graph->first[v + 1]; i++)
+            if (graph->links[i].to > v) x = join(world, parent, x, &(Hop){ v, graph->links[i].to, i, 0 }, &count);
     }
     return count == 1 ? 1 : (double)largest_component(world, parent) / up;
 }
@@ -115,10 +116,11 @@ bool connected_measure(World *world, uint32_t sample, double *share)
     bool may_change = world->live || availability_changes(world) || world->link_cuts || world->partitions;
     double work = world->nodes + (world->graph ? world_links(world) : 16.0 * world->nodes);
     uint32_t stride = (uint32_t)ceil(100 * work / CONNECTED_WORK);
-    if (!may_change || (!world->graph && (!world->live || world->real)) || sample % MAX(stride, 1) || !members_up(world, 0, world->up))
-        return false;
+    bool links_known = world->graph || (world->live && !world->real);
+    if (!may_change || !links_known || sample % MAX(stride, 1) || !members_up(world, 0, world->up)) return false;
     Recorder *recorder = world->recorder;
-    if (!recorder->connected || recorder->connected_changes != world->link_changes) recorder->connected = connected_share(world);
+    if (!recorder->connected || recorder->connected_changes != world->link_changes)
+        recorder->connected = connected_share(world);
     recorder->connected_changes = world->link_changes;
     *share = recorder->connected;
     if (world->now < world->warmup) return true;

@@ -96,13 +96,15 @@ static Topology *expand(const World *world, const Topology *small, const Members
     g_autofree NodeId *a = g_new(NodeId, links + 1), *b = g_new(NodeId, links + 1);
     for (NodeId v = 0; small->graph && v < small->nodes; v++)
         for (uint32_t i = small->graph->first[v]; i < small->graph->first[v + 1]; i++)
-            if (small->graph->links[i].to > v) a[n] = members->members[v], b[n++] = members->members[small->graph->links[i].to];
+            if (small->graph->links[i].to > v)
+                a[n] = members->members[v], b[n++] = members->members[small->graph->links[i].to];
     Topology *large = topology_new(world->nodes, graph_new(world->nodes, a, b, n));
     for (uint32_t t = 0; t < small->trees; t++) {
         NodeId *parents = g_new(NodeId, world->nodes);
         memset(parents, 0xff, world->nodes * sizeof *parents);
         for (NodeId v = 0; v < small->nodes; v++)
-            if (small->parents[t][v] != NODE_NONE) parents[members->members[v]] = members->members[small->parents[t][v]];
+            if (small->parents[t][v] != NODE_NONE)
+                parents[members->members[v]] = members->members[small->parents[t][v]];
         topology_add_tree(large, parents);
     }
     return large;

@@ -133,7 +133,8 @@ static void instant_handle(Threads *threads)
         const Event *head = &threads->head;
         for (uint32_t i = 0; i < threads->count; i++)
             if (head->class == EVENT_SAMPLE)                /* all shards must wait for the sample */
-                engine_at(shard_at(world, i)->engine, now, EVENT_SAMPLE, i << world->division->block_bits, 0, head->word);
+                engine_at(shard_at(world, i)->engine, now, EVENT_SAMPLE, i << world->division->block_bits, 0,
+                          head->word);
             else if (shard_at(world, i) == shard_of(world, head->to))
                 engine_at(shard_at(world, i)->engine, now, head->class, head->to, head->from, head->word);
         g_array_append_val(events, *head);
@@ -205,7 +206,8 @@ static void mails_end(World *shard)
 
 static void notice_give(Threads *threads, const World *shard)
 {
-    Notice notice = { .next = engine_soonest(shard->engine), .calls = shard->shard->unused->len > 0 || shard->shard->stopped,
+    Notice notice = { .next = engine_soonest(shard->engine),
+                      .calls = shard->shard->unused->len > 0 || shard->shard->stopped,
                       .busy = engine_is_busy(shard->engine, BUSY) };
     for (uint32_t i = 0; i < threads->count; i++) {
         const Mail *mail = &shard->shard->mail[i];

@@ -64,12 +64,14 @@ void workloads_plan(World *world)
     const GPtrArray *parts = world->scenario->workloads;
     for (guint i = 0; i < parts->len; i++) {
         const Part *part = parts->pdata[i];
-        WorkloadScope scope = { .world = world, .workload = i, .random = section_stream(world, "workload", part->name) };
+        WorkloadScope scope = { .world = world, .workload = i,
+                                .random = section_stream(world, "workload", part->name) };
         ((const Workload *)part->variant)->plan(part->config, &scope);
     }
     world->end = world->scenario->end;
     if (world->end >= 0) return;
     SimTime last = 0;
-    for (guint i = 0; i < planned->len; i++) last = MAX(last, g_array_index(planned, PublicationState, i).public.published);
+    for (guint i = 0; i < planned->len; i++)
+        last = MAX(last, g_array_index(planned, PublicationState, i).public.published);
     world->end = last + world->scenario->settings.drain;
 }

@@ -206,7 +206,7 @@ NodeId *world_resolve(const World *world, const Nodes *nodes, Random *random, ui
 
 uint64_t world_timer(Node *self, SimTime delay, uint32_t tag, uint32_t owner);
 void world_start(World *world, NodeId node);    /* starts the overlay and then the protocol of a node that comes up */
-void world_start_all(World *world);             /* starts the nodes of this thread that are up at the start of the run */
+void world_start_all(World *world);             /* starts this thread's nodes that are up at time 0 */
 void world_stop(World *world, NodeId node);     /* call this when a node goes down, and for all nodes at the end */
 void world_timer_fire(World *world, const Event *event);
 

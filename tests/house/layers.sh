@@ -72,4 +72,8 @@ for row in "${forbidden[@]}"; do
     ! tests/layers "$scratch/sim" >/dev/null
     outcome $? "forbidden: $row"
 done
+long=$(LC_ALL=C.UTF-8 grep -rnE --include='*.[ch]' '.{121}' sim | cut -d: -f1,2)
+[ -z "$long" ]
+outcome $? "no line of C in sim/ is longer than 120 columns"
+[ -z "$long" ] || sed 's/^/# /' <<<"$long"
 echo "1..$n"

@@ -161,7 +161,7 @@ static void stop(Node *self)
     g_free(state->more);
 }
 
-/* Prefetches the first tree.  Most events are heartbeats, answers to them and timeouts, which need only a part of it. */
+/* Prefetches the first tree.  Most events are heartbeats and timeouts, which need only a part of it. */
 static unsigned fetch(const Upcoming *event)
 {
     const TreeView *view = &((const TreeState *)event->state)->first;

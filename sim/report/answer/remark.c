@@ -51,7 +51,8 @@ static char *outlier_text(const Samples *samples, guint variant, guint point, gu
     const char *name = samples_metric(samples, metric);
     g_autofree char *text = measure_value(name, odd), *label = measure_label(name);
     g_autofree char *clean = table_clean(samples_variant(samples, variant));
-    return g_strdup_printf("One of %u runs differs much from the others (%s: %s).  To repeat this run: --only %s:%u:%u.",
+    return g_strdup_printf("One of %u runs differs much from the others (%s: %s).  "
+                           "To repeat this run: --only %s:%u:%u.",
                            count, label, text, clean, point, list[run].replication);
 }
 

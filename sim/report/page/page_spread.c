@@ -80,7 +80,8 @@ static void add_spread(JsonBuilder *json, const Picture *picture, guint world)
     json_add(json, "{ world: %d, at: [", world);
     for (guint i = 0; i < picture->nodes; i++) {
         bool reached = picture->node[i].state == PICTURE_REACHED && picture->node[i].latency < 1e12;
-        json_add(json, "%t", i == picture->source ? 0 : reached ? (gint64)llround(1000 * picture->node[i].latency) : -1);
+        json_add(json, "%t",
+                 i == picture->source ? 0 : reached ? (gint64)llround(1000 * picture->node[i].latency) : -1);
     }
     json_add(json, "], by: [");
     for (guint i = 0; i < picture->nodes; i++) {

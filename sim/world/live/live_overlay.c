@@ -93,12 +93,13 @@ Random *overlay_random(Node *self)
 }
 
 /* Returns true if another node is part of the overlay now.  Uses the planned failures, because `joined` can be out of
- * date.  But if the other node comes up exactly now, `joined` decides. */
+ * date.  But if the other node comes up exactly now, `joined` decides.  At the start of the run, only nodes with lower
+ * numbers count, so the result is the same if several threads start their nodes at once. */
 static bool can_contact(const Node *self, NodeId other)
 {
     const World *world = self->world;
     SimTime now = world->now;
-    if (world->starting) return other < self->id && bit_get(world->up, other);      /* as if they started in this order */
+    if (world->starting) return other < self->id && bit_get(world->up, other);
     bool joined = bit_get(world->live_nodes->joined, other);
     if (now > 0) joined = up_at(world, other, now) && (up_since(world, other, now) < now || joined);
     return joined && other != self->id;

@@ -94,7 +94,8 @@ void access_prepare(World *world)
         rates_draw(world, STAGE_UPLOAD, &network->upload, seed, "network/upload");
         rates_draw(world, STAGE_DOWNLOAD, &network->download, seed, "network/download");
     }
-    if (!is_zero(&network->processing)) access->stages[STAGE_PROCESSING].stations = big_new(world->nodes, sizeof(Station));
+    if (!is_zero(&network->processing))
+        access->stages[STAGE_PROCESSING].stations = big_new(world->nodes, sizeof(Station));
     access->processing.key = random_key(world->seed, "network/processing");
     for (int s = 0; s < STAGES; s++) {
         access->stages[s].shared = network->sharing == SHARING_EQUAL && (s == STAGE_UPLOAD || s == STAGE_DOWNLOAD);
@@ -185,7 +186,8 @@ void access_arrive(World *world, const Event *event)
         return;
     }
     Waiting waiting = { .other = event->from, .link = LINK_NONE, .body = event->word };
-    if (world->bodies.list[event->word].message.flags & MESSAGE_RESET) node_receive(world, to, event->from, event->word);
+    if (world->bodies.list[event->word].message.flags & MESSAGE_RESET)
+        node_receive(world, to, event->from, event->word);
     else if (!waits(world, STAGE_DOWNLOAD, to)) downloaded(world, to, &waiting);
     else if (!station_enter(world, STAGE_DOWNLOAD, to, &waiting)) drop(world, waiting.body, DROP_QUEUE_FULL);
 }

@@ -17,8 +17,9 @@ void channel_prepare(World *world)
     bool jitter = !(network->jitter.kind == LAW_CONSTANT && network->jitter.a == 0), loss = loss_any(&network->loss);
     channel->draws = jitter || loss;
     channel->randoms.key = random_key(world->seed, "network/channel");
-    world->direct = !channel->draws && !world->queued && !world->link_rules && !world->link_cuts && !world->partitions &&
-                    !(world->disturbances && world->disturbances->list->len) && !world->physical_links;
+    world->direct = !channel->draws && !world->queued && !world->link_rules && !world->link_cuts &&
+                    !world->partitions && !(world->disturbances && world->disturbances->list->len) &&
+                    !world->physical_links;
     size_t links = world->graph ? (size_t)world_links(world) + 1 : 0;
     if (loss_bursts(&network->loss)) {
         if (links) channel->losses = big_new(links, sizeof(uint8_t));
@@ -71,7 +72,8 @@ static bool pass(World *world, Hop *hop, const Message *message, DropReason *rea
     *reason = DROP_LOSS;
     if (world->link_rules && !link_rules_pass(world, hop, message, &own_loss)) return false;
     if (!world->channel->draws) return true;
-    if (!own_loss && loss_any(&world->scenario->network.loss) && is_lost(world, hop) && !(message->flags & MESSAGE_CONNECTED))
+    if (!own_loss && loss_any(&world->scenario->network.loss) && is_lost(world, hop) &&
+        !(message->flags & MESSAGE_CONNECTED))
         return false;
     hop->latency += distribution_time(&world->scenario->network.jitter, channel_random(world, hop->from));
     return true;

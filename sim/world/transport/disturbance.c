@@ -74,15 +74,18 @@ void disturbance_change(World *world, const Change *change)
     world->disturbances->active += change->up ? -1u : 1;
     if (!disturbance->nodes) changes_record(world, world->now, change->failure, change->kind, NODE_NONE, NODE_NONE);
     for (NodeId v = 0; disturbance->nodes && v < world->nodes; v++)
-        if (bit_get(disturbance->nodes, v)) changes_record(world, world->now, change->failure, change->kind, v, NODE_NONE);
+        if (bit_get(disturbance->nodes, v))
+            changes_record(world, world->now, change->failure, change->kind, v, NODE_NONE);
 }
 
 /* Returns how often a disturbance affects a message: 0, 1, or 2 if it affects both the sender and the receiver. */
-static int affected_ends(const World *world, const ActiveDisturbance *disturbance, const Hop *hop, const Message *message)
+static int affected_ends(const World *world, const ActiveDisturbance *disturbance, const Hop *hop,
+                         const Message *message)
 {
     const Disturbance *what = &disturbance->what;
     bool publication = message->publication != PUBLICATION_NONE && message->flags & MESSAGE_PAYLOAD;
-    if (what->forwarded_only && (!publication || world->publications[message->publication].public.source == hop->from)) return 0;
+    if (what->forwarded_only && (!publication || world->publications[message->publication].public.source == hop->from))
+        return 0;
     if (!disturbance->nodes) return 1;
     bool from = bit_get(disturbance->nodes, hop->from), to = bit_get(disturbance->nodes, hop->to);
     if (what->between) return from && to;
@@ -95,7 +98,8 @@ static SimTime scaled(SimTime latency, double factor)
     return ns < 0x1p62 ? (SimTime)llround(ns) : (SimTime)1 << 62;
 }
 
-static bool drops(World *world, const ActiveDisturbance *disturbance, const Hop *hop, const Message *message, DropReason *reason)
+static bool drops(World *world, const ActiveDisturbance *disturbance, const Hop *hop, const Message *message,
+                  DropReason *reason)
 {
     const Disturbance *what = &disturbance->what;
     Random *random = channel_random(world, hop->from);
@@ -121,7 +125,8 @@ bool disturbances_pass(World *world, Hop *hop, const Message *message, DropReaso
         int ends = disturbance->active ? affected_ends(world, disturbance, hop, message) : 0;
         if (!ends) continue;
         if (drops(world, disturbance, hop, message, reason)) return false;
-        if (what->factor > 0) hop->latency = scaled(hop->latency, ends == 2 ? what->factor * what->factor : what->factor);
+        if (what->factor > 0)
+            hop->latency = scaled(hop->latency, ends == 2 ? what->factor * what->factor : what->factor);
         if (what->delay) hop->latency += distribution_time(what->delay, channel_random(world, hop->from));
     }
     return true;

@@ -74,6 +74,7 @@ bool link_rules_pass(World *world, Hop *hop, const Message *message, bool *own_l
     *own_loss = rule->loses;
     if (!*own_loss) return true;
     bool lost = false;
-    for (uint64_t i = 0; i < packets; i++) lost |= loss_next(&rule->loss, &direction->loss, channel_random(world, hop->from));
+    for (uint64_t i = 0; i < packets; i++)
+        lost |= loss_next(&rule->loss, &direction->loss, channel_random(world, hop->from));
     return !lost || message->flags & MESSAGE_CONNECTED;
 }

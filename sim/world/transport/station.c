@@ -80,7 +80,8 @@ static SimTime bucket_wait(const World *world, Station *station, SimTime cost)
 static SimTime service(World *world, Stage stage, NodeId node, Station *station)
 {
     if (stage == STAGE_PROCESSING) return access_processing_time(world, node);
-    SimTime cost = whole((double)bytes_of(world, &world->access->waiting.list[station->head - 1]) * 8e9 / station->rate);
+    const Waiting *first = &world->access->waiting.list[station->head - 1];
+    SimTime cost = whole((double)bytes_of(world, first) * 8e9 / station->rate);
     return stage == STAGE_SHAPER ? bucket_wait(world, station, cost) : cost;
 }
 
