@@ -26,6 +26,9 @@ struct Paths {
     SimTime *distance;                  /* distances from the last search() */
     NodeId *before;                     /* for each node, the previous node on the path that the last search() found */
     Heap heap;
+    /* Protects the rows and the search.  If there is space for all rows, no row is ever replaced, so a thread can read
+     * a finished row without the lock. */
+    GMutex lock;
 };
 
 static bool is_symmetric(const Paths *paths)
@@ -41,6 +44,7 @@ Paths *paths_new(const Graph *graph, const double *ns, size_t memory)
 {
     Paths *paths = g_new0(Paths, 1);
     uint32_t links = graph->first[graph->nodes];
+    g_mutex_init(&paths->lock);
     paths->graph = graph;
     paths->ns = g_new(SimTime, links + 1);
     for (uint32_t i = 0; i < links; i++) {
@@ -71,6 +75,7 @@ void paths_free(Paths *paths)
     g_free(paths->before);
     g_free(paths->ns);
     heap_clear(&paths->heap);
+    g_mutex_clear(&paths->lock);
     g_free(paths);
 }
 
@@ -111,20 +116,27 @@ static Row *free_row(Paths *paths)
     return row;
 }
 
-static void add_row(Paths *paths, NodeId source)
+static Row *add_row(Paths *paths, NodeId source)
 {
     uint32_t nodes = paths->graph->nodes;
     bool wide = search(paths, source) >= NO_PATH;
     Row *row = free_row(paths);
     row->source = source;
-    paths->row_of[source] = (uint32_t)(row - paths->rows);
-    if (wide) {
-        row->wide = g_memdup2(paths->distance, nodes * sizeof *paths->distance);
-        return;
-    }
-    row->narrow = g_new(uint32_t, nodes);
-    for (NodeId v = 0; v < nodes; v++)
+    if (wide) row->wide = g_memdup2(paths->distance, nodes * sizeof *paths->distance);
+    else row->narrow = g_new(uint32_t, nodes);
+    for (NodeId v = 0; !wide && v < nodes; v++)
         row->narrow[v] = paths->distance[v] == PATHS_NONE ? NO_PATH : (uint32_t)paths->distance[v];
+    g_atomic_int_set(&paths->row_of[source], (uint32_t)(row - paths->rows));
+    return row;
+}
+
+static bool keeps_all_rows(const Paths *paths) { return paths->room >= paths->graph->nodes; }
+
+/* Returns the cached row of a node, or NULL. */
+static Row *row_find(const Paths *paths, NodeId source)
+{
+    uint32_t row = (uint32_t)g_atomic_int_get(&paths->row_of[source]);
+    return row == NO_ROW ? NULL : &paths->rows[row];
 }
 
 static SimTime in_row(const Row *row, NodeId to)
@@ -133,24 +145,34 @@ static SimTime in_row(const Row *row, NodeId to)
     return row->narrow[to] == NO_PATH ? PATHS_NONE : row->narrow[to];
 }
 
+/* Returns the distance between two nodes if it is in the cache, else -1. */
+static SimTime cached(const Paths *paths, NodeId from, NodeId to)
+{
+    const Row *row = row_find(paths, from);
+    if (G_LIKELY(row != NULL)) return in_row(row, to);
+    row = paths->symmetric ? row_find(paths, to) : NULL;
+    return row ? in_row(row, from) : -1;
+}
+
 SimTime paths_between(Paths *paths, NodeId from, NodeId to)
 {
-    uint32_t row = paths->row_of[from];
-    if (G_LIKELY(row != NO_ROW)) return in_row(&paths->rows[row], to);
-    if (paths->symmetric && paths->row_of[to] != NO_ROW) return in_row(&paths->rows[paths->row_of[to]], from);
-    add_row(paths, from);
-    return in_row(&paths->rows[paths->row_of[from]], to);
+    SimTime ns = keeps_all_rows(paths) ? cached(paths, from, to) : -1;
+    if (G_LIKELY(ns >= 0)) return ns;
+    g_autoptr(GMutexLocker) locked = g_mutex_locker_new(&paths->lock);
+    ns = cached(paths, from, to);
+    return ns >= 0 ? ns : in_row(add_row(paths, from), to);
 }
 
 NodeId paths_before(Paths *paths, NodeId from, NodeId to)
 {
-    bool fresh = paths->row_of[from] == NO_ROW;
-    if (fresh) add_row(paths, from);
-    Row *row = &paths->rows[paths->row_of[from]];
-    if (!row->before) {
-        if (!fresh) (void)search(paths, from);
-        row->before = g_memdup2(paths->before, paths->graph->nodes * sizeof *paths->before);
-    }
+    Row *row = keeps_all_rows(paths) ? row_find(paths, from) : NULL;
+    if (row && g_atomic_pointer_get(&row->before)) return row->before[to];
+    g_autoptr(GMutexLocker) locked = g_mutex_locker_new(&paths->lock);
+    row = row_find(paths, from);
+    if (!row) row = add_row(paths, from);
+    else if (!row->before) (void)search(paths, from);
+    if (!row->before)
+        g_atomic_pointer_set(&row->before, g_memdup2(paths->before, paths->graph->nodes * sizeof(NodeId)));
     return row->before[to];
 }
 

@@ -4,6 +4,7 @@
  * One search computes the distances from one source to all nodes.  They form a row with 4 bytes per node (8 if
  * a path takes 2^32-1 ns or more).  Rows are cached; if the memory limit is reached, a new row replaces the
  * oldest one.  Reading a distance from a cached row takes constant time; a new row takes O(links log nodes).
+ * Several threads can use one Paths at the same time.
  *
  * Source: E. W. Dijkstra, "A note on two problems in connexion with graphs", Numerische Mathematik 1, 1959.
  */

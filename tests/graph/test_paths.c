@@ -124,6 +124,39 @@ static void the_longest_narrow_path_is_exact(void)
     }
 }
 
+enum { LINE = 1500 };
+
+/* Reads paths on a line of nodes whose links have the latency 1. */
+static gpointer line_read(gpointer paths)
+{
+    static gint readers;
+    Random random = random_stream(1, "test/paths", (uint64_t)g_atomic_int_add(&readers, 1));
+    for (uint32_t i = 0; i < 3000; i++) {
+        NodeId from = (NodeId)random_below(&random, LINE - 1);
+        NodeId to = from + 1 + (NodeId)random_below(&random, LINE - 1 - from);
+        g_assert_cmpint(paths_between(paths, from, to), ==, to - from);
+        g_assert_cmpuint(paths_before(paths, from, to), ==, to - 1);
+    }
+    return NULL;
+}
+
+static void several_threads_can_read_paths_at_once(void)
+{
+    static const size_t memories[] = { 1, 1 << 28 };        /* for two rows, and for all rows */
+    NodeId ends[LINE - 1][2];
+    double weights[LINE - 1];
+    for (NodeId v = 0; v < LINE - 1; v++) ends[v][0] = v, ends[v][1] = v + 1, weights[v] = 1;
+    g_autofree double *ns = NULL;
+    g_autoptr(Graph) graph = weighted(LINE, (const NodeId (*)[2])ends, weights, LINE - 1, &ns);
+    for (size_t m = 0; m < G_N_ELEMENTS(memories); m++) {
+        Paths *paths = paths_new(graph, ns, memories[m]);
+        GThread *threads[3];
+        for (int i = 0; i < 3; i++) threads[i] = g_thread_new("reader", line_read, paths);
+        for (int i = 0; i < 3; i++) g_thread_join(threads[i]);
+        paths_free(paths);
+    }
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -135,5 +168,6 @@ int main(int argc, char **argv)
     CASE(results_do_not_depend_on_the_memory_limit);
     CASE(links_without_latency_are_allowed);
     CASE(the_longest_narrow_path_is_exact);
+    CASE(several_threads_can_read_paths_at_once);
     return g_test_run();
 }

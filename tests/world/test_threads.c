@@ -26,6 +26,8 @@ static const Case cases[] = {
     { "instant", "[scenario]\nduration = 20 s\n[network]\nlatency = 1 s\n[overlay]\nkind = random-regular\n"
       "degree = 6\nnodes = 300\n[protocol]\nkind = gossip\nmode = pull\nclock = synchronous\ninterval = 1 s\n"
       "[workload w]\nkind = publish\npublications = 10\n[failure away]\nkind = crash\nat = 5 s\nfraction = 30 %\nrecover-after = 1 s\n" },
+    /* The threads share the cache of shortest paths between routers. */
+    { "routers", "[network]\nlatency = barabasi-albert(500, 2, uniform(1 ms, 4 ms))\naccess = 10 ms\n" FLOOD PUBLICATIONS },
     { "links", "[network]\nlatency = uniform(10 ms, 50 ms)\n" FLOOD PUBLICATIONS
       "[failure slow]\nkind = slow\nfraction = 20 %\nfactor = 3\nat = 1 s\n"
       "[failure cut]\nkind = link-cut\nat = 1100 ms\nuntil = 2 s\nfraction = 10 %\n"
@@ -40,6 +42,7 @@ static char *rows_of(const char *text, uint32_t threads)
     Recording recording = { .overlay = true, .deliveries = DELIVERIES_ALL, .series = true, .threads = threads };
     g_autoptr(RunResult) result = world_run(plan->scenarios[0], 1, &recording, &error);
     g_assert_no_error(error);
+    g_assert_cmpstr(result->one_thread, ==, NULL);
     g_assert_cmpuint(result->deliveries->len, >, 1000);
     return result_rows(result);
 }
