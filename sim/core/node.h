@@ -40,7 +40,8 @@ static inline Message message_list(uint8_t kind, uint64_t word, uint32_t size, c
  * overlays that makes large runs faster.
  *
  * fetch() loads the memory for the event into the cache with __builtin_prefetch(), and changes nothing.  Only the first
- * 64 bytes of the state are already in the cache.  The node can be down, and its state can change before the event. */
+ * 64 bytes of the state are already in the cache.  The state can still change before the event.  If the node is down,
+ * its state is all zeros or as stop() left it.  So stop() must clear each pointer through which fetch() reads. */
 typedef struct {
     const void *state;          /* state of the protocol or overlay on this node */
     const Message *message;     /* the message that arrives; NULL if a timer expires */

@@ -2,9 +2,7 @@
 #include "overlay/overlay.h"
 
 #include <stdarg.h>
-#include <stdlib.h>
 
-#include "core/compare.h"
 #include "graph/tree.h"
 
 #define DETECTOR(field) offsetof(OverlaySettings, detector) + offsetof(DetectorSettings, field)

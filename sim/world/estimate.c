@@ -298,7 +298,7 @@ void world_estimate(const Scenario *scenario, uint64_t *bytes, double *messages)
     const Network *network = scenario_network(scenario);
     RunSize run = size_of(scenario);
     bool stress = network && network->path && stress_recorded(scenario, scenario->record.stress);
-    double copies = copies_guess(scenario), state = (double)protocol->state_size;
+    double copies = copies_guess(scenario), state = (double)world_state_size(protocol);
     if (protocol->heap) state += protocol->heap(scenario->protocol.config, &run);
     if (live) state += (double)live_state_size(live, scenario->overlay.config);
     if (live && live->heap) state += live->heap(scenario->overlay.config, nodes);

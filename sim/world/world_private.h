@@ -222,6 +222,9 @@ void world_clear(World *world, bool ran);
 /* Handles all events up to `until`. */
 void world_advance(World *world, SimTime until);
 
+/* Returns the memory for the state of one node in bytes.  With fetch(), long states fill whole cache lines. */
+size_t world_state_size(const Protocol *protocol);
+
 /* Creates the engine for one thread of a run with `shards` threads. */
 Engine *world_engine(const World *world, uint32_t shards);
 

@@ -12,7 +12,7 @@
 size_t live_state_size(const LiveOverlay *live, const void *config)
 {
     if (!live->list_size && !live->fetch) return (live->state_size + 7) / 8 * 8;
-    /* Each of these states begins at a cache line. */
+    /* In a large run, each of these states then begins at a cache line. */
     size_t size = live->state_size + (live->list_size ? live->list_size(config) : 0);
     return (size + CACHE_LINE - 1) / CACHE_LINE * CACHE_LINE;
 }
