@@ -100,9 +100,8 @@ static bool can_contact(const Node *self, NodeId other)
     const World *world = self->world;
     SimTime now = world->now;
     if (world->starting) return other < self->id && bit_get(world->up, other);
-    bool joined = bit_get(world->live_nodes->joined, other);
-    if (now > 0) joined = up_at(world, other, now) && (up_since(world, other, now) < now || joined);
-    return joined && other != self->id;
+    if (other == self->id || (now > 0 && !up_at(world, other, now))) return false;
+    return (now > 0 && up_since(world, other, now) < now) || live_has_joined(world, other);
 }
 
 NodeId overlay_contact(Node *self)
