@@ -358,7 +358,7 @@ static unsigned fetch(const Upcoming *event)
     if (message && message->kind == IHAVE) return 0;            /* the node usually has the publications */
     memory_fetch(state->topics, sizeof(Topic));
     if (message && message->kind != PUBLISH) return 0;
-    memory_fetch(state->cache.list, MIN(state->cache.capacity, 4) * sizeof(HeldOne));
+    held_fetch(&state->cache);
     return message ? FETCH_SENDS | FETCH_NEIGHBORS : state->cache.count ? FETCH_GOSSIPS : 0;
 }
 

@@ -2,6 +2,7 @@
 /* Publications that a node stores for some time, to send them on request.  Used by
  * Plumtree, GossipSub, NICE and trees. */
 #pragma once
+#include "core/memory.h"
 #include "protocol/protocol.h"
 
 typedef struct {
@@ -36,6 +37,14 @@ void held_clear(Node *self, Held *held);
 static inline const HeldOne *held_at(const Held *held, uint32_t i)
 {
     return &held->list[(held->first + i) & (held->capacity - 1)];
+}
+
+/* Prefetches the oldest publication, and the memory for the next new one. */
+static inline void held_fetch(const Held *held)
+{
+    if (!held->capacity) return;
+    line_fetch(held_at(held, 0));
+    line_fetch(held_at(held, held->count));
 }
 
 /* Finds a publication; NULL if it is not stored. */

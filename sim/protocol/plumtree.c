@@ -143,17 +143,20 @@ static void push(Node *self, NodeId except, const Message *message)
 {
     const Config *config = node_config(self);
     State *state = node_state(self);
-    Message payload = *message,
-            news = { .publication = message->publication, .size = CONTROL_BYTES, .hops = message->hops, .kind = IHAVE };
-    uint32_t degree = node_degree(self);
-    bool lazy = false;
+    Message messages[2] = {             /* for eager and for lazy neighbors */
+        *message, { .publication = message->publication, .size = CONTROL_BYTES, .hops = message->hops, .kind = IHAVE },
+    };
+    messages[0].kind = GOSSIP;
     held_keep(self, &state->held, message, config->keep);
-    payload.kind = GOSSIP;
-    for (uint32_t i = 0; i < degree; i++) {
+    if (!config->batch) {
+        node_send_either(self, except, lazy_bits(state), messages);
+        return;
+    }
+    bool lazy = false;
+    for (uint32_t i = 0; i < node_degree(self); i++) {
         if (node_neighbor(self, i) == except) continue;
-        if (!is_lazy(state, i)) node_send_neighbor(self, i, &payload);
-        else if (!config->batch) node_send_neighbor(self, i, &news);
-        else lazy = true;
+        if (is_lazy(state, i)) lazy = true;
+        else node_send_neighbor(self, i, &messages[0]);
     }
     if (!lazy) return;
     if (!state->waiting_count) node_after(self, config->batch, TAG_BATCH);
@@ -295,7 +298,7 @@ static unsigned fetch(const Upcoming *event)
     if (message && message->kind == PRUNE) return FETCH_NEIGHBORS;
     line_fetch(state->missing);
     if (message && message->kind == IHAVE) return 0;
-    line_fetch(state->held.list);
+    held_fetch(&state->held);
     return FETCH_SENDS | FETCH_NEIGHBORS;
 }
 
@@ -345,7 +348,7 @@ const Protocol protocol_plumtree = {
                 "change all the time and cause about one duplicate per delivery",
         .params = params, .config_size = sizeof(Config),
     },
-    .state_size = sizeof(State), .counters = counters,
+    .state_size = sizeof(State), .announcements = 1 << IHAVE, .counters = counters,
     .start = start, .publish = publish, .receive = receive, .timer = timer,
     .neighbor_up = neighbor_up, .neighbor_down = neighbor_down, .stop = stop, .fetch = fetch,
 };

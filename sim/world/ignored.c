@@ -6,21 +6,24 @@
 
 bool ignored_can_remove(const World *world)
 {
-    return world->protocol->once && !world->queued && !world->trace && !world->class_of && !world->real;
+    bool ignores = world->protocol->once || world->protocol->announcements;
+    return ignores && !world->queued && !world->trace && !world->class_of && !world->real;
 }
 
 static void counters_count(World *world, uint32_t copies)
 {
+    bool payload = world->protocol->once;
     world->counters.reached += copies;
-    world->counters.arrived[MESSAGE_PAYLOAD] += copies;
-    world->counters.duplicates += copies;
+    world->counters.arrived[payload] += copies;
+    world->counters.duplicates += payload ? copies : 0;
 }
 
 void ignored_count(World *world, uint32_t publication, uint32_t copies)
 {
+    counters_count(world, copies);
+    if (!world->protocol->once) return;
     world->publications[publication].arrived += copies;
     world->publications[publication].duplicates += copies;
-    counters_count(world, copies);
 }
 
 /* Clears the `up` bits of all nodes that go down or come up in `events`.  Returns the nodes whose bits were set. */
@@ -37,27 +40,32 @@ static GArray *changing_nodes(const World *world, const Chunk *events)
 }
 
 /* Copies the events of a chunk to `kept`, except ignored copies, and returns the end of the copied events.  `up` is
- * NULL if all nodes are up.  An ignored copy is copied, too, but the next event overwrites it.  This is faster than a
- * branch, which the processor could not predict. */
-static inline Pending *chunk_filter(World *world, const Chunk *chunk, const uint64_t *up, Pending *kept)
+ * NULL if all nodes are up.  `once` is that of the protocol.  An ignored copy is copied, too, but the next event
+ * overwrites it.  This is faster than a branch, which the processor could not predict. */
+static ALWAYS_INLINE Pending *chunk_filter(World *world, const Chunk *chunk, const uint64_t *up, bool once,
+                                           Pending *kept)
 {
     Body *bodies = world->bodies.list;
     PublicationState *publications = world->publications;
+    const uint32_t announcements = world->protocol->announcements;
     for (uint32_t i = 0, count = chunk->count; i < count; i++) {
         const Pending event = chunk->near[i];
         chunk_fetch_next(chunk, i);
         *kept++ = event;
         if (G_UNLIKELY(pending_class(&event) != EVENT_MESSAGE)) continue;
         Body *body = &bodies[event.word];
-        if (G_UNLIKELY(!is_publication(&body->message))) continue;
-        PublicationState *publication = &publications[body->message.publication];
+        const Message *message = &body->message;
+        if (G_UNLIKELY(once ? !is_publication(message) : message->publication == PUBLICATION_NONE)) continue;
+        PublicationState *publication = &publications[message->publication];
         if (G_UNLIKELY(!publication->seen || body->copies == 1)) continue;
         uint32_t ignored = bit_get(publication->seen, event.to);
         if (up) ignored &= bit_get(up, event.to);
+        if (!once) ignored &= is_announcement(message, announcements);
         body->copies -= ignored;
+        kept -= ignored;
+        if (!once) continue;
         publication->arrived += ignored;
         publication->duplicates += ignored;
-        kept -= ignored;
     }
     return kept;
 }
@@ -71,7 +79,9 @@ uint32_t ignored_remove(void *data, const Chunk *events, Pending *kept)
     Pending *end = kept;
     uint32_t count = 0;
     for (const Chunk *chunk = events; chunk; chunk = chunk->next) {
-        end = changing ? chunk_filter(world, chunk, world->up, end) : chunk_filter(world, chunk, NULL, end);
+        if (!world->protocol->once) end = chunk_filter(world, chunk, world->up, false, end);
+        else if (changing) end = chunk_filter(world, chunk, world->up, true, end);
+        else end = chunk_filter(world, chunk, NULL, true, end);
         count += chunk->count;
     }
     for (guint i = 0; changing && i < changing->len; i++) bit_set(world->up, g_array_index(changing, NodeId, i));

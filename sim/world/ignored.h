@@ -2,7 +2,8 @@
 /* Ignored copies: messages with a publication that their receiver already has.
  *
  * A protocol with `once` in its contract does nothing when such a copy arrives.  So the copy is only counted, and
- * removed before the events are sorted.  In a flood, these are most messages.
+ * removed before the events are sorted.  In a flood, these are most messages.  The same applies to announcements of
+ * such a publication, if the protocol has `announcements` in its contract.
  */
 #pragma once
 #include "world/world_private.h"
@@ -11,6 +12,20 @@
 static inline bool is_publication(const Message *message)
 {
     return (message->flags & (MESSAGE_SPECIAL | MESSAGE_PAYLOAD)) == MESSAGE_PAYLOAD;
+}
+
+/* Returns true if the message is for the protocol, has no payload, and its kind is in the bit set `kinds`. */
+static inline bool is_announcement(const Message *message, uint32_t kinds)
+{
+    bool plain = !(message->flags & (MESSAGE_SPECIAL | MESSAGE_PAYLOAD));
+    return plain & (message->kind < 32) & kinds >> message->kind % 32;
+}
+
+/* Returns true if the protocol ignores the message at every node that has its publication. */
+static inline bool is_ignorable(const Protocol *protocol, const Message *message)
+{
+    if (protocol->once) return is_publication(message);
+    return message->publication != PUBLICATION_NONE && is_announcement(message, protocol->announcements);
 }
 
 /* Whether ignored copies can be removed in this run. */

@@ -55,7 +55,8 @@ static G_GNUC_NO_INLINE uint32_t letter_add(const Reading *reading, uint32_t bod
     Letter letter = { .sent = body, .received = bodies_find(&reader->bodies, message, &fresh) };
     reader->bodies.list[letter.received].copies++;              /* keeps the body until letters_close() */
     if (fresh && message->publication != PUBLICATION_NONE) publication_use(reader, message->publication);
-    if (reading->removes && is_publication(message)) letter.ignoring = reader->publications[message->publication].seen;
+    if (reading->removes && is_ignorable(reader->protocol, message))
+        letter.ignoring = reader->publications[message->publication].seen;
     list_grow(mail->letters, mail->letter_count, mail->letter_room);
     mail->letters[mail->letter_count] = letter;
     return mail->letter_of[body] = mail->letter_count++;

@@ -14,6 +14,7 @@
 static const char *const texts[] = {
     MESH "[protocol]\nkind = flood\n" REST,
     MESH "[protocol]\nkind = gossip\nfanout = 5\n" REST,
+    MESH "[protocol]\nkind = plumtree\n" REST,
     "[network]\nlatency = uniform(5 ms, 80 ms)\n[overlay]\nkind = random-regular\ndegree = 12\nnodes = 300\n"
     "[protocol]\nkind = gossipsub\n" REST,
     "[network]\nlatency = uniform(5 ms, 80 ms)\n[overlay]\nkind = kademlia\nnodes = 300\n"

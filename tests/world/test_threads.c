@@ -10,6 +10,8 @@ typedef struct { const char *name, *text; } Case;
 
 static const Case cases[] = {
     { "flood", "[network]\nlatency = uniform(10 ms, 100 ms)\n" FLOOD PUBLICATIONS },
+    { "announcements", "[network]\nlatency = uniform(10 ms, 100 ms)\n[overlay]\nkind = random-regular\ndegree = 6\n"
+      "nodes = 300\n[protocol]\nkind = plumtree\n" PUBLICATIONS },
     { "constant", "[network]\nlatency = 20 ms\n" FLOOD PUBLICATIONS },
     { "warmup", "[scenario]\nwarmup = 300 ms\n[network]\nlatency = 20 ms\n" FLOOD PUBLICATIONS },
     { "loss", "[network]\nlatency = pareto(10 ms, 2)\nloss = gilbert-elliott(5 %, 20 %, 0, 80 %)\nrate = 2 Mbit/s\n"
