@@ -91,7 +91,7 @@ static void passthrough(GMarkupParseContext *context, const char *part, gsize le
     bool doctype = length > 9 && strncmp(part, "<!DOCTYPE", 9) == 0;
     if (doctype && g_strstr_len(part, (gssize)length, "<!ENTITY"))
         text_fault(parser->text, SIM_ERROR_SYNTAX, error,
-                   "entity declarations are not supported; write the text itself");
+                   "entity declarations are not supported; replace each &name; by the text that it stands for");
 }
 
 /* Passes the text to the parser line by line.  So `text->line` is the line of the tag when the parser calls

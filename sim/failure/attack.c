@@ -27,7 +27,7 @@ static const Param params[] = {
       "degree|betweenness|root" },
     { "adaptive", PARAM_BOOL, FIELD(adaptive), "no", 0, 0, "recompute the degrees after each crash", NULL },
     { "budget", PARAM_SHARE, FIELD(budget), "", 0, 0,
-      "share of nodes that crash, among all nodes that are not spared", NULL },
+      "share of the nodes that crash; nodes excluded by `spare` are not counted", NULL },
     { "count", PARAM_COUNT, FIELD(count), "", 0, 4e9, "number of nodes that crash", NULL },
     { "at", PARAM_DURATION, FIELD(at), "0 s", 0, 0, "time of the first crash", NULL },
     { "every", PARAM_DURATION, FIELD(every), "0 s", 0, 0, "time between two crashes", NULL },

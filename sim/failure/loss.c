@@ -10,8 +10,7 @@ typedef struct {
 
 static const Param params[] = {
     { "loss", PARAM_LOSS, FIELD(loss), NULL, 0, 0,
-      "share of lost messages; for bursts of losses: gilbert-elliott(P, R, GOOD, BAD), separately for each direction "
-      "of a link", NULL },
+      "share of lost messages, or bursts of losses, written as for the key `loss` in [network]", NULL },
     { "ends", PARAM_CHOICE, FIELD(ends), "any", 0, 0,
       "affected messages: sent or received by the nodes, sent by them, or received by them", "any|from|to" },
     FAILURE_COMMON,

@@ -6,7 +6,7 @@ static const Param server_params[] = {
     { "server", PARAM_TEXT, offsetof(RpcServerConfig, server), NULL, 0, 0,
       "serving process, or a list of processes", NULL },
     { "address", PARAM_TEXT, offsetof(RpcServerConfig, address), "", 0, 0,
-      "address nNODE:PORT; default: port 111 on the node of the server", NULL },
+      "node and port, such as n3:111; default: port 111 on the node of the server", NULL },
     { "transport", PARAM_CHOICE, offsetof(RpcServerConfig, settings.transport), "datagram", 0, 0,
       "transport of calls and replies", "datagram|stream" },
     { "semantics", PARAM_CHOICE, offsetof(RpcServerConfig, settings.semantics), "at-most-once", 0, 0,

@@ -9,7 +9,7 @@ static const Param server_params[] = {
     { "process", PARAM_TEXT, offsetof(SocketServerConfig, process), "", 0, 0,
       "serving process, if there is only one", NULL },
     { "address", PARAM_TEXT, offsetof(SocketServerConfig, address), "", 0, 0,
-      "address nNODE:PORT; default: port 80 on the node of the process", NULL },
+      "node and port, such as n3:80; default: port 80 on the node of the process", NULL },
     { "backlog", PARAM_COUNT, offsetof(SocketServerConfig, backlog), "5", 0, 1e9,
       "backlog of listen(); the number of connections that can wait is larger by one", NULL },
     { "on-overflow", PARAM_CHOICE, offsetof(SocketServerConfig, overflow), "drop", 0, 0,

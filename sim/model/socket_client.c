@@ -23,7 +23,7 @@ static const Param client_params[] = {
     { "server", PARAM_TEXT, offsetof(SocketClientConfig, server), "", 0, 0,
       "name of the [socket-server NAME]; if it has several processes, clients are assigned to them in turn", NULL },
     { "address", PARAM_TEXT, offsetof(SocketClientConfig, address), "", 0, 0,
-      "address nNODE:PORT, instead of `server`; a server need not exist there", NULL },
+      "node and port, such as n3:80, instead of `server`; a server need not exist there", NULL },
     { "connections", PARAM_COUNT, offsetof(SocketClientConfig, connections), "1", 0, 4e9,
       "number of connections per process, one after the other", NULL },
     { "arrivals", PARAM_DURATION_LAW, offsetof(SocketClientConfig, arrivals), "1 s", 0, 0,

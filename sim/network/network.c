@@ -19,8 +19,9 @@ const Param network_params[] = {
     { "jitter", PARAM_DURATION_LAW, KEY(jitter), "0 s", 0, 0,
       "random delay added to each message on each overlay hop", NULL },
     { "loss", PARAM_LOSS, KEY(loss), "0", 0, 0,
-      "share of the messages lost on each overlay hop, independently; gilbert-elliott(P, R, GOOD, BAD): in bursts, "
-      "independently for each direction of a link", NULL },
+      "share of the messages lost on each overlay hop, independently; gilbert-elliott(P, R, GOOD, BAD): in bursts.  "
+      "Each direction of a link is then in a good or a bad state, and loses the share GOOD or BAD.  After each "
+      "message, good becomes bad with probability P, and bad becomes good with probability R", NULL },
     { "reorder", PARAM_BOOL, KEY(reorder), "no", 0, 0,
       "messages on the same link can overtake each other", NULL },
     { "upload", PARAM_BANDWIDTH_LAW, KEY(upload), "unlimited", 0, 0,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Converts a draft to a topology: a simple undirected graph, and columns with one value for each direction of a
- * link. */
+/* Converts a draft (the graph as it was read from a file) to a topology: a simple undirected graph and its attributes.
+ * An attribute of links has one value for each direction of a link. */
 #include <math.h>
 #include <string.h>
 

@@ -77,7 +77,7 @@ enum { QUEUE_UNIT = 1 };
 
 typedef struct {
     IpcMessage *message;        /* reference owned by the caller */
-    uint32_t backouts;          /* number of times the message was read and backed out */
+    uint32_t backouts;          /* number of times the message was read and then put back into the queue */
     const char *reason;         /* on a dead-letter queue: why the message was not delivered; otherwise NULL */
 } QueueTaken;
 

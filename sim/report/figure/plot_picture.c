@@ -153,7 +153,8 @@ void plot_picture_place(Picture *picture)
 
 /* ---- a part of a large overlay ---- */
 
-/* Renumbers the nodes: number[i] is the new number of node i, or NODE_NONE to remove it.  `kept` nodes remain. */
+/* Renumbers the nodes: number[i] is the new number of node i, or NODE_NONE to remove it.  `kept` is the number of
+ * remaining nodes. */
 static void keep(Picture *picture, const NodeId *number, guint kept)
 {
     for (NodeId i = 0; i < picture->nodes; i++) {

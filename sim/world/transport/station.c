@@ -62,9 +62,9 @@ static void leave(World *world, Stage stage, NodeId node)
     access_leave(world, stage, node, &waiting);
 }
 
-/* Returns the time until the bucket has enough tokens for the first message.  If it already has enough, uses them and
- * returns 0.  `cost` is the time in which the tokens for this message are collected.  If a message is larger than the
- * bucket, the bucket can collect more tokens than usual: enough for this message. */
+/* Returns how long the first message in the queue must wait for tokens.  If the bucket has enough tokens, takes them
+ * and returns 0.  Tokens are measured as time: the message needs the tokens of `cost` ns.  If this is more than the
+ * bucket holds, the bucket fills beyond its limit. */
 static SimTime bucket_wait(const World *world, Station *station, SimTime cost)
 {
     SimTime depth = whole((double)world->scenario->network.burst * 8e9 / station->rate);
