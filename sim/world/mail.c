@@ -77,7 +77,7 @@ static inline void bodies_fetch(const Reading *reading, const Chunk *chunk, uint
 static void chunk_read(const Reading *reading, const Chunk *chunk, bool fetches)
 {
     Mail *mail = reading->mail;
-    Pending kept[NEAR_IN_CHUNK];        /* in these events, `word` is the index of the letter */
+    Pending kept[NEAR_IN_CHUNK];        /* in these events, the member `word` is an index into mail->letters */
     uint32_t count = 0;
     for (uint32_t i = 0; i < chunk->count; i++) {
         const Pending *event = &chunk->near[i];

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Loads the memory of later events into the processor's cache.  Only the event loop in world.c includes this header.
+/* Loads the memory of later events into the processor's cache.  Only the event loop in loop.c includes this header.
  *
  * In a large run, the data of the next node is rarely in the cache.  But the engine knows the next events, so their
  * memory can be loaded while earlier events are handled.  This takes four steps, because each step finds its addresses
@@ -52,6 +52,7 @@ typedef struct {
     uint32_t tag;               /* tag of the timer */
 } FetchPlan;
 
+/* The state of the prefetching during one call of world_advance(). */
 typedef struct {
     const World *world;
     const uint32_t *first;      /* index of each node's first link; NULL if the overlay has no graph */
@@ -60,7 +61,7 @@ typedef struct {
     const NodeLoad *load;
     Handler protocol, overlay;
     bool begun;                 /* true if `plans` is valid */
-    FetchPlan plans[PLANS];     /* plans[i % PLANS] belongs to event number i of the current bucket */
+    FetchPlan plans[PLANS];     /* a ring with the plans of the next events; see plan_of() */
 } Prefetch;
 
 static Handler handler_of(const char *states, size_t size, unsigned (*fetch)(const Upcoming *),
@@ -97,7 +98,7 @@ static inline void content_fetch(const Prefetch *prefetch, const Pending *event)
     const World *world = prefetch->world;
     uintptr_t body = (uintptr_t)world->bodies.list + event->word * sizeof(Body);
     uintptr_t timer = (uintptr_t)engine_timer_slots(world->engine) + event->word * sizeof(Slot);
-    uintptr_t is_timer = -(uintptr_t)(pending_class(event) == EVENT_TIMER);     /* all bits: no branch is needed */
+    uintptr_t is_timer = -(uintptr_t)(pending_class(event) == EVENT_TIMER);     /* a mask, to avoid a branch */
     line_fetch((const void *)((timer & is_timer) | (body & ~is_timer)));
     line_fetch((const void *)((body + sizeof(Body) - 1) & ~is_timer));
     if (prefetch->first) line_fetch(&prefetch->first[event->to]);
@@ -186,7 +187,7 @@ static inline void last_fetch(Prefetch *prefetch, const Pending *event)
     if (view->size > VIEW_FEW) memory_fetch(view->links, MIN(view->count * sizeof(Link), FETCH_MOST));
 }
 
-/* Steps 2 to 4 for the queues (stations) of the nodes, and for the messages that wait there. */
+/* Prefetches the queues (stations) of the nodes of three later events, and the messages that wait there. */
 static void stations_fetch(const World *world, const Pending *first, const Pending *second, const Pending *next)
 {
     const Random *randoms = world->channel->randoms.list;

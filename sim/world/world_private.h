@@ -238,13 +238,13 @@ double world_lap(gint64 *since);
 /* setup.c: creates groups, overlay and network. */
 bool world_build(World *world, GError **error);
 
-/* node.c */
+/* send.c */
 /* Plans the arrival of one copy of a message.  `body` is the index of the message in World.bodies. */
 void message_add(World *world, SimTime arrival, NodeId to, NodeId from, uint32_t body);
 /* Breaks the connection over which hop->from sent `message`.  The sender is notified after `delay` ns. */
 void connection_reset(World *world, const Hop *hop, SimTime delay, const Message *message);
 
-/* Call node_arrive() when a message reaches a node.  If the node has queues, the message first passes through them.
- * node_receive() skips these queues. */
+/* node.c: call node_arrive() when a message reaches a node.  If the node has queues, the message first passes through
+ * them.  node_receive() skips these queues. */
 void node_arrive(World *world, const Event *event);
 void node_receive(World *world, NodeId to, NodeId from, uint32_t body);

@@ -34,8 +34,6 @@
 #include "overlay/nice/nice.h"
 
 enum { MESSAGE_BYTES = 26, NODE_BYTES = 6, DISTANCE_BYTES = 2 };
-/* The parts of the result of digest(). */
-enum { DIGEST_CLAIMS = NICE_LAYERS, DIGEST_VALID = 2 * NICE_LAYERS, DIGEST_SHIFT = 6 };
 
 static const Param params[] = {
     { "k", PARAM_COUNT, offsetof(NiceConfig, k), "3", 2, 10, "clusters have k to 3k-1 members", NULL },
@@ -101,11 +99,7 @@ void nice_send(Node *self, NodeId to, uint8_t kind, uint32_t layer, NodeId other
     else if (to != node_id(self)) overlay_send_connected(self, to, &message);
 }
 
-/* Buffer for a message that lists the members of a cluster. */
-typedef struct { uint32_t words[5 + 3 * NICE_MOST]; } Packed;
-
-/* Creates a message that describes a cluster.  A leader also lists its own cluster one layer up. */
-static Message pack(Node *self, Packed *packed, uint32_t layer, const NiceCluster *cluster, NodeId leader)
+Message nice_pack(Node *self, NicePacked *packed, uint32_t layer, const NiceCluster *cluster, NodeId leader)
 {
     NiceState *state = overlay_state(self);
     const NiceLayer *above = nice_leads(self, layer) ? nice_layer(state, layer + 1) : NULL;
@@ -126,8 +120,8 @@ static Message pack(Node *self, Packed *packed, uint32_t layer, const NiceCluste
 
 void nice_send_part(Node *self, NodeId to, uint8_t kind, uint32_t layer, const NiceCluster *cluster, NodeId leader)
 {
-    Packed packed;
-    Message message = pack(self, &packed, layer, cluster, leader);
+    NicePacked packed;
+    Message message = nice_pack(self, &packed, layer, cluster, leader);
     message.kind = kind;
     if (to != node_id(self)) overlay_send_connected(self, to, &message);
 }
@@ -138,49 +132,6 @@ void nice_send_list(Node *self, NodeId to, uint8_t kind, uint32_t layer)
     nice_send_part(self, to, kind, layer, &nice_at(state, layer)->cluster, nice_at(state, layer)->leader);
 }
 
-/* Returns the digest of a heartbeat.  Two heartbeats with the same digest have the same content, except with a
- * probability of about 2^-58.  The layer and whether the sender claims to lead it can be read from the digest. */
-static uint64_t digest(const Message *message, uint32_t layer, bool claims)
-{
-    const uint32_t *words = message->data;
-    uint64_t hash = 0;
-    for (uint32_t i = 0; i < message->data_size / sizeof *words; i++) {
-        hash = (hash ^ words[i]) * 0x9e3779b97f4a7c15;
-        hash ^= hash >> 32;
-    }
-    return hash << DIGEST_SHIFT | DIGEST_VALID | (claims ? DIGEST_CLAIMS : 0) | layer;
-}
-
-void nice_beat(Node *self, uint32_t layer)
-{
-    NiceState *state = overlay_state(self);
-    const NiceLayer *there = nice_at(state, layer);
-    Packed packed;
-    Message message = pack(self, &packed, layer, &there->cluster, there->leader);
-    message.kind = NICE_HEARTBEAT;
-    message.word = digest(&message, layer, there->leader == node_id(self));
-    overlay_send_each(self, there->cluster.members, there->cluster.count, &message);
-}
-
-/* Records a message from the member with the index `at`.  After its first message, measures the distance to it. */
-static void hear_member(Node *self, NiceCluster *cluster, uint32_t at)
-{
-    NiceHeard *heard = &nice_cluster_heard(cluster)[at];
-    heard->time = node_now(self);
-    if (heard->content) return;         /* an earlier heartbeat has arrived, so the distance is known */
-    uint32_t me = nice_cluster_find(cluster, node_id(self));
-    if (nice_cluster_told(cluster, me, at) != NICE_UNKNOWN) return;
-    SimTime us = overlay_measure(self, cluster->members[at]) / 1000;
-    nice_cluster_tell(cluster, me, at, (uint32_t)MIN(us, NICE_UNKNOWN / 4));
-}
-
-void nice_hear(Node *self, uint32_t layer, NodeId from)
-{
-    NiceCluster *cluster = &nice_at(overlay_state(self), layer)->cluster;
-    uint32_t at = nice_cluster_find(cluster, from);
-    if (at < cluster->count) hear_member(self, cluster, at);
-}
-
 void nice_keep_super(NiceState *state, const NiceList *list)
 {
     if (list->head.super_count > state->super_count)
@@ -189,75 +140,6 @@ void nice_keep_super(NiceState *state, const NiceList *list)
     state->super_content = 0;
     state->super_count = (uint8_t)list->head.super_count;
     state->super_leader = list->head.super_leader;
-}
-
-/* Handles a heartbeat from a second leader of this node's cluster: one of the two gives up its role. */
-static void contest(Node *self, NodeId from, const NiceList *list)
-{
-    NiceState *state = overlay_state(self);
-    uint32_t layer = list->head.layer;
-    bool attached = layer + 1 < state->count, other = list->head.super_count > 0;
-    if (attached != other ? attached : node_id(self) < from) {
-        nice_beat(self, layer);
-        return;
-    }
-    nice_truncate(self, layer + 1, true);
-    nice_adopt(self, layer, from, list);
-}
-
-/* Processes a heartbeat from a node that is in another cluster on the layer of the heartbeat. */
-static void hear_stranger(Node *self, NodeId from, const NiceList *list)
-{
-    NiceState *state = overlay_state(self);
-    uint32_t layer = list->head.layer;
-    if (nice_leads(self, layer) && list->head.leader == node_id(self)) {
-        nice_add(self, layer, from);
-        nice_hear(self, layer, from);
-    } else if (list->head.leader == from && nice_lists(list, node_id(self)) && !nice_wants(state, layer)) {
-        nice_send(self, from, NICE_LEAVE, layer, NODE_NONE);
-    }
-}
-
-/* Handles a heartbeat with the same content as the last heartbeat from this member, without reading the content again.
- * Returns false if the content must be read: because it is new, or because this node no longer stores what it took from
- * the last heartbeat. */
-static bool hear_again(Node *self, NodeId from, uint64_t content)
-{
-    NiceState *state = overlay_state(self);
-    NiceLayer *there = nice_layer(state, content % NICE_LAYERS);
-    uint32_t at = there ? nice_cluster_find(&there->cluster, from) : 0;
-    if (!there || at == there->cluster.count) return false;
-    NiceHeard *heard = &nice_cluster_heard(&there->cluster)[at];
-    if (heard->content != content) return false;
-    if (content & DIGEST_CLAIMS) {
-        if (there->leader != from || state->super_content != content) return false;
-        there->claimed = node_now(self);
-        state->orphan = false;
-    }
-    heard->time = node_now(self);
-    return true;
-}
-
-static void receive_heartbeat(Node *self, NodeId from, const NiceList *list, uint64_t content)
-{
-    NiceState *state = overlay_state(self);
-    uint32_t layer = list->head.layer;
-    NiceLayer *there = nice_layer(state, layer);
-    uint32_t at = there ? nice_cluster_find(&there->cluster, from) : 0;
-    if (!there || at == there->cluster.count) {
-        hear_stranger(self, from, list);
-        return;
-    }
-    hear_member(self, &there->cluster, at);
-    nice_cluster_report(&there->cluster, at, list->entries, list->head.count);
-    nice_cluster_heard(&there->cluster)[at].content = content;
-    if (list->head.leader != from) return;
-    if (there->leader == node_id(self)) {
-        contest(self, from, list);
-        return;
-    }
-    nice_adopt(self, layer, from, list);
-    if (nice_lists(list, node_id(self))) state->super_content = content;
 }
 
 /* Removes silent members from the cluster on this layer, and replaces its leader if it is silent. */
@@ -325,13 +207,13 @@ static void start(Node *self)
 
 static void receive(Node *self, NodeId from, const Message *message)
 {
-    if (message->kind == NICE_HEARTBEAT && hear_again(self, from, message->word)) return;
+    if (message->kind == NICE_HEARTBEAT && nice_hear_again(self, from, message->word)) return;
     uint32_t layer = (uint32_t)message->word;
     NodeId other = (NodeId)(message->word >> 32);
     NiceList list = { 0 };
     if (message->data) list = nice_list(message);
     switch (message->kind) {
-    case NICE_HEARTBEAT: receive_heartbeat(self, from, &list, message->word); break;
+    case NICE_HEARTBEAT: nice_receive_heartbeat(self, from, &list, message->word); break;
     case NICE_UPDATE: nice_receive_update(self, from, &list); break;
     case NICE_REPLACE: nice_receive_replace(self, from, layer, other); break;
     case NICE_LEAVE: nice_lost(self, from, layer); break;
@@ -350,28 +232,6 @@ static void receive(Node *self, NodeId from, const Message *message)
     show(self);
 }
 
-/* Prefetches what a heartbeat needs.  The second call finds the members of layer 0, or the struct of a higher layer. */
-static unsigned heartbeat_fetch(const NiceState *state, const Upcoming *event)
-{
-    uint32_t layer = event->message->word % NICE_LAYERS;
-    bool claims = event->message->word & DIGEST_CLAIMS;
-    if (layer >= state->count) return 0;
-    const NiceCluster *cluster = &nice_at(state, layer)->cluster;
-    if (event->again && !layer) {
-        uint32_t at = nice_cluster_find(cluster, event->from);
-        line_fetch(&nice_cluster_heard(cluster)[at]);
-        memory_fetch(nice_cluster_row(cluster, at), cluster->count * sizeof(uint32_t));
-        line_fetch(&nice_cluster_row(cluster, nice_cluster_find(cluster, event->node))[at]);
-    } else if (event->again || !layer) {
-        memory_fetch(cluster->members, cluster->count * sizeof(NodeId));
-        if (layer) memory_fetch(nice_cluster_heard(cluster), MIN(cluster->count, 16) * sizeof(NiceHeard));
-        if (claims) line_fetch(state->super);
-    } else {
-        line_fetch(cluster);
-    }
-    return FETCH_AGAIN | (claims ? FETCH_NEIGHBORS : 0);
-}
-
 static unsigned fetch(const Upcoming *event)
 {
     const NiceState *state = event->state;
@@ -379,7 +239,7 @@ static unsigned fetch(const Upcoming *event)
     const Message *message = event->message;
     int kind = message && !overlay_carried(message) ? message->kind : -1;
     if (kind == NICE_PROBE) return FETCH_SENDS;
-    if (kind == NICE_HEARTBEAT) return heartbeat_fetch(state, event);
+    if (kind == NICE_HEARTBEAT) return nice_fetch_heartbeat(state, event);
     line_fetch(&state->seek);
     if (kind == NICE_ECHO || !state->count) return 0;
     if (event->again) {                 /* this node will send its own distances */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Shared by the files of the overlay `nice`: nice.c (heartbeats, functions of LiveOverlay), nice_change.c
- * (members, leaders, splits, merges) and nice_seek.c (search for a cluster). */
+/* Shared by the files of the overlay `nice`: nice.c (messages, functions of LiveOverlay), nice_heartbeat.c,
+ * nice_change.c (members, leaders, splits, merges) and nice_seek.c (search for a cluster). */
 #pragma once
 #include "overlay/nice/nice_cluster.h"
 #include "overlay/overlay.h"
@@ -74,6 +74,9 @@ static inline NiceLayer *nice_at(const NiceState *state, uint32_t layer)
     return layer ? &state->higher[layer - 1] : (NiceLayer *)&state->lowest;
 }
 
+/* Buffer for a message that lists the members of a cluster. */
+typedef struct { uint32_t words[5 + 3 * NICE_MOST]; } NicePacked;
+
 /* functions in nice.c */
 NiceLayer *nice_layer(NiceState *state, uint32_t layer);        /* NULL if this node is not on this layer */
 bool nice_leads(Node *self, uint32_t layer);
@@ -81,13 +84,23 @@ bool nice_is_top(Node *self);                   /* true if this node leads its l
 NiceList nice_list(const Message *message);     /* the result is valid until the message is freed */
 bool nice_lists(const NiceList *list, NodeId node);
 void nice_send(Node *self, NodeId to, uint8_t kind, uint32_t layer, NodeId other);
+/* Creates a message that describes a cluster.  A leader also lists its own cluster one layer up. */
+Message nice_pack(Node *self, NicePacked *packed, uint32_t layer, const NiceCluster *cluster, NodeId leader);
 /* sends the current members of the cluster on this layer */
 void nice_send_list(Node *self, NodeId to, uint8_t kind, uint32_t layer);
 void nice_send_part(Node *self, NodeId to, uint8_t kind, uint32_t layer, const NiceCluster *cluster, NodeId leader);
+void nice_keep_super(NiceState *state, const NiceList *list);
+
+/* functions in nice_heartbeat.c */
 void nice_beat(Node *self, uint32_t layer);     /* sends a heartbeat to the whole cluster */
 void nice_hear(Node *self, uint32_t layer, NodeId from);        /* records a message from a member, and measures
                                                                  * the distance to it */
-void nice_keep_super(NiceState *state, const NiceList *list);
+/* Handles a heartbeat with the same content as the last heartbeat from this member, without reading the content again.
+ * Returns false if the content must be read: because it is new, or because this node no longer stores what it took from
+ * the last heartbeat. */
+bool nice_hear_again(Node *self, NodeId from, uint64_t content);
+void nice_receive_heartbeat(Node *self, NodeId from, const NiceList *list, uint64_t content);
+unsigned nice_fetch_heartbeat(const NiceState *state, const Upcoming *event);
 
 /* functions in nice_change.c */
 NiceLayer *nice_push(Node *self, NodeId leader);                /* adds a layer with only this node */

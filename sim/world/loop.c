@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The event loop: takes the next event from the engine, and passes it to the module that handles it. */
+#include "world/availability.h"
+#include "world/changes.h"
+#include "world/prefetch.h"
+#include "world/publications.h"
+#include "world/recorder.h"
+#include "world/recording.h"
+#include "world/shard.h"
+
+void world_timer_fire(World *world, const Event *event)
+{
+    uint32_t incarnation, tag;
+    if (!engine_timer_take(world->engine, event->word, &incarnation, &tag)) return;
+    if (world->incarnations && (world->incarnations[event->to] != incarnation || !bit_get(world->up, event->to)))
+        return;
+    world->counters.timers++;
+    world->sender = NODE_NONE;
+    uint32_t owner = tag >> TIMER_OWNER_SHIFT, own = tag & ((1u << TIMER_OWNER_SHIFT) - 1);
+    if (owner == TIMER_PROTOCOL) world->protocol->timer(world_node(world, event->to), own);
+    else if (owner == TIMER_OVERLAY) world->live->timer(world_node(world, event->to), own);
+    else if (owner == TIMER_IPC) ipc_timer(world->ipc, own);
+    else world->detector->timer(world_node(world, event->to), own);
+}
+
+static void trace_event(World *world, const Event *event)
+{
+    static const char *const names[] = { "mark", "down", "up", "node", "publish", "timer", "message", "sample" };
+    bool message = event->class == EVENT_MESSAGE && event->to != event->from;
+    const char *name = event->class == EVENT_MESSAGE && !message ? "turn" : names[event->class];
+    fprintf(world->trace, "%" G_GINT64_FORMAT "\t%s\t%u\t%u", event->time, name, event->to, event->from);
+    if (message) {
+        const Message *m = &world->bodies.list[event->word].message;
+        fprintf(world->trace, "\t%u\t%u\t%u\t%u", m->kind, m->publication, m->hops, m->size);
+    }
+    fputc('\n', world->trace);
+}
+
+/* Handles an event that is neither a message nor a timer.  Returns false if this thread must wait for a sample. */
+static bool event_handle(World *world, const Event *event)
+{
+    switch (event->class) {
+    case EVENT_DOWN: case EVENT_UP: changes_apply(world, event->word); break;
+    case EVENT_NODE: node_change(world, &g_array_index(world->changes->list, Change, event->word)); break;
+    case EVENT_WORKLOAD: (world->shard ? shard_publish : publication_make)(world, event->word); break;
+    case EVENT_SAMPLE:
+        if (world->shard) world->shard->stopped = true;
+        else recorder_sample(world);
+        return !world->shard;
+    case EVENT_MARK: (event->word == MARK_OVERLAY ? recording_overlay : recorder_warmup)(world); break;
+    case EVENT_TIMER: case EVENT_MESSAGE: break;
+    }
+    return true;
+}
+
+/* The event loop.  `mode` is a constant in each call, so the compiler makes a fast version for each mode. */
+static ALWAYS_INLINE void advance(World *world, SimTime until, PrefetchMode mode)
+{
+    Event event;
+    Prefetch prefetch;
+    Engine *engine = world->engine;
+    if (mode == PREFETCH_ALL) prefetch_init(&prefetch, world);
+    while (engine_step(engine, until, &event)) {
+        world->now = event.time;
+        if (G_UNLIKELY(world->trace != NULL)) trace_event(world, &event);
+        if (mode == PREFETCH_LINKS) prefetch_links(engine, world->graph, world->load);
+        if (mode == PREFETCH_ALL) prefetch_step(&prefetch);
+        if (G_LIKELY(event.class == EVENT_MESSAGE)) node_arrive(world, &event);
+        else if (event.class == EVENT_TIMER) world_timer_fire(world, &event);
+        else if (!event_handle(world, &event)) return;
+    }
+}
+
+void world_advance(World *world, SimTime until)
+{
+    switch (prefetch_mode(world)) {
+    case PREFETCH_NOTHING: advance(world, until, PREFETCH_NOTHING); break;
+    case PREFETCH_LINKS: advance(world, until, PREFETCH_LINKS); break;
+    case PREFETCH_ALL: advance(world, until, PREFETCH_ALL); break;
+    }
+}
