@@ -264,13 +264,18 @@ void calendar_recycle(Calendar *calendar, List *events)
     *events = empty;
 }
 
+uint32_t chunks_copy(const Chunk *chunks, Pending *out)
+{
+    uint32_t count = 0;
+    for (const Chunk *chunk = chunks; chunk; count += chunk->count, chunk = chunk->next)
+        memcpy(&out[count], chunk->near, chunk->count * sizeof(Pending));
+    return count;
+}
+
 void calendar_take(Calendar *calendar, int64_t bucket, Pending *out)
 {
     List list = calendar_detach(calendar, bucket);
-    for (const Chunk *chunk = list.head; chunk; chunk = chunk->next) {
-        memcpy(out, chunk->near, chunk->count * sizeof(Pending));
-        out += chunk->count;
-    }
+    chunks_copy(list.head, out);
     calendar_recycle(calendar, &list);
 }
 

@@ -150,7 +150,7 @@ static double gamma_quantile(double shape, double u)
 
 static double uniform_quantile(const Distribution *law, double u) { return law->a + (law->b - law->a) * u; }
 
-double distribution_quantile(const Distribution *law, double u)
+G_GNUC_NO_INLINE double distribution_quantile(const Distribution *law, double u)
 {
     switch (law->kind) {
     case LAW_CONSTANT:    return law->a;

@@ -73,6 +73,7 @@ static ALWAYS_INLINE Pending *chunk_filter(World *world, const Chunk *chunk, con
 uint32_t ignored_remove(void *data, const Chunk *events, Pending *kept)
 {
     World *world = data;
+    if (!world->publishing->running->len) return chunks_copy(events, kept);        /* no message has a publication */
     /* Some nodes go down or come up in `events`.  Keep all messages to them, because a message can arrive before or
      * after the change. */
     g_autoptr(GArray) changing = world->incarnations ? changing_nodes(world, events) : NULL;

@@ -89,13 +89,15 @@ bool nice_lists(const NiceList *list, NodeId node)
     return false;
 }
 
+Message nice_message(uint8_t kind, uint32_t layer, NodeId other)
+{
+    return message_list(kind, layer | (uint64_t)other << 32, MESSAGE_BYTES + NODE_BYTES, NULL, 0);
+}
+
 void nice_send(Node *self, NodeId to, uint8_t kind, uint32_t layer, NodeId other)
 {
-    Message message = { .word = layer | (uint64_t)other << 32,
-                        .publication = PUBLICATION_NONE,
-                        .size = MESSAGE_BYTES + NODE_BYTES,
-                        .kind = kind };
-    if (kind == NICE_PROBE || kind == NICE_ECHO) overlay_send(self, to, &message);
+    Message message = nice_message(kind, layer, other);
+    if (kind == NICE_ECHO) overlay_send(self, to, &message);
     else if (to != node_id(self)) overlay_send_connected(self, to, &message);
 }
 

@@ -83,6 +83,7 @@ bool nice_leads(Node *self, uint32_t layer);
 bool nice_is_top(Node *self);                   /* true if this node leads its last layer */
 NiceList nice_list(const Message *message);     /* the result is valid until the message is freed */
 bool nice_lists(const NiceList *list, NodeId node);
+Message nice_message(uint8_t kind, uint32_t layer, NodeId other);       /* a message without a list */
 void nice_send(Node *self, NodeId to, uint8_t kind, uint32_t layer, NodeId other);
 /* Creates a message that describes a cluster.  A leader also lists its own cluster one layer up. */
 Message nice_pack(Node *self, NicePacked *packed, uint32_t layer, const NiceCluster *cluster, NodeId leader);

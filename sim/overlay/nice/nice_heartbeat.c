@@ -76,6 +76,13 @@ static void hear_stranger(Node *self, NodeId from, const NiceList *list)
     }
 }
 
+/* Prefetches the distances that a heartbeat from the member with the index `at` reads or changes. */
+static void rows_fetch(const NiceCluster *cluster, NodeId node, uint32_t at)
+{
+    memory_fetch(nice_cluster_row(cluster, at), cluster->count * sizeof(uint32_t));
+    line_fetch(&nice_cluster_row(cluster, nice_cluster_find(cluster, node))[at]);
+}
+
 bool nice_hear_again(Node *self, NodeId from, uint64_t content)
 {
     NiceState *state = overlay_state(self);
@@ -83,6 +90,7 @@ bool nice_hear_again(Node *self, NodeId from, uint64_t content)
     uint32_t at = there ? nice_cluster_find(&there->cluster, from) : 0;
     if (!there || at == there->cluster.count) return false;
     NiceHeard *heard = &nice_cluster_heard(&there->cluster)[at];
+    if (content % NICE_LAYERS) rows_fetch(&there->cluster, node_id(self), at);      /* fetch() could not find them */
     if (heard->content != content) return false;
     if (content & DIGEST_CLAIMS) {
         if (there->leader != from || state->super_content != content) return false;
@@ -125,8 +133,7 @@ unsigned nice_fetch_heartbeat(const NiceState *state, const Upcoming *event)
     if (event->again && !layer) {
         uint32_t at = nice_cluster_find(cluster, event->from);
         line_fetch(&nice_cluster_heard(cluster)[at]);
-        memory_fetch(nice_cluster_row(cluster, at), cluster->count * sizeof(uint32_t));
-        line_fetch(&nice_cluster_row(cluster, nice_cluster_find(cluster, event->node))[at]);
+        rows_fetch(cluster, event->node, at);
     } else if (event->again || !layer) {
         memory_fetch(cluster->members, cluster->count * sizeof(NodeId));
         if (layer) memory_fetch(nice_cluster_heard(cluster), MIN(cluster->count, 16) * sizeof(NiceHeard));

@@ -165,11 +165,9 @@ static void probe(Node *self, const NodeId *nodes, uint32_t count)
     NiceSeek *seek = &state->seek;
     seek->best = NODE_NONE, seek->waiting = 0, seek->serial++;
     stage_set(self, SEEK_PROBE, NODE_NONE, patience);
-    for (uint32_t i = 0; i < count; i++) {
-        if (nodes[i] == node_id(self)) continue;
-        seek->waiting++;
-        nice_send(self, nodes[i], NICE_PROBE, seek->serial, NODE_NONE);
-    }
+    for (uint32_t i = 0; i < count; i++) seek->waiting += nodes[i] != node_id(self);
+    Message message = nice_message(NICE_PROBE, seek->serial, NODE_NONE);
+    overlay_send_each(self, nodes, count, &message);
     if (!seek->waiting) probed(self);
 }
 
