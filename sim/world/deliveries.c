@@ -265,7 +265,7 @@ static void packets_add(World *world, PublicationState *block)
     for (uint32_t i = 0; i < block->packets; i++) {
         const PublicationState *packet = &world->publications[block->first + i];
         for (int p = 0; p < 2; p++) block->sent[p] += packet->sent[p], block->bytes[p] += packet->bytes[p];
-        block->arrived += packet->arrived;
+        block->firsts += packet->firsts;
         block->duplicates += packet->duplicates;
     }
 }
@@ -276,7 +276,7 @@ static void costs_add(const PublicationState *publication)
     Deliveries *part = publication->part;
     for (int p = 0; p < 2; p++) part->sent[p] += publication->sent[p], part->bytes[p] += publication->bytes[p];
     part->payload += publication->sent[1];
-    part->arrived += publication->arrived;
+    part->arrived += publication->firsts + publication->duplicates;
     part->duplicates += publication->duplicates;
 }
 

@@ -64,7 +64,7 @@ static inline void count_payload(World *world, NodeId to, PublicationState *publ
 {
     world->counters.arrived[MESSAGE_PAYLOAD]++;
     world->counters.duplicates += duplicate;
-    publication->arrived++;
+    publication->firsts += !duplicate;
     publication->duplicates += duplicate;
     if (G_UNLIKELY(world->class_of != NULL)) class_count_arrived(world, to, publication, duplicate);
 }

@@ -21,9 +21,7 @@ static void counters_count(World *world, uint32_t copies)
 void ignored_count(World *world, uint32_t publication, uint32_t copies)
 {
     counters_count(world, copies);
-    if (!world->protocol->once) return;
-    world->publications[publication].arrived += copies;
-    world->publications[publication].duplicates += copies;
+    if (world->protocol->once) world->publications[publication].duplicates += copies;
 }
 
 /* Clears the `up` bits of all nodes that go down or come up in `events`.  Returns the nodes whose bits were set. */
@@ -63,9 +61,7 @@ static ALWAYS_INLINE Pending *chunk_filter(World *world, const Chunk *chunk, con
         if (!once) ignored &= is_announcement(message, announcements);
         body->copies -= ignored;
         kept -= ignored;
-        if (!once) continue;
-        publication->arrived += ignored;
-        publication->duplicates += ignored;
+        if (once) publication->duplicates += ignored;
     }
     return kept;
 }

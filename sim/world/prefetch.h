@@ -227,7 +227,9 @@ static inline void prefetch_links(const Engine *engine, const Graph *graph, cons
     const Pending *first = engine_ahead(engine, AHEAD_CONTENT), *second = engine_ahead(engine, AHEAD_LISTS);
     if (first) line_fetch(&graph->first[first->to]);
     if (!second) return;
-    line_fetch(&graph->links[graph->first[second->to]]);
+    const uint32_t *range = &graph->first[second->to];
+    line_fetch(&graph->links[range[0]]);
+    line_fetch(&graph->links[range[1] - (range[1] > range[0])]);        /* the last link can be in another line */
     line_fetch(&load[second->to]);
 }
 

@@ -15,8 +15,8 @@ struct PublicationState {
     uint64_t *seen;
     uint64_t sent[2];           /* number of messages about the publication: [0] without payload, [1] with payload */
     uint64_t bytes[2];          /* total size of these messages in bytes */
-    uint64_t arrived;           /* number of payload messages that arrived, including duplicates */
-    uint64_t duplicates;        /* number of duplicates among the payload messages that arrived */
+    uint64_t firsts;            /* number of payload messages that arrived and were not duplicates */
+    uint64_t duplicates;        /* number of the other payload messages that arrived */
     uint32_t block;             /* for a packet: 1 + the index of its block; for other publications: 0 */
     uint32_t in_use;            /* number of message bodies and nodes that use the publication */
     Publication public;

@@ -213,7 +213,7 @@ static void publication_collect(World *world, uint32_t index)
         PublicationState *own = &world->division->shards[s]->publications[index];
 #define MOVE(field) whole->field += own->field, own->field = 0
         for (int p = 0; p < 2; p++) MOVE(sent[p]), MOVE(bytes[p]);
-        MOVE(arrived), MOVE(duplicates), MOVE(delivered), MOVE(late_stayed);
+        MOVE(firsts), MOVE(duplicates), MOVE(delivered), MOVE(late_stayed);
         stress_add(world, whole, own);
         for (int i = 0; own->latency && i < 2; i++) {
             histogram_merge(&whole->latency[i], &own->latency[i]);

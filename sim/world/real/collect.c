@@ -180,7 +180,7 @@ static bool read_publications(World *world, int control)
         uint64_t cost[6];
         if (!control_read(control, cost, sizeof cost)) return false;
         for (int k = 0; k < 2; k++) p->sent[k] += cost[k], p->bytes[k] += cost[2 + k];
-        p->arrived += cost[4];
+        p->firsts += cost[4];
         p->duplicates += cost[5];
     }
     return true;
