@@ -172,7 +172,7 @@ const Command command_run = {
                "\n"
                "Each worker process (-j) does one run at a time.  --threads N divides each run among N threads.  The "
                "results are equal to the last byte.  Threads help if many messages arrive within the minimum latency "
-               "of the network: with 100,000 nodes or more, 2 threads are 1.2 to 1.9 times as fast as one.  With small "
+               "of the network: with 100,000 nodes or more, 2 threads are 1.5 to 1.9 times as fast as one.  With small "
                "overlays they do not help.  "
                "For --trace, communication models, coded publications, failure detectors on live overlays, and "
                "networks without a minimum latency, one thread is used, and a note says so.\n"
