@@ -235,7 +235,8 @@ uint32_t calendar_count(const Calendar *calendar, int64_t bucket)
 
 bool calendar_is_wide(const Calendar *calendar, SimTime first, SimTime last)
 {
-    for (int64_t bucket = first >> calendar->width_bits; bucket <= last >> calendar->width_bits; bucket++) {
+    uint64_t end = (uint64_t)(last >> calendar->width_bits);            /* unsigned, because it can be INT64_MAX */
+    for (uint64_t bucket = (uint64_t)(first >> calendar->width_bits); bucket <= end; bucket++) {
         uint32_t slot = (uint32_t)bucket & (2 * BUCKETS - 1);
         if (calendar->near_wide[slot / 64] >> slot % 64 & 1) return true;
     }
