@@ -172,6 +172,46 @@ static void nodes_can_join_later(void)
     g_assert_nonnull(strstr(calls->str, "starts, contact\n"));              /* the first node has no contact */
 }
 
+enum { MANY = 1200 };
+
+/* Sets the multiples of `step` as the neighbors of node 0, each of them twice and in descending order. */
+static void set_multiples(Node *self, uint32_t step)
+{
+    NodeId nodes[2 * MANY];
+    uint32_t count = 0;
+    for (uint32_t i = 2 * MANY; i-- > 0; )
+        if (i % MANY % step == 0) nodes[count++] = i % MANY;
+    overlay_neighbors_set(self, nodes, count);
+    g_assert_cmpuint(overlay_degree(self), ==, (MANY - 1) / step);
+    for (uint32_t i = 0; i < overlay_degree(self); i++) g_assert_cmpuint(overlay_neighbor(self, i), ==, (i + 1) * step);
+}
+
+static void start_with_many(Node *self)
+{
+    static const uint32_t steps[] = { 2, 3, 100, 7, 1, MANY };
+    for (size_t i = 0; node_id(self) == 0 && i < G_N_ELEMENTS(steps); i++) {
+        set_multiples(self, steps[i]);
+        log_call(self, "has neighbors:", overlay_degree(self));
+    }
+}
+
+static void all_neighbors_can_be_replaced(void)
+{
+    static const LiveOverlay replacing = { .state_size = 1, .start = start_with_many, .receive = receive, .timer = timer };
+    static const Overlay kind = { .variant = { .name = "tested" }, .live = &replacing };
+    g_autofree char *text = g_strdup_printf(
+        "[scenario]\nduration = 1 s\n[network]\nlatency = 10 ms\n[overlay]\nkind = hyparview\nnodes = %d\n"
+        "[protocol]\nkind = flood\n", MANY);
+    g_autoptr(Plan) plan = plan_text(text);
+    const Variant *kept = plan->scenarios[0]->overlay.variant;
+    plan->scenarios[0]->overlay.variant = &kind.variant;
+    if (calls) g_string_free(calls, TRUE);
+    calls = g_string_new(NULL);
+    g_autoptr(RunResult) result = run_plan(plan, 0, true);
+    plan->scenarios[0]->overlay.variant = kept;
+    g_assert_nonnull(strstr(calls->str, "has neighbors: 1199\n"));
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -181,5 +221,6 @@ int main(int argc, char **argv)
     g_test_add_func("/live/connections_have_no_loss", connections_have_no_loss);
     g_test_add_func("/live/nodes_can_join_later", nodes_can_join_later);
     g_test_add_func("/live/a_bootstrap_contact_is_another_node_that_has_joined", a_bootstrap_contact_is_another_node_that_has_joined);
+    g_test_add_func("/live/all_neighbors_can_be_replaced", all_neighbors_can_be_replaced);
     return g_test_run();
 }
