@@ -47,7 +47,7 @@ void heap_use_huge_pages(void)
 void *own_lines_new(size_t size)
 {
     enum { LINES = 128 };       /* bytes of two cache lines, because processors load lines in pairs */
-    size_t whole = (size + LINES - 1) / LINES * LINES;
+    size_t whole = size_round_up(size, LINES);
     void *memory = aligned_alloc(LINES, whole);
     if (!memory) g_error("not enough memory for %zu bytes", whole);
     return memset(memory, 0, whole);

@@ -2,9 +2,9 @@
 /* Allocation of memory for arrays and large structs. */
 #pragma once
 #include <glib.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <string.h>
+
+#include "core/cache.h"
 
 /* Makes space for one more item in an array of `count` items.  An empty array may be NULL.
  * Free the array with g_free(). */
@@ -47,23 +47,8 @@
 /* For short functions of the event loop that must be inlined, even if they have several callers. */
 #define ALWAYS_INLINE inline __attribute__((always_inline))
 
-enum { CACHE_LINE = 64 };       /* size of a cache line, bytes */
-
-/* Starts to load one cache line, and does not wait for it.  The address need not be valid. */
-static inline void line_fetch(const void *address)
-{
-    __builtin_prefetch(address);
-    __asm__ volatile("");       /* without this, gcc removes the calls of functions that only prefetch */
-}
-
-/* Like line_fetch(), for all lines that contain these bytes. */
-static inline void memory_fetch(const void *memory, size_t bytes)
-{
-    if (!bytes) return;
-    uintptr_t last = (uintptr_t)memory + bytes - 1;
-    for (uintptr_t at = (uintptr_t)memory; at < last; at += CACHE_LINE) line_fetch((const void *)at);
-    line_fetch((const void *)last);
-}
+/* Rounds a size up to a multiple of `unit`. */
+static inline size_t size_round_up(size_t size, size_t unit) { return (size + unit - 1) / unit * unit; }
 
 /* Allocates `count` items of `size` bytes, filled with zeroes.  Large arrays start at a page boundary and use huge
  * pages if the kernel supports them.  If there is not enough memory, the process ends.  Free the items with big_free()

@@ -6,6 +6,7 @@
 #include <emmintrin.h>
 #endif
 
+#include "core/cache.h"
 #include "core/units.h"
 
 typedef struct Node Node;               /* one node of a run */
@@ -39,7 +40,7 @@ static inline Message message_list(uint8_t kind, uint64_t word, uint32_t size, c
 /* An event that a node will handle soon.  It is the argument of fetch(), an optional function of protocols and live
  * overlays that makes large runs faster.
  *
- * fetch() loads the memory for the event into the cache with __builtin_prefetch(), and changes nothing.  Only the first
+ * fetch() loads the memory for the event into the cache with line_fetch(), and changes nothing.  Only the first
  * 64 bytes of the state are already in the cache.  The state can still change before the event.  If the node is down,
  * its state is all zeros or as stop() left it.  So stop() must clear each pointer through which fetch() reads. */
 typedef struct {
@@ -56,7 +57,7 @@ enum {
     FETCH_NEIGHBORS = 2,        /* the node will use its list of neighbors */
     FETCH_RANDOM = 4,           /* the node will draw random numbers */
     FETCH_AGAIN = 8,            /* call fetch() once more, a little later, to follow pointers that it has just loaded */
-    FETCH_GOSSIPS = FETCH_SENDS | FETCH_NEIGHBORS | FETCH_RANDOM,       /* the node will send to random neighbors */
+    FETCH_RANDOM_SENDS = FETCH_SENDS | FETCH_NEIGHBORS | FETCH_RANDOM,  /* the node will send to random neighbors */
 };
 
 /* The index of a node in a list; `count` if it is not in the list. */

@@ -29,6 +29,17 @@ Random random_keyed(uint64_t key, uint64_t index);
 /* Returns the argument `key` for random_keyed(). */
 uint64_t random_key(uint64_t seed, const char *name);
 
+#define RANDOM_STEP UINT64_C(0x9e3779b97f4a7c15)   /* the increment of the generator SplitMix64 */
+
+/* Maps each number to a different number that looks random.  This is one step of SplitMix64 from the state x. */
+static inline uint64_t random_hash(uint64_t x)
+{
+    x += RANDOM_STEP;
+    x = (x ^ x >> 30) * 0xbf58476d1ce4e5b9u;
+    x = (x ^ x >> 27) * 0x94d049bb133111ebu;
+    return x ^ x >> 31;
+}
+
 /* The seed for one replication of an experiment.  `seed` is the seed of the whole experiment. */
 uint64_t random_replication_seed(uint64_t seed, uint64_t replication);
 

@@ -36,7 +36,8 @@ uint64_t timers_add(Timers *timers, uint32_t epoch, uint32_t tag, uint32_t *slot
 bool timers_cancel(Timers *timers, uint64_t id)
 {
     uint32_t i = (uint32_t)id, generation = (uint32_t)(id >> 32);
-    if (i >= timers->count || timers->slots[i].generation != generation || !(generation & 1)) return false;
+    if (i >= timers->count || timers->slots[i].generation != generation || !timer_is_pending(&timers->slots[i]))
+        return false;
     timers->slots[i].generation++;
     return true;
 }

@@ -3,6 +3,7 @@
  * point of a node depends only on its number and on the seed of the run. */
 #include <math.h>
 
+#include "core/cache.h"
 #include "network/network.h"
 
 typedef struct { SimTime width; } Config;
@@ -59,7 +60,7 @@ static uint32_t nearest(const void *network, NodeId from, const NodeId *others, 
     return best;
 }
 
-static void fetch(const void *network, NodeId node) { __builtin_prefetch(&((const Point *)network)[node]); }
+static void fetch(const void *network, NodeId node) { line_fetch(&((const Point *)network)[node]); }
 
 static bool position(const void *network, NodeId node, double *x, double *y)
 {

@@ -276,7 +276,7 @@ static unsigned fetch(const Upcoming *event)
     const State *state = event->state;
     bool walks = event->message && event->message->kind == WALK && (uint32_t)event->message->word;
     memory_fetch(state + 1, ENTRIES * (walks ? sizeof(NodeId) : sizeof(Entry) + 1));
-    return walks ? FETCH_SENDS | FETCH_RANDOM : FETCH_GOSSIPS;
+    return walks ? FETCH_SENDS | FETCH_RANDOM : FETCH_RANDOM_SENDS;
 }
 
 static bool connects(const void *config) { return ((const Config *)config)->acknowledge; }

@@ -46,7 +46,7 @@ void identifiers_prepare(const void *data, const LiveScope *scope, void *shared)
     Identifiers *identifiers = shared;
     uint32_t each = MAX(config->each, 1), spots = scope->nodes * each;
     identifiers->each = each;
-    identifiers->salt = identifiers_hash(scope->seed);
+    identifiers->salt = random_hash(scope->seed);
     if (each > 1 || config->kind == IDS_EVEN) identifiers->of = g_new(uint64_t, spots);
     g_autofree Entry *entries = g_new(Entry, spots);
     for (Spot p = 0; p < spots; p++) {
@@ -54,7 +54,7 @@ void identifiers_prepare(const void *data, const LiveScope *scope, void *shared)
         /* With this numbering, the identifiers of one node are far apart on the ring if `kind` is IDS_EVEN. */
         uint64_t number = (uint64_t)(p % each) * scope->nodes + node;
         uint64_t even = (uint64_t)(((unsigned __int128)number << 64) / spots);
-        uint64_t id = config->kind == IDS_EVEN ? even : identifiers_hash(number ^ identifiers->salt);
+        uint64_t id = config->kind == IDS_EVEN ? even : random_hash(number ^ identifiers->salt);
         if (identifiers->of) identifiers->of[p] = id;
         if (scope->up[node >> 6] >> (node & 63) & 1) entries[identifiers->count++] = (Entry){ id, p };
     }

@@ -46,19 +46,10 @@ void identifiers_release(void *identifiers);
 /* Returns the first identifier of a node.  Live overlays use this as their function `key`. */
 uint64_t identifiers_key(Node *self, NodeId node);
 
-/* Maps each number to a different number that looks random (the last step of SplitMix64). */
-static inline uint64_t identifiers_hash(uint64_t x)
-{
-    x += 0x9e3779b97f4a7c15u;
-    x = (x ^ x >> 30) * 0xbf58476d1ce4e5b9u;
-    x = (x ^ x >> 27) * 0x94d049bb133111ebu;
-    return x ^ x >> 31;
-}
-
 static inline uint64_t identifiers_of(const Node *self, Spot spot)
 {
     const Identifiers *identifiers = overlay_shared(self);
-    return identifiers->of ? identifiers->of[spot] : identifiers_hash(spot ^ identifiers->salt);
+    return identifiers->of ? identifiers->of[spot] : random_hash(spot ^ identifiers->salt);
 }
 
 /* Returns the identifier of this node.  Only for overlays in which each node has one identifier. */

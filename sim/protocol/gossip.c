@@ -226,7 +226,7 @@ static unsigned fetch(const Upcoming *event)
     enum { PIECES = 8 };                /* maximum number of stored publications that are prefetched */
     const Window *window = &((const State *)event->state)->window;
     memory_fetch(window->pieces, MIN(window->count, PIECES) * sizeof(Piece));
-    return event->message && event->message->kind == REQUEST ? 0 : FETCH_GOSSIPS;
+    return event->message && event->message->kind == REQUEST ? 0 : FETCH_RANDOM_SENDS;
 }
 
 /* Returns the share of nodes that receive a publication, if each of them forwards it once to `contacts` nodes that are

@@ -359,7 +359,7 @@ static unsigned fetch(const Upcoming *event)
     memory_fetch(state->topics, sizeof(Topic));
     if (message && message->kind != PUBLISH) return 0;
     held_fetch(&state->cache);
-    return message ? FETCH_SENDS | FETCH_NEIGHBORS : state->cache.count ? FETCH_GOSSIPS : 0;
+    return message ? FETCH_SENDS | FETCH_NEIGHBORS : state->cache.count ? FETCH_RANDOM_SENDS : 0;
 }
 
 static void neighbor_down(Node *self, NodeId other)

@@ -15,10 +15,7 @@ static uint32_t stripe_of(const GroupConfig *config, uint32_t topic) { return to
 uint64_t group_key(const Node *self, uint32_t topic)
 {
     const GroupConfig *config = node_config(self);
-    uint64_t x = ((topic >> stripe_bits(config)) + 1) * 0x9e3779b97f4a7c15u;
-    x = (x ^ x >> 30) * 0xbf58476d1ce4e5b9u;
-    x = (x ^ x >> 27) * 0x94d049bb133111ebu;
-    x ^= x >> 31;
+    uint64_t x = random_hash((topic >> stripe_bits(config)) * RANDOM_STEP);
     if (config->stripes == 1) return x;
     return x >> stripe_bits(config) | (uint64_t)stripe_of(config, topic) << (64 - stripe_bits(config));
 }

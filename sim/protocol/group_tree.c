@@ -199,7 +199,7 @@ unsigned group_fetch(const Upcoming *event)
     case HEARTBEAT: case ACCEPT: case ACCEPT_ON_ROUTE: return 0;
     case REFRESH: case LEAVE: return FETCH_AGAIN;
     case DATA: return FETCH_AGAIN | FETCH_SENDS;
-    case REJECT: return FETCH_AGAIN | (message->data_size ? FETCH_SENDS | FETCH_RANDOM : FETCH_GOSSIPS);
+    case REJECT: return FETCH_AGAIN | (message->data_size ? FETCH_SENDS | FETCH_RANDOM : FETCH_RANDOM_SENDS);
     default: return FETCH_AGAIN | FETCH_SENDS | FETCH_RANDOM;
     }
 }

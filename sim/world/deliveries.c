@@ -8,6 +8,7 @@
 #include "core/memory.h"
 #include "world/availability.h"
 #include "world/coding.h"
+#include "world/real/real.h"
 #include "world/recorder.h"
 #include "world/recording.h"
 #include "world/stress.h"
@@ -138,7 +139,8 @@ static void count(World *world, PublicationState *publication, NodeId node, cons
     else if (delivery.expected) histogram_add(&publication->latency[1], (uint64_t)delivery.latency);
     delivery_add(world, publication->part, &publication->public, &delivery);
     if (G_UNLIKELY(world->class_of != NULL)) class_add(world, &publication->public, &delivery);
-    if (world->real || world->recording.deliveries) recording_delivery(world, publication, node, message->hops);
+    if (G_UNLIKELY(world->real != NULL)) real_delivered(world, publication, node, message->hops);
+    if (world->recording.deliveries) recording_delivery(world, publication, node, message->hops);
 }
 
 /* Delivers a publication that the node has not received since its last start. */

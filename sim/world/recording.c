@@ -5,7 +5,6 @@
 
 #include "world/changes.h"
 #include "world/live/live_overlay.h"
-#include "world/real/real.h"
 
 typedef struct { SimTime begin, end; } Span;
 
@@ -88,8 +87,6 @@ static bool is_chosen(World *world, const PublicationState *publication)
 
 void recording_delivery(World *world, const PublicationState *publication, NodeId node, uint32_t hops)
 {
-    if (world->real) real_delivered(world, publication, node, hops);
-    if (!world->recording.deliveries) return;
     if (world->recording.deliveries == DELIVERIES_LAST && !is_chosen(world, publication)) return;
     DeliveryRow row = { publication_origin(world, publication), publication->public.number, node, world->sender,
                         publication->public.published, world->now, hops };

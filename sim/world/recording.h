@@ -19,5 +19,5 @@ void recording_end(World *world);           /* writes the publications; call aft
 /* Sets *x and *y to the position of a node.  If it has none, they are NaN, and the function returns false. */
 bool world_position(const World *world, NodeId node, double *x, double *y);
 
-/* Records a delivery, if the run records the deliveries of this publication. */
+/* Records a delivery, if the figures need this publication.  Only for runs that record deliveries. */
 void recording_delivery(World *world, const PublicationState *publication, NodeId node, uint32_t hops);

@@ -45,7 +45,7 @@ void nice_cluster_clear(NiceCluster *cluster);
 uint32_t nice_cluster_find(const NiceCluster *cluster, NodeId node);
 
 /* Finds many nodes at once.  Sets indices[i] to the index of entries[i].node, or to cluster->count if this node is not
- * a member.  `count` is at most NICE_MOST. */
+ * a member.  `count` is at most NICE_MOST, and the cluster must not be empty. */
 void nice_cluster_locate(const NiceCluster *cluster, const NiceEntry *entries, uint32_t count, uint8_t *indices);
 
 /* Adds a new node with unknown distances; `now` is the time of its last message.  False if the cluster is full. */

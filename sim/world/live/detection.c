@@ -38,7 +38,7 @@ void detection_prepare(World *world)
         for (uint32_t i = 0; i < outages; i++) detection->first[i] = SIM_NEVER;
     }
     if (!world->detector) return;
-    detection->state_size = (world->detector->state_size + 7) / 8 * 8;
+    detection->state_size = size_round_up(world->detector->state_size, 8);
     detection->states = big_new(world->nodes, detection->state_size);
     detection->randoms.key = random_key(world->seed, "overlay/detector");
 }

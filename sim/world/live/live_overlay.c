@@ -11,10 +11,9 @@
 
 size_t live_state_size(const LiveOverlay *live, const void *config)
 {
-    if (!live->list_size && !live->fetch) return (live->state_size + 7) / 8 * 8;
+    if (!live->list_size && !live->fetch) return size_round_up(live->state_size, 8);
     /* In a large run, each of these states then begins at a cache line. */
-    size_t size = live->state_size + (live->list_size ? live->list_size(config) : 0);
-    return (size + CACHE_LINE - 1) / CACHE_LINE * CACHE_LINE;
+    return size_round_up(live->state_size + (live->list_size ? live->list_size(config) : 0), CACHE_LINE);
 }
 
 void live_prepare(World *world)
