@@ -15,7 +15,7 @@ typedef struct Canvas Canvas;
 typedef struct {
     const char *stroke, *fill;
     double width;               /* thickness of the line, px */
-    double opacity;             /* from 0 to 1 (opaque); exactly 0 also means opaque */
+    double opacity;             /* above 0, up to 1 (opaque); 0: not set, which means opaque */
     bool dashed;
 } CanvasLook;
 
@@ -27,8 +27,8 @@ typedef struct {
     enum { CANVAS_LEFT, CANVAS_CENTER, CANVAS_RIGHT } anchor;
 } CanvasFont;
 
-/* Makes an empty drawing, `width` px wide.  On paper it fills one column (85 mm), or two columns (175 mm) if `width` is
- * more than 100 * CANVAS_MM.  So a smaller `width` gives larger letters. */
+/* Makes an empty drawing, `width` px wide.  On paper, the drawing is scaled to the width of one column (85 mm), or of
+ * two columns (175 mm) if `width` is more than 100 * CANVAS_MM. */
 Canvas *canvas_new(double width);
 void canvas_free(Canvas *canvas);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Canvas, canvas_free)

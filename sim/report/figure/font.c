@@ -22,9 +22,10 @@ static const unsigned short bold[] = {
 
 /* Widths of characters outside ASCII that differ from the usual width. */
 static const struct { gunichar character; unsigned short regular, bold; } others[] = {
-    { 0x2026 /* … */, 1000, 1000 }, { 0x2192 /* → */, 1000, 1000 }, { 0xd7 /* × */, 838, 838 },
-        { 0xb1 /* ± */, 838, 838 },
-    { 0x2212 /* − */, 838, 838 }, { 0xa0 /* no-break space */, 318, 348 }, { 0x2013 /* – */, 556, 556 },
+    { U'…', 1000, 1000 }, { U'→', 1000, 1000 }, { U'×', 838, 838 }, { U'±', 838, 838 },
+    { 0x2212, 838, 838 },       /* minus sign */
+    { 0x2013, 556, 556 },       /* en dash */
+    { 0xa0, 318, 348 },         /* no-break space */
 };
 
 enum { USUAL = 700, USUAL_BOLD = 750, WIDE = 1050 };

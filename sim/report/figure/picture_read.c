@@ -112,9 +112,8 @@ static int by_ends(const void *x, const void *y)
     return a->a != b->a ? (a->a > b->a) - (a->a < b->a) : (a->b > b->b) - (a->b < b->b);
 }
 
-/* Counts the current failures of a node or link: adds 1 if a failure begins with this event, and subtracts 1 if a
- * failure ends. */
-static void hold(Picture *picture, sqlite3_stmt *row)
+/* Applies one event to the number of failures of a node or link: +1 if a failure begins, -1 if a failure ends. */
+static void apply_event(Picture *picture, sqlite3_stmt *row)
 {
     static const char *const begins[] = { "down", "leave", "cut", "absent", NULL };
     static const char *const ends[] = { "up", "restart", "mend", "join", NULL };
@@ -148,7 +147,7 @@ static void read_failures(const Reader *reader)
         bool later = time > reader->published;
         bool arrived = later && query_index(rows, 1, picture->nodes, &node) && !isnan(picture->node[node].latency);
         if (time > reader->last) break;
-        if (!arrived) hold(picture, rows);
+        if (!arrived) apply_event(picture, rows);
     }
     for (guint i = 0; i < picture->nodes; i++) {
         PictureNode *node = &picture->node[i];

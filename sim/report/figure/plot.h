@@ -1,23 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Draws the figures of an experiment: one for each [plot] section of its scenario, or a default set if there is none.
  *
- * [plot NAME] x =        draws y
- *   KEY                  against that key of the sweep (plots/sweep.gp, panels.gp)
- *   KEY, KEY             over two keys of the sweep (plots/heat.gp)
- *   time                 over the time of a run; y is a series (plots/time.gp)
- *   METRIC               against that metric (plots/tradeoff.gp)
- *   variant              of each variant (plots/rows.gp)
- *   difference           of each variant, as difference from the first variant (plots/rows.gp)
- *   cdf(H), ccdf(H), histogram(H)   the histogram H: latency, hops, degree or load (plots/spread.gp)
- *   box(H)               median, quartiles and tails of the histogram H (plots/rows.gp)
- *   overlay              nodes and links, and which nodes one publication reached; the nodes can be coloured by
- *                        y = degree or y = latency
- *   sequence             what the processes of a run send each other, as a message-sequence chart; `of` selects
- *                        the variant, `from` and `until` select the time span
- * The default of x is the first key of the sweep, or `variant` if there is no sweep; that of y is `delivery_ratio`.
- * Some figures show only one setting of the sweep; `at` selects it.
- * `title` = yes adds the title of the scenario; any other text is itself the title.
- * SVG and PNG have a caption, made from comments of the scenario (plot_private.h).
+ * The key x of [plot] selects the kind of figure; plot_figure.h lists the kinds.  By default, x is the first key of the
+ * sweep, or `variant` if there is no sweep, and y is `delivery_ratio`.
+ * SVG and PNG images have a caption, which is made from the comments in the scenario.
  */
 #pragma once
 #include <glib.h>

@@ -68,7 +68,7 @@ static bool unknown(Samples *samples, const char *section, const char *key, cons
  * table that has the possible values of y; NULL if y is not checked. */
 static const struct { const char *x; PlotMaker *make; const char *table; } kinds[] = {
     { "time", plot_time, "series" }, { "variant", plot_variants, "metric" },
-        { "section", plot_sections, NULL }, { "difference", plot_differences, "metric" },
+    { "section", plot_sections, NULL }, { "difference", plot_differences, "metric" },
     { "overlay", plot_overlay, NULL }, { "sequence", plot_sequence, NULL },
 };
 
@@ -130,9 +130,8 @@ static bool choose_maker(PlotAsk *ask, Samples *samples, const char *section)
     return !known || plot_has(known, ask->y) || unknown(samples, section, "y", ask->y, known);
 }
 
-/* Reads the keys that only sequence charts have: which variant, which time span, and whether to show packets of the
- * transport. */
-static bool read_part(PlotAsk *ask, Samples *samples, const char *section)
+/* Reads the keys that only sequence charts have: `of`, `from`, `until` and `transport`. */
+static bool read_chart_keys(PlotAsk *ask, Samples *samples, const char *section)
 {
     const char *from = value_of(samples, section, "from", NULL), *until = value_of(samples, section, "until", NULL);
     ask->of = value_of(samples, section, "of", NULL);
@@ -157,7 +156,7 @@ static bool add_asked(GPtrArray *requests, Samples *samples, const char *section
     ask->about = g_intern_string(about);
     if (strcmp(title, "yes") == 0) ask->title = value_of(samples, "scenario", "title", "");
     else if (strcmp(title, "no") != 0) ask->title = title;
-    return ask->make != plot_sequence || read_part(ask, samples, section);
+    return ask->make != plot_sequence || read_chart_keys(ask, samples, section);
 }
 
 GPtrArray *plot_choice_asked(Samples *samples)

@@ -5,7 +5,7 @@
 #include <string.h>
 
 enum {
-    MOST_TOGETHER = 8,          /* greatest number of curves in one picture; there are no more colours */
+    MOST_TOGETHER = 8,          /* greatest number of curves in one picture: the number of colours */
     MOST_BANDS = 2,             /* if a figure over time has more curves, they have no confidence bands */
     MOST_MARKED = 15,           /* if a curve has more points, they have no marks */
     NARROW = 23,                /* greatest width of a curve name if three panels are next to each other, mm */

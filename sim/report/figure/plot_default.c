@@ -7,8 +7,8 @@
 
 enum { MOST_METRICS = 3, MOST_RANK = 100, MOST_DRAWN_NODES = 2000, MOST_SEQUENCES = 6, MOST_ROWS = 12 };
 
-/* True if a figure of the metric is useful: its mean differs between variants or settings, and at least 90 % of them
- * have a value, because gaps in a figure would confuse readers. */
+/* True if a figure of the metric is useful: the mean is not the same for all variants and sweep points, and at most 10
+ * % of the means are missing. */
 static bool varies(Samples *samples, const char *metric)
 {
     g_autoptr(sqlite3_stmt) rows = query_new(
@@ -21,10 +21,10 @@ static bool varies(Samples *samples, const char *metric)
 
 /* True if a metric in `chosen` already shows nearly the same as `name`: latency_p99_ms makes latency_p50_ms
  * unnecessary. */
-static bool is_told(const GPtrArray *chosen, const char *name)
+static bool is_redundant(const GPtrArray *chosen, const char *name)
 {
-    /* The loop below compares only the first words of the names.  All metrics of a communication model begin with the
-     * name of the model, so the comparison would call them all similar. */
+    /* Two metrics count as similar if their names begin with the same word.  This rule does not work for the metrics of
+     * a communication model, because all of them begin with the name of the model. */
     if (metric_of_model(name)) return false;
     size_t length = strcspn(name, "_");
     for (guint i = 0; i < chosen->len; i++)
@@ -41,7 +41,8 @@ static GPtrArray *main_metrics(char **names, Samples *samples)
             const MetricName *metric = metric_find(names[i]);
             /* Skip the metrics of a single section, such as consumer_taken[NAME]. */
             bool shown = metric && metric->rank == rank && !strchr(names[i], '[');
-            if (shown && !is_told(chosen, names[i]) && varies(samples, names[i])) g_ptr_array_add(chosen, names[i]);
+            if (shown && !is_redundant(chosen, names[i]) && varies(samples, names[i]))
+                g_ptr_array_add(chosen, names[i]);
         }
     if (choice_of_models(samples) && plot_has(names, "packets") && varies(samples, "packets"))
         g_ptr_array_add(chosen, "packets");
@@ -77,7 +78,7 @@ static bool has_overlay(Samples *samples)
     return query_next(samples, rows) && sqlite3_column_int64(rows, 0) <= MOST_DRAWN_NODES;
 }
 
-/* True if the series changes, and something failed between its first and its last point. */
+/* True if the values of the series change, and a failure begins or ends while the series is recorded. */
 static bool changes_in_time(Samples *samples, const char *series)
 {
     g_autoptr(sqlite3_stmt) rows = query_new(
@@ -106,14 +107,14 @@ static void add_sequences(GPtrArray *requests, Samples *samples)
 /* Adds a figure that compares the queues or the consumers of a run with each other. */
 static void add_sections(GPtrArray *requests, char **names)
 {
-    static const char *const told[] = { "consumer_latency_mean_ms", "queue_wait_mean_ms", "consumer_taken",
-                                        "producer_sent" };
-    for (size_t m = 0; m < G_N_ELEMENTS(told); m++) {
-        g_autofree char *start = g_strconcat(told[m], "[", NULL);
+    static const char *const candidates[] = { "consumer_latency_mean_ms", "queue_wait_mean_ms", "consumer_taken",
+                                              "producer_sent" };
+    for (size_t m = 0; m < G_N_ELEMENTS(candidates); m++) {
+        g_autofree char *start = g_strconcat(candidates[m], "[", NULL);
         guint sections = 0;
         for (guint i = 0; names[i]; i++) sections += g_str_has_prefix(names[i], start);
         if (sections < 2) continue;
-        add(requests, told[m], "", plot_sections, "variant");
+        add(requests, candidates[m], "", plot_sections, "variant");
         return;
     }
 }

@@ -9,7 +9,7 @@ enum { MOST_SLICES = 8, MOST_BINS = 40 };
 
 #define VISIBLE 0.25            /* smallest change of a curve that a reader can see, % */
 #define MUCH 30                 /* the axis is logarithmic if its end is more than MUCH times the smallest median */
-#define TAIL 0.998              /* the axis ends where every curve has reached this share of its values */
+#define TAIL 0.998              /* the x axis ends at this quantile, so that outliers do not stretch it */
 
 /* ---- histograms ---- */
 

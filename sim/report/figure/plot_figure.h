@@ -8,7 +8,7 @@
 
 typedef struct PlotAsk PlotAsk;
 
-/* Makes the sheet of a figure.  If the results lack the necessary data, returns NULL and sets samples->error. */
+/* Makes the data and labels of a figure.  If the results lack the data, returns NULL and sets samples->error. */
 typedef PlotSheet *PlotMaker(Samples *samples, const PlotAsk *ask);
 
 /* What to draw.  The texts have the same form as in [plot]. */
@@ -18,18 +18,18 @@ struct PlotAsk {
     const char *format;         /* image formats, such as "svg, pdf"; NULL: the default */
     const char *y;              /* a metric, a series over time, or the value that colours the nodes of an overlay */
     const char *x;              /* a key of [sweep] (or two), a metric, or a histogram */
-    const char *at;             /* setting of the sweep to show; NULL or "": the one where the variants differ most */
+    const char *at;             /* sweep point to show; NULL or "": the one where the variants differ most */
     const char *of;             /* variant to show in a sequence chart; NULL or "": the first */
     unsigned columns;           /* width in columns of a paper: 1 or 2; 0: chosen for each figure */
     SimTime from, until;        /* time span of a sequence chart; both -1: the time around the first failure */
-    bool transport;             /* show packets of the transport in a sequence chart */
+    bool transport;             /* a sequence chart also shows packets that set up, acknowledge or close connections */
     const char *title;          /* title above the figure; NULL or "": none */
     bool caption;               /* add a caption below the figure */
     const char *about;          /* the comment above the [plot] section of the scenario; NULL or "": none */
     enum { PLOT_CDF, PLOT_CCDF, PLOT_HISTOGRAM, PLOT_BOX } form;    /* how to draw a distribution */
 };
 
-/* Here, x and y are the members of PlotAsk. */
+/* In the comments below, x and y are ask->x and ask->y. */
 PlotMaker plot_sweep;           /* draws y against one key of [sweep] */
 PlotMaker plot_heat;            /* draws y over two keys of [sweep]; x = "KEY1, KEY2" */
 PlotMaker plot_variants;        /* draws y of each variant in its own row */

@@ -18,8 +18,8 @@ static void add_panel(PlotSheet *sheet, const Picture *picture)
                        picture->node[link->b].x - picture->node[link->a].x,
                        picture->node[link->b].y - picture->node[link->a].y);
     }
-    if (sheet->block_empty) plot_sheet_row(sheet, "nnnn", 9.0, 9.0, 0.0, 0.0);          /* no links: add one outside the
-                                                                                         * picture */
+    /* gnuplot needs at least one link, so add one that is outside the visible area. */
+    if (sheet->block_empty) plot_sheet_row(sheet, "nnnn", 9.0, 9.0, 0.0, 0.0);
     plot_sheet_block(sheet);
     for (guint i = 0; i < picture->nodes; i++) {
         const PictureNode *node = &picture->node[i];

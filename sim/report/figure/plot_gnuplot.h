@@ -8,8 +8,8 @@
 #pragma once
 #include "report/figure/plot_sheet.h"
 
-/* The files of plots/ and those of the report page, which the Makefile builds into the program.  The last entry has the
- * name NULL. */
+/* The files that the Makefile builds into the program: the gnuplot scripts and the files for the report page.  The last
+ * entry has the name NULL. */
 typedef struct { const char *name, *text; } PlotScript;
 extern const PlotScript plot_scripts[];
 

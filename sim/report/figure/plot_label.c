@@ -4,10 +4,10 @@
 #include <math.h>
 #include <string.h>
 
-/* Axis labels of histograms and time series.  `like` is the name of a metric with the same unit. */
-static const struct { const char *name, *like, *label; } others[] = {
+/* Axis labels of histograms and time series.  The axis gets the unit of the metric `unit_from`. */
+static const struct { const char *name, *unit_from, *label; } others[] = {
     { "latency", "latency_mean_ms", "time since a message was sent" }, { "hops", "hops_mean", "hops" },
-    { "degree", "load_mean", "neighbors per node" },                { "load", "load_mean", "messages sent per node" },
+    { "degree", "load_mean", "neighbors per node" }, { "load", "load_mean", "messages sent per node" },
     { "available", "available_mean", "nodes up" },
 };
 
@@ -16,7 +16,7 @@ PlotScale plot_scale(const char *name, double most)
     size_t i = 0;
     while (i < G_N_ELEMENTS(others) && strcmp(others[i].name, name) != 0) i++;
     const char *label = i < G_N_ELEMENTS(others) ? others[i].label : NULL;
-    Scale scale = measure_scale(label ? others[i].like : name, most);
+    Scale scale = measure_scale(label ? others[i].unit_from : name, most);
     g_autofree char *title = !label ? measure_heading(name, scale)
                              : *scale.unit ? g_strdup_printf("%s (%s)", label, scale.unit) : g_strdup(label);
     return (PlotScale){ g_intern_string(title), scale, strcmp(scale.unit, "%") == 0 };

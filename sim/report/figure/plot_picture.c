@@ -4,6 +4,8 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "core/compare.h"
+
 Picture *plot_picture_new(guint nodes)
 {
     Picture *picture = g_new0(Picture, 1);
@@ -77,14 +79,14 @@ static NodeId *tree_of(Picture *picture)
     return order;
 }
 
-/* ---- places ---- */
+/* ---- positions of the nodes ---- */
 
-/* Returns the direction in which each node is drawn, seen from the source, as a fraction of a full turn.  The angles
- * between neighboring leaves of the tree are equal.  A parent is in the middle of the leaves below it. */
-static double *turns_of(const Picture *picture, const NodeId *order)
+/* Returns the angle of each node around the source; 1 is a full circle.  The leaves of the tree are spread evenly over
+ * the circle.  A parent is in the middle of its leaves. */
+static double *angles_of(const Picture *picture, const NodeId *order)
 {
     guint nodes = picture->nodes;
-    double *turn = g_new0(double, nodes);
+    double *angle = g_new0(double, nodes);
     g_autofree double *leaves = g_new0(double, nodes), *start = g_new0(double, nodes), *next = g_new0(double, nodes);
     for (guint i = nodes; i-- > 0;) {                       /* backwards: children before their parents */
         const PictureNode *node = &picture->node[order[i]];
@@ -95,33 +97,33 @@ static double *turns_of(const Picture *picture, const NodeId *order)
         NodeId node = order[i], parent = picture->node[node].parent;
         if (parent != NODE_NONE) start[node] = next[parent], next[parent] += leaves[node];
         next[node] = start[node];
-        turn[node] = (start[node] + leaves[node] / 2) / leaves[order[0]];
+        angle[node] = (start[node] + leaves[node] / 2) / leaves[order[0]];
     }
-    return turn;
+    return angle;
 }
 
-typedef struct { NodeId node; double turn; } Seat;
+typedef struct { NodeId node; double angle; } Seat;
 
-static int by_turn(const void *a, const void *b)
+static int by_angle(const void *a, const void *b)
 {
     const Seat *x = a, *y = b;
-    return x->turn != y->turn ? (x->turn > y->turn) - (x->turn < y->turn) : (x->node > y->node) - (x->node < y->node);
+    return x->angle != y->angle ? compare_doubles(&x->angle, &y->angle) : compare_u32(&x->node, &y->node);
 }
 
 /* Places `count` nodes in a ring around the `inner` nodes that were placed before.  The area of a ring is proportional
- * to its number of nodes, and a wide ring has several rows.  The direction of a node from the centre is a fraction of a
- * full turn.  The function changes each direction by at most `give`, to make the distances between nodes equal. */
-static void place_ring(Picture *picture, Seat *seats, guint count, guint inner, double give)
+ * to its number of nodes, and a wide ring has several rows.  To spread the nodes evenly, each node may move along the
+ * ring by at most `most_shift` (1 is a full circle). */
+static void place_ring(Picture *picture, Seat *seats, guint count, guint inner, double most_shift)
 {
     double nodes = picture->nodes, r0 = sqrt(inner / nodes), r1 = sqrt((inner + count) / nodes);
     guint rows = (guint)fmax(1, round((r1 - r0) / sqrt(G_PI / nodes)));
-    qsort(seats, count, sizeof *seats, by_turn);
+    qsort(seats, count, sizeof *seats, by_angle);
     for (guint i = 0; i < count; i++) {
         guint row = rows > 2 ? i * 2 % rows + (rows % 2 == 0 && i * 2 / rows % 2) : i % rows;
-        double radius = r0 + (r1 - r0) * (row + 0.5) / rows, turn = seats[i].turn;
-        if (count > 3 * rows) turn += CLAMP((i + 0.5) / count - turn, -give, give);
-        picture->node[seats[i].node].x = 0.5 + 0.5 * radius * sin(turn * 2 * G_PI);
-        picture->node[seats[i].node].y = 0.5 - 0.5 * radius * cos(turn * 2 * G_PI);
+        double radius = r0 + (r1 - r0) * (row + 0.5) / rows, angle = seats[i].angle;
+        if (count > 3 * rows) angle += CLAMP((i + 0.5) / count - angle, -most_shift, most_shift);
+        picture->node[seats[i].node].x = 0.5 + 0.5 * radius * sin(angle * 2 * G_PI);
+        picture->node[seats[i].node].y = 0.5 - 0.5 * radius * cos(angle * 2 * G_PI);
     }
 }
 
@@ -129,22 +131,22 @@ void plot_picture_place(Picture *picture)
 {
     if (!picture->nodes) return;
     g_autofree NodeId *order = tree_of(picture);
-    g_autofree double *turn = turns_of(picture, order);
+    g_autofree double *angle = angles_of(picture, order);
     g_autofree Seat *seats = g_new(Seat, picture->nodes);
     guint rim = 0, inner = 1;
     for (guint i = 0; i < picture->nodes; i++) rim = MAX(rim, picture->node[i].depth);
     /* If the overlay is a tree or similar to one, place_ring() changes directions only a little, so that the nodes of a
      * branch stay together. */
     bool is_tree = picture->links->len < 1.5 * picture->nodes;
-    double twist = 0;           /* turns each ring a little further, so that a chain of nodes becomes a spiral */
+    double twist = 0;           /* rotation of the ring; it grows, so that a chain of nodes becomes a spiral */
     for (guint ring = 1; ring <= rim; ring++) {
         guint count = 0;
         for (guint i = 1; i < picture->nodes; i++) {
             const PictureNode *node = &picture->node[order[i]];
-            if ((node->children ? node->depth : rim) == ring) seats[count++] = (Seat){ order[i], turn[order[i]] };
+            if ((node->children ? node->depth : rim) == ring) seats[count++] = (Seat){ order[i], angle[order[i]] };
         }
         if (count < 3) twist += sqrt(G_PI / picture->nodes) / (2 * G_PI * sqrt((inner + 0.5) / picture->nodes));
-        for (guint i = 0; i < count; i++) seats[i].turn += twist;
+        for (guint i = 0; i < count; i++) seats[i].angle += twist;
         place_ring(picture, seats, count, inner, is_tree ? 0.02 : 1);
         inner += count;
     }

@@ -29,7 +29,7 @@ typedef struct {
 } PictureNode;
 
 typedef struct {
-    guint nodes;                /* number of nodes */
+    guint nodes;
     PictureNode *node;
     char *workload;             /* name of the workload that made the publication */
     gint64 number;              /* number of the publication in its workload; -1: no publication was made */
@@ -41,16 +41,14 @@ Picture *plot_picture_new(guint nodes);
 void plot_picture_free(Picture *picture);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Picture, plot_picture_free)
 
-/* Reads the overlay of a run, and which nodes one publication reached.  If possible, chooses the same publication as in
- * the picture `like`, so that the two pictures can be compared.  If not, or if `like` is NULL, chooses the publication
- * that reached the median number of nodes.  Prefers publications that were made during a failure.  Returns NULL if the
- * run recorded no nodes. */
+/* Reads the overlay of a run, and which nodes one publication reached.  Returns NULL if the run recorded no nodes.
+ * If possible, uses the same publication as the picture `like` (may be NULL), so that the two can be compared.
+ * Otherwise uses a typical publication, preferably one that was made during a failure. */
 Picture *plot_picture_read(Samples *samples, gint64 run, const Picture *like);
 
-/* Reads one picture per variant.  If there is only one variant, reads pictures for up to two settings of the sweep.
- * Leaves out variants and settings without a recorded overlay.  Sets the positions of the nodes.  Returns an array of
- * Picture *, and sets *slices and *where like plot_slices().  If there is no picture, returns NULL and sets
- * samples->error. */
+/* Returns an array of Picture *, ready to be drawn: one per variant, or for up to two sweep points if there is only one
+ * variant.  Sets *slices and *where like plot_slices(), but leaves out runs that recorded no overlay.  If no picture
+ * remains, returns NULL and sets samples->error. */
 GPtrArray *plot_pictures(Samples *samples, const char *at, GArray **slices, char **where);
 
 /* Places the nodes in rings around the source.  A node that is more hops away is in a ring further out; nodes at the

@@ -22,9 +22,9 @@ GPtrArray *plot_choice_default(Samples *samples);
 
 /* ---- the caption, which explains a figure to readers who know nothing else about the experiment ---- */
 
-/* Returns the lines of the caption: the question of the scenario, the comments in the scenario about the figure or its
- * variants, and `key`, which says how to read the figure.  `room` is the maximum width of a line, and `size` is the
- * font size.  If the figure has no caption, there are no lines.  Free with g_strfreev(). */
+/* Returns the lines of the caption, or no lines if the figure has no caption.  The caption consists of comments from
+ * the scenario file, followed by `key`, a text that explains how to read the figure.  `room` is the maximum width of a
+ * line, and `size` is the font size.  Free with g_strfreev(). */
 char **plot_caption(Samples *samples, const PlotAsk *ask, const char *key, double room, double size);
 
 /* Draws the caption below a drawing that is `top` px high.  Returns the height of the drawing with its caption, px. */
@@ -78,20 +78,20 @@ PlotCurve *plot_curves_add(GPtrArray *curves, const char *name, guint colour);
 /* Adds a point to a curve, unless `mean` has no value. */
 void plot_curve_point(PlotCurve *curve, double x, const Estimate *mean);
 
-/* Makes the sheet of a figure with these curves, and sets its y axis.  The gnuplot script is `script` if all curves fit
- * in one picture, else panels.gp.  `metric` determines the label and the unit; `where` is the setting that all curves
- * share, or "". */
+/* Makes the sheet of a figure with these curves, and sets its y axis for `metric`.  The gnuplot script is `script` if
+ * all curves fit in one picture, else panels.gp.  `where` is added to the label of the y axis; it describes the sweep
+ * point of the curves, or is "". */
 PlotSheet *plot_curves_sheet(const GPtrArray *curves, const char *script, const char *metric, const char *where,
                              unsigned columns);
 
-/* ---- histograms (latency, hops, degree or load): the sum over all runs of a variant at one setting ---- */
+/* ---- histograms of latency, hops, degree or load, added up over all runs of a variant at one sweep point ---- */
 
 typedef struct { double value, count; } PlotStep;       /* a bin with `count` values; `value` is its upper end */
 
 typedef struct {
     GArray *steps;              /* array of PlotStep, sorted by value; latencies are in ms */
     double total;               /* sum of all counts */
-    double expected;            /* `total`, plus one for each node that a publication did not reach */
+    double expected;            /* number of expected deliveries, including those that did not happen */
 } PlotHistogram;
 
 /* Reads the histogram `name`.  If no run recorded it, the result is empty. */
@@ -104,15 +104,16 @@ double plot_histogram_quantile(const PlotHistogram *histogram, double share);
 
 /* ---- the drawing of one overlay: its links, the path of a publication, the nodes that it did not reach ---- */
 
-#define OVERLAY_HEAD (10.5 * CANVAS_MM)         /* room for name and counts above the square, px */
+#define OVERLAY_HEAD (10.5 * CANVAS_MM)         /* height of the heading of a panel (its name and legend), px */
 
 enum { OVERLAY_SHADES = 4 };
 
 typedef struct {
-    const Picture *picture;     /* the positions of its nodes must be set */
+    const Picture *picture;     /* must already contain the positions of the nodes */
     const char *name;
     guint variant;              /* index of the variant, which determines the colour */
-    const char *shaded_by;      /* "latency" or "degree" shades the nodes; else all have the colour of the variant */
+    /* What the colour of a node shows: "latency" or "degree"; any other text: the variant. */
+    const char *shaded_by;
     double left, top;           /* position of the panel, px */
     /* Side of the square in which the nodes are drawn, px.  The square begins OVERLAY_HEAD px below `top`. */
     double side;
@@ -130,7 +131,7 @@ typedef struct {
 void overlay_panel(Canvas *canvas, const OverlayPanel *panel);
 
 /* Draws the name of each node where it covers no node and no other name, and as few links as possible.  The names stay
- * in the square in which the nodes are drawn.  Here, panel->top is the top of this square, not of the panel. */
+ * in the square that contains the nodes.  The caller must set panel->top to the top of this square. */
 void overlay_names(const OverlayPanel *panel);
 
 /* The width of the widest name, px; 0 if no node has a name. */

@@ -48,8 +48,8 @@ static void add_row(Rows *rows, const Row *row, const char *words)
 
 /* ---- means ---- */
 
-/* Adds the mean of a metric.  Cuts its interval at 0, because no metric is negative.  Leaves out an interval of length
- * 0, because the mark would hide it. */
+/* Adds a row with the mean of a metric.  Its confidence interval is not drawn below 0, because no metric is negative.
+ * An interval of length 0 is not drawn at all. */
 static void add_mean(Rows *rows, const PlotScale *scale, const char *name, guint variant, const Estimate *mean)
 {
     double f = scale->scale.factor, low = mean->low < 0 && mean->value >= 0 ? 0 : mean->low * f, high = mean->high * f;
@@ -98,8 +98,8 @@ PlotSheet *plot_variants(Samples *samples, const PlotAsk *ask)
     return rows.sheet;
 }
 
-/* Returns the metrics "y[NAME]", in the order in which the sections NAME are in the scenario; metrics without such a
- * section are last. */
+/* Returns the names of the metrics that measure `y` for single sections, such as consumer_taken[reader].  They are in
+ * the order of the sections in the scenario; names without a section come last. */
 static GPtrArray *sections_of(Samples *samples, const char *y)
 {
     GPtrArray *found = g_ptr_array_new_with_free_func(g_free);
@@ -117,7 +117,6 @@ static GPtrArray *sections_of(Samples *samples, const char *y)
     return found;
 }
 
-/* Draws the metric y of each section in its own row.  For a section NAME, the database calls this metric "y[NAME]". */
 PlotSheet *plot_sections(Samples *samples, const PlotAsk *ask)
 {
     g_autoptr(GPtrArray) found = sections_of(samples, ask->y);
@@ -138,7 +137,7 @@ PlotSheet *plot_sections(Samples *samples, const PlotAsk *ask)
 
 /* ---- differences ---- */
 
-/* The name of a row: the variant, the setting, or both, as needed to distinguish the rows.  Free the result. */
+/* The name of a row: the variant, the sweep point, or both, as needed to distinguish the rows.  Free the result. */
 static char *row_name(const Samples *samples, guint variant, guint point, guint points)
 {
     GString *name = g_string_new(samples->variants->len > 2 || points == 1 ? samples_variant(samples, variant) : "");
@@ -210,7 +209,7 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     set_difference_labels(rows.sheet, samples, &scale, first, points);
     set_sides(rows.sheet, samples, ask->y);
     plot_explain(rows.sheet, ask->y, "Mark", "line", samples->replications);
-    plot_sheet_explain(rows.sheet, "A hollow mark: the interval contains 0, so the difference may be chance.");
+    plot_sheet_explain(rows.sheet, "A hollow mark: the interval contains 0, so the difference is not significant.");
     return rows.sheet;
 }
 

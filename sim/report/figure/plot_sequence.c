@@ -222,7 +222,7 @@ static char *key_of(const ChartPlan *plan)
     for (guint i = 0; i < plan->stops->len; i++) cut = cut || plan->cut[i];
     for (guint i = 0; i < plan->chart->marks->len; i++) has[chart_mark(plan->chart, i)->kind] = true;
     if (has[CHART_OUTAGE] || has[CHART_LINE]) g_string_append(key, "  Only the time around the failure is shown.");
-    if (cut) g_string_append(key, "  Two short strokes: time in which nothing happened is left out.");
+    if (cut) g_string_append(key, "  Two short lines mark where idle time is left out.");
     if (has[CHART_WAITS]) g_string_append(key, "  White bar: blocked, waiting.");
     if (has[CHART_WORKS]) g_string_append(key, "  Dark bar: executing a call.");
     return g_string_free(key, FALSE);

@@ -41,7 +41,7 @@ sqlite3_stmt *plot_slice_query(Samples *samples, const PlotSlice *slice, const c
                      samples_point(samples, slice->point), name);
 }
 
-/* ---- one setting ---- */
+/* ---- choosing a sweep point ---- */
 
 /* True if one of the point's values is `text`, written as in the scenario or as in figures. */
 static bool has_value(const Samples *samples, guint point, const char *text)
@@ -66,12 +66,13 @@ static int find_named(Samples *samples, const char *at)
         if (fits) return (int)p;
     }
     g_autofree char *last = sweep_label(samples, samples->points->len - 1, G_MAXUINT, G_MAXUINT);
-    query_fail(samples, SIM_ERROR_UNKNOWN, "at: the sweep has no setting '%s'%s%s", at,
+    query_fail(samples, SIM_ERROR_UNKNOWN, "at: the sweep has no point '%s'%s%s", at,
                *last ? "; the last one is " : "", last);
     return -1;
 }
 
-/* Returns the metric with the lowest rank.  If no metric has a rank, returns the first one in alphabetical order. */
+/* Returns the most important metric: the one with the lowest `rank` above 0.  If there is none, returns the first
+ * metric in alphabetical order. */
 static int main_metric(Samples *samples)
 {
     g_auto(GStrv) names = plot_names(samples, "metric");
@@ -84,8 +85,8 @@ static int main_metric(Samples *samples)
     return samples_find(samples->metrics, best);
 }
 
-/* Returns an array with a value for each sweep point: true if a run with these settings has rows in `table`.  All are
- * true if no run has such rows, or if `table` is NULL. */
+/* Returns one value per sweep point: true if a run at this point has rows in `table`.  If no run has such rows, or if
+ * `table` is NULL, all values are true. */
 static bool *recorded_points(Samples *samples, const char *table)
 {
     bool *recorded = g_new0(bool, samples->points->len), any = false;
@@ -114,7 +115,7 @@ int plot_setting_find(Samples *samples, const char *at, const char *table)
     return (int)best;
 }
 
-/* ---- slices ---- */
+/* ---- choosing the runs that a figure compares ---- */
 
 static void clear_slice(gpointer slice)
 {
@@ -127,8 +128,8 @@ static void add_slice(GArray *slices, guint variant, guint point, char *name)
     g_array_append_val(slices, slice);
 }
 
-/* Adds slices for at most `most` sweep points of the only variant.  The chosen points are spread evenly over the sweep.
- * Returns a text with all keys of the sweep, such as "by neighbors, nodes crashed". */
+/* Chooses at most `most` points, spread evenly over the sweep, and adds them to `slices`.  Use this function if there
+ * is only one variant.  Returns a text that lists the swept keys, such as "by neighbors, nodes crashed". */
 static char *add_points(GArray *slices, Samples *samples, const char *table, guint most)
 {
     g_autofree bool *recorded = recorded_points(samples, table);

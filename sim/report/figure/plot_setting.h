@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Selects what a figure shows: all variants at one setting of the sweep, or several settings of one variant. */
+/* Selects what a figure shows: all variants at one point of the sweep, or one variant at several points. */
 #pragma once
 #include "report/query.h"
 #include "report/sweep.h"
@@ -10,16 +10,16 @@ typedef struct {
     char *name;                 /* label in the figure; "" if no label is needed */
 } PlotSlice;
 
-/* Returns the index of a sweep point.  `at` contains the values of the swept keys at this point, such as "20 %" or
- * "8, 20 %".  If there is no such point, returns -1 and sets samples->error.  If `at` is NULL or "", returns the point
- * at which the variants differ most in the main metric.  If `table` is not NULL, this search considers only points with
- * rows in this table, such as "node", or all points if none has rows. */
+/* Returns the index of the sweep point with the values in `at`, such as "20 %" or "8, 20 %".  If there is no such
+ * point, returns -1 and sets samples->error.
+ * If `at` is NULL or "", returns the point at which the variants differ most.  Prefers points that have rows in the
+ * database table `table`, unless `table` is NULL. */
 int plot_setting_find(Samples *samples, const char *at, const char *table);
 
-/* Returns an array with at most `most` slices.  If there are several variants or `at` is given, each slice is a variant
- * at the point that plot_setting_find() returns.  Otherwise, each slice is a point of the only variant.  Sets *where to
- * a text about the setting, such as "nodes crashed: 20 %", or ""; free it.  Returns NULL if plot_setting_find()
- * fails. */
+/* Chooses what a figure compares, and returns an array of at most `most` PlotSlice.  Usually these are the variants at
+ * the sweep point that plot_setting_find() returns.  If there is only one variant and `at` is not given, they are
+ * several sweep points of this variant.
+ * Sets *where to a text for the figure, such as "nodes crashed: 20 %"; free it.  Returns NULL if `at` is unknown. */
 GArray *plot_slices(Samples *samples, const char *at, const char *table, guint most, char **where);
 
 /* Starts the query `sql`, which has three parameters: the variant and the sweep point of `slice`, and `name`. */

@@ -8,8 +8,8 @@
 
 enum { MOST_CURVES = 16, MOST_PANELS = 4, MOST_TICKS = 10 };
 
-/* Describes each point by its values for all keys except those with the indexes `a` and `b`, such as "neighbors per
- * node: 8".  Returns an array of char *. */
+/* Returns a label (char *) for each sweep point, such as "neighbors per node: 8".  The labels leave out the swept keys
+ * number `a` and `b`. */
 static GPtrArray *labels_of(const Samples *samples, guint a, guint b)
 {
     GPtrArray *labels = g_ptr_array_new_with_free_func(g_free);
@@ -17,17 +17,17 @@ static GPtrArray *labels_of(const Samples *samples, guint a, guint b)
     return labels;
 }
 
-/* Adds a curve.  Sweep point number p belongs to the curve if labels[p] is equal to `other`. */
+/* Adds the curve of a variant.  The curve consists of the sweep points p for which labels[p] is equal to `label`. */
 static void add_curve(GPtrArray *curves, const Samples *samples, guint metric, guint variant, const SweepKey *axis,
-                      const GPtrArray *labels, const char *other)
+                      const GPtrArray *labels, const char *label)
 {
     const char *own = samples_variant(samples, variant);
     bool alone = samples->variants->len == 1 && strcmp(own, "default") == 0;
-    g_autofree char *name = g_strdup_printf("%s%s%s", alone ? "" : own, !alone && *other ? ", " : "", other);
+    g_autofree char *name = g_strdup_printf("%s%s%s", alone ? "" : own, !alone && *label ? ", " : "", label);
     PlotCurve *curve = plot_curves_add(curves, name, samples->variants->len > 1 ? variant : curves->len);
     for (guint i = 0; i < axis->count; i++)
         for (guint p = 0; p < labels->len; p++) {
-            if (axis->places[p] != i || strcmp(labels->pdata[p], other) != 0) continue;
+            if (axis->places[p] != i || strcmp(labels->pdata[p], label) != 0) continue;
             Estimate mean = samples_mean(samples, variant, p, metric);
             if (mean.count) plot_curve_point(curve, axis->values[i].at, &mean);
         }

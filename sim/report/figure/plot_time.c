@@ -8,7 +8,7 @@
 
 enum {
     MOST_SLICES = 12,
-    /* The figure marks the failures of a [failure] section only if they have at most this number of start times. */
+    /* If the failures of a [failure] section begin at more different times than this, the figure does not mark them. */
     MOST_BEGINNINGS = 12,
 };
 
@@ -18,8 +18,8 @@ static const char in_steps[] =
     "JOIN (SELECT run, max(time_s) AS last FROM series GROUP BY run) e ON e.run = s.run "
     "WHERE r.variant = ? AND r.point = ? AND s.name = ? AND step BETWEEN 0 AND 100 ORDER BY step, s.run, s.rowid";
 
-/* Adds the curve of a variant at one sweep point.  Each point of the curve is the mean of the values that all runs have
- * in one step of the time axis.  Returns the time of the last point in s. */
+/* Adds the curve of a variant at one sweep point.  The time axis is divided into 100 steps; the curve shows the mean of
+ * all runs in each step.  Returns the time of the last step in s. */
 static double add_curve(GPtrArray *curves, Samples *samples, const PlotSlice *slice, const char *name, guint colour)
 {
     g_autoptr(sqlite3_stmt) rows = plot_slice_query(samples, slice, in_steps, name);
@@ -64,9 +64,9 @@ static char *words_of(const char *kind, int count)
     return g_strdelimit(g_strdup(kind), "-_", ' ');
 }
 
-/* Selects one row per [failure] section of a run: when its first failure begins, when its last failure ends, how many
- * failures do not end, their kind, how many nodes or links are affected, and how many different start times the
- * failures have. */
+/* Selects one row per [failure] section of a run.  The columns are:
+ * 0: start of the first failure; 1: end of the last failure; 2: number of failures that never end;
+ * 3: kind of the failures; 4: number of affected nodes or links; 5: number of different start times. */
 static const char spans[] =
     "WITH ends(kind) AS (VALUES ('up'), ('mend'), ('heal'), ('normal'), ('restart'), ('join')) "
     "SELECT min(time_s) FILTER (WHERE kind NOT IN ends), max(time_s) FILTER (WHERE kind IN ends), "
@@ -118,7 +118,8 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
     bool reached = strcmp(ask->y, "delivery_ratio") == 0;
     plot_sheet_text(sheet, "xlabel", reached ? "time at which a message was sent (s)" : "time (s)");
     plot_sheet_x(sheet, 0, last, false);
-    if (reached) plot_sheet_explain(sheet, "A late message counts at the time when it was sent.");
+    if (reached) plot_sheet_explain(sheet,
+        "A message that arrives late also counts; it is shown at the time when it was sent.");
     add_failures(sheet, samples, &g_array_index(slices, PlotSlice, 0), last);
     return sheet;
 }
