@@ -24,9 +24,10 @@ static const Param params[] = {
     { "rate", PARAM_RATE, FIELD(rate), NULL, 0, 0, "rate at which nodes join, for the whole network", NULL },
     { "session", PARAM_DURATION_LAW, FIELD(session), NULL, 0, 0, "session time: time until a node leaves", NULL },
     { "pattern", PARAM_CHOICE, FIELD(pattern), "poisson", 0, 0,
-      "Poisson arrivals, or equal intervals", "poisson|staged" },
+      "time between two arrivals; poisson: random (exponential); staged: constant", "poisson|staged" },
     { "begin", PARAM_CHOICE, FIELD(begin), "stationary", 0, 0,
-      "nodes that are up at the start: as many as in steady state, all, or none", "stationary|up|down" },
+      "how many nodes are up at the start; stationary: as many as in the long run; up: all; down: "
+      "none", "stationary|up|down" },
     { "graceful", PARAM_SHARE, FIELD(graceful), "0", 0, 0,
       "share of departures that are graceful; the others are crashes", NULL },
     { "at", PARAM_DURATION, FIELD(at), "0 s", 0, 0, "start of the arrivals", NULL },
@@ -195,7 +196,7 @@ static void plan(const void *data, FailureScope *scope)
 const Failure failure_arrivals = {
     .variant = {
         .name = "arrivals",
-        .summary = "nodes join at a rate, stay for one session and leave",
+        .summary = "nodes join one after another, stay for some time and leave",
         .source = "M/G/infinity: L. Takacs, Introduction to the Theory of Queues, 1962",
         .params = params, .config_size = sizeof(Config), .check = check,
     },

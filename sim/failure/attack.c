@@ -23,7 +23,8 @@ typedef struct {
 
 static const Param params[] = {
     { "by", PARAM_CHOICE, FIELD(by), "degree", 0, 0,
-      "importance of a node: by degree, by shortest paths through it, or by descendants in the tree (root first)",
+      "which nodes are most important; degree: those with the most neighbors; betweenness: those on the most shortest "
+      "paths; root: those with the most descendants in the tree",
       "degree|betweenness|root" },
     { "adaptive", PARAM_BOOL, FIELD(adaptive), "no", 0, 0, "recompute the degrees after each crash", NULL },
     { "budget", PARAM_SHARE, FIELD(budget), "", 0, 0,

@@ -37,11 +37,11 @@ static const Param params[] = {
     { "origin", PARAM_DURATION, FIELD(origin), "0 s", 0, 0,
       "time in the trace at which the replay starts, counted from the first record", NULL },
     { "window", PARAM_DURATION, FIELD(window), "off", 0, 0,
-      "duration of the trace that is used; off: until its end", NULL },
+      "length of the part of the trace that is replayed; off: replay until the trace ends", NULL },
     { "speed", PARAM_NUMBER, FIELD(speed), "1", 1e-9, 1e12, "seconds of the trace per second of the run", NULL },
     { "mapping", PARAM_CHOICE, FIELD(mapping), "sample", 0, 0,
-      "machine of the trace for each node; sample: a random one, but none twice before all are used; in-order: node 0 "
-      "uses the first machine, and nodes without a machine stay up",
+      "how nodes are assigned to the machines in the trace; sample: at random, and machines are reused only if there "
+      "are too few; in-order: node 0 gets the first machine, and so on; extra nodes stay up",
       "sample|in-order" },
     { "graceful", PARAM_SHARE, FIELD(graceful), "0", 0, 0,
       "share of departures that are graceful; the others are crashes", NULL },
@@ -56,8 +56,8 @@ static const Param params[] = {
 static const char *const distribution_keys[] = { "session", "downtime", "begin", NULL };
 static const char *const trace_keys[] = { "format", "origin", "window", "speed", "mapping", NULL };
 
-/* If a trace repeats, the mean time between two of its changes must be at least 1 ms.  Otherwise, a high value of the
- * key `speed` would need too much time and memory. */
+/* Shortest allowed mean time between two changes of a node, if the trace is replayed in a loop.  Without this limit, a
+ * high value of the key `speed` would need too much time and memory. */
 #define LEAST_INTERVAL SIM_MS
 
 /* Reports `problem` for each key in `rejected` that the scenario sets. */

@@ -9,7 +9,7 @@ typedef struct {
 } Config;
 
 #define TARGET { "target", PARAM_TEXT, FIELD(target), NULL, 0, 0, \
-    "NAME of the affected section, or NAME[2] for one of several", NULL }
+    "NAME of the affected section; if it makes several objects, NAME[2] selects one", NULL }
 
 static const Param span_params[] = {
     TARGET,
@@ -29,7 +29,7 @@ static const Param value_params[] = {
     TARGET,
     COMMAND_TIME,
     { "value", PARAM_TEXT, FIELD(value), "", 0, 0,
-      "channel-resolve: commit or backout; channel-reset: a sequence number", NULL },
+      "for channel-resolve, write commit or backout; for channel-reset, write the new sequence number", NULL },
     PARAM_END
 };
 
@@ -54,7 +54,7 @@ static void check(void *data, const Keys *keys)
     X(channel_stop, "channel-stop", span_params, "channel-start", "channel", "a message channel stops") \
     X(channel_start, "channel-start", command_params, NULL, "channel", "a message channel starts") \
     X(channel_resolve, "channel-resolve", value_params, NULL, "channel", \
-      "an operator resolves a channel in doubt: commit or backout") \
+      "an operator commits or backs out the unconfirmed messages of a channel") \
     X(channel_reset, "channel-reset", value_params, NULL, "channel", "an operator resets a channel's sequence number")
 
 static void plan_kind(const Config *config, FailureScope *scope, const char *kind, const char *repair)

@@ -24,7 +24,7 @@ static const Param params[] = {
     { "hit", PARAM_SHARE, FIELD(hit), "100 %", 0, 0, "probability with which a shock crashes each node of the "
                                                      "affected group", NULL },
     { "groups", PARAM_COUNT, FIELD(groups), "1", 1, 4e9,
-      "number of groups (racks); a group is a range of node numbers; a shock affects one group", NULL },
+      "number of groups (such as racks) of consecutive nodes; each shock affects one group", NULL },
     { "downtime", PARAM_DURATION_LAW, FIELD(downtime), NULL, 0, 0, "time until a node restarts", NULL },
     FAILURE_SPARE(Config, spare),
     FAILURE_SPAN(Config),

@@ -49,8 +49,8 @@ static void plan(const void *data, FailureScope *scope)
     uint32_t most = count;
     if (!isnan(config->fraction)) most = (uint32_t)floor(config->fraction * count + 0.5);
     else if (config->count != PARAM_NO_COUNT) most = MIN(config->count, count);
-    /* Shuffle the nodes, because only the first `most` nodes crash.  With a larger `fraction` or `count`, the same
-     * nodes crash, and further nodes. */
+    /* Shuffle the nodes, because only the first `most` nodes crash.  A node that crashes with a small `fraction` or
+     * `count` then also crashes with a larger one. */
     if (!isnan(config->fraction) || config->count != PARAM_NO_COUNT) random_shuffle(random, nodes, count);
     for (uint32_t i = 0; i < most; i++) {
         if (!isnan(config->probability) && random_unit(random) >= config->probability) continue;

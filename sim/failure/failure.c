@@ -64,13 +64,13 @@ NodeId *failure_select(FailureScope *scope, const FailureSelection *selection, u
 }
 
 void failure_disturb_selected(FailureScope *scope, const FailureCommon *common, const Disturbance *what,
-                              const char *count)
+                              const char *metric)
 {
     Disturbance selected = *what;
     g_autofree NodeId *nodes = failure_select(scope, &common->selection, &selected.count);
     selected.nodes = nodes;
     failure_disturb(scope, &selected, common->at, failure_until(common->until));
-    failure_note(scope, count, selected.count, NAN);
+    failure_note(scope, metric, selected.count, NAN);
 }
 
 void failure_common_check(void *common, const Keys *keys)

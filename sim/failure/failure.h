@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Interface of a failure.  Each failure is one kind of [failure NAME] section.
  *
- * A failure plans all of its effects before the first event, so all variants of a scenario have the
- * same failures.  It also reports what it drew at random, next to what the scenario specifies.
- */
+ * A failure plans all of its effects before the first event, so all variants of a scenario have the same failures.  It
+ * also reports metrics, so that users can compare the random outcome with the values in the scenario. */
 #pragma once
 #include <math.h>
 
@@ -131,7 +130,7 @@ void     failure_note_mean(FailureScope *scope, const char *what, const Duration
 
 /* ---- keys that several failures share ---- */
 
-/* Keys that select the affected nodes.  A section can have only one of the first three keys. */
+/* Keys that select the affected nodes.  A section can have only one of `nodes`, `fraction` and `count`. */
 typedef struct {
     Nodes nodes;
     double fraction;                /* share of the nodes that are affected; NaN: not given */
@@ -161,15 +160,15 @@ typedef struct { FailureSelection selection; SimTime at, until; } FailureCommon;
 
 #define FAILURE_COMMON FAILURE_SELECTION(FailureCommon, selection), FAILURE_SPAN(FailureCommon)
 
-/* Disturbs messages of the selected nodes.  Reports the number of these nodes as metric failure_<section>_<count>. */
+/* Disturbs messages of the selected nodes.  Reports the number of these nodes with failure_note(), under the name
+ * `metric`. */
 void failure_disturb_selected(FailureScope *scope, const FailureCommon *common, const Disturbance *what,
-                              const char *count);
+                              const char *metric);
 
 void failure_common_check(void *common, const Keys *keys);     /* reports an error if no key selects nodes */
 
-/* Reports an error if the section has more than one of the keys in `alternatives` (separated by blanks).  Returns false
- * if it has none of them, and then reports the error `missing`, for example "no nodes selected".  If `missing` is NULL,
- * this is not an error. */
+/* Checks that the section has exactly one of the keys in `alternatives` (separated by blanks).  `missing` is the error
+ * message if it has none; NULL: having none is allowed.  Returns true if the section has any of the keys. */
 bool failure_check_one(const Keys *keys, const char *alternatives, const char *missing);
 
 /* Reports an error if `until` is given (>= 0) and not later than `at`. */
@@ -181,8 +180,8 @@ bool failure_host_read(const char *text, NodeId *node);
 /* Reads a link between two different nodes, written as 0-5.  Returns false if the text has another form. */
 bool failure_link_read(const char *text, NodeId *a, NodeId *b);
 
-/* Draws the affected nodes; free the result.  With the same seed, a larger fraction or count selects the same nodes,
- * and further ones. */
+/* Draws the affected nodes; free the result.  With the same seed, a larger selection contains all nodes of a smaller
+ * one. */
 NodeId *failure_select(FailureScope *scope, const FailureSelection *selection, uint32_t *count);
 
 /* Returns `until`, or SIM_NEVER if the key `until` is not given. */

@@ -28,7 +28,7 @@ static void check(void *data, const Keys *keys)
         keys_fault(keys, "down", "the mean is 0 or infinite; use another distribution");
 }
 
-/* Plans the failures of one link.  The link can already be down at the start, as in steady state. */
+/* Plans the failures of one link.  At the start, the link is down with the same probability as at any later time. */
 static void flap(const Config *config, FailureScope *scope, const Link *link, NodeId from, Durations *ups,
                  Durations *downs)
 {
@@ -70,7 +70,7 @@ const Failure failure_flap = {
     .variant = {
         .name = "flap",
         .summary = "overlay links fail and recover repeatedly",
-        .source = "one alternating renewal process per link",
+        .source = "each link alternates between random up and down times (alternating renewal process)",
         .params = params, .config_size = sizeof(Config), .check = check,
     },
     .plan = plan,

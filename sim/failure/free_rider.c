@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Nodes that save bandwidth: they forward only a share of the messages with publications of other nodes. */
+/* Nodes that save bandwidth: they forward only a share of the publications that they receive. */
 #include "failure/failure.h"
 
 typedef struct {

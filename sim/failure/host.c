@@ -56,8 +56,8 @@ static void check_link(void *data, const Keys *keys)
     failure_check_span(keys, config->at, config->until);
 }
 
-/* Plans that the processes of a host start when the host restarts, at time `at`.  This has no effect on processes with
- * the key `restart`, because this key says when they restart. */
+/* Plans that the processes of a host start again at time `at`.  Processes with the key `restart` are not affected; they
+ * have their own restart time. */
 static void processes_start(FailureScope *scope, NodeId node, SimTime at)
 {
     g_autofree char *name = g_strdup_printf("n%u", node);

@@ -113,7 +113,7 @@ const Failure failure_link_cut = {
     .variant = {
         .name = "link-cut",
         .summary = "overlay links fail, temporarily or permanently",
-        .source = "bond percolation, if probability is given",
+        .source = "if `probability` is set, the model is bond percolation from random graph theory",
         .params = params, .config_size = sizeof(Config), .check = check, .clear = clear,
     },
     .target = FAILURE_LINK, .plan = plan,

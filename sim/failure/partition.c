@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* A network partition: nodes in different parts cannot exchange messages.  Without a trace, there is one partition.  A
- * trace can contain several partitions; then the node types of the trace are the parts. */
+/* A network partition: nodes in different parts cannot exchange messages.  An OverSim trace can describe several
+ * partitions at different times.  Such a trace calls the parts "node types". */
 #include "failure/failure.h"
 #include "dataset/trace.h"
 
@@ -19,13 +19,14 @@ typedef struct {
 
 static const Param params[] = {
     { "groups", PARAM_COUNT, FIELD(groups), "2", 2, 1e9,
-      "number of parts of equal size; if `trace` is set, the default is its number of node types", NULL },
+      "number of parts, which have equal sizes; if `trace` is set, the default is the number of parts in the "
+      "trace", NULL },
     { "by", PARAM_CHOICE, FIELD(by), "random", 0, 0,
       "how nodes are divided into parts: at random, or by ranges of node numbers",
       "random|number" },
     { "fraction", PARAM_SHARE, FIELD(fraction), "", 0, 0,
-      "share of the nodes in the first of two parts, instead of equal parts", NULL },
-    { "nodes", PARAM_NODES, FIELD(nodes), "", 0, 0, "nodes in the first of two parts, instead of equal parts", NULL },
+      "make two parts, and put this share of the nodes into one of them", NULL },
+    { "nodes", PARAM_NODES, FIELD(nodes), "", 0, 0, "make two parts, and put these nodes into one of them", NULL },
     FAILURE_SPAN(Config),
     { "trace", PARAM_FILE, FIELD(path), "", 0, 0,
       "OverSim trace file with the partitions; time 0 of the trace is `at`", NULL },

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* All nodes in a region fail: near a node or a point, in a subtree, or with one location name. */
+/* All nodes in a region fail.  A region is the area around a node or a point, a subtree, or a named location. */
 #include <string.h>
 
 #include "failure/failure.h"
@@ -21,12 +21,13 @@ static const Param params[] = {
     { "around", PARAM_NODES, FIELD(around), "", 0, 0, "nodes at the center of the region; use with `radius`", NULL },
     { "radius", PARAM_DURATION, FIELD(radius), "off", 0, 0, "largest one-way latency from the center", NULL },
     { "x", PARAM_NUMBER, FIELD(x), "", 0, 0,
-      "center of the region: first coordinate of a point (longitude); with `y` and `distance`", NULL },
-    { "y", PARAM_NUMBER, FIELD(y), "", 0, 0, "second coordinate of the point (latitude)", NULL },
+      "x coordinate (or longitude) of the center of the region; also set `y` and `distance`", NULL },
+    { "y", PARAM_NUMBER, FIELD(y), "", 0, 0, "y coordinate (or latitude) of the center of the region", NULL },
     { "distance", PARAM_NUMBER, FIELD(distance), "", 0, 0,
-      "radius around the point, in the unit of the coordinates; degrees on a map", NULL },
+      "radius of the region around `x` and `y`, in the same unit as these coordinates", NULL },
     { "below", PARAM_COUNT, FIELD(below), "", 0, 0,
-      "root of the affected subtree; if the overlay is not a tree, of the breadth-first tree from the first source",
+      "this node fails with all its descendants; if the overlay is not a tree, its breadth-first tree from the first "
+      "source is used",
       NULL },
     { "place", PARAM_TEXT, FIELD(place), "", 0, 0,
       "location name of the affected nodes, from the overlay file or the network; `*` at the end matches any text",

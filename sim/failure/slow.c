@@ -17,7 +17,7 @@ static const Param params[] = {
     { "delay", PARAM_DURATION_LAW, FIELD(delay), "off", 0, 0,
       "added to the latency of each message that a slow node receives", NULL },
     { "profile", PARAM_FILE, FIELD(path), "", 0, 0,
-      "SimGrid profile with lines `time speed`, instead of a factor; latencies are divided by the speed", NULL },
+      "SimGrid profile: a file with lines `time speed`; latencies are divided by this speed; replaces `factor`", NULL },
     FAILURE_COMMON,
     PARAM_END
 };

@@ -10,7 +10,8 @@ typedef struct {
 
 static const Param params[] = {
     { "rate", PARAM_RATE, FIELD(rate), NULL, 0, 0,
-      "messages that each spammer sends, at exponential intervals; each goes to one random neighbor", NULL },
+      "mean rate at which each spammer sends messages (Poisson process); each message goes to one random "
+      "neighbor", NULL },
     { "size", PARAM_SIZE, FIELD(size), "1 kB", 0, 4e9, "size of each message", NULL },
     FAILURE_COMMON,
     PARAM_END

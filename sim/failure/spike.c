@@ -17,7 +17,8 @@ static const Param params[] = {
     { "factor", PARAM_NUMBER, FIELD(factor), "", 0.001, 1e9, "multiplies the latency of each message", NULL },
     { "extra", PARAM_DURATION_LAW, FIELD(extra), "off", 0, 0, "added to the latency of each message", NULL },
     { "profile", PARAM_FILE, FIELD(path), "", 0, 0,
-      "SimGrid profile with lines `time latency` in seconds, instead of factor and extra; the latency is added", NULL },
+      "SimGrid profile: a file with lines `time latency` in seconds; this latency is added to each message; replaces "
+      "`factor` and `extra`", NULL },
     { "lasting", PARAM_DURATION_LAW, FIELD(lasting), "off", 0, 0,
       "duration of a spike; off: the spike ends at `until`", NULL },
     { "every", PARAM_DURATION_LAW, FIELD(every), "off", 0, 0,

@@ -32,14 +32,14 @@ static void check_metric(const Keys *keys, const Expect *given)
                   given->metric);
 }
 
-/* True if `of` names an object of a communication model: NAME, NAME[2] or QUEUE@MANAGER. */
+/* True if `of` names an object of a communication model, such as "client", "client[2]" or "orders@hq". */
 static bool is_object(const Plan *plan, const char *of)
 {
     g_autofree char *section = g_strndup(of, strcspn(of, "["));
     return strchr(of, '@') || g_ptr_array_find_with_equal_func(plan->objects, section, g_str_equal, NULL);
 }
 
-/* Replaces link_messages(A-B) by link_messages[link.A-B]. */
+/* Converts a metric such as link_messages(0-5) to its name in the results, link_messages[link.0-5]. */
 static void resolve_link(Expect *given)
 {
     static const char start[] = "link_messages(";
@@ -55,7 +55,7 @@ static void resolve_link(Expect *given)
 static void resolve_object(const Plan *plan, Expect *given)
 {
     if (!given->of || !given->metric || !is_object(plan, given->of)) return;
-    /* QUEUE@MANAGER belongs to the section [mq-queue MANAGER.QUEUE]. */
+    /* A name such as "orders@hq" refers to the section [mq-queue hq.orders]. */
     const char *at = strchr(given->of, '@');
     g_autofree char *section = at ? g_strdup_printf("%s.%.*s", at + 1, (int)(at - given->of), given->of)
                                   : g_strndup(given->of, strcspn(given->of, "["));
@@ -67,7 +67,7 @@ static void resolve_object(const Plan *plan, Expect *given)
         given->metric = full;
     }
     if (!metric_of_communication(given->metric) || strchr(given->metric, '[')) return;
-    /* Message counters use the name QUEUE@MANAGER, other metrics use MANAGER.QUEUE. */
+    /* The same queue is called "orders@hq" in message counters, and "hq.orders" in other metrics. */
     bool by_section = metric_of_model(given->metric) && strchr(given->of, '@');
     char *whole = g_strdup_printf("%s[%s]", given->metric, by_section ? section : given->of);
     g_free(given->metric);
@@ -82,7 +82,7 @@ static void check_variant(const Keys *keys, const Expect *given, const Plan *pla
     if (is_object(plan, of)) {
         if (given->metric && metric_find(given->metric))
             keys_fault(keys, "of",
-                       "'%s' has no metric '%s'; use one of its model (banyan list metrics)", of, given->metric);
+                       "'%s' has no metric '%s'; see 'banyan list metrics'", of, given->metric);
         return;
     }
     bool none = !plan->variants[1] && strcmp(plan->variants[0], "default") == 0;

@@ -64,8 +64,7 @@ void fits_nodes(Making *making)
     scenario->nodes = implied ? implied : given;
     if (group && implied)
         keys_conflict(keys, "kind", making_keys(making, "group", group->name), "overlay",
-                      "'%s' decides its number of nodes, so it cannot consist of the members of a group; use another "
-                      "kind",
+                      "'%s' has a fixed number of nodes, so it does not support overlay = members; use another kind",
                       scenario->overlay.variant->name);
     if (group && implied) return;
     const Part *const parts[] = { &scenario->overlay, &scenario->mesh };
@@ -176,17 +175,17 @@ void fits_places(Making *making)
     uint32_t places = network->places ? network->places(scenario->latency.config) : 0;
     if (!places || scenario->nodes <= places || scenario->network.placement == PLACEMENT_RANDOM) return;
     keys_conflict(keys, keys_given(keys, "placement") ? "placement" : "latency", overlay_keys(making), size_key(making),
-                  "%u nodes do not fit into a network with %u positions; use fewer nodes or placement = random",
+                  "the overlay has %u nodes, but the network has only %u locations; use fewer nodes or placement = "
+                  "random",
                   scenario->nodes, places);
 }
 
-/* Reports a requirement of the protocol if the overlay does not meet it. */
-static void check_need(const Making *making, bool unmet, const char *needs, const char *but, const char *fix)
+/* Reports that the protocol needs another overlay.  `needs` describes such an overlay, and `fix` gives examples. */
+static void refuse_overlay(const Making *making, const char *needs, const char *fix)
 {
-    if (unmet)
-        keys_conflict(overlay_keys(making), "kind", making_keys(making, "protocol", NULL), "kind",
-                      "'%s' needs %s, but '%s' %s; use %s", making->scenario->protocol.variant->name, needs,
-                      making->scenario->overlay.variant->name, but, fix);
+    keys_conflict(overlay_keys(making), "kind", making_keys(making, "protocol", NULL), "kind",
+                  "'%s' needs %s, but '%s' is not one; use %s", making->scenario->protocol.variant->name, needs,
+                  making->scenario->overlay.variant->name, fix);
 }
 
 void fits_live(Making *making)
@@ -199,11 +198,10 @@ void fits_live(Making *making)
         keys_conflict(overlay_keys(making), "detector-timeout", overlay_keys(making), "detector-period",
                       "detector-timeout must be shorter than detector-period");
     const LiveOverlay *live = overlay->live;
-    check_need(making, protocol->routed && !(live && live->route), "an overlay that routes by key", "does not",
-               "chord, kademlia or pastry");
-    check_need(making, protocol->paths && live && !live->next_hop, "an overlay with routes between its nodes",
-               "has none", "narada or a static overlay");
-    check_need(making, protocol->clustered && !(live && live->cluster), "an overlay with clusters", "has none", "nice");
-    check_need(making, protocol->fixed_overlay && live, "a static overlay", "changes its links",
-               "'plumtree' or a static overlay");
+    if (protocol->routed && !(live && live->route))
+        refuse_overlay(making, "an overlay that routes by key", "chord, kademlia or pastry");
+    if (protocol->paths && live && !live->next_hop)
+        refuse_overlay(making, "an overlay with routes between its nodes", "narada or a static overlay");
+    if (protocol->clustered && !(live && live->cluster)) refuse_overlay(making, "an overlay with clusters", "nice");
+    if (protocol->fixed_overlay && live) refuse_overlay(making, "a static overlay", "'plumtree' or a static overlay");
 }

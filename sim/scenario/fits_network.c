@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Checks of [network] and [link A-B] that need more than one key. */
+/* Checks of the sections [network] and [link] that need more than one key. */
 #include "scenario/make.h"
 
 static void check_rate(const Keys *keys, const char *key, const Distribution *rate)
@@ -32,7 +32,8 @@ static void check_links(Making *making, NetworkSettings *network)
         for (uint32_t j = 0; j < i; j++)
             if (network->links[j].a == link->a && network->links[j].b == link->b)
                 faults_add(making->faults, link->line, title, NULL,
-                           "repeats the link of line %d; A-B and B-A are one link", network->links[j].line);
+                           "line %d already describes the link between these nodes; remove one "
+                           "section", network->links[j].line);
     }
     if (network->link_count) network_links_override(network);
 }

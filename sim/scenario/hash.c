@@ -40,7 +40,8 @@ char *settings_hash(const Plan *plan, const GPtrArray *settings)
         const GPtrArray *sections = ((const Text *)settings->pdata[i])->sections;
         if (i % plan->point_count == 0) add(sum, plan->variants[i / plan->point_count]);
         add(sum, plan->points[i % plan->point_count].json);
-        /* Add the sections kind by kind.  Sections of the same kind stay in the order of the file. */
+        /* Add the sections in the order of section_kinds().  Sections of the same kind stay in the order of the
+         * file. */
         for (const SectionKind *type = section_kinds(); type->name; type++)
             for (guint s = 0; s < sections->len; s++)
                 if (((const Section *)sections->pdata[s])->type == type) add_section(sum, sections->pdata[s]);

@@ -18,12 +18,12 @@ static char *misplaced(const Section *section, const Entry *entry)
     const SectionKind *type = section->type;
     g_autofree char *hint = type ? NULL : section_hint(section->kind, true);
     if (!type) return g_strdup_printf("unknown section '%s'%s", section->kind, hint);
-    if (!type->decides)
+    if (!type->affects_runs)
         return g_strdup_printf("cannot be set here; write it in a section [%s]", type->name);
     if (type->named && !section->name)
         return g_strdup_printf("name of the section missing; write %s.NAME.%s", type->name, entry->key);
     if (!type->named && section->name)
-        return g_strdup_printf("[%s] has no name; write %s.%s", type->name, type->name, entry->key);
+        return g_strdup_printf("[%s] cannot have a name; write %s.%s", type->name, type->name, entry->key);
     if (section->name && (!*section->name || strpbrk(section->name, " \t[]=:,#()/\\")))
         return g_strdup_printf("'%s' is not a valid section name; use letters, digits and hyphens", section->name);
     if (entry->layer != LAYER_SET && strcmp(type->name, "scenario") == 0 && settings_are_common(entry->key))
@@ -32,8 +32,8 @@ static char *misplaced(const Section *section, const Entry *entry)
     return vocabulary_find(&any, entry->key) ? NULL : vocabulary_fault(&any, entry->key);
 }
 
-/* Reads an entry whose key is section.key or section.NAME.key, and adds it to the layer as a section with one entry.
- * If the entry is invalid, reports an error in the section `title` (NULL: no section) and returns false. */
+/* Reads an entry such as `overlay.degree = 4`, and adds it to `to` as a section with one entry.  If the entry is
+ * invalid, reports an error in the section `title` (NULL: no section) and returns false. */
 static bool add_entry(Text *to, Layer layer, const Entry *entry, const char *title, Faults *faults)
 {
     const char *first = strchr(entry->key, '.'), *last = strrchr(entry->key, '.');
@@ -107,7 +107,7 @@ static void check_zip(Layers *layers, const Section *section, const Entry *zip, 
         if (!axis->zipped) continue;
         if (!first) first = axis;
         guint count = g_strv_length(axis->values), expected = g_strv_length(first->values);
-        layers->broken |= count != expected;
+        layers->zip_mismatch |= count != expected;
         if (count != expected)
             faults_add(faults, axis->line, "sweep", axis->key, "%u values, but '%s' has %u; zip needs equal numbers",
                        count, first->key, expected);
@@ -137,7 +137,8 @@ static void read_sweep(Layers *layers, const Text *text, Faults *faults)
     check_zip(layers, section, zip, zipped, faults);
 }
 
-/* If the last --set gives a value to a key that [sweep] also varies, reports an error and removes this --set. */
+/* Checks the option --set that was just read.  If [sweep] varies the same key, reports an error and removes the
+ * option. */
 static void refuse_swept(Layers *layers, const char *path, Faults *faults)
 {
     GPtrArray *sets = layers->sets->sections, *swept = layers->swept->sections;

@@ -6,8 +6,9 @@
 
 Parts *parts_new(Faults *faults);       /* `faults` must stay valid until the last call of part_fill() */
 
-/* The source of the values of a configuration.  If `call` is NULL, they are the keys of a section.  Otherwise they are
- * the arguments in one key: for latency = matrix(FILE, ms, rtt), `call` is "latency" and `inner` is "FILE, ms, rtt". */
+/* Says where part_fill() finds the values: in the keys of a section, or in the arguments of a single key.  For example,
+ * for latency = matrix(FILE, ms), `call` is "latency" and `inner` is "FILE, ms".  For a whole section, `call` is
+ * NULL. */
 typedef struct {
     const Variant *variant;
     const SectionKind *kind;
@@ -19,7 +20,7 @@ typedef struct {
  * is equal at several points of the sweep, these points share one configuration.  So a large file is read only once. */
 void part_fill(Part *part, Parts *parts, const PartSource *source);
 
-/* Returns true only for the first call with these two configurations, so that callers can do a slow check once. */
+/* Returns true only for the first call with these two pointers, so that callers can avoid repeating a slow check. */
 bool parts_first(Parts *parts, const void *one, const void *other);
 
 /* The data that is needed while a Scenario is created and checked. */
@@ -38,8 +39,8 @@ Scenario *scenario_make(const Text *setting, Parts *parts, Faults *faults, const
 /* Returns the keys of [section] or [section name]; NULL if the scenario has no such section. */
 const Keys *making_keys(const Making *making, const char *section, const char *name);
 
-/* Returns the last key in the file that belongs to `variant` and for which accepts() returns true.  If
- * `accepts` is NULL, accepts all keys.  Returns NULL if the section has no such key. */
+/* Searches the section for the keys in variant->params, and returns the one that is last in the file; NULL if there is
+ * none.  If `accepts` is not NULL, ignores keys for which it returns false. */
 const char *making_last_key(const Keys *keys, const Variant *variant, bool (*accepts)(const Param *));
 void making_name_nodes(Making *making);
 void making_latency(Making *making);

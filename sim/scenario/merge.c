@@ -35,7 +35,7 @@ static void prune(Section *section, Layer layer)
 static void merge_section(Text *setting, const Section *from)
 {
     const SectionKind *type = from->type;
-    if (!type || !type->decides || type->named != (from->name != NULL)) return;
+    if (!type || !type->affects_runs || type->named != (from->name != NULL)) return;
     Section *to = setting_section(setting, type, from->name);
     if (!to) to = text_add(setting, from);
     for (guint i = 0; i < from->entries->len; i++) {
@@ -46,8 +46,8 @@ static void merge_section(Text *setting, const Section *from)
     }
 }
 
-/* Reports unknown keys of the layer `first` and all later layers.  Replaces underscores by hyphens where that gives a
- * known key. */
+/* Reports unknown keys, but ignores keys from layers before `first`.  If a key has underscores in place of hyphens,
+ * also corrects the key. */
 static void check_keys(const Section *section, Layer first, Faults *faults)
 {
     Vocabulary words = section_vocabulary(section);
@@ -73,8 +73,8 @@ Text *setting_merge(const Text *const layers[LAYERS], Faults *faults)
     return setting;
 }
 
-/* Reports an unknown kind in the file.  Checks the file itself, because the merged settings do not contain this kind if
- * all variants replace it. */
+/* Reports an unknown kind in the file.  The check after merging would miss this error if all variants set another
+ * kind. */
 static void check_kind(const Section *section, const char *key, Faults *faults)
 {
     const Entry *entry = section_entry(section, key);

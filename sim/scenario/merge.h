@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Merges the four layers of a setting: file, variant, point of the sweep, command line.  Later
- * layers override earlier ones.
+/* Merges the settings of a run from four sources, called layers: the file, the variant, the sweep point and the command
+ * line.  Later layers override earlier ones.
  *
- * A layer that sets the `kind` of a section (or the `mesh` of an overlay) removes the keys of
- * earlier layers that the new kind does not have.
- */
+ * If a layer sets the `kind` of a section (or the `mesh` of an overlay), the section loses all keys from earlier layers
+ * that the new kind does not have. */
 #pragma once
 #include "scenario/text.h"
 
@@ -29,7 +28,7 @@ typedef struct {
     GPtrArray *of_variants;     /* array of Text *: the keys that each variant sets */
     Text *swept;                /* one section for each key of [sweep]; each section contains only this key */
     Axis *axes;                 /* the keys of [sweep], ended by a NULL key; freed by the caller */
-    bool broken;                /* true if zipped axes have different numbers of values */
+    bool zip_mismatch;          /* true if keys that change together (`zip`) have different numbers of values */
     Text *sets;                 /* one section for each option --set; each section contains only its key */
 } Layers;
 

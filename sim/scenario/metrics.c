@@ -17,8 +17,8 @@ static const MetricName run_metrics[] = {
 /* One description for all metrics of the sections [failure NAME].  Their names begin with "failure_". */
 static const MetricName failure_metric = {
     "failure_…", "1", "of a failure", BETTER_NEITHER, 0,
-    "failure_NAME_WHAT: a value of [failure NAME] after random draws, such as the share of links that were cut; "
-    "failure_NAME_WHAT_asked: the value in the scenario"
+    "what the section [failure NAME] did in the run, for example failure_NAME_cut_share: the share of links that were "
+    "cut; with the suffix _asked: the value that the scenario specifies"
 };
 
 const MetricName accounting_metrics[] = {

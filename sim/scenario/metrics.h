@@ -15,12 +15,12 @@ char *metric_protocols(const char *name);
  * its own name in front, as in zmq_dropped.  The array ends with METRIC_END. */
 extern const MetricName accounting_metrics[];
 
-/* Returns the description of a metric, or NULL if the name is unknown.  Also accepts metrics of one object,
- * such as rpc_executions[print]; of one group, workload or class of nodes, such as delivery_ratio[group.NAME]; and all
- * names that start with failure_. */
+/* Returns the description of a metric, or NULL if the name is unknown.  Also accepts names with a suffix, such as
+ * rpc_executions[print] or delivery_ratio[group.NAME], and all names that start with failure_. */
 const MetricName *metric_find(const char *name);
 
-/* Finds a metric of a communication model that is not a message counter.  Returns NULL if there is none. */
+/* Finds a metric in the tables of the communication models; NULL if there is none.  Does not find the counters in
+ * accounting_metrics. */
 const MetricName *metric_of_model(const char *name);
 
 /* Finds a metric of a communication model.  This can also be a message counter, or the metric of a single section, such

@@ -5,7 +5,7 @@
 
 struct Parts {
     GHashTable *made;           /* maps the text from identity() to a Part, whose `config` is NULL after an error */
-    GHashTable *pairs;          /* set of texts: one for each pair of configurations that parts_first() has seen */
+    GHashTable *pairs;          /* the pairs of addresses that parts_first() was called with, as texts */
     Faults *faults;
 };
 
@@ -49,8 +49,8 @@ static void identify_keys(GString *id, const Param *params, const Keys *keys)
     }
 }
 
-/* Returns a text with the kind, all values and their line numbers.  Sections with equal texts share one configuration.
- * The line numbers ensure that each wrong section gets its own error messages. */
+/* Returns the key of a section in the table `made`: a text with its kind, its values and their line numbers.  The line
+ * numbers keep two equal sections apart, so that errors are reported for both. */
 static char *identity(const PartSource *source)
 {
     GString *id = g_string_new(source->inner);

@@ -19,7 +19,7 @@ typedef struct {
                                  * the file, the variant, the sweep point and the command line */
 } Reading;
 
-/* True for a zipped axis that is not the first one.  Zipped axes change together, so only the first one adds
+/* True if this key of the sweep changes together with an earlier key (see `zip` in [sweep]).  Such a key adds no
  * combinations. */
 static bool is_follower(const Plan *plan, uint32_t axis)
 {
@@ -149,7 +149,8 @@ static void read_requests(const Reading *reading)
     }
 }
 
-/* Adds the note of a file loader, unless the plan already has this note. */
+/* An overlay or a network can have a note for the user about its input file.  Adds this note to the plan, unless the
+ * plan already has it. */
 static void take_note(Plan *plan, const char *(*notes)(const void *config), const void *config)
 {
     const char *note = notes && config ? notes(config) : NULL;
@@ -171,7 +172,7 @@ static void take_settings(Plan *plan)
     plan->precision_metric = g_strdup(settings->precision_metric);
 }
 
-/* Collects the notes of all file loaders.  Call this only if no scenario has an error, because a scenario with errors
+/* Collects the notes about all input files.  Call this only if no scenario has an error, because a scenario with errors
  * may have no overlay or no network. */
 static void take_notes(Plan *plan)
 {
@@ -194,7 +195,7 @@ static void read_all(Reading *reading, const char *const *overrides)
     plan->axes = reading->layers->axes;
     plan->axis_count = reading->layers->swept->sections->len;
     read_requests(reading);
-    plan->point_count = reading->layers->broken ? 0 : grid_size(reading);
+    plan->point_count = reading->layers->zip_mismatch ? 0 : grid_size(reading);
     if (!plan->point_count) return;
     plan->points = g_new0(Point, plan->point_count);
     for (uint32_t i = 0; i < plan->point_count; i++) set_values(plan, &plan->points[i], i);

@@ -10,7 +10,7 @@ typedef struct {
     char *key;                  /* the varied key, for example "failure.crashes.fraction" */
     char **values;              /* its values, as texts from the scenario; the last element is NULL */
     bool zipped;                /* true if the key changes its value together with all other zipped keys */
-    int line;                   /* line number in the scenario */
+    int line;
 } Axis;
 
 /* One point of the sweep: a combination with one value for each key of [sweep]. */
@@ -55,7 +55,7 @@ typedef struct {
     uint32_t replications, first_replication, replications_max;
     double precision;           /* NaN: `precision` is not set */
     char *precision_metric;
-    bool stores_deliveries;     /* true if more deliveries are stored than figures need */
+    bool stores_deliveries;     /* true if the key `deliveries` of [record] is yes or first in any scenario */
     char **variants;            /* names of the variants, in file order; {"default"} if the scenario has no variants */
     uint32_t variant_count;
     Axis *axes;
@@ -65,12 +65,12 @@ typedef struct {
     Point *points;
     uint32_t point_count;
     Scenario **scenarios;       /* one for each variant and point; the index is variant * point_count + point */
-    Parts *parts;               /* the configurations of all scenarios */
+    Parts *parts;               /* owns the `config` of every Part in `scenarios` */
     GPtrArray *objects;         /* array of char *: names of all sections of communication models */
     GPtrArray *families;        /* array of const Model *: the communication model of each element of `objects` */
     GPtrArray *expects;         /* array of Expect * */
     GPtrArray *plots;           /* array of PlotRequest * */
-    GPtrArray *notes;           /* array of char *: texts for users about values that a file loader removed or added */
+    GPtrArray *notes;           /* array of char *: notes for the user about input files, such as ignored data */
 } Plan;
 
 /* Reads and checks the file.  `overrides` contains the texts of --set, such as "section.key=value", and

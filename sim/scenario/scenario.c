@@ -119,7 +119,7 @@ static void fill_kind(Making *making, Part *part, const Section *section, const 
     else keys_fault(section->keys, key, "'kind' is missing%s", strchr(error->message, ';'));
 }
 
-/* Fills the overlay.  If it is a tree taken from a mesh, also fills this mesh. */
+/* Fills the overlay.  If it is a spanning tree of another overlay (the mesh), also fills the mesh. */
 static void fill_overlay(Making *making, const Section *section)
 {
     Scenario *scenario = making->scenario;
@@ -129,7 +129,7 @@ static void fill_overlay(Making *making, const Section *section)
     fill_kind(making, &scenario->mesh, section, "mesh");
     const Overlay *mesh = (const Overlay *)scenario->mesh.variant;
     if (mesh && mesh->from_mesh)
-        keys_fault(section->keys, "mesh", "'%s' is a tree taken from a mesh; use a mesh such as random-regular",
+        keys_fault(section->keys, "mesh", "'%s' needs a mesh itself; use a mesh such as random-regular",
                    mesh->variant.name);
     if (mesh && mesh->live)
         keys_fault(section->keys, "mesh", "'%s' changes during the run; use a static mesh such as random-regular",
@@ -146,7 +146,7 @@ static void fill_group(Making *making, const Section *section)
     g_ptr_array_add(making->scenario->groups, group);
 }
 
-/* Reads the two nodes of [link A-B]; they must differ. */
+/* Reads the two nodes in the name of a section such as [link 0-5]; they must differ. */
 static bool read_ends(const Names *names, const char *name, LinkRule *link)
 {
     g_autofree char *numbers = names ? names_replace(names, name, NULL) : NULL;
@@ -232,7 +232,8 @@ static void fill(Making *making)
         demand(making, "protocol", "a kind");
         return;
     }
-    /* Without publications, [protocol] can be missing.  The run still needs a protocol: unicast then sends nothing. */
+    /* A scenario without publications needs no [protocol].  But every run needs a protocol, so use unicast; it will
+     * have nothing to send. */
     scenario->protocol.name = g_strdup("none");
     part_fill(&scenario->protocol, making->parts, &(PartSource){
         .variant = category_find(category_of("protocol"), "unicast", NULL), .kind = section_kind("protocol"),

@@ -15,7 +15,7 @@ typedef struct {
     int line;                   /* line of the section, for error messages */
 } Part;
 
-typedef struct Parts Parts;     /* all configurations of a plan (make.h) */
+typedef struct Parts Parts;     /* owns the `config` of every Part in a plan (make.h) */
 void parts_free(Parts *parts);
 
 typedef struct {
@@ -41,7 +41,7 @@ typedef struct {
     SimTime drain;
     SimTime warmup;             /* length of the warm-up; WARMUP_AUTO: it is detected from the results */
     SimTime deadline;           /* maximum latency; later deliveries do not count; -1: no limit */
-    bool strict_rfc;            /* the key `strict-rfc`, which is valid for all [zmq] sections */
+    bool strict_rfc;            /* true: [zmq] sections follow the ZeroMQ RFCs where libzmq behaves differently */
     int run_on;                 /* a value of RunOn */
     int transport;              /* a value of TransportKind; only for runs on sockets */
     uint32_t agents;            /* number of processes that share the nodes; only for runs on sockets */
@@ -80,7 +80,7 @@ typedef struct {
     Part latency;               /* latency.variant points to a Network */
     OverlaySettings overlay_settings;
     Part overlay;               /* overlay.variant points to an Overlay */
-    /* If the overlay is a tree that is built in a mesh, this is the mesh.  mesh.variant points to an Overlay. */
+    /* Some overlays are a spanning tree of another overlay, the mesh. mesh.variant points to an Overlay. */
     Part mesh;
     ProtocolSettings protocol_settings;
     Part protocol;              /* protocol.variant points to a Protocol */
@@ -99,8 +99,8 @@ void scenario_free(Scenario *scenario);
 static inline const Network  *scenario_network(const Scenario *s)  { return (const Network *)s->latency.variant; }
 static inline const Overlay  *scenario_overlay(const Scenario *s)  { return (const Overlay *)s->overlay.variant; }
 
-/* Returns the protocol that runs.  This is the protocol that the scenario names, or another implementation if the
- * function work() of that protocol returns one. */
+/* Returns the protocol that the run uses.  Usually this is the protocol that the scenario names.  But a protocol can
+ * have a function work() that selects another implementation, depending on the keys. */
 static inline const Protocol *scenario_protocol(const Scenario *s)
 {
     const Protocol *named = (const Protocol *)s->protocol.variant;

@@ -12,12 +12,12 @@ const Param settings_params[] = {
       "title of the scenario; default: name of the file", NULL },
     { "seed", PARAM_WHOLE, offsetof(Settings, seed), "1", 0, 0, "seed of all random numbers", NULL },
     { "replications", PARAM_COUNT, offsetof(Settings, replications), "10", 1, 1000000000,
-      "runs of each variant at each point, with different seeds", NULL },
+      "number of runs of each variant at each sweep point, with different seeds", NULL },
     { "first-replication", PARAM_COUNT, offsetof(Settings, first_replication), "0", 0, 1000000000,
-      "number of the first replication; to divide an experiment between machines", NULL },
+      "number of the first replication; use it to divide an experiment between machines", NULL },
     { "precision", PARAM_SHARE, offsetof(Settings, precision), "off", 1e-5, 0.5,
-      "add replications until the 95 % confidence interval of `precision-metric` is at most ± this value at each "
-      "variant and point; the value is absolute for metrics in %, and relative to the mean for others", NULL },
+      "add replications until every 95 % confidence interval of `precision-metric` is at most ± this value; for "
+      "metrics that are not in %, the value is a share of the mean", NULL },
     { "precision-metric", PARAM_TEXT, offsetof(Settings, precision_metric), "delivery_ratio", 0, 0,
       "metric for `precision`", NULL },
     { "replications-max", PARAM_COUNT, offsetof(Settings, replications_max), "1000", 1, 1000000000,
@@ -40,8 +40,8 @@ const Param settings_params[] = {
     { "agents", PARAM_COUNT, offsetof(Settings, agents), "2", 1, 64,
       "if `run-on` is sockets: number of processes that share the nodes", NULL },
     { "strict-rfc", PARAM_BOOL, offsetof(Settings, strict_rfc), "no", 0, 0,
-      "discard the unread messages of closed connections in all [zmq] sections, as the RFCs require; no: deliver these "
-      "messages, as libzmq does", NULL },
+      "yes: [zmq] sections discard the unread messages of a closed connection, as the ZeroMQ specification requires; "
+      "no: they deliver these messages, as libzmq does", NULL },
     PARAM_END
 };
 
@@ -60,17 +60,20 @@ bool settings_change_runs(const char *section, const char *key)
 
 const Param record_params[] = {
     { "deliveries", PARAM_CHOICE, offsetof(Record, deliveries), "no", 0, 0,
-      "store the delivery of each publication at each node; first: only in the first replication; no: only the "
-      "deliveries that figures show",
+      "store when each node received each publication; yes: in all replications; first: only in the first replication; "
+      "no: store only what the figures need",
       "first|yes|no" },
     { "stretch", PARAM_CHOICE, offsetof(Record, stretch), "auto", 0, 0,
-      "measure overlay latency divided by direct latency; auto: up to 10,000 nodes", "auto|yes|no" },
+      "measure the latency in the overlay divided by the direct latency; auto: only if there are at most 10,000 "
+      "nodes", "auto|yes|no" },
     { "stress", PARAM_CHOICE, offsetof(Record, stress), "auto", 0, 0,
-      "count copies of a publication per physical link, if the network has such links; auto: up to 10,000 nodes",
+      "count the copies of a publication on each physical link, if the network has such links; auto: only if there are "
+      "at most 10,000 nodes",
       "auto|yes|no" },
     { "series", PARAM_BOOL, offsetof(Record, series), "yes", 0, 0, "store values over time: 100 points per run", NULL },
     { "sequence", PARAM_CHOICE, offsetof(Record, sequence), "auto", 0, 0,
-      "store packets and events of the communication models for figures; auto: up to 2,000 packets", "auto|yes|no" },
+      "store packets and events of the communication models for figures; auto: store at most 2,000 "
+      "packets", "auto|yes|no" },
     { "trace", PARAM_TEXT, offsetof(Record, trace), "off", 0, 0,
       "write one line per event to this file in the results directory", NULL },
     PARAM_END
@@ -127,12 +130,13 @@ const Param expect_params[] = {
     { "metric", PARAM_TEXT, offsetof(Expect, metric), NULL, 0, 0, "metric to check", NULL },
     { "of", PARAM_TEXT, offsetof(Expect, of), "", 0, 0, "variant to check; default: all", NULL },
     { "against", PARAM_TEXT, offsetof(Expect, against), "", 0, 0,
-      "check the difference to this variant; its 95 % confidence interval must meet the condition", NULL },
+      "variant whose value is subtracted from the metric; the whole 95 % confidence interval of the difference must "
+      "meet the condition", NULL },
     { "where", PARAM_TEXT, offsetof(Expect, where_text), "", 0, 0,
       "points of the sweep to check, as key=value, …; default: all", NULL },
     { "use", PARAM_CHOICE, offsetof(Expect, pooled), "mean", 0, 0,
-      "how to combine the replications: mean of their values; or, for a ratio, pooled: the sum of all numerators "
-      "divided by the sum of all denominators", "mean|pooled" },
+      "how to combine the replications; mean: the mean of their values; pooled (only for ratios): the sum of all "
+      "numerators divided by the sum of all denominators", "mean|pooled" },
     { "op", PARAM_CHOICE, offsetof(Expect, op), NULL, 0, 0, "comparison", "eq|ne|lt|le|gt|ge|within" },
     { "value", PARAM_TEXT, offsetof(Expect, value_text), "", 0, 0,
       "number to compare with; if `op` is within: LOW .. HIGH; if `against` is set, the default is 0", NULL },
@@ -147,7 +151,7 @@ static const Param failure_kind = { "kind", PARAM_TEXT, 0, NULL, 0, 0, "failure;
 static const SectionKind own_kinds[] = {
     { "scenario", "title, seed, replications, length of a run", false, true, settings_params, NULL, NULL },
     { "network", "latency, loss and bandwidth", false, true, network_params, NULL, NULL },
-    { "link", "latency, loss and bandwidth between two nodes; NAME is A-B, for example 0-5",
+    { "link", "latency, loss and bandwidth between two nodes, for example [link 0-5]",
       true, true, link_params, NULL, NULL },
     { "overlay", "which nodes are neighbors", false, true, overlay_params, &overlay_kind, NULL },
     { "protocol", "how publications are forwarded to all members", false, true, protocol_params, &protocol_kind, NULL },
@@ -156,8 +160,10 @@ static const SectionKind own_kinds[] = {
     { "failure", "faults to inject, and when", true, true, NULL, &failure_kind, NULL },
     { "record", "data to store in addition to the metrics", false, true, record_params, NULL, NULL },
     { "variant", "a named alternative; section.key = value overrides the scenario", true, false, NULL, NULL, NULL },
-    { "sweep", "run all combinations of section.key = a, b, c or LOW .. HIGH step S (or factor F); zip = yes: all keys "
-      "change together; zip = KEY, KEY: only these keys change together", false, false, NULL, NULL, NULL },
+    { "sweep",
+      "run the scenario with all combinations of the values of some keys; write section.key = 1, 2, 4 or 0 .. 8 "
+      "step 2 or 1 .. 8 factor 2; zip = yes: all keys change together; zip = KEY, KEY: only these keys change "
+      "together", false, false, NULL, NULL, NULL },
     { "plot", "a figure of the results", true, false, plot_params, NULL, NULL },
     { "expect", "a condition that the results must meet", true, false, expect_params, NULL, NULL },
 };
@@ -184,11 +190,11 @@ const SectionKind *section_kind(const char *name)
     return NULL;
 }
 
-char *section_hint(const char *name, bool decides)
+char *section_hint(const char *name, bool affects_runs)
 {
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     for (const SectionKind *kind = section_kinds(); kind->name; kind++)
-        if (kind->decides || !decides) g_ptr_array_add(names, (gpointer)kind->name);
+        if (kind->affects_runs || !affects_runs) g_ptr_array_add(names, (gpointer)kind->name);
     return suggest_from(name, names);
 }
 
@@ -209,7 +215,7 @@ static void add_keys(GPtrArray *keys, const Param *params)
     for (const Param *p = params; p && p->type; p++) g_ptr_array_add(keys, (gpointer)p);
 }
 
-/* Returns false if this kind of overlay cannot have the key `row`, although most overlays have it. */
+/* False for the key `mesh` if the overlay uses no mesh, and for the key `nodes` if the overlay comes from a file. */
 static bool fits_kind(const Vocabulary *words, const Param *row)
 {
     if (!words->variant || strcmp(words->kind->name, "overlay") != 0) return true;

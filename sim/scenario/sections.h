@@ -8,10 +8,10 @@ typedef struct {
     const char *name;           /* such as "failure" */
     const char *summary;        /* description in one line */
     bool named;                 /* true: written as [section NAME]; false: as [section] */
-    bool decides;               /* the section influences runs, so variants, the sweep and --set may change its keys */
-    const Param *params;        /* the keys that all kinds have; NULL: none */
-    const Param *kind;          /* describes the key `kind`; NULL: the section has no kinds */
-    const Model *model;         /* communication model that defines the section; NULL: none */
+    bool affects_runs;          /* if true, variants, the sweep and --set may change the keys of the section */
+    const Param *params;        /* the keys that do not depend on the key `kind`; NULL: none */
+    const Param *kind;          /* describes the key `kind`; NULL: the section does not have this key */
+    const Model *model;         /* the communication model that this section belongs to; NULL: none */
 } SectionKind;
 
 enum { SECTION_KINDS = 64 };            /* upper limit of the number of section kinds */
@@ -21,8 +21,8 @@ const SectionKind *section_kinds(void);
 const SectionKind *section_kind(const char *name);
 
 /* Returns the end of an error message about an unknown section: "; did you mean 'overlay'?" or a list of sections.  If
- * `decides` is true, suggests only sections that influence runs.  Free the result. */
-char *section_hint(const char *name, bool decides);
+ * `affects_runs` is true, suggests only sections that influence runs.  Free the result. */
+char *section_hint(const char *name, bool affects_runs);
 
 /* Keys that do not depend on the kind of the section. */
 extern const Param settings_params[];   /* keys of [scenario], stored in Settings */
@@ -32,16 +32,16 @@ extern const Param group_params[];      /* keys of [group NAME], stored in Group
 extern const Param plot_params[];       /* keys of [plot NAME], stored in PlotRequest */
 extern const Param expect_params[];     /* keys of [expect NAME], stored in Expect */
 
-/* Defines which keys a section can have: the keys of `kind`, of `variant` and of `mesh`.  If `variant` or `mesh` is
- * NULL, the keys of all kinds are allowed. */
+/* Describes which keys a section can have.  These depend on the type of the section, such as [overlay], and on the
+ * values of its keys `kind` and `mesh`.  If such a value is NULL, the keys for all possible values are allowed. */
 typedef struct {
     const SectionKind *kind;
     const Variant *variant;     /* value of the key `kind` */
     const Variant *mesh;        /* value of the key `mesh`, which only some overlays have */
 } Vocabulary;
 
-/* Returns the keys that a section with kind = `variant` and mesh = `mesh` can have (NULL: not set).  If one of these
- * names is unknown, the keys of all kinds are allowed. */
+/* `variant` and `mesh` are the values of the keys `kind` and `mesh` in the section; NULL: not set.  An unknown value is
+ * treated like NULL. */
 Vocabulary vocabulary_of(const SectionKind *kind, const char *variant, const char *mesh);
 const Param *vocabulary_find(const Vocabulary *words, const char *key);
 char *vocabulary_fault(const Vocabulary *words, const char *key);

@@ -9,7 +9,7 @@
 
 enum { MOST_VALUES = 10000, MOST_DIGITS = 12, MOST_PLACES = 9, DOUBLE_DIGITS = 15 };
 
-/* A number with its unit.  A long double has enough digits to give exact texts after several thousand steps. */
+/* A number with its unit.  The type long double keeps rounding errors invisible, even after thousands of steps. */
 typedef struct {
     long double value;
     int places;                 /* number of digits after the point */

@@ -75,7 +75,7 @@ static const char *title_fault(char *const *words, guint count)
     if (!count) return "section name missing; write for example [overlay]";
     if (count > 2) return "too many words; write [SECTION NAME] with a name without spaces";
     if (strpbrk(words[0], "[]=:,#()/\\") || (count == 2 && strpbrk(words[1], "[]=:,#()/\\")))
-        return "not supported in a section name: [ ] = : , # ( ) / \\";
+        return "invalid character in the section name; do not use [ ] = : , # ( ) / \\";
     return NULL;
 }
 

@@ -41,7 +41,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Text, text_free)
 /* Creates a section without entries, for text_add().  Its strings are stored in `text`. */
 Section text_describe(Text *text, const char *kind, const char *name, int line);
 
-/* Adds a section with this description to `text`.  The new section has no entries. */
+/* Adds a copy of `section` to `text`, but without its entries.  Returns the copy. */
 Section *text_add(Text *text, const Section *section);
 Entry *section_entry(const Section *section, const char *key);
 

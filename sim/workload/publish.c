@@ -24,7 +24,8 @@ static const Param params[] = {
     { "packets", PARAM_COUNT, FIELD(packets), "1", 1, 65535,
       "packets per publication, with forward error correction", NULL },
     { "needed", PARAM_COUNT, FIELD(needed), "", 1, 65535,
-      "number of packets that are enough to restore a publication; each has size / needed bytes; default: all packets",
+      "number of packets that are enough to restore a publication; the size of a packet is `size` divided by this "
+      "number; default: all packets",
       NULL },
     PARAM_END
 };
@@ -69,7 +70,7 @@ const Workload workload_publish = {
     .variant = {
         .name = "publish",
         .summary = "nodes publish messages to a group or to all nodes",
-        .source = "constant or random intervals",
+        .source = "a simple traffic model with constant or random intervals; no paper",
         .params = params, .config_size = sizeof(Config), .check = check,
     },
     .last = last, .plan = plan,

@@ -194,7 +194,7 @@ banyan: topology: arity: 3 trees of arity 2 need too many inner nodes; use at mo
     multi-tree nodes=9 trees=3 arity=2
 refuses "an unknown mesh" "banyan: topology: mesh: unknown overlay 'rign'; did you mean 'ring'?" \
     shortest-path-tree nodes=9 mesh=rign
-refuses "a tree as a mesh" "banyan: topology: mesh: 'shortest-path-tree' is a tree taken from a mesh; use a mesh such as random-regular" \
+refuses "a tree as a mesh" "banyan: topology: mesh: 'shortest-path-tree' needs a mesh itself; use a mesh such as random-regular" \
     minimum-spanning-tree nodes=9 mesh=shortest-path-tree
 refuses "a complete mesh that is too large" \
     "banyan: [overlay] mesh: a complete mesh of 30000 nodes is too large; use at most 20000 nodes, or another mesh" \

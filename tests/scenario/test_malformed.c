@@ -17,7 +17,7 @@ static const Row rows[] = {
     { WHOLE "[overlay\n", "11: ", "']' missing", 1 },
     { WHOLE "[]\n", "11: ", "section name missing", 1 },
     { WHOLE "[failure a b]\n", "11: [failure a b] ", "a name without spaces", 1 },
-    { WHOLE "[failure a,b]\n", "11: [failure a,b] ", "not supported in a section name", 1 },
+    { WHOLE "[failure a,b]\n", "11: [failure a,b] ", "invalid character in the section name", 1 },
     { WHOLE "[record] # all\n", "11: ", "move '# all' to its own line", 1 },
     { WHOLE "[record] series = no\n", "11: ", "move 'series = no' to its own line", 1 },
     { WHOLE "size\n", "11: [workload news] ", "'=' missing", 1 },
@@ -55,7 +55,7 @@ static const Row rows[] = {
     { NETWORK TREE "degree = 3\n" FLOOD NEWS, "7: [overlay] degree: ", "unknown key of 'kary-tree'", 1 },
     { NETWORK TREE FLOOD "fanout = 3\n" NEWS, "9: [protocol] fanout: ", "unknown key of 'flood'", 1 },
     { NETWORK "[overlay]\nkind = hyparview\nnodes = 9\n[protocol]\nkind = tree\n" NEWS, "7: [protocol] kind: ",
-      "'tree' needs a static overlay, but 'hyparview' changes its links; use 'plumtree' or a static overlay", 1 },
+      "'tree' needs a static overlay, but 'hyparview' is not one; use 'plumtree' or a static overlay", 1 },
     { NETWORK TREE "mesh = ring\n" FLOOD NEWS, "7: [overlay] mesh: ", "unknown key of 'kary-tree'", 1 },
     { NETWORK TREE FLOOD "[workload news]\nsize = 1 kB\n", "9: [workload news] kind: ",
       "'kind' is missing; use one of: publish", 1 },
@@ -78,7 +78,7 @@ static const Row rows[] = {
     { NETWORK "[overlay]\nkind = shortest-path-tree\nnodes = 8\nmesh = rign\n" FLOOD NEWS, "6: [overlay] mesh: ",
       "did you mean 'ring'?", 1 },
     { NETWORK "[overlay]\nkind = shortest-path-tree\nnodes = 8\nmesh = minimum-spanning-tree\n" FLOOD NEWS,
-      "6: [overlay] mesh: ", "a tree taken from a mesh", 1 },
+      "6: [overlay] mesh: ", "needs a mesh itself", 1 },
     { NETWORK TREE FLOOD "over = tcp\n" NEWS, "9: [protocol] over: ", "unknown value 'tcp'", 1 },
 
     /* values */
@@ -134,7 +134,7 @@ static const Row rows[] = {
     { WHOLE "[group a]\nmembers = 3\noverlay = members\n[group b]\nmembers = 3\n", "13: [group a] overlay: ",
       "not supported with several groups", 1 },
     { NETWORK "[overlay]\nkind = hypercube\ndimension = 3\n" FLOOD NEWS
-      "[group g]\nmembers = 3\noverlay = members\n", "12: [group g] overlay: ", "decides its number of nodes", 1 },
+      "[group g]\nmembers = 3\noverlay = members\n", "12: [group g] overlay: ", "has a fixed number of nodes", 1 },
     { WHOLE "[failure f]\nkind = crash\nnodes = 3, 99\n", "13: [failure f] nodes: ", "unknown node 99", 1 },
     { WHOLE "[failure f]\nkind = crash\n", "11: [failure f] ", "no nodes selected", 1 },
     { WHOLE "[failure f]\nkind = crash\nfraction = 1 %\ncount = 1\n", "14: [failure f] count: ",
