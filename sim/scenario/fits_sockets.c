@@ -40,7 +40,8 @@ void fits_sockets(const Making *making)
     refuse_key(making, network, "processing", "0 s", "processing times");
     refuse_key(making, protocol, "over", "datagram", "communication models");
     refuse_key(making, protocol, "synchronous", "no", "synchronous rounds");
-    if (scenario_protocol(scenario)->publishes) refuse(making, protocol, "kind", "protocols that create publications");
+    const Protocol *kind = scenario_protocol(scenario);         /* NULL after an error in [protocol] */
+    if (kind && kind->publishes) refuse(making, protocol, "kind", "protocols that create publications");
     if (protocol && g_strcmp0(keys_value(protocol, "clock"), "synchronous") == 0)
         refuse(making, protocol, "clock", "synchronous rounds");
     refuse_key(making, making_keys(making, "record", NULL), "trace", "off", "a trace");

@@ -206,6 +206,7 @@ static const Row rows[] = {
       "4 nodes selected, but there are only 3", 1 },
 
     /* runs on sockets */
+    { WHOLE SOCKETS "protocol.kind = flod\n", "13: [protocol] kind: ", "did you mean 'flood'?", 1 },
     { WHOLE SOCKETS "network.upload = 1 Mbit/s\n", "13: [network] upload: ",
       "run-on = sockets does not support bandwidth", 1 },
     { WHOLE SOCKETS "network.processing = 1 ms\n", "13: [network] processing: ",
