@@ -96,9 +96,9 @@ static void plan(const void *data, FailureScope *scope)
     Planner planner = { .config = config, .scope = scope,
                         .end = (double)MIN(failure_until(config->until), failure_end(scope)) };
     for (uint32_t i = 0; config->common < 1 && i < count; i++) independent_failures(&planner, nodes[i]);
-    for (uint32_t g = 0; config->common > 0 && g < config->groups && g < count; g++) {
-        uint32_t from = (uint32_t)((uint64_t)count * g / config->groups),
-                 to = (uint32_t)((uint64_t)count * (g + 1) / config->groups);
+    uint64_t groups = MIN(config->groups, count);
+    for (uint64_t g = 0; config->common > 0 && g < groups; g++) {
+        uint32_t from = (uint32_t)(count * g / groups), to = (uint32_t)(count * (g + 1) / groups);
         shocks(&planner, nodes + from, to - from);
     }
     double failures = planner.independent + planner.common, node_time = (planner.end - (double)config->at) * count;

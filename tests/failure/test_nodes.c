@@ -84,6 +84,14 @@ static void shocks_do_not_change_the_failure_rate(void)
     assert_fault("kind = correlated\ninterval = 1 s\ndowntime = 1 s\nhit = 0", "hit: value is 0, so no node fails");
 }
 
+static void shocks_reach_all_nodes_if_there_are_more_groups_than_nodes(void)
+{
+    g_autoptr(RunResult) result = failing("kind = ring\nnodes = 10", "kind = correlated\ninterval = 1 s\n"
+                                          "common = 100 %\ngroups = 20\ndowntime = 1 ms");
+    g_autofree char *events = events_text(result);
+    g_assert_nonnull(strstr(events, "down 9 "));
+}
+
 /* Packets of communication models are no load of the overlay, sent or not. */
 static void mute_nodes_send_no_packets(void)
 {
@@ -171,6 +179,7 @@ int main(int argc, char **argv)
     CASE(an_attack_by_degree_or_betweenness);
     CASE(an_adaptive_attack_recomputes_degrees);
     CASE(shocks_do_not_change_the_failure_rate);
+    CASE(shocks_reach_all_nodes_if_there_are_more_groups_than_nodes);
     CASE(mute_nodes_receive_but_never_forward);
     CASE(mute_nodes_send_no_packets);
     CASE(free_riders_forward_a_share);
