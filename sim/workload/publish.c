@@ -2,6 +2,8 @@
 /* Nodes publish messages to a group or to all nodes. */
 #include "workload/workload.h"
 
+#define LATEST ((SimTime)1 << 62)       /* limit for the times of publications, so that they cannot overflow */
+
 typedef struct {
     Nodes source;
     uint32_t publications;
@@ -44,7 +46,7 @@ static SimTime last(const void *data)
     if (!config->publications) return config->start;
     if (config->interval.kind != LAW_CONSTANT) return -1;
     double end = (double)config->start + config->interval.a * (config->publications - 1.0);
-    return end < 0x1p62 ? (SimTime)end : (SimTime)1 << 62;
+    return end < (double)LATEST ? (SimTime)end : LATEST;
 }
 
 static void plan(const void *data, WorkloadScope *scope)
@@ -62,7 +64,8 @@ static void plan(const void *data, WorkloadScope *scope)
         else if (config->source.kind == NODES_EACH) source = sources[random_below(random, count)];
         double size = distribution_draw(&config->size, random);
         workload_publication(scope, at, source, (uint64_t)(size + 0.5), config->group, code);
-        at += distribution_time(&config->interval, random);
+        SimTime interval = distribution_time(&config->interval, random);
+        at = interval < LATEST - at ? at + interval : LATEST;
     }
 }
 

@@ -92,6 +92,13 @@ static void shocks_reach_all_nodes_if_there_are_more_groups_than_nodes(void)
     g_assert_nonnull(strstr(events, "down 9 "));
 }
 
+static void very_long_intervals_of_a_workload_do_not_overflow(void)
+{
+    g_autoptr(RunResult) result = failing("kind = ring\nnodes = 10", "kind = crash\ncount = 0\n[workload rare]\n"
+                                          "kind = publish\ninterval = uniform(1000000 h, 1100000 h)");
+    g_assert_cmpfloat(metric_value(result, "publications_unmade"), ==, 9);
+}
+
 /* Packets of communication models are no load of the overlay, sent or not. */
 static void mute_nodes_send_no_packets(void)
 {
@@ -180,6 +187,7 @@ int main(int argc, char **argv)
     CASE(an_adaptive_attack_recomputes_degrees);
     CASE(shocks_do_not_change_the_failure_rate);
     CASE(shocks_reach_all_nodes_if_there_are_more_groups_than_nodes);
+    CASE(very_long_intervals_of_a_workload_do_not_overflow);
     CASE(mute_nodes_receive_but_never_forward);
     CASE(mute_nodes_send_no_packets);
     CASE(free_riders_forward_a_share);
