@@ -48,13 +48,13 @@ static void check(void *data, const Keys *keys)
     failure_check_span(keys, config->at, config->until);
 }
 
-/* A node that is up, and the time at which it leaves. */
-typedef struct { SimTime time; NodeId node; } Leaving;
+/* The latest planned session of a node. */
+typedef struct { SimTime end; NodeId node; bool joined, graceful; } Session;
 
-static gint by_time(gconstpointer a, gconstpointer b, gpointer unused)
+static gint by_end(gconstpointer a, gconstpointer b, gpointer unused)
 {
-    const Leaving *x = a, *y = b;
-    if (x->time != y->time) return x->time < y->time ? -1 : 1;
+    const Session *x = a, *y = b;
+    if (x->end != y->end) return x->end < y->end ? -1 : 1;
     return x->node < y->node ? -1 : x->node > y->node;
 }
 
@@ -66,9 +66,6 @@ static uint32_t poisson(Random *random, double mean)
     return count;
 }
 
-/* The latest planned session of a node. */
-typedef struct { SimTime end; bool joined, graceful; } Session;
-
 typedef struct {
     const Config *config;
     FailureScope *scope;
@@ -76,7 +73,7 @@ typedef struct {
     SimTime until;
     Session *last;              /* latest session of each node */
     GArray *down;               /* nodes that are down and can join; not sorted */
-    GSequence *leaving;         /* elements of type Leaving *; the node that leaves first is at the start */
+    GSequence *leaving;         /* the Session * of each node that is up, sorted by its end */
     double joined, rejected;
     Durations sessions;
 } Arrivals;
@@ -84,12 +81,11 @@ typedef struct {
 /* Moves the nodes that left before `time` from `leaving` to `down`, so that they can join again. */
 static void pool_refill(Arrivals *all, SimTime time)
 {
-    for (;;) {
+    while (!g_sequence_is_empty(all->leaving)) {
         GSequenceIter *first = g_sequence_get_begin_iter(all->leaving);
-        if (g_sequence_iter_is_end(first)) return;
-        const Leaving *leaving = g_sequence_get(first);
-        if (leaving->time >= time) return;
-        g_array_append_val(all->down, leaving->node);
+        const Session *session = g_sequence_get(first);
+        if (session->end >= time) return;
+        g_array_append_val(all->down, session->node);
         g_sequence_remove(first);
     }
 }
@@ -112,8 +108,8 @@ static SimTime session_draw(Arrivals *all)
 /* Begins the session of a node that joins and stays until `end`. */
 static void session_begin(Arrivals *all, NodeId node, SimTime end)
 {
-    all->last[node] = (Session){ end, true, random_unit(all->random) < all->config->graceful };
-    g_sequence_insert_sorted(all->leaving, g_memdup2(&(Leaving){ end, node }, sizeof(Leaving)), by_time, NULL);
+    all->last[node] = (Session){ end, node, true, random_unit(all->random) < all->config->graceful };
+    g_sequence_insert_sorted(all->leaving, &all->last[node], by_end, NULL);
 }
 
 /* Plans the downtime of a node from the end of its last session until `at`. */
@@ -136,16 +132,13 @@ static uint32_t begin(Arrivals *all)
                                                    : (uint32_t)MIN(most, mean + 0.5);
     for (uint32_t i = 0; i < first; i++) {
         NodeId node = pool_take(all);
-        session_begin(all, node,
-                      failure_later(config->at, config->begin == BEGIN_UP
-                                                    ? session_draw(all)
-                                                    : residual_time(&config->session, all->random)));
+        SimTime rest = config->begin == BEGIN_UP ? session_draw(all) : residual_time(&config->session, all->random);
+        session_begin(all, node, failure_later(config->at, rest));
     }
     return first;
 }
 
-/* Plans all arrivals. */
-static void arrive(Arrivals *all)
+static void plan_arrivals(Arrivals *all)
 {
     const Config *config = all->config;
     double gap = 1e9 / config->rate, time = (double)config->at;
@@ -183,10 +176,10 @@ static void plan(const void *data, FailureScope *scope)
     g_autofree Session *last = g_new0(Session, failure_node_count(scope));
     Arrivals all = { .config = config, .scope = scope, .random = failure_random(scope), .last = last,
                      .until = MIN(failure_until(config->until), failure_end(scope)),
-                     .down = g_array_new(FALSE, FALSE, sizeof(NodeId)), .leaving = g_sequence_new(g_free) };
+                     .down = g_array_new(FALSE, FALSE, sizeof(NodeId)), .leaving = g_sequence_new(NULL) };
     g_array_append_vals(all.down, nodes, count);
     uint32_t first = begin(&all);
-    arrive(&all);
+    plan_arrivals(&all);
     for (uint32_t i = 0; i < count; i++) down_until(&all, nodes[i], SIM_NEVER);
     note(&all, first);
     g_array_unref(all.down);

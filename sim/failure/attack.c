@@ -8,7 +8,6 @@
 
 #include "failure/failure.h"
 #include "graph/betweenness.h"
-#include "graph/tree.h"
 
 typedef enum { BY_DEGREE, BY_BETWEENNESS, BY_ROOT } By;
 
@@ -57,11 +56,13 @@ static int by_importance(const void *a, const void *b)
 }
 
 /* Adds the number of descendants of each node in one tree to its importance.  Starts at the leaves. */
-static void descendants_add(const NodeId *parents, uint32_t nodes, double *importance)
+static void descendants_add(const FailureScope *scope, uint32_t tree, double *importance)
 {
+    g_autofree NodeId *parents = failure_tree(scope, tree);
+    if (!parents) return;
+    uint32_t nodes = failure_node_count(scope), ready = 0;
     g_autofree uint32_t *children = g_new0(uint32_t, nodes + 1), *below = g_new0(uint32_t, nodes + 1);
     g_autofree NodeId *queue = g_new(NodeId, nodes + 1);
-    uint32_t ready = 0;
     for (NodeId v = 0; v < nodes; v++)
         if (parents[v] != NODE_NONE) children[parents[v]]++;
     for (NodeId v = 0; v < nodes; v++)
@@ -75,23 +76,11 @@ static void descendants_add(const NodeId *parents, uint32_t nodes, double *impor
     }
 }
 
-/* Adds the number of descendants of each node to its importance, for all trees of the overlay. */
-static void descendants_count(const FailureScope *scope, double *importance)
-{
-    const Topology *overlay = failure_overlay(scope);
-    uint32_t nodes = failure_node_count(scope), sources;
-    const NodeId *source = failure_sources(scope, &sources);
-    for (uint32_t t = 0; t < overlay->trees; t++) descendants_add(overlay->parents[t], nodes, importance);
-    if (overlay->trees || !overlay->graph) return;
-    g_autofree NodeId *parents = g_new(NodeId, nodes + 1);
-    graph_bfs_tree(overlay->graph, sources ? source[0] : 0, parents);
-    descendants_add(parents, nodes, importance);
-}
-
 static void importance_compute(const Config *config, FailureScope *scope, double *importance)
 {
     const Graph *graph = failure_overlay(scope)->graph;
-    if (config->by == BY_ROOT) descendants_count(scope, importance);
+    if (config->by == BY_ROOT)
+        for (uint32_t t = 0; t < MAX(failure_overlay(scope)->trees, 1); t++) descendants_add(scope, t, importance);
     else if (graph && config->by == BY_BETWEENNESS) graph_betweenness(graph, failure_random(scope), importance);
     else if (graph)
         for (NodeId v = 0; v < graph->nodes; v++) importance[v] = graph_degree(graph, v);
@@ -123,13 +112,12 @@ static void plan(const void *data, FailureScope *scope)
 {
     const Config *config = data;
     const Graph *graph = failure_overlay(scope)->graph;
-    Random *random = failure_random(scope);
     uint32_t count;
     g_autofree NodeId *nodes = failure_candidates(scope, &(Nodes){ 0 }, config->spare == 1, &count);
     g_autofree double *importance = g_new0(double, failure_node_count(scope) + 1);
     g_autofree Target *targets = g_new(Target, count + 1);
     importance_compute(config, scope, importance);
-    random_shuffle(random, nodes, count);
+    random_shuffle(failure_random(scope), nodes, count);
     for (uint32_t i = 0; i < count; i++) targets[i] = (Target){ importance[nodes[i]], i, nodes[i] };
     uint32_t take = config->count != PARAM_NO_COUNT ? MIN(config->count, count)
                                                     : (uint32_t)floor(config->budget * count + 0.5);
@@ -137,9 +125,7 @@ static void plan(const void *data, FailureScope *scope)
     else qsort(targets, count, sizeof *targets, by_importance);
     SimTime at = config->at;
     for (uint32_t i = 0; i < take; i++) {
-        bool back = config->recover_after.kind != LAW_ABSENT;
-        failure_node_down(scope, targets[i].node, at,
-                          back ? failure_later(at, distribution_time(&config->recover_after, random)) : SIM_NEVER);
+        failure_crash_node(scope, targets[i].node, at, &config->recover_after);
         at = failure_later(at, config->every);
     }
     if (count) failure_note(scope, "fallen", (double)take / count, config->budget);

@@ -120,6 +120,7 @@ typedef struct {
     SimTime until;              /* time of the last possible departure */
     uint64_t key;               /* seed for the random numbers of all nodes */
     Durations sessions, downs;      /* durations of all complete sessions, and of all complete downtimes */
+    double up_share;            /* share of the nodes that are up in steady state */
     double up_at_begin;
 } Churn;
 
@@ -129,51 +130,25 @@ static void depart(Churn *churn, Random *random, NodeId node, SimTime at, SimTim
     (graceful ? failure_node_leave : failure_node_down)(churn->scope, node, at, until);
 }
 
-static SimTime session_draw(Churn *churn, Random *random)
-{
-    return failure_draw(&churn->config->session, random, &churn->sessions);
-}
-
-static SimTime downtime_draw(Churn *churn, Random *random)
-{
-    return failure_draw(&churn->config->downtime, random, &churn->downs);
-}
-
-/* Plans all downtimes and sessions of a node after the session that ends at `time`. */
-static void alternate(Churn *churn, Random *random, NodeId node, SimTime time)
-{
-    while (time <= churn->until) {
-        SimTime back = failure_later(time, downtime_draw(churn, random));
-        depart(churn, random, node, time, back);
-        if (back > churn->until) return;
-        time = failure_later(back, session_draw(churn, random));
-    }
-}
-
 /* Plans all sessions and downtimes of a node. */
 static void node_plan(Churn *churn, NodeId node)
 {
     const Config *config = churn->config;
     Random random = random_keyed(churn->key, node);
-    double up = 0, first = random_unit(&random);
-    SimTime rest;
-    if (config->begin == BEGIN_STATIONARY) {
-        double on = distribution_mean(&config->session), off = distribution_mean(&config->downtime);
-        up = first < on / (on + off);
-        rest = residual_time(up ? &config->session : &config->downtime, &random);
-    } else {
-        up = config->begin == BEGIN_UP;
-        rest = up ? session_draw(churn, &random) : downtime_draw(churn, &random);
-    }
+    double first = random_unit(&random);
+    bool stationary = config->begin == BEGIN_STATIONARY;
+    bool up = stationary ? first < churn->up_share : config->begin == BEGIN_UP;
     churn->up_at_begin += up;
-    SimTime ends = failure_later(config->at, rest);
-    if (up > 0) {
-        alternate(churn, &random, node, ends);
-        return;
+    SimTime time = config->at;
+    for (bool is_first = true; is_first || time <= churn->until; is_first = false, up = !up) {
+        const Distribution *law = up ? &config->session : &config->downtime;
+        SimTime length = is_first && stationary ? residual_time(law, &random)
+                                                : failure_draw(law, &random, up ? &churn->sessions : &churn->downs);
+        SimTime end = failure_later(time, length);
+        if (!up && is_first && time == 0) failure_node_absent(churn->scope, node, end);
+        else if (!up) depart(churn, &random, node, time, end);
+        time = end;
     }
-    if (config->at == 0) failure_node_absent(churn->scope, node, ends);
-    else depart(churn, &random, node, config->at, ends);
-    if (ends <= churn->until) alternate(churn, &random, node, failure_later(ends, session_draw(churn, &random)));
 }
 
 /* Chooses a machine of the trace for each node, or UINT32_MAX for none.  Uses a machine twice only if there are more
@@ -236,13 +211,14 @@ static void plan(const void *data, FailureScope *scope)
         plan_trace(&churn, nodes, count);
         return;
     }
-    for (uint32_t i = 0; i < count; i++) node_plan(&churn, nodes[i]);
     double on = distribution_mean(&config->session), off = distribution_mean(&config->downtime);
+    churn.up_share = on / (on + off);
+    for (uint32_t i = 0; i < count; i++) node_plan(&churn, nodes[i]);
     failure_note_mean(scope, "session_mean_ms", &churn.sessions, &config->session);
     failure_note_mean(scope, "downtime_mean_ms", &churn.downs, &config->downtime);
     if (count)
         failure_note(scope, "up_at_begin", churn.up_at_begin / count,
-                     config->begin == BEGIN_STATIONARY ? on / (on + off) : NAN);
+                     config->begin == BEGIN_STATIONARY ? churn.up_share : NAN);
 }
 
 static double up(const void *data, double nodes)

@@ -39,30 +39,14 @@ static void check(void *data, const Keys *keys)
     failure_check_span(keys, config->at, config->until);
 }
 
-/* One line per failure: its name in C, its kind, its keys, the kind of the command that ends the failure (NULL: none),
- * the kind of section that the key `target` names, and a summary. */
-#define CONTROLS(X) \
-    X(process_crash, "process-crash", span_params, "process-restart", "process", \
-      "a process crashes; its host stays up and closes its connections") \
-    X(process_restart, "process-restart", command_params, NULL, "process", "a process restarts with empty memory") \
-    X(broker_stop, "broker-stop", span_params, "broker-start", "broker", "a broker shuts down cleanly") \
-    X(broker_kill, "broker-kill", span_params, "broker-start", "broker", \
-      "a broker crashes; data not yet on disk is lost") \
-    X(broker_start, "broker-start", command_params, NULL, "broker", "a broker starts with its stored data") \
-    X(qmgr_stop, "qmgr-stop", span_params, "qmgr-start", "qmgr", "a queue manager stops") \
-    X(qmgr_start, "qmgr-start", command_params, NULL, "qmgr", "a queue manager starts with its stored data") \
-    X(channel_stop, "channel-stop", span_params, "channel-start", "channel", "a message channel stops") \
-    X(channel_start, "channel-start", command_params, NULL, "channel", "a message channel starts") \
-    X(channel_resolve, "channel-resolve", value_params, NULL, "channel", \
-      "an operator commits or backs out the unconfirmed messages of a channel") \
-    X(channel_reset, "channel-reset", value_params, NULL, "channel", "an operator resets a channel's sequence number")
-
 static void plan_kind(const Config *config, FailureScope *scope, const char *kind, const char *repair)
 {
     failure_control(scope, kind, config->target, config->value, config->at);
     if (repair && config->until >= 0) failure_control(scope, repair, config->target, NULL, config->until);
 }
 
+/* Defines one failure.  `repair` is the command that ends the failure (NULL: none), and `section` is the kind of
+ * section that the key `target` names. */
 #define CONTROL(name_, kind, keys, repair, section, text) \
     static void plan_##name_(const void *data, FailureScope *scope) { plan_kind(data, scope, kind, repair); } \
     const Failure failure_##name_ = { \
@@ -74,4 +58,17 @@ static void plan_kind(const Config *config, FailureScope *scope, const char *kin
         .target = section, .plan = plan_##name_, \
     };
 
-CONTROLS(CONTROL)
+CONTROL(process_crash, "process-crash", span_params, "process-restart", "process",
+        "a process crashes; its host stays up and closes its connections")
+CONTROL(process_restart, "process-restart", command_params, NULL, "process", "a process restarts with empty memory")
+CONTROL(broker_stop, "broker-stop", span_params, "broker-start", "broker", "a broker shuts down cleanly")
+CONTROL(broker_kill, "broker-kill", span_params, "broker-start", "broker",
+        "a broker crashes; data not yet on disk is lost")
+CONTROL(broker_start, "broker-start", command_params, NULL, "broker", "a broker starts with its stored data")
+CONTROL(qmgr_stop, "qmgr-stop", span_params, "qmgr-start", "qmgr", "a queue manager stops")
+CONTROL(qmgr_start, "qmgr-start", command_params, NULL, "qmgr", "a queue manager starts with its stored data")
+CONTROL(channel_stop, "channel-stop", span_params, "channel-start", "channel", "a message channel stops")
+CONTROL(channel_start, "channel-start", command_params, NULL, "channel", "a message channel starts")
+CONTROL(channel_resolve, "channel-resolve", value_params, NULL, "channel",
+        "an operator commits or backs out the unconfirmed messages of a channel")
+CONTROL(channel_reset, "channel-reset", value_params, NULL, "channel", "an operator resets a channel's sequence number")

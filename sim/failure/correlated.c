@@ -21,8 +21,8 @@ static const Param params[] = {
     { "interval", PARAM_DURATION, FIELD(interval), NULL, 1, 9e18, "mean time between the failures of a node", NULL },
     { "common", PARAM_SHARE, FIELD(common), "20 %", 0, 0,
       "share of the failures that have a common cause (shock)", NULL },
-    { "hit", PARAM_SHARE, FIELD(hit), "100 %", 0, 0, "probability with which a shock crashes each node of the "
-                                                     "affected group", NULL },
+    { "hit", PARAM_SHARE, FIELD(hit), "100 %", 0, 0,
+      "probability with which a shock crashes each node of the affected group", NULL },
     { "groups", PARAM_COUNT, FIELD(groups), "1", 1, 4e9,
       "number of groups (such as racks) of consecutive nodes; each shock affects one group", NULL },
     { "downtime", PARAM_DURATION_LAW, FIELD(downtime), NULL, 0, 0, "time until a node restarts", NULL },
@@ -49,13 +49,6 @@ typedef struct {
     double largest;                     /* number of crashes in the largest shock */
 } Planner;
 
-static void crash(Planner *planner, NodeId node, double time)
-{
-    SimTime at = (SimTime)time;
-    failure_node_down(planner->scope, node, at,
-                      failure_later(at, distribution_time(&planner->config->downtime, failure_random(planner->scope))));
-}
-
 /* Returns the time of the next event after `time` in a Poisson process with mean interval `gap`, ns. */
 static double next(Planner *planner, double time, double gap)
 {
@@ -67,7 +60,7 @@ static void independent_failures(Planner *planner, NodeId node)
     const Config *config = planner->config;
     double gap = (double)config->interval / (1 - config->common);
     for (double time = next(planner, (double)config->at, gap); time <= planner->end; time = next(planner, time, gap)) {
-        crash(planner, node, time);
+        failure_crash_node(planner->scope, node, (SimTime)time, &config->downtime);
         planner->independent++;
     }
 }
@@ -80,7 +73,7 @@ static void shocks(Planner *planner, const NodeId *nodes, uint32_t count)
         double crashed = 0;
         for (uint32_t i = 0; i < count; i++) {
             if (random_unit(failure_random(planner->scope)) >= config->hit) continue;
-            crash(planner, nodes[i], time);
+            failure_crash_node(planner->scope, nodes[i], (SimTime)time, &config->downtime);
             crashed++;
         }
         planner->shocks++, planner->common += crashed;

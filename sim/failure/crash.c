@@ -5,21 +5,20 @@
 
 typedef struct {
     Distribution at, recover_after;
-    double fraction, probability;
-    Nodes nodes;
-    uint32_t count;
-    int spare;
+    FailureSelection selection;
+    double probability;
 } Config;
 
 static const Param params[] = {
     { "at", PARAM_DURATION_LAW, FIELD(at), "0 s", 0, 0, "time of the crash; a distribution is sampled per node", NULL },
-    { "fraction", PARAM_SHARE, FIELD(fraction), "", 0, 0,
+    { "fraction", PARAM_SHARE, FIELD(selection.fraction), "", 0, 0,
       "share of the nodes that crash; nodes excluded by `spare` do not count", NULL },
     { "probability", PARAM_SHARE, FIELD(probability), "", 0, 0,
       "probability that a node crashes, independently of other nodes", NULL },
-    { "nodes", PARAM_NODES, FIELD(nodes), "", 0, 0, "the nodes that crash", NULL },
-    { "count", PARAM_COUNT, FIELD(count), "", 0, 4e9, "number of nodes that crash, drawn at random", NULL },
-    { "spare", PARAM_CHOICE, FIELD(spare), "none", 0, 0,
+    { "nodes", PARAM_NODES, FIELD(selection.nodes), "", 0, 0, "the nodes that crash", NULL },
+    { "count", PARAM_COUNT, FIELD(selection.count), "", 0, 4e9,
+      "number of nodes that crash, drawn at random", NULL },
+    { "spare", PARAM_CHOICE, FIELD(selection.spare), "none", 0, 0,
       "nodes that never crash: none, or all sources", "none|source" },
     { "recover-after", PARAM_DURATION_LAW, FIELD(recover_after), "off", 0, 0,
       "time until the node restarts with empty state; off: never", NULL },
@@ -31,44 +30,31 @@ static void check(void *config, const Keys *keys)
     failure_check_one(keys, "fraction probability nodes count", "no nodes selected");
 }
 
-static void crash(const Config *config, FailureScope *scope, NodeId node)
-{
-    Random *random = failure_random(scope);
-    SimTime at = distribution_time(&config->at, random), until = SIM_NEVER;
-    if (config->recover_after.kind != LAW_ABSENT)
-        until = failure_later(at, distribution_time(&config->recover_after, random));
-    failure_node_down(scope, node, at, until);
-}
-
 static void plan(const void *data, FailureScope *scope)
 {
     const Config *config = data;
+    const FailureSelection *selection = &config->selection;
     Random *random = failure_random(scope);
     uint32_t count, crashed = 0;
-    g_autofree NodeId *nodes = failure_candidates(scope, &config->nodes, config->spare == 1, &count);
-    uint32_t most = count;
-    if (!isnan(config->fraction)) most = (uint32_t)floor(config->fraction * count + 0.5);
-    else if (config->count != PARAM_NO_COUNT) most = MIN(config->count, count);
-    /* Shuffle the nodes, because only the first `most` nodes crash.  A node that crashes with a small `fraction` or
-     * `count` then also crashes with a larger one. */
-    if (!isnan(config->fraction) || config->count != PARAM_NO_COUNT) random_shuffle(random, nodes, count);
-    for (uint32_t i = 0; i < most; i++) {
+    g_autofree NodeId *nodes = failure_candidates(scope, &selection->nodes, selection->spare == 1, &count);
+    uint32_t selected = failure_choose(scope, selection, nodes, count);
+    for (uint32_t i = 0; i < selected; i++) {
         if (!isnan(config->probability) && random_unit(random) >= config->probability) continue;
-        crash(config, scope, nodes[i]);
+        failure_crash_node(scope, nodes[i], distribution_time(&config->at, random), &config->recover_after);
         crashed++;
     }
-    double share = isnan(config->fraction) ? config->probability : config->fraction;
+    double share = isnan(selection->fraction) ? config->probability : selection->fraction;
     if (count && !isnan(share)) failure_note(scope, "crashed_share", (double)crashed / count, share);
-    else failure_note(scope, "crashed", crashed, config->count != PARAM_NO_COUNT ? config->count : NAN);
+    else failure_note(scope, "crashed", crashed, selection->count != PARAM_NO_COUNT ? selection->count : NAN);
 }
 
 static double up(const void *data, double nodes)
 {
     const Config *config = data;
     if (config->recover_after.kind != LAW_ABSENT) return 1;
-    if (config->count != PARAM_NO_COUNT) return fmax(0, 1 - config->count / nodes);
-    if (config->nodes.kind != NODES_ABSENT) return 1;
-    return 1 - (isnan(config->fraction) ? config->probability : config->fraction);
+    if (config->selection.count != PARAM_NO_COUNT) return fmax(0, 1 - config->selection.count / nodes);
+    if (config->selection.nodes.kind != NODES_ABSENT) return 1;
+    return 1 - (isnan(config->selection.fraction) ? config->probability : config->selection.fraction);
 }
 
 const Failure failure_crash = {

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "failure/failure.h"
 
+#include "graph/tree.h"
+
 bool failure_check_one(const Keys *keys, const char *alternatives, const char *missing)
 {
     g_auto(GStrv) names = g_strsplit(alternatives, " ", -1);
@@ -52,14 +54,36 @@ void failure_note_mean(FailureScope *scope, const char *what, const Durations *d
     if (drawn->count > 0) failure_note(scope, what, drawn->sum / drawn->count / 1e6, distribution_mean(law) / 1e6);
 }
 
+void failure_crash_node(FailureScope *scope, NodeId node, SimTime at, const Distribution *downtime)
+{
+    SimTime length = downtime->kind == LAW_ABSENT ? SIM_NEVER : distribution_time(downtime, failure_random(scope));
+    failure_node_down(scope, node, at, failure_later(at, length));
+}
+
+NodeId *failure_tree(const FailureScope *scope, uint32_t tree)
+{
+    const Topology *overlay = failure_overlay(scope);
+    uint32_t sources, nodes = failure_node_count(scope);
+    const NodeId *source = failure_sources(scope, &sources);
+    if (overlay->trees) return g_memdup2(overlay->parents[tree], nodes * sizeof(NodeId));
+    if (!overlay->graph) return NULL;
+    NodeId *parents = g_new(NodeId, nodes + 1);
+    graph_bfs_tree(overlay->graph, sources ? source[0] : 0, parents);
+    return parents;
+}
+
+uint32_t failure_choose(FailureScope *scope, const FailureSelection *selection, NodeId *nodes, uint32_t count)
+{
+    bool counted = selection->count != PARAM_NO_COUNT;
+    if (!counted && isnan(selection->fraction)) return count;
+    random_shuffle(failure_random(scope), nodes, count);
+    return counted ? MIN(selection->count, count) : (uint32_t)floor(selection->fraction * count + 0.5);
+}
+
 NodeId *failure_select(FailureScope *scope, const FailureSelection *selection, uint32_t *count)
 {
     NodeId *nodes = failure_candidates(scope, &selection->nodes, selection->spare == 1, count);
-    if (isnan(selection->fraction) && selection->count == PARAM_NO_COUNT) return nodes;
-    bool counted = selection->count != PARAM_NO_COUNT;
-    uint32_t selected = counted ? MIN(selection->count, *count) : (uint32_t)floor(selection->fraction * *count + 0.5);
-    random_shuffle(failure_random(scope), nodes, *count);
-    *count = selected;
+    *count = failure_choose(scope, selection, nodes, *count);
     return nodes;
 }
 

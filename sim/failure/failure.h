@@ -45,6 +45,10 @@ const NodeId *failure_sources(const FailureScope *scope, uint32_t *count);
  * sources of publications. */
 NodeId  *failure_candidates(FailureScope *scope, const Nodes *nodes, bool spare, uint32_t *count);
 
+/* Returns the parent of each node in tree number `tree` of the overlay.  If the overlay has no trees, uses its
+ * breadth-first tree from the first source.  Returns NULL if the overlay has no graph.  Free the result. */
+NodeId  *failure_tree(const FailureScope *scope, uint32_t tree);
+
 /* Returns the one-way latency from a to b, ns. */
 SimTime  failure_latency(const FailureScope *scope, NodeId a, NodeId b);
 
@@ -59,6 +63,9 @@ const char *failure_place(const FailureScope *scope, NodeId node);
 /* The node is down from `at` until `until` (SIM_NEVER: permanently).  If several failures affect a
  * node, it restarts when the last of them ends. */
 void     failure_node_down(FailureScope *scope, NodeId node, SimTime at, SimTime until);
+
+/* Like failure_node_down(), but draws the time until the restart from `downtime`; LAW_ABSENT: no restart. */
+void     failure_crash_node(FailureScope *scope, NodeId node, SimTime at, const Distribution *downtime);
 
 /* Like failure_node_down(), but the node leaves gracefully: a live overlay can notify its neighbors. */
 void     failure_node_leave(FailureScope *scope, NodeId node, SimTime at, SimTime until);
@@ -183,6 +190,9 @@ bool failure_link_read(const char *text, NodeId *a, NodeId *b);
 /* Draws the affected nodes; free the result.  With the same seed, a larger selection contains all nodes of a smaller
  * one. */
 NodeId *failure_select(FailureScope *scope, const FailureSelection *selection, uint32_t *count);
+
+/* Applies `fraction` or `count` to `nodes`: moves the chosen nodes to the start, and returns their number. */
+uint32_t failure_choose(FailureScope *scope, const FailureSelection *selection, NodeId *nodes, uint32_t count);
 
 /* Returns `until`, or SIM_NEVER if the key `until` is not given. */
 static inline SimTime failure_until(SimTime until) { return until >= 0 ? until : SIM_NEVER; }

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "failure/failure.h"
-#include "graph/tree.h"
 
 typedef enum { EFFECT_CRASH, EFFECT_ISOLATE } Effect;
 
@@ -81,32 +80,16 @@ static void named(const Config *config, const FailureScope *scope, bool *in)
     }
 }
 
-/* Returns the parent of each node in the overlay's tree.  If the overlay is not a tree, uses its breadth-first
- * tree from the first source.  Returns NULL if the overlay has no graph.  Free the result. */
-static NodeId *parents_of(const FailureScope *scope)
-{
-    const Topology *overlay = failure_overlay(scope);
-    uint32_t sources, nodes = failure_node_count(scope);
-    const NodeId *source = failure_sources(scope, &sources);
-    if (overlay->trees) return g_memdup2(overlay->parents[0], nodes * sizeof(NodeId));
-    if (!overlay->graph) return NULL;
-    NodeId *parents = g_new(NodeId, nodes + 1);
-    graph_bfs_tree(overlay->graph, sources ? source[0] : 0, parents);
-    return parents;
-}
-
 static void below(const Config *config, const FailureScope *scope, bool *in)
 {
     uint32_t nodes = failure_node_count(scope);
-    g_autofree NodeId *parents = parents_of(scope);
+    g_autofree NodeId *parents = failure_tree(scope, 0);
     if (config->below >= nodes) return;
     in[config->below] = true;
     for (bool grows = parents != NULL; grows; ) {
         grows = false;
-        for (NodeId v = 0; v < nodes; v++) {
-            if (in[v] || parents[v] == NODE_NONE || !in[parents[v]]) continue;
-            in[v] = grows = true;
-        }
+        for (NodeId v = 0; v < nodes; v++)
+            if (!in[v] && parents[v] != NODE_NONE && in[parents[v]]) in[v] = grows = true;
     }
 }
 
