@@ -23,20 +23,25 @@ static bool is_ratio(const MetricName *metric)
 
 static void check_metric(const Keys *keys, const Expect *given)
 {
-    if (!given->metric) return;
-    const MetricName *metric = metric_find(given->metric);
-    g_autofree char *unknown = metric ? NULL : metric_unknown(given->metric);
-    if (unknown) keys_fault(keys, "metric", "%s", unknown);
+    const MetricName *metric = given->metric ? metric_check(keys, "metric", given->metric) : NULL;
     if (!metric || !given->pooled || is_ratio(metric)) return;
     keys_conflict(keys, "metric", keys, "use", "use = pooled needs a ratio, but '%s' is not one; use mean",
                   given->metric);
 }
 
-/* True if `of` names an object of a communication model, such as "client", "client[2]" or "orders@hq". */
-static bool is_object(const Plan *plan, const char *of)
+/* Returns the communication model of a section; NULL if it has none, or if its name is not `name`. */
+static const Model *model_named(const Section *section, const char *name)
 {
-    g_autofree char *section = g_strndup(of, strcspn(of, "["));
-    return strchr(of, '@') || g_ptr_array_find_with_equal_func(plan->objects, section, g_str_equal, NULL);
+    return section->type && g_strcmp0(section->name, name) == 0 ? section->type->model : NULL;
+}
+
+/* True if `of` names an object of a communication model, such as "client", "client[2]" or "orders@hq". */
+static bool is_object(const Text *file, const char *of)
+{
+    g_autofree char *name = g_strndup(of, strcspn(of, "["));
+    bool found = strchr(of, '@') != NULL;
+    for (guint i = 0; i < file->sections->len; i++) found |= model_named(file->sections->pdata[i], name) != NULL;
+    return found;
 }
 
 /* Converts a metric such as link_messages(0-5) to its name in the results, link_messages[link.0-5]. */
@@ -52,16 +57,16 @@ static void resolve_link(Expect *given)
 
 /* If `of` is the name of an object, such as a queue, appends this name to the name of the metric: METRIC[OBJECT].  Then
  * clears `of`. */
-static void resolve_object(const Plan *plan, Expect *given)
+static void resolve_object(const Text *file, Expect *given)
 {
-    if (!given->of || !given->metric || !is_object(plan, given->of)) return;
+    if (!given->of || !given->metric || !is_object(file, given->of)) return;
     /* A name such as "orders@hq" refers to the section [mq-queue hq.orders]. */
     const char *at = strchr(given->of, '@');
     g_autofree char *section = at ? g_strdup_printf("%s.%.*s", at + 1, (int)(at - given->of), given->of)
                                   : g_strndup(given->of, strcspn(given->of, "["));
-    for (guint i = 0; !metric_of_communication(given->metric) && i < plan->objects->len; i++) {
-        char *full = strcmp(plan->objects->pdata[i], section) == 0
-                     ? metric_expand(plan->families->pdata[i], given->metric) : NULL;
+    for (guint i = 0; !metric_of_communication(given->metric) && i < file->sections->len; i++) {
+        const Model *model = model_named(file->sections->pdata[i], section);
+        char *full = model ? metric_expand(model, given->metric) : NULL;
         if (!full) continue;
         g_free(given->metric);
         given->metric = full;
@@ -75,14 +80,13 @@ static void resolve_object(const Plan *plan, Expect *given)
     g_clear_pointer(&given->of, g_free);
 }
 
-static void check_variant(const Keys *keys, const Expect *given, const Plan *plan)
+static void check_variant(const Keys *keys, const Expect *given, const Text *file, const Plan *plan)
 {
     const char *of = given->of;
     if (!of || g_strv_contains((const char *const *)plan->variants, of)) return;
-    if (is_object(plan, of)) {
+    if (is_object(file, of)) {
         if (given->metric && metric_find(given->metric))
-            keys_fault(keys, "of",
-                       "'%s' has no metric '%s'; see 'banyan list metrics'", of, given->metric);
+            keys_fault(keys, "of", "'%s' has no metric '%s'; see 'banyan list metrics'", of, given->metric);
         return;
     }
     bool none = !plan->variants[1] && strcmp(plan->variants[0], "default") == 0;
@@ -150,13 +154,12 @@ static char **conditions(const Keys *keys, const char *text, const Plan *plan)
 {
     if (!text) return NULL;
     g_auto(GStrv) items = parse_list(text);
-    GPtrArray *out = g_ptr_array_new();
+    g_autoptr(GStrvBuilder) out = g_strv_builder_new();
     for (guint i = 0; items[i]; i++) {
-        char *one = condition(keys, items[i], plan);
-        if (one) g_ptr_array_add(out, one);
+        g_autofree char *one = condition(keys, items[i], plan);
+        if (one) g_strv_builder_add(out, one);
     }
-    g_ptr_array_add(out, NULL);
-    return (char **)g_ptr_array_free(out, FALSE);
+    return g_strv_builder_end(out);
 }
 
 /* Reads a number in the unit of the metric.  Shares can be written in %, times with any unit. */
@@ -192,7 +195,7 @@ static void read_bounds(const Keys *keys, Expect *given)
     if (!read) keys_fault(keys, "value", "%s", error->message);
 }
 
-Expect *expect_read(const Section *section, const Plan *plan, Faults *faults)
+Expect *expect_read(const Section *section, const Text *file, const Plan *plan, Faults *faults)
 {
     Keys *keys = section_keys(section, faults, ".");
     Expect *expect = g_new0(Expect, 1);
@@ -200,9 +203,9 @@ Expect *expect_read(const Section *section, const Plan *plan, Faults *faults)
     expect->name = g_strdup(section->name);
     expect->line = section->line;
     resolve_link(expect);
-    resolve_object(plan, expect);
+    resolve_object(file, expect);
     check_metric(keys, expect);
-    check_variant(keys, expect, plan);
+    check_variant(keys, expect, file, plan);
     check_against(keys, expect, plan);
     expect->where = conditions(keys, expect->where_text, plan);
     read_bounds(keys, expect);

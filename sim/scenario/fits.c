@@ -62,11 +62,12 @@ void fits_nodes(Making *making)
         keys_fault(keys, "nodes", "%u conflicts with the other keys, which make %u nodes; remove 'nodes'", given,
                    implied);
     scenario->nodes = implied ? implied : given;
-    if (group && implied)
+    if (group && implied) {
         keys_conflict(keys, "kind", making_keys(making, "group", group->name), "overlay",
                       "'%s' has a fixed number of nodes, so it does not support overlay = members; use another kind",
-                      scenario->overlay.variant->name);
-    if (group && implied) return;
+                      overlay->variant.name);
+        return;
+    }
     const Part *const parts[] = { &scenario->overlay, &scenario->mesh };
     uint32_t nodes = group ? members_count(&group->members, scenario->nodes) : scenario->nodes;
     for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) {

@@ -55,22 +55,21 @@ static bool add_entry(Text *to, Layer layer, const Entry *entry, const char *tit
 
 static void read_variants(Layers *layers, const Text *text, Faults *faults)
 {
-    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    g_autoptr(GStrvBuilder) names = g_strv_builder_new();
     for (guint i = 0; i < text->sections->len; i++) {
         const Section *section = text->sections->pdata[i];
         if (strcmp(section->kind, "variant") != 0 || !section->name) continue;
         Text *variant = text_new();
         for (guint k = 0; k < section->entries->len; k++)
             add_entry(variant, LAYER_VARIANT, &g_array_index(section->entries, Entry, k), section->title, faults);
-        g_ptr_array_add(names, g_strdup(section->name));
+        g_strv_builder_add(names, section->name);
         g_ptr_array_add(layers->of_variants, variant);
     }
-    if (!names->len) {
-        g_ptr_array_add(names, g_strdup("default"));
+    if (!layers->of_variants->len) {
+        g_strv_builder_add(names, "default");
         g_ptr_array_add(layers->of_variants, text_new());
     }
-    g_ptr_array_add(names, NULL);
-    layers->variants = (char **)g_ptr_array_free(g_steal_pointer(&names), FALSE);
+    layers->variants = g_strv_builder_end(names);
 }
 
 /* True if a range such as `0 .. 50` has no step, but the key needs one.  Keys for nodes or texts need no step. */

@@ -58,9 +58,8 @@ void fits_target(const Making *making, const Part *failure);    /* checks the ke
 
 /* Reads a section [expect NAME], and checks that its variants and sweep points are in `plan`.  Free the result with
  * expect_free(). */
-Expect *expect_read(const Section *section, const Plan *plan, Faults *faults);
+Expect *expect_read(const Section *section, const Text *file, const Plan *plan, Faults *faults);
 void expect_free(Expect *expect);
 
-/* Reads a section [plot NAME].  Free the result with plot_free(). */
-PlotRequest *plot_read(const Section *section, const Plan *plan, Faults *faults);
-void plot_free(PlotRequest *plot);
+/* Checks a section [plot NAME].  `banyan plot` reads these sections again from the results. */
+void plot_check(const Section *section, const Plan *plan, Faults *faults);

@@ -14,8 +14,14 @@ Section *setting_section(const Text *setting, const SectionKind *type, const cha
 
 Vocabulary section_vocabulary(const Section *section)
 {
+    Vocabulary words = { .kind = section->type };
+    if (!section->type->kind) return words;
+    const Category *category = category_of(section->type->name);
     const Entry *kind = section_entry(section, "kind"), *mesh = section_entry(section, "mesh");
-    return vocabulary_of(section->type, kind ? kind->value : NULL, mesh ? mesh->value : NULL);
+    const Param *mesh_key = params_find(section->type->params, "mesh");
+    if (kind) words.variant = category_find(category, kind->value, NULL);
+    if (mesh || mesh_key) words.mesh = category_find(category, mesh ? mesh->value : mesh_key->fallback, NULL);
+    return words;
 }
 
 /* If `layer` changed the kind of a section, removes the keys of earlier layers that the new kind

@@ -70,18 +70,16 @@ const MetricName *metric_of_communication(const char *name)
     return row ? row : find_accounting(plain);
 }
 
-static const MetricName *find_declared(const GPtrArray *declared, const char *name)
+static gboolean same_name(gconstpointer a, gconstpointer b)
 {
-    for (guint i = 0; i < declared->len; i++)
-        if (strcmp(((const MetricName *)declared->pdata[i])->name, name) == 0) return declared->pdata[i];
-    return NULL;
+    return strcmp(((const MetricName *)a)->name, ((const MetricName *)b)->name) == 0;
 }
 
 /* Adds the metrics of a table.  Adds a metric only once, even if several protocols declare it. */
 static void add_table(GPtrArray *declared, const MetricName *table)
 {
     for (const MetricName *m = table; m && m->name; m++)
-        if (!find_declared(declared, m->name)) g_ptr_array_add(declared, (gpointer)m);
+        if (!g_ptr_array_find_with_equal_func(declared, m, same_name, NULL)) g_ptr_array_add(declared, (gpointer)m);
 }
 
 GPtrArray *metrics_declared(bool with_models)
@@ -125,9 +123,8 @@ static const MetricName *find_of_part(const char *name)
 const MetricName *metric_find(const char *name)
 {
     if (g_str_has_prefix(name, "failure_")) return &failure_metric;
-    const MetricName *of_model = metric_of_communication(name);
-    if (of_model) return of_model;
-    const MetricName *found = find_of_part(name);
+    const MetricName *found = metric_of_communication(name);
+    if (!found) found = find_of_part(name);
     for (guint i = 0; metrics[i] && !found; i++) found = find_in(metrics[i]->names, name);
     if (!found) found = find_in(run_metrics, name);
     for (guint i = 0; protocols[i] && !found; i++) {
@@ -137,17 +134,19 @@ const MetricName *metric_find(const char *name)
     return found;
 }
 
-char *metric_unknown(const char *name)
+const MetricName *metric_check(const Keys *keys, const char *key, const char *name)
 {
+    const MetricName *found = metric_find(name);
+    if (found) return found;
     g_autoptr(GPtrArray) names = g_ptr_array_new(), declared = metrics_declared(true);
     for (guint i = 0; i < declared->len; i++) {
         const char *known = ((const MetricName *)declared->pdata[i])->name;
         if (*name && g_str_has_prefix(known, name) && known[strlen(name)] == '_')
-            return g_strdup_printf("unknown metric '%s'; did you mean '%s'?", name, known);
+            return keys_fault(keys, key, "unknown metric '%s'; did you mean '%s'?", name, known), NULL;
         g_ptr_array_add(names, (gpointer)known);
     }
     g_autofree char *hint = suggest_from(name, names);
-    return g_strdup_printf("unknown metric '%s'%s", name, hint);
+    return keys_fault(keys, key, "unknown metric '%s'%s", name, hint), NULL;
 }
 
 char *metric_expand(const Model *model, const char *name)

@@ -27,8 +27,8 @@ const MetricName *metric_of_model(const char *name);
  * as consumer_taken[reader].  Returns NULL if there is none. */
 const MetricName *metric_of_communication(const char *name);
 
-/* Returns the error message for an unknown metric, with a suggestion.  Free it. */
-char *metric_unknown(const char *name);
+/* Like metric_find(), but reports an unknown name as an error in `key`, with a suggestion. */
+const MetricName *metric_check(const Keys *keys, const char *key, const char *name);
 
 /* Returns the full name of a metric of this model for a short name that a user wrote.  For example, `executions`
  * is rpc_executions, and dropped(peer-gone) is zmq_dropped_peer_gone.  NULL if there is no such metric.  Free it. */

@@ -24,10 +24,10 @@ const void *model_config_at(const ModelCheck *check, const char *section, uint32
 {
     const GPtrArray *parts = check->making->scenario->models;
     for (guint p = 0; p < parts->len; p++) {
-        const ModelPart *part = parts->pdata[p];
-        if (strcmp(part->part.variant->name, section) != 0 || i-- > 0) continue;
-        *name = part->part.name;
-        return part->part.config;
+        const Part *part = parts->pdata[p];
+        if (strcmp(part->variant->name, section) != 0 || i-- > 0) continue;
+        *name = part->name;
+        return part->config;
     }
     return NULL;
 }
@@ -60,8 +60,7 @@ bool model_refer_any(ModelCheck *check, const char *key, const char *const *sect
 
 bool model_refer(ModelCheck *check, const char *key, const char *section, const char *name)
 {
-    const char *const sections[] = { section, NULL };
-    return model_refer_any(check, key, sections, name);
+    return model_refer_any(check, key, (const char *const[]){ section, NULL }, name);
 }
 
 void model_check_node(ModelCheck *check, const char *key, NodeId node)
@@ -127,13 +126,12 @@ static void check_route(ModelCheck *check, const ModelSection *section, const Va
 
 void fits_models(Making *making)
 {
-    const GPtrArray *parts = making->scenario->models;
-    for (guint i = 0; i < parts->len; i++) {
-        const ModelPart *part = parts->pdata[i];
-        ModelSection section = { part->part.variant->name, part->part.name, part->part.config };
+    for (guint i = 0; i < making->scenario->models->len; i++) {
+        const Part *part = making->scenario->models->pdata[i];
+        if (!part->config) continue;
+        ModelSection section = { part->variant->name, part->name, part->config };
         ModelCheck check = { making, making_keys(making, section.section, section.name) };
-        if (section.config) check_route(&check, &section, part->part.variant);
-        const ModelKind *kind = model_kind(part->part.variant);
-        if (section.config && kind->check) kind->check(&section, &check);
+        check_route(&check, &section, part->variant);
+        if (model_kind(part->variant)->check) model_kind(part->variant)->check(&section, &check);
     }
 }

@@ -107,11 +107,9 @@ static void describe_points(const Reading *reading)
     }
     for (uint32_t p = 0; p < plan->point_count; p++)
         point_describe(&plan->points[p], plan->axes, plan->axis_count, params);
-    for (uint32_t i = 0; i < plan->axis_count; i++)
-        if (is_follower(plan, i)) {
-            refuse_equal_points(reading, i);
-            break;
-        }
+    uint32_t follower = 0;
+    while (follower < plan->axis_count && !is_follower(plan, follower)) follower++;
+    if (follower < plan->axis_count) refuse_equal_points(reading, follower);
 }
 
 static void make_scenarios(Reading *reading)
@@ -127,25 +125,20 @@ static void make_scenarios(Reading *reading)
                                      reading->faults);
         g_ptr_array_add(reading->settings, setting);
         plan->scenarios[i] = scenario_make(setting, plan->parts, reading->faults, directory);
+        plan->stores_deliveries |= plan->scenarios[i]->record.deliveries != RECORD_NONE;
     }
 }
 
 static void read_requests(const Reading *reading)
 {
-    const GPtrArray *sections = reading->text->sections;
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
-        if (!section->name || !section->type || !section->type->model) continue;
-        g_ptr_array_add(reading->plan->objects, g_strdup(section->name));
-        g_ptr_array_add(reading->plan->families, (gpointer)section->type->model);
-    }
-    for (guint i = 0; i < sections->len; i++) {
-        const Section *section = sections->pdata[i];
-        if (!section->name) continue;
+    Plan *plan = reading->plan;
+    for (guint i = 0; i < reading->text->sections->len; i++) {
+        const Section *section = reading->text->sections->pdata[i];
+        if (!section->name || !section->type) continue;
+        if (section->type->model) g_ptr_array_add(plan->objects, g_strdup(section->name));
         if (strcmp(section->kind, "expect") == 0)
-            g_ptr_array_add(reading->plan->expects, expect_read(section, reading->plan, reading->faults));
-        if (strcmp(section->kind, "plot") == 0)
-            g_ptr_array_add(reading->plan->plots, plot_read(section, reading->plan, reading->faults));
+            g_ptr_array_add(plan->expects, expect_read(section, reading->text, plan, reading->faults));
+        if (strcmp(section->kind, "plot") == 0) plot_check(section, plan, reading->faults);
     }
 }
 
@@ -167,8 +160,6 @@ static void take_settings(Plan *plan)
     plan->first_replication = settings->first_replication;
     plan->replications_max = settings->replications_max;
     plan->precision = settings->precision;
-    for (uint32_t i = 0; plan->scenarios[i]; i++)
-        plan->stores_deliveries |= plan->scenarios[i]->record.deliveries != RECORD_NONE;
     plan->precision_metric = g_strdup(settings->precision_metric);
 }
 
@@ -213,9 +204,7 @@ static Plan *plan_new(const char *path)
     char *dot = strrchr(plan->stem, '.');
     if (dot && dot > plan->stem) *dot = '\0';
     plan->objects = g_ptr_array_new_with_free_func(g_free);
-    plan->families = g_ptr_array_new();
     plan->expects = g_ptr_array_new_with_free_func((GDestroyNotify)expect_free);
-    plan->plots = g_ptr_array_new_with_free_func((GDestroyNotify)plot_free);
     plan->notes = g_ptr_array_new_with_free_func(g_free);
     return plan;
 }
@@ -240,13 +229,12 @@ Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *
     g_autofree char *directory = g_path_get_dirname(plan->path);
     plan->inputs = inputs_end(directory);
     if (plan->point_count) plan->hash = settings_hash(plan, reading.settings);
-    bool good = faults_count(reading.faults) == 0;
-    g_autofree char *faults = faults_text(reading.faults);
+    g_autofree char *faults = faults_count(reading.faults) ? faults_text(reading.faults) : NULL;
     g_ptr_array_unref(reading.settings);
     if (reading.layers) layers_free(reading.layers);
     text_free(reading.text);
     faults_free(reading.faults);
-    if (good) return g_steal_pointer(&plan);
+    if (!faults) return g_steal_pointer(&plan);
     return error_set(error, SIM_ERROR_SCENARIO, "%s", faults), NULL;
 }
 
@@ -269,9 +257,7 @@ void plan_free(Plan *plan)
     g_free(plan->axes);
     g_strfreev(plan->variants);
     g_ptr_array_unref(plan->objects);
-    g_ptr_array_unref(plan->families);
     g_ptr_array_unref(plan->expects);
-    g_ptr_array_unref(plan->plots);
     g_ptr_array_unref(plan->notes);
     g_free(plan->path);
     g_free(plan->stem);

@@ -38,13 +38,6 @@ typedef struct {
 } Expect;
 
 typedef struct {
-    char *name, *y, *x, *at, *title, *format, *of;      /* values of the keys of [plot NAME]; NULL: not set */
-    SimTime from, until;                /* values of the keys `from` and `until`; -1: not set */
-    bool transport;
-    int line;
-} PlotRequest;
-
-typedef struct {
     char *path;                 /* absolute path of the file */
     char *stem;                 /* name of the file without .ini, for example "tree-vs-mesh" */
     char *text;                 /* content of the file */
@@ -67,9 +60,7 @@ typedef struct {
     Scenario **scenarios;       /* one for each variant and point; the index is variant * point_count + point */
     Parts *parts;               /* owns the `config` of every Part in `scenarios` */
     GPtrArray *objects;         /* array of char *: names of all sections of communication models */
-    GPtrArray *families;        /* array of const Model *: the communication model of each element of `objects` */
     GPtrArray *expects;         /* array of Expect * */
-    GPtrArray *plots;           /* array of PlotRequest * */
     GPtrArray *notes;           /* array of char *: notes for the user about input files, such as ignored data */
 } Plan;
 

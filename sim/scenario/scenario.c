@@ -4,7 +4,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "core/suggest.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
 
@@ -81,9 +80,7 @@ static void fill_scenario(Making *making)
     if (automatic) keys_replace(keys, "warmup", "0 s");
     fill_settings(making, "scenario", settings_params, settings);
     if (automatic) settings->warmup = WARMUP_AUTO;
-    g_autofree char *unknown = metric_find(settings->precision_metric) ? NULL
-                                                                       : metric_unknown(settings->precision_metric);
-    if (unknown) keys_fault(keys, "precision-metric", "%s", unknown);
+    metric_check(keys, "precision-metric", settings->precision_metric);
     if (isnan(settings->precision) || settings->replications_max >= settings->replications) return;
     keys_conflict(keys, "replications", keys, "replications-max",
                   "replications (%u) is more than replications-max (%u); use a larger maximum",
@@ -110,7 +107,6 @@ static void fill_kind(Making *making, Part *part, const Section *section, const 
                                                 : keys_value(section->keys, key);
     g_autoptr(GError) error = NULL;
     part->name = g_strdup(section->name ? section->name : section->kind);
-    part->line = section->line;
     if (kind && !*kind) return;             /* the value is empty; text_parse() has reported this */
     const Variant *variant = category_find(category, kind ? kind : "", &error);
     PartSource source = { .variant = variant, .kind = section->type, .keys = section->keys };
@@ -178,7 +174,6 @@ static void fill_model(Making *making, const Section *section)
     const Variant *variant;
     made->model = model_of(section->kind, &variant);
     made->part.name = g_strdup(section->name);
-    made->part.line = section->line;
     part_fill(&made->part, making->parts,
               &(PartSource){ .variant = variant, .kind = section->type, .keys = section->keys });
     g_ptr_array_add(making->scenario->models, made);

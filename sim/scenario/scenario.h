@@ -12,7 +12,6 @@ typedef struct {
     char *name;                 /* NAME in [section NAME]; "overlay" in [overlay] */
     const Variant *variant;     /* the kind that the section selects; NULL if the section is missing */
     void *config;               /* values of the keys; its size is variant->config_size bytes */
-    int line;                   /* line of the section, for error messages */
 } Part;
 
 typedef struct Parts Parts;     /* owns the `config` of every Part in a plan (make.h) */

@@ -104,28 +104,6 @@ const Param group_params[] = {
     PARAM_END
 };
 
-const Param plot_params[] = {
-    { "y", PARAM_TEXT, offsetof(PlotRequest, y), "", 0, 0, "metric on the y axis", NULL },
-    { "x", PARAM_TEXT, offsetof(PlotRequest, x), "", 0, 0,
-      "x axis: one or two keys of [sweep]; the name of a metric; a distribution such as cdf(latency); or one of the "
-      "words 'time', 'variant', 'section', 'difference', 'overlay', 'sequence'", NULL },
-    { "at", PARAM_TEXT, offsetof(PlotRequest, at), "", 0, 0,
-      "point of the sweep that the figure of a distribution or overlay shows, such as 20 %; default: the point "
-      "at which the variants differ most", NULL },
-    { "title", PARAM_TEXT, offsetof(PlotRequest, title), "", 0, 0,
-      "text above the figure; yes: the title of the scenario; default: no title", NULL },
-    { "of", PARAM_TEXT, offsetof(PlotRequest, of), "", 0, 0,
-      "if `x` is sequence: variant to draw; default: the first variant", NULL },
-    { "from", PARAM_DURATION, offsetof(PlotRequest, from), "", 0, 0,
-      "if `x` is sequence: start of the time range", NULL },
-    { "until", PARAM_DURATION, offsetof(PlotRequest, until), "", 0, 0,
-      "if `x` is sequence: end of the time range", NULL },
-    { "transport", PARAM_BOOL, offsetof(PlotRequest, transport), "no", 0, 0,
-      "if `x` is sequence: also draw the packets that only set up, acknowledge or close connections", NULL },
-    { "format", PARAM_TEXT, offsetof(PlotRequest, format), "", 0, 0, "file format: svg, pdf, png or tex", NULL },
-    PARAM_END
-};
-
 const Param expect_params[] = {
     { "metric", PARAM_TEXT, offsetof(Expect, metric), NULL, 0, 0, "metric to check", NULL },
     { "of", PARAM_TEXT, offsetof(Expect, of), "", 0, 0, "variant to check; default: all", NULL },
@@ -196,18 +174,6 @@ char *section_hint(const char *name, bool affects_runs)
     for (const SectionKind *kind = section_kinds(); kind->name; kind++)
         if (kind->affects_runs || !affects_runs) g_ptr_array_add(names, (gpointer)kind->name);
     return suggest_from(name, names);
-}
-
-Vocabulary vocabulary_of(const SectionKind *kind, const char *variant, const char *mesh)
-{
-    const Category *category = kind->kind ? category_of(kind->name) : NULL;
-    const Param *row = params_find(kind->params, "mesh");
-    if (row && !mesh) mesh = row->fallback;
-    return (Vocabulary){
-        .kind = kind,
-        .variant = category && variant ? category_find(category, variant, NULL) : NULL,
-        .mesh = category && mesh ? category_find(category, mesh, NULL) : NULL,
-    };
 }
 
 static void add_keys(GPtrArray *keys, const Param *params)

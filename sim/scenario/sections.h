@@ -29,7 +29,7 @@ extern const Param settings_params[];   /* keys of [scenario], stored in Setting
 extern const Param record_params[];     /* keys of [record], stored in Record */
 extern const Param protocol_params[];   /* keys of [protocol], stored in ProtocolSettings */
 extern const Param group_params[];      /* keys of [group NAME], stored in Group */
-extern const Param plot_params[];       /* keys of [plot NAME], stored in PlotRequest */
+extern const Param plot_params[];       /* keys of [plot NAME] */
 extern const Param expect_params[];     /* keys of [expect NAME], stored in Expect */
 
 /* Describes which keys a section can have.  These depend on the type of the section, such as [overlay], and on the
@@ -40,9 +40,6 @@ typedef struct {
     const Variant *mesh;        /* value of the key `mesh`, which only some overlays have */
 } Vocabulary;
 
-/* `variant` and `mesh` are the values of the keys `kind` and `mesh` in the section; NULL: not set.  An unknown value is
- * treated like NULL. */
-Vocabulary vocabulary_of(const SectionKind *kind, const char *variant, const char *mesh);
 const Param *vocabulary_find(const Vocabulary *words, const char *key);
 char *vocabulary_fault(const Vocabulary *words, const char *key);
 

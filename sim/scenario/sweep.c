@@ -38,11 +38,8 @@ static char *number_text(long double value, int places, const char *unit)
 {
     g_autofree char *digits = g_strdup_printf("%.*Lf", places, value);
     size_t end = strlen(digits);
-    while (strchr(digits, '.') && strchr("0.", digits[end - 1])) {
-        bool point = digits[--end] == '.';
-        digits[end] = '\0';
-        if (point) break;
-    }
+    while (places && digits[end - 1] == '0') end--;
+    digits[digits[end - 1] == '.' ? end - 1 : end] = '\0';
     return g_strconcat(digits, *unit ? " " : "", unit, NULL);
 }
 
@@ -76,30 +73,19 @@ static bool same_unit(Number of[3], GError **error)
                      of[1].unit, of[2].unit);
 }
 
-/* Splits "A .. B step C" or "A .. B factor C"; false if the text has another form. */
-static bool is_range(const char *text, char *parts[3], bool *factor)
+static bool range_values(const GMatchInfo *match, GPtrArray *out, GError **error)
 {
-    g_autoptr(GRegex) form = g_regex_new("^(.*?)\\s*\\.\\.\\s*(.*?)\\s*(step|factor)\\s*(.*)$", 0, 0, NULL);
-    g_autoptr(GMatchInfo) match = NULL;
-    if (!g_regex_match(form, text, 0, &match)) return false;
-    g_autofree char *word = g_match_info_fetch(match, 3);
-    *factor = strcmp(word, "factor") == 0;
-    parts[0] = g_match_info_fetch(match, 1);
-    parts[1] = g_match_info_fetch(match, 2);
-    parts[2] = g_match_info_fetch(match, 4);
-    return true;
-}
-
-static bool range_values(char *const parts[3], bool by_factor, GPtrArray *out, GError **error)
-{
+    g_auto(GStrv) groups = g_match_info_fetch_all(match);
+    const char *const parts[] = { groups[1], groups[2], groups[4] };
+    bool by_factor = strcmp(groups[3], "factor") == 0;
     Number of[3];               /* first value, last value, step */
     for (int i = 0; i < 3; i++)
         if (!number_parse(parts[i], &of[i], error)) return false;
-    long double from, to, step = of[2].value;
+    long double step = of[2].value;
     if (by_factor && *of[2].unit) return error_set(error, SIM_ERROR_SYNTAX, "unit after the factor; remove it");
     if (by_factor) of[2] = of[0];
     if (!same_unit(of, error)) return false;
-    from = of[0].value, to = of[1].value;
+    long double from = of[0].value, to = of[1].value;
     if (!by_factor) step = of[2].value;
     const char *wrong = by_factor && step <= 1 ? "factor is out of range; use more than 1"
                       : by_factor && from == 0 ? "a range with a factor cannot start at 0; start above 0"
@@ -132,17 +118,11 @@ static bool list_values(const char *text, bool zipped, GPtrArray *out, GError **
 char **sweep_values(const char *text, bool zipped, GError **error)
 {
     g_autoptr(GPtrArray) out = g_ptr_array_new_with_free_func(g_free);
-    char *parts[3];
-    bool factor = false, read;
-    if (is_range(text, parts, &factor)) {
-        read = range_values(parts, factor, out, error);
-        for (int i = 0; i < 3; i++) g_free(parts[i]);
-    } else {
-        read = list_values(text, zipped, out, error);
-    }
-    if (!read) return NULL;
+    g_autoptr(GRegex) range = g_regex_new("^(.*?)\\s*\\.\\.\\s*(.*?)\\s*(step|factor)\\s*(.*)$", 0, 0, NULL);
+    g_autoptr(GMatchInfo) match = NULL;
+    bool is_range = g_regex_match(range, text, 0, &match);
+    if (is_range ? !range_values(match, out, error) : !list_values(text, zipped, out, error)) return NULL;
     if (!out->len) return error_set(error, SIM_ERROR_SYNTAX, "value missing"), NULL;
-    g_ptr_array_set_free_func(out, NULL);
     g_ptr_array_add(out, NULL);
     return (char **)g_ptr_array_free(g_steal_pointer(&out), FALSE);
 }

@@ -92,7 +92,6 @@ static inline Plan *synthetic_plan(bool swept)
     }
     plan->scenarios = g_new0(Scenario *, 4);
     plan->expects = g_ptr_array_new();
-    plan->plots = g_ptr_array_new();
     plan->notes = g_ptr_array_new();
     return plan;
 }
@@ -111,7 +110,6 @@ static inline void synthetic_plan_free(Plan *plan)
     g_free(plan->points);
     g_free(plan->scenarios);
     g_ptr_array_unref(plan->expects);
-    g_ptr_array_unref(plan->plots);
     g_ptr_array_unref(plan->notes);
     g_free(plan);
 }

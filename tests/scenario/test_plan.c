@@ -329,10 +329,6 @@ static void expectations_are_read(void)
     g_assert_cmpfloat(b->value, ==, 200);
     g_assert_cmpstr(b->of, ==, "default");
     g_assert_null(b->where);
-    const PlotRequest *p = plan->plots->pdata[0], *q = plan->plots->pdata[1];
-    g_assert_cmpstr(p->format, ==, "svg");
-    g_assert_null(q->y);
-    g_assert_cmpstr(q->x, ==, "cdf(latency)");
 }
 
 static char *hash_of(const char *text, const char *set)
