@@ -65,9 +65,7 @@ static Layer *layer_for(Canvas *canvas, Kind kind)
     g_assert(canvas->layers->len);
     Layer *top = &g_array_index(canvas->layers, Layer, canvas->layers->len - 1);
     if (top->kind == NOTHING) top->kind = kind;
-    if (top->kind == kind) return top;
-    CanvasLook look = top->look;
-    return layer_add(canvas, kind, &look);
+    return top->kind == kind ? top : layer_add(canvas, kind, &top->look);
 }
 
 /* Formats a number with at most two decimals, and with a decimal point in every locale. */
@@ -119,10 +117,9 @@ void canvas_shape(Canvas *canvas, const double *corners, guint count)
 void canvas_text(Canvas *canvas, double x, double y, const CanvasFont *font, const char *text)
 {
     static const char *const anchors[] = { "", " text-anchor=\"middle\"", " text-anchor=\"end\"" };
-    CanvasLook none = { 0 };
     Layer *layer = canvas->layers->len ? &g_array_index(canvas->layers, Layer, canvas->layers->len - 1) : NULL;
     if (!layer || layer->kind != TEXTS || memcmp(&layer->font, font, sizeof *font) != 0) {
-        layer = layer_add(canvas, TEXTS, &none);
+        layer = layer_add(canvas, TEXTS, &(CanvasLook){ 0 });
         memcpy(&layer->font, font, sizeof *font);
     }
     g_autofree char *clean = font_printable(text), *escaped = g_markup_escape_text(clean, -1);

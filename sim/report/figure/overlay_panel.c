@@ -26,7 +26,7 @@ static const char *const named[VARIANTS] = { "#23528f", "#08756a", "#6c469b", "#
                                              "#9a3c78", "#1f6f9c" };
 static const char *const shades[SHADES] = { "#1d4480", "#4a76b8", "#8fb0dc", "#c9d8ee" };
 
-/* ---- marks ---- */
+/* ---- heading and legend ---- */
 
 static void cross(Canvas *canvas, double x, double y, double r)
 {
@@ -34,25 +34,15 @@ static void cross(Canvas *canvas, double x, double y, double r)
     canvas_line(canvas, x - r, y + r, x + r, y - r);
 }
 
-static void mark(Canvas *canvas, PictureState state, const char *colour, double x, double y, double r)
-{
-    if (state == PICTURE_DOWN) {
-        canvas_layer(canvas, &(CanvasLook){ .stroke = DOWN, .width = 1.7 });
-        cross(canvas, x, y, 0.8 * r);
-    } else if (state == PICTURE_CUT_OFF) {
-        canvas_layer(canvas, &(CanvasLook){ .stroke = CUT_OFF, .fill = "#ffffff", .width = 1.7 });
-        canvas_disc(canvas, x, y, 0.8 * r);
-    } else {
-        canvas_layer(canvas, &(CanvasLook){ .fill = colour });
-        canvas_disc(canvas, x, y, r);
-    }
-}
-
-/* ---- heading ---- */
-
+/* Draws one item of the legend at `x`: the mark of a state, and a text.  Returns the position of the next item. */
 static double add_count(const OverlayPanel *panel, double x, PictureState state, const char *colour, const char *words)
 {
-    mark(panel->canvas, state, colour, x + 3.5, panel->top - 16.2, 3.4);
+    CanvasLook outline = { .stroke = colour, .fill = state == PICTURE_CUT_OFF ? "#ffffff" : NULL, .width = 1.7 };
+    bool filled = state != PICTURE_DOWN && state != PICTURE_CUT_OFF;
+    canvas_layer(panel->canvas, filled ? &(CanvasLook){ .fill = colour } : &outline);
+    double radius = filled ? 3.4 : 0.8 * 3.4;
+    if (state == PICTURE_DOWN) cross(panel->canvas, x + 3.5, panel->top - 16.2, radius);
+    else canvas_disc(panel->canvas, x + 3.5, panel->top - 16.2, radius);
     canvas_text(panel->canvas, x + 10, panel->top - 12.7, &(CanvasFont){ .size = SMALL, .colour = INK }, words);
     return x + 10 + font_width(words, SMALL, false) + 9;
 }
@@ -79,8 +69,7 @@ static void add_counts(const OverlayPanel *panel)
         g_autofree char *words = g_strdup_printf("%u %s", count[rows[i].state], rows[i].words);
         bool fits = x + 12 + font_width(words, SMALL, false) <= panel->left + panel->side;
         if (rows[i].state == PICTURE_ASIDE && !fits) continue;
-        x = add_count(panel, x, rows[i].state,
-                      rows[i].colour ? rows[i].colour : panel->values ? shades[1] : panel->colour, words);
+        x = add_count(panel, x, rows[i].state, rows[i].colour ? rows[i].colour : panel->colour, words);
     }
     bool fits = x + 12 + font_width("source", SMALL, false) <= panel->left + panel->side;
     if (panel->picture->source == NODE_NONE || !fits) return;

@@ -25,7 +25,9 @@ static void add(GStrvBuilder *lines, const char *text, double room, double size)
     g_strv_builder_addv(lines, (const char **)wrapped);
 }
 
-char **plot_caption(Samples *samples, const PlotAsk *ask, const char *key, double room, double size)
+/* Returns the lines of the caption, or no lines if the figure has no caption.  The caption consists of comments from
+ * the scenario file, followed by `key`.  `room` is the maximum width of a line, and `size` is the font size. */
+static char **caption_lines(Samples *samples, const PlotAsk *ask, const char *key, double room, double size)
 {
     g_autoptr(GStrvBuilder) lines = g_strv_builder_new();
     if (!ask->caption) return g_strv_builder_end(lines);
@@ -48,7 +50,7 @@ char **plot_caption(Samples *samples, const PlotAsk *ask, const char *key, doubl
 double plot_caption_draw(Canvas *canvas, Samples *samples, const PlotAsk *ask, const char *key, double width,
                          double top)
 {
-    g_auto(GStrv) lines = plot_caption(samples, ask, key, width - 4, SMALL);
+    g_auto(GStrv) lines = caption_lines(samples, ask, key, width - 4, SMALL);
     if (!*lines) return top;
     double y = top + 6;
     CanvasFont font = { .size = SMALL, .colour = "#59626d" };
@@ -64,11 +66,10 @@ static char **formats_of(const PlotOrder *order, const PlotAsk *ask, GError **er
     static const char *const images[] = { "svg", "pdf", "png", "tex", NULL }, *const films[] = { "gif", NULL };
     const char *const *known = order->animate ? films : images;
     g_auto(GStrv) formats = parse_list(order->format ? order->format : ask->format ? ask->format : known[0]);
-    for (guint i = 0; formats[i]; i++) {
-        if (g_strv_contains(known, formats[i])) continue;
-        return error_set(error, SIM_ERROR_UNKNOWN, "unknown format '%s'; use %s", formats[i],
-                         order->animate ? "gif" : "svg, pdf, png or tex"), NULL;
-    }
+    for (guint i = 0; formats[i]; i++)
+        if (!g_strv_contains(known, formats[i]))
+            return error_set(error, SIM_ERROR_UNKNOWN, "unknown format '%s'; use %s", formats[i],
+                             order->animate ? "gif" : "svg, pdf, png or tex"), NULL;
     return g_steal_pointer(&formats);
 }
 
@@ -96,7 +97,7 @@ static PlotSheet *sheet_for(const char *format, Samples *samples, PlotAsk *ask, 
     if (sheet->svg) return g_steal_pointer(&sheet);     /* this drawing already contains title and caption */
     double room = sheet->columns == 2 ? 172 : 82;       /* width of the text, mm */
     g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", room, 2.822, false);
-    g_auto(GStrv) caption = plot_caption(samples, ask, sheet->key->str, room, 2.469);
+    g_auto(GStrv) caption = caption_lines(samples, ask, sheet->key->str, room, 2.469);
     for (guint i = 0; title[i]; i++) plot_sheet_text(sheet, "title", title[i]);
     for (guint i = 0; caption[i]; i++) plot_sheet_text(sheet, "caption", caption[i]);
     return g_steal_pointer(&sheet);
@@ -110,8 +111,8 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     if (order->columns) ask->columns = order->columns;
     for (guint i = 0; formats[i]; i++) {
         g_autoptr(PlotSheet) sheet = sheet_for(formats[i], samples, ask, error);
-        PlotPlace place = { directory, order->style };
-        if (!sheet || !plot_gnuplot_draw(sheet, &place, ask->name, formats[i], drawn, error)) return false;
+        if (!sheet || !plot_gnuplot_draw(sheet, directory, order->style, ask->name, formats[i], drawn, error))
+            return false;
     }
     return true;
 }
@@ -125,15 +126,12 @@ bool plot_results(const PlotOrder *order, GPtrArray *drawn, GError **error)
     if (!samples->variants->len)
         return error_set(error, SIM_ERROR_RESULT, "%s: contains no finished run; start 'banyan run' first",
                          sqlite3_db_filename(samples->db, "main"));
-    /* Draw the film if the user asked for it.  Otherwise draw each [plot] of the scenario, or the default figures if
-     * there is none. */
-    g_autoptr(GPtrArray) requests = order->animate ? g_ptr_array_new_with_free_func(g_free)
-                                                   : plot_choice_asked(samples);
+    g_autoptr(GPtrArray) requests = g_ptr_array_new_with_free_func(g_free);
     if (order->animate) plot_choice_add(requests, "film", plot_film, "", "");
-    g_autoptr(GPtrArray) chosen = requests->len || samples->error ? NULL : plot_choice_default(samples);
+    else plot_choice_asked(requests, samples);
+    if (!requests->len && !samples->error) plot_choice_default(requests, samples);
     if (samples->error) return g_propagate_error(error, g_steal_pointer(&samples->error)), false;
-    const GPtrArray *all = chosen ? chosen : requests;
-    for (guint i = 0; i < all->len; i++)
-        if (!draw(order, samples, all->pdata[i], drawn, error)) return false;
+    for (guint i = 0; i < requests->len; i++)
+        if (!draw(order, samples, requests->pdata[i], drawn, error)) return false;
     return true;
 }

@@ -43,14 +43,6 @@ bool plot_has(char **names, const char *name)
     return g_strv_contains((const char *const *)names, name);
 }
 
-/* The NAME in the section title "plot NAME". */
-static const char *plot_name(const char *section)
-{
-    section += strlen("plot");
-    while (g_ascii_isspace(*section)) section++;
-    return section;
-}
-
 /* Returns the value of a key of a section, or `fallback` if the key is not set. */
 static const char *value_of(const Samples *samples, const char *section, const char *key, const char *fallback)
 {
@@ -79,8 +71,7 @@ static const char *const forms[] = { [PLOT_CDF] = "cdf", [PLOT_CCDF] = "ccdf", [
 static bool is_grid(Samples *samples, const char *x)
 {
     g_auto(GStrv) keys = parse_list(x);
-    return g_strv_length(keys) == 2 && sweep_find(samples, keys[0]) >= 0 &&
-           sweep_find(samples, keys[1]) >= 0;
+    return g_strv_length(keys) == 2 && sweep_find(samples, keys[0]) >= 0 && sweep_find(samples, keys[1]) >= 0;
 }
 
 static char **possible(const Samples *samples, char **names)
@@ -144,27 +135,26 @@ static bool read_chart_keys(PlotAsk *ask, Samples *samples, const char *section)
            (!until || parse_duration(until, &ask->until, &samples->error));
 }
 
-static bool add_asked(GPtrArray *requests, Samples *samples, const char *section)
+static void add_asked(GPtrArray *requests, Samples *samples, const char *section)
 {
     const char *x = value_of(samples, section, "x", samples->keys->len ? sweep_key(samples, 0)->key : "variant");
     const char *y = value_of(samples, section, "y", "delivery_ratio"), *title = value_of(samples, section, "title", "");
-    PlotAsk *ask = plot_choice_add(requests, plot_name(section), NULL, y, x);
-    if (!choose_maker(ask, samples, section)) return false;
+    g_autofree char *name = g_strchug(g_strdup(section + strlen("plot")));
+    PlotAsk *ask = plot_choice_add(requests, name, NULL, y, x);
+    if (!choose_maker(ask, samples, section)) return;
     g_autofree char *about = comment_above(samples->text, section);
     ask->format = value_of(samples, section, "format", NULL);
     ask->at = value_of(samples, section, "at", NULL);
     ask->about = g_intern_string(about);
     if (strcmp(title, "yes") == 0) ask->title = value_of(samples, "scenario", "title", "");
     else if (strcmp(title, "no") != 0) ask->title = title;
-    return ask->make != plot_sequence || read_chart_keys(ask, samples, section);
+    if (ask->make == plot_sequence) read_chart_keys(ask, samples, section);
 }
 
-GPtrArray *plot_choice_asked(Samples *samples)
+void plot_choice_asked(GPtrArray *requests, Samples *samples)
 {
-    GPtrArray *requests = g_ptr_array_new_with_free_func(g_free);
     g_auto(GStrv) sections = g_key_file_get_groups(samples->scenario, NULL);
     for (guint i = 0; sections[i] && !samples->error; i++)
         if (g_str_has_prefix(sections[i], "plot ") || strcmp(sections[i], "plot") == 0)
             add_asked(requests, samples, sections[i]);
-    return requests;
 }

@@ -119,21 +119,19 @@ static void add_sections(GPtrArray *requests, char **names)
     }
 }
 
-GPtrArray *plot_choice_default(Samples *samples)
+void plot_choice_default(GPtrArray *requests, Samples *samples)
 {
     g_auto(GStrv) names = plot_names(samples, "metric"), histograms = plot_names(samples, "histogram");
     g_auto(GStrv) series = plot_names(samples, "series");
     g_autoptr(GPtrArray) chosen = main_metrics(names, samples);
-    GPtrArray *requests = g_ptr_array_new_with_free_func(g_free);
     add_sequences(requests, samples);
     add_metrics(requests, samples, chosen);
     if (choice_of_models(samples)) {
         if (!requests->len) add_sections(requests, names);
-        return requests;
+        return;
     }
     if (plot_has(series, "delivery_ratio") && changes_in_time(samples, "delivery_ratio"))
         plot_choice_add(requests, "time", plot_time, "delivery_ratio", "time");
     if (plot_has(histograms, "latency")) plot_choice_add(requests, "spread", plot_distribution, "", "latency");
     if (has_overlay(samples)) plot_choice_add(requests, "overlay", plot_overlay, "state", "overlay");
-    return requests;
 }

@@ -140,9 +140,8 @@ static double round_end(double most)
 static void set_axes(PlotSheet *sheet, const PlotAsk *ask, const PlotScale *scale, double start, double end,
                      double extreme, const char *where)
 {
-    const char *xlabel = scale->title;
     g_autofree char *ylabel = g_strdup_printf("%s%s%s", share_words(ask), *where ? ", " : "", where);
-    plot_sheet_text(sheet, "xlabel", xlabel);
+    plot_sheet_text(sheet, "xlabel", scale->title);
     plot_sheet_text(sheet, "ylabel", ylabel);
     if (start > 0) plot_sheet_axis(sheet, 'x', start, end, 0);
     else plot_sheet_x(sheet, 0, end, false);
@@ -163,11 +162,8 @@ static void set_axes(PlotSheet *sheet, const PlotAsk *ask, const PlotScale *scal
 static double end_of(const GPtrArray *histograms, const PlotAsk *ask)
 {
     double end = 0;
-    for (guint i = 0; i < histograms->len; i++) {
-        const PlotHistogram *histogram = histograms->pdata[i];
-        double last = plot_histogram_quantile(histogram, ask->form == PLOT_CCDF ? 1 : TAIL);
-        end = fmax(end, isnan(last) ? 0 : last);
-    }
+    for (guint i = 0; i < histograms->len; i++)
+        end = fmax(end, plot_histogram_quantile(histograms->pdata[i], ask->form == PLOT_CCDF ? 1 : TAIL));
     return end;
 }
 

@@ -3,7 +3,6 @@
 
 #include "report/figure/plot_figure.h"
 #include "report/figure/plot_picture.h"
-#include "report/figure/plot_setting.h"
 
 enum { MOST_LINKS = 8000 };
 

@@ -116,14 +116,14 @@ static bool make_directories(const char *directory, const char *data, GError **e
     return error_set(error, SIM_ERROR_FILE, "%s is a symbolic link; remove it, or use -o DIR", data);
 }
 
-bool plot_gnuplot_draw(const PlotSheet *sheet, const PlotPlace *place, const char *name, const char *format,
-                       GPtrArray *drawn, GError **error)
+bool plot_gnuplot_draw(const PlotSheet *sheet, const char *directory, const char *style, const char *name,
+                       const char *format, GPtrArray *drawn, GError **error)
 {
-    g_autofree char *data = g_build_filename(place->directory, "data", NULL);
+    g_autofree char *data = g_build_filename(directory, "data", NULL);
     g_autofree char *image = g_strdup_printf("%s%s.%s", name, strcmp(format, "tex") == 0 ? "-tex" : "", format);
-    if (!make_directories(place->directory, data, error) || !save_input(sheet, place->style, data, name, error) ||
-        !draw(sheet, place->style, image, place->directory, image, error)) return false;
-    g_ptr_array_add(drawn, g_build_filename(place->directory, image, NULL));
+    if (!make_directories(directory, data, error) || !save_input(sheet, style, data, name, error) ||
+        !draw(sheet, style, image, directory, image, error)) return false;
+    g_ptr_array_add(drawn, g_build_filename(directory, image, NULL));
     return true;
 }
 

@@ -19,17 +19,12 @@ const char *plot_script_text(const char *name);
 /* True if gnuplot is installed.  Otherwise returns false and sets *error, which explains how to install it. */
 bool plot_gnuplot_ready(GError **error);
 
-typedef struct {
-    const char *directory;      /* directory for the images; created if it does not exist */
-    const char *style;          /* a file to use in place of plots/style.gp; NULL: the built-in style */
-} PlotPlace;
-
-/* Draws an image in `format` ("svg", "pdf", "png", "tex") and adds its path to `drawn` (an array of char *).  "tex"
- * makes two files: NAME-tex.tex, and NAME-tex.pdf, which the first one includes.  The input files of gnuplot are kept
- * in the subdirectory data/.  On failure, returns false and sets *error: SIM_ERROR_MACHINE if gnuplot is missing or
- * fails, SIM_ERROR_FILE if a file cannot be written. */
-bool plot_gnuplot_draw(const PlotSheet *sheet, const PlotPlace *place, const char *name, const char *format,
-                       GPtrArray *drawn, GError **error);
+/* Draws an image in `directory`, which is created if necessary, and adds its path to `drawn` (an array of char *).
+ * `style` is a file that replaces plots/style.gp, or NULL. `format` is "svg", "pdf", "png" or "tex"; "tex" makes two
+ * files: NAME-tex.tex and NAME-tex.pdf.  The input files of gnuplot are kept in the subdirectory data/. On failure,
+ * returns false and sets *error (SIM_ERROR_MACHINE if gnuplot is missing or fails, else SIM_ERROR_FILE). */
+bool plot_gnuplot_draw(const PlotSheet *sheet, const char *directory, const char *style, const char *name,
+                       const char *format, GPtrArray *drawn, GError **error);
 
 /* Draws the image `file`; its extension determines the format.  Keeps no input files of gnuplot. */
 bool plot_gnuplot_save(const PlotSheet *sheet, const char *file, GError **error);

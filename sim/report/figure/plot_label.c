@@ -22,13 +22,6 @@ PlotScale plot_scale(const char *name, double most)
     return (PlotScale){ g_intern_string(title), scale, strcmp(scale.unit, "%") == 0 };
 }
 
-PlotScale plot_scale_of(const Samples *samples, guint metric)
-{
-    double least, most;
-    samples_extremes(samples, metric, &least, &most);
-    return plot_scale(samples_metric(samples, metric), fmax(fabs(least), fabs(most)));
-}
-
 void plot_explain(PlotSheet *sheet, const char *metric, const char *mean, const char *interval, guint runs)
 {
     const MetricName *known = metric ? measure_find(metric) : NULL;
@@ -63,14 +56,4 @@ void plot_scale_axis(PlotSheet *sheet, char axis, const PlotScale *scale, double
     }
     if (axis == 'x') plot_sheet_x(sheet, low, high, !is_share && scale->scale.whole);
     else plot_sheet_axis(sheet, axis, low, high, step);
-}
-
-char *plot_scale_estimate(const PlotScale *scale, const Estimate *mean, bool is_difference)
-{
-    if (is_difference && mean->count > 1 && mean->low <= 0 && mean->high >= 0 && mean->high > mean->low)
-        return g_strdup("not significant");
-    g_autofree char *half = NULL, *number = measure_estimate(mean, scale->scale, &half);
-    const char *digits = *number == '-' ? number + 1 : number;
-    const char *sign = *number == '-' ? "−" : is_difference && mean->value > 0 ? "+" : "";
-    return g_strdup_printf("%s%s%s%s", sign, digits, *half ? " " : "", half);
 }

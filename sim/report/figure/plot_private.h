@@ -13,21 +13,17 @@ bool plot_has(char **names, const char *name);          /* True if `names` conta
 /* Adds a figure to `requests`, an array of PlotAsk *.  Turns `name` into a valid file name. */
 PlotAsk *plot_choice_add(GPtrArray *requests, const char *name, PlotMaker *make, const char *y, const char *x);
 
-/* Returns a figure for each [plot] section of the scenario, in the order of the file.  Sets samples->error
+/* Adds a figure for each [plot] section of the scenario, in the order of the file.  Sets samples->error
  * (SIM_ERROR_UNKNOWN) if a section names something that the results do not have. */
-GPtrArray *plot_choice_asked(Samples *samples);
+void plot_choice_asked(GPtrArray *requests, Samples *samples);
 
-/* Returns the default figures, which depend on what the scenario varies; the most important figure is first. */
-GPtrArray *plot_choice_default(Samples *samples);
+/* Adds the default figures, which depend on what the scenario varies; the most important figure is first. */
+void plot_choice_default(GPtrArray *requests, Samples *samples);
 
-/* ---- the caption, which explains a figure to readers who know nothing else about the experiment ---- */
+/* ---- the caption ---- */
 
-/* Returns the lines of the caption, or no lines if the figure has no caption.  The caption consists of comments from
- * the scenario file, followed by `key`, a text that explains how to read the figure.  `room` is the maximum width of a
- * line, and `size` is the font size.  Free with g_strfreev(). */
-char **plot_caption(Samples *samples, const PlotAsk *ask, const char *key, double room, double size);
-
-/* Draws the caption below a drawing that is `top` px high.  Returns the height of the drawing with its caption, px. */
+/* Draws the caption below a drawing that is `top` px high.  `key` is the end of the caption; it explains how to read
+ * the figure.  Returns the height of the drawing with its caption, px. */
 double plot_caption_draw(Canvas *canvas, Samples *samples, const PlotAsk *ask, const char *key, double width,
                          double top);
 
@@ -43,9 +39,6 @@ typedef struct {
  * stored value: long times are shown in seconds, many bytes in MB. */
 PlotScale plot_scale(const char *name, double most);
 
-/* Calls plot_scale() with the name and the greatest mean of a metric. */
-PlotScale plot_scale_of(const Samples *samples, guint metric);
-
 /* Adds an explanation of the figure to its caption: what `metric` means (unless it is NULL), and what the marks show.
  * `mean` is the name of the mark that shows a mean, such as "Line".  `interval` is the name of the mark that shows a
  * confidence interval, such as "band"; NULL: the figure has no such mark. */
@@ -54,9 +47,6 @@ void plot_explain(PlotSheet *sheet, const char *metric, const char *mean, const 
 /* Sets the ends and ticks of the axis 'x' or 'y' so that it shows the values from `least` to `most`, in the unit of the
  * axis.  The axis is logarithmic if `may_be_log` is true and the values differ by more than a factor of 20. */
 void plot_scale_axis(PlotSheet *sheet, char axis, const PlotScale *scale, double least, double most, bool may_be_log);
-
-/* Formats a mean as "45 ± 6", and a difference whose interval contains zero as "not significant".  Free it. */
-char *plot_scale_estimate(const PlotScale *scale, const Estimate *mean, bool is_difference);
 
 /* ---- curves of a metric with confidence bands; if they would hide each other, each has its own panel ---- */
 

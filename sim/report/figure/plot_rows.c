@@ -19,8 +19,7 @@ typedef struct {
 
 typedef struct {
     PlotSheet *sheet;
-    guint rows;                 /* number of all rows of the figure */
-    guint next;                 /* number of rows added so far */
+    guint y;                    /* position of the next row; the bottom row has the position 1 */
     bool interval;              /* true if at least one row has an interval */
     double least, most;         /* range that contains all values and intervals */
 } Rows;
@@ -29,12 +28,12 @@ static Rows rows_new(guint rows, unsigned columns)
 {
     PlotSheet *sheet = plot_sheet_new("rows.gp", columns, "row\ty\tvalue\tlow\thigh\tinner low\tinner high");
     plot_sheet_number(sheet, "height", 21 + (rows > SPACIOUS_ROWS ? 5 : 7) * rows);      /* height in mm */
-    return (Rows){ .sheet = sheet, .rows = rows, .least = NAN, .most = NAN };
+    return (Rows){ .sheet = sheet, .y = rows, .least = NAN, .most = NAN };
 }
 
 static void add_row(Rows *rows, const Row *row, const char *words)
 {
-    double y = rows->rows - rows->next++;
+    double y = rows->y--;
     plot_sheet_block(rows->sheet);
     plot_sheet_row(rows->sheet, "snnnnnn", row->name, y, row->value, row->low, row->high, row->inner_low,
                    row->inner_high);
@@ -48,13 +47,31 @@ static void add_row(Rows *rows, const Row *row, const char *words)
 
 /* ---- means ---- */
 
+static PlotScale scale_of(const Samples *samples, guint metric)
+{
+    double least, most;
+    samples_extremes(samples, metric, &least, &most);
+    return plot_scale(samples_metric(samples, metric), fmax(fabs(least), fabs(most)));
+}
+
+/* Formats a mean as "45 ± 6", and a difference whose interval contains zero as "not significant".  Free it. */
+static char *estimate_text(const PlotScale *scale, const Estimate *mean, bool is_difference)
+{
+    if (is_difference && mean->count > 1 && mean->low <= 0 && mean->high >= 0 && mean->high > mean->low)
+        return g_strdup("not significant");
+    g_autofree char *half = NULL, *number = measure_estimate(mean, scale->scale, &half);
+    const char *digits = *number == '-' ? number + 1 : number;
+    const char *sign = *number == '-' ? "−" : is_difference && mean->value > 0 ? "+" : "";
+    return g_strdup_printf("%s%s%s%s", sign, digits, *half ? " " : "", half);
+}
+
 /* Adds a row with the mean of a metric.  Its confidence interval is not drawn below 0, because no metric is negative.
  * An interval of length 0 is not drawn at all. */
 static void add_mean(Rows *rows, const PlotScale *scale, const char *name, guint variant, const Estimate *mean)
 {
     double f = scale->scale.factor, low = mean->low < 0 && mean->value >= 0 ? 0 : mean->low * f, high = mean->high * f;
     if (low == high) low = high = NAN;
-    g_autofree char *words = plot_scale_estimate(scale, mean, false);
+    g_autofree char *words = estimate_text(scale, mean, false);
     add_row(rows, &(Row){ name, variant, mean->value * f, low, high, NAN, NAN, false }, words);
 }
 
@@ -82,7 +99,7 @@ PlotSheet *plot_variants(Samples *samples, const PlotAsk *ask)
     int metric = plot_metric(samples, ask->y);
     g_autoptr(GArray) slices = metric < 0 ? NULL : plot_slices(samples, ask->at, NULL, MOST_VARIANTS, &where);
     if (!slices) return NULL;
-    PlotScale scale = plot_scale_of(samples, (guint)metric);
+    PlotScale scale = scale_of(samples, (guint)metric);
     Rows rows = rows_new(slices->len, ask->columns);
     for (guint i = 0; i < slices->len; i++) {
         const PlotSlice *slice = &g_array_index(slices, PlotSlice, i);
@@ -168,13 +185,11 @@ static void set_sides(PlotSheet *sheet, const Samples *samples, const char *name
 static void set_difference_labels(PlotSheet *sheet, Samples *samples, const PlotScale *scale, guint first,
                                   guint points)
 {
-    const char *base = samples_variant(samples, 0);
-    const char *unit = scale->scale.unit, *title = scale->title;
+    const char *base = samples_variant(samples, 0), *unit = scale->scale.unit;
     g_autofree char *marks = *unit ? g_strdup_printf("difference (%s)", unit) : g_strdup("difference");
     bool two = samples->variants->len == 2;
-    g_autofree char *what = two ? g_strdup_printf("%s minus %s", samples_variant(samples, 1), base)
-                                : g_strdup_printf("difference to %s", base);
-    g_autofree char *xlabel = g_strdup_printf("%s, %s", what, title);
+    g_autofree char *xlabel = two ? g_strdup_printf("%s minus %s, %s", samples_variant(samples, 1), base, scale->title)
+                                  : g_strdup_printf("difference to %s, %s", base, scale->title);
     plot_sheet_text(sheet, "xlabel", xlabel);
     plot_sheet_text(sheet, "marks", marks);
     g_autofree char *setting = sweep_label(samples, first, G_MAXUINT, G_MAXUINT);
@@ -193,12 +208,12 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     if (found < 0) return NULL;
     guint first = (guint)found;
     if (!all) points = 1;
-    PlotScale scale = plot_scale_of(samples, (guint)metric);
+    PlotScale scale = scale_of(samples, (guint)metric);
     Rows rows = rows_new(points * others, ask->columns);
     for (guint v = 1; v <= others; v++)
         for (guint p = first; p < first + points; p++) {
             Estimate mean = samples_difference(samples, v, 0, p, (guint)metric).difference;
-            g_autofree char *name = row_name(samples, v, p, points), *words = plot_scale_estimate(&scale, &mean, true);
+            g_autofree char *name = row_name(samples, v, p, points), *words = estimate_text(&scale, &mean, true);
             double f = scale.scale.factor;
             Row row = { name, v, mean.value * f, mean.low * f, mean.high * f, NAN, NAN,
                         mean.low <= 0 && mean.high >= 0 };
@@ -249,7 +264,7 @@ PlotSheet *plot_tradeoff(Samples *samples, const PlotAsk *ask)
     const char *const names[] = { ask->x, ask->y };
     int x = plot_metric(samples, ask->x), y = plot_metric(samples, ask->y);
     if (x < 0 || y < 0) return NULL;
-    PlotScale scales[] = { plot_scale_of(samples, (guint)x), plot_scale_of(samples, (guint)y) };
+    PlotScale scales[] = { scale_of(samples, (guint)x), scale_of(samples, (guint)y) };
     double least[] = { NAN, NAN }, most[] = { NAN, NAN };
     PlotSheet *sheet = plot_sheet_new("tradeoff.gp", ask->columns, "variant\tx\ty");
     for (guint v = 0; v < MIN(samples->variants->len, MOST_VARIANTS); v++) {

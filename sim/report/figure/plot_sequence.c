@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Draws a message-sequence chart: lifelines next to each other, time downwards, messages as arrows. */
 #include <math.h>
-#include <string.h>
 
-#include "core/error.h"
 #include "report/figure/font.h"
 #include "report/figure/plot_private.h"
 #include "report/sequence/chart_place.h"
@@ -63,15 +61,12 @@ static void add_times(Canvas *canvas, const ChartPlan *plan, const Clock *clock)
     g_autofree char *shown = NULL;
     CanvasFont font = { .size = CHART_SMALL, .colour = soft, .anchor = CANVAS_RIGHT };
     for (guint i = 0; i < plan->stops->len; i++) {
-        char *text = time_text(clock, g_array_index(plan->stops, SimTime, i));
-        if (plan->y[i] - before < CHART_LEAD || g_strcmp0(text, shown) == 0) {
-            g_free(text);
-            continue;
-        }
+        g_autofree char *text = time_text(clock, g_array_index(plan->stops, SimTime, i));
+        if (plan->y[i] - before < CHART_LEAD || g_strcmp0(text, shown) == 0) continue;
         canvas_text(canvas, plan->gutter - 8, plan->y[i] + 3.3, &font, text);
         before = plan->y[i];
         g_free(shown);
-        shown = text;
+        shown = g_steal_pointer(&text);
     }
 }
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/figure/plot_setting.h"
 
-#include <math.h>
 #include <string.h>
 
 #include "scenario/metrics.h"
