@@ -17,7 +17,7 @@ typedef enum { MAPPING_SAMPLE, MAPPING_IN_ORDER } Mapping;
 typedef struct {
     Distribution session, downtime;
     int begin, spare, format, mapping;
-    double graceful;            /* share of graceful departures */
+    double graceful;
     SimTime at, until;
     Nodes nodes;
     char *path;
@@ -130,7 +130,6 @@ static void depart(Churn *churn, Random *random, NodeId node, SimTime at, SimTim
     (graceful ? failure_node_leave : failure_node_down)(churn->scope, node, at, until);
 }
 
-/* Plans all sessions and downtimes of a node. */
 static void node_plan(Churn *churn, NodeId node)
 {
     const Config *config = churn->config;

@@ -33,8 +33,8 @@ static void check(void *data, const Keys *keys)
     if (!*list) keys_fault(keys, "links", "the list is empty; write links, for example 0-5, 3-4");
 }
 
-/* Decides which links fail.  With the key `probability`, each link fails independently.  With the key `fraction`, the
- * number of failed links is always the same, and the links are random (selection sampling). */
+/* With the key `probability`, each link fails independently.  With the key `fraction`, an exact number of random links
+ * fails: `wanted` of the `left` links that were not considered yet (selection sampling). */
 typedef struct { const Config *config; FailureScope *scope; uint64_t left, wanted, taken; } Picker;
 
 static void consider(Picker *picker, NodeId a, NodeId b)

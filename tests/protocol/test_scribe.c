@@ -123,7 +123,8 @@ static void it_needs_an_overlay_that_routes_by_key(void)
                               "[protocol]\nkind = scribe\n", -1, NULL);
     g_assert_null(plan_read(path, NULL, &error));
     g_assert_nonnull(strstr(error->message,
-                            ":9: [protocol] kind: 'scribe' needs an overlay that routes by key, but 'ring' is not one"));
+                            ":9: [protocol] kind: 'scribe' needs an overlay that routes by key, "
+                            "but 'ring' is not one"));
     unlink(path);
 }
 

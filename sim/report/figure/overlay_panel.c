@@ -158,28 +158,27 @@ static void add_discs(const OverlayPanel *panel, PictureState state, const Canva
             canvas_disc(panel->canvas, panel->x[i], panel->y[i], radius);
 }
 
-/* Marks the neighbors of the nodes that received the publication.  If a marked node is down, the
- * publication stopped there. */
-static bool *met_of(const Picture *picture)
+/* Returns one value per node: true if the node is a neighbor of a node that has the publication. */
+static bool *neighbors_of_reached(const Picture *picture)
 {
-    bool *met = g_new0(bool, picture->nodes);
+    bool *is_neighbor = g_new0(bool, picture->nodes);
     for (guint i = 0; i < 2 * picture->links->len; i++) {
         const PictureLink *link = &g_array_index(picture->links, PictureLink, i / 2);
         NodeId to = i % 2 ? link->a : link->b, from = i % 2 ? link->b : link->a;
-        if (from == picture->source || picture->node[from].state == PICTURE_REACHED) met[to] = true;
+        if (from == picture->source || picture->node[from].state == PICTURE_REACHED) is_neighbor[to] = true;
     }
-    return met;
+    return is_neighbor;
 }
 
 static void add_crosses(const OverlayPanel *panel)
 {
     const Picture *picture = panel->picture;
-    g_autofree bool *met = met_of(picture);
+    g_autofree bool *is_neighbor = neighbors_of_reached(picture);
     for (int strong = 0; strong < 2; strong++) {
         double width = strong ? fmax(0.9, 0.75 * panel->dot) : fmax(0.6, 0.42 * panel->dot);
         canvas_layer(panel->canvas, &(CanvasLook){ .stroke = DOWN, .width = width, .opacity = strong ? 0 : 0.6 });
         for (guint i = 0; i < picture->nodes; i++)
-            if (picture->node[i].state == PICTURE_DOWN && met[i] == strong)
+            if (picture->node[i].state == PICTURE_DOWN && is_neighbor[i] == strong)
                 cross(panel->canvas, panel->x[i], panel->y[i], panel->dot * (strong ? 1.12 : 0.8));
     }
 }

@@ -8,7 +8,7 @@
 
 enum {
     MOST_NODES = 2000,          /* maximum number of nodes in a picture; more could not be distinguished */
-    MOST_PANELS = 6, MOST_SETTINGS = 2
+    MOST_PANELS = 6, MOST_POINTS = 2
 };
 
 typedef struct {
@@ -50,8 +50,6 @@ static void read_links(const Reader *reader)
     }
 }
 
-/* ---- which publication ---- */
-
 /* Selects a typical publication: the one that reached the median number of nodes.  If publications were made while a
  * node was down, a link was cut or the network was partitioned, selects only among these.  Ignores publications before
  * the end of the warm-up, because their deliveries were not recorded.  If the run recorded the deliveries of only one
@@ -87,8 +85,6 @@ static void choose_publication(Reader *reader, const Picture *like)
     }
 }
 
-/* ---- deliveries ---- */
-
 static void read_deliveries(Reader *reader)
 {
     Picture *picture = reader->picture;
@@ -103,8 +99,6 @@ static void read_deliveries(Reader *reader)
         (void)query_index(rows, 2, picture->nodes, &picture->node[node].sender);
     }
 }
-
-/* ---- failures ---- */
 
 static int by_ends(const void *x, const void *y)
 {
@@ -156,8 +150,6 @@ static void read_failures(const Reader *reader)
                       isnan(node->latency) ? PICTURE_CUT_OFF : PICTURE_REACHED;
     }
 }
-
-/* ---- members ---- */
 
 /* The value of a key of [workload NAME] in a run: from its sweep point, else from its variant, else from the scenario;
  * NULL if it is not set. */
@@ -212,7 +204,7 @@ Picture *plot_picture_read(Samples *samples, gint64 run, const Picture *like)
 GPtrArray *plot_pictures(Samples *samples, const char *at, GArray **slices, char **where)
 {
     g_autoptr(GPtrArray) pictures = g_ptr_array_new_with_free_func((GDestroyNotify)plot_picture_free);
-    *slices = plot_slices(samples, at, "node", samples->variants->len == 1 ? MOST_SETTINGS : MOST_PANELS, where);
+    *slices = plot_slices(samples, at, "node", samples->variants->len == 1 ? MOST_POINTS : MOST_PANELS, where);
     if (!*slices) return NULL;
     for (guint i = 0; i < (*slices)->len; ) {
         const PlotSlice *slice = &g_array_index(*slices, PlotSlice, i);

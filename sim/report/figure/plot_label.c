@@ -30,8 +30,6 @@ void plot_explain(PlotSheet *sheet, const char *metric, const char *mean, const 
                                      interval ? interval : "", interval ? ": 95\u00a0% confidence interval" : "");
 }
 
-/* ---- axes ---- */
-
 /* The distance between ticks: 1, 2 or 5 times a power of ten, so that about `steps` of them cover `range`. */
 static double step_of(double range, double steps)
 {

@@ -8,7 +8,7 @@
 
 /* ---- which figures to draw ---- */
 
-bool plot_has(char **names, const char *name);          /* True if `names` contains the name. */
+bool plot_has(char **names, const char *name);
 
 /* Adds a figure to `requests`, an array of PlotAsk *.  Turns `name` into a valid file name. */
 PlotAsk *plot_choice_add(GPtrArray *requests, const char *name, PlotMaker *make, const char *y, const char *x);
@@ -59,10 +59,7 @@ typedef struct {
 
 typedef struct { double x, value, low, high; } PlotCurvePoint;
 
-/* Makes an empty array of PlotCurve *. */
-GPtrArray *plot_curves_new(void);
-
-/* Adds an empty curve to `curves`. */
+GPtrArray *plot_curves_new(void);       /* an array of PlotCurve * */
 PlotCurve *plot_curves_add(GPtrArray *curves, const char *name, guint colour);
 
 /* Adds a point to a curve, unless `mean` has no value. */

@@ -152,7 +152,7 @@ static void add_cuts(Canvas *canvas, const ChartPlan *plan)
         }
 }
 
-/* ---- rows ---- */
+/* ---- messages and texts ---- */
 
 static void add_box(Canvas *canvas, const ChartPlan *plan, const ChartRow *row)
 {
@@ -206,8 +206,6 @@ static void add_rows(Canvas *canvas, const ChartPlan *plan)
         if (text->text) canvas_text(canvas, x, text->base, &text->font, text->text);
     }
 }
-
-/* ---- the figure ---- */
 
 /* Returns the part of the caption that explains the marks in this chart.  Free it. */
 static char *key_of(const ChartPlan *plan)

@@ -63,7 +63,7 @@ PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
     return sheet;
 }
 
-/* ---- two keys ---- */
+/* ---- heat maps ---- */
 
 /* The data of a heat map, which has one cell for each pair of values of the keys `x` and `y`.  If the sweep has
  * other keys too, the map shows only the sweep points at which the other keys have their first values. */
