@@ -23,11 +23,12 @@ static const Param broker_params[] = {
     { "store-latency", PARAM_DURATION, offsetof(BrokerConfig, settings.store_latency), "0 s", 0, 0x1p62,
       "time to write a persistent message to disk, before it is confirmed", NULL },
     { "heartbeat", PARAM_DURATION, offsetof(BrokerConfig, settings.heartbeat), "60 s", 0, 0x1p62,
-      "time without frames until client or broker closes the connection; 0 s: no limit", NULL },
+      "close a connection if nothing was received for this time; 0 s: never", NULL },
     { "ack-timeout", PARAM_DURATION, offsetof(BrokerConfig, settings.ack_timeout), "off", 1, 0x1p62,
-      "maximum time until a message is acknowledged, then the channel is closed; off: no limit", NULL },
+      "close the channel of a consumer that does not acknowledge a message within this time; off: no limit", NULL },
     { "recover-flag", PARAM_CHOICE, offsetof(BrokerConfig, settings.flag_all_after_crash), "exact", 0, 0,
-      "messages marked as redelivered after a crash: only those delivered before the crash (exact), or all",
+      "which messages get the flag 'redelivered' after a crash of the broker: only those that were delivered before "
+      "(exact), or all",
       "exact|all-after-crash" },
     MODEL_ROUTE(BrokerConfig, settings.stream.overlay),
     PARAM_END
@@ -73,14 +74,14 @@ static const Param queue_params[] = {
       "when the queue is full: drop the oldest message, reject the new one, or reject and dead-letter it",
       "drop-head|reject-publish|reject-publish-dlx" },
     { "dead-letter-exchange", PARAM_TEXT, offsetof(QueueConfig, dead_exchange), "", 0, 0,
-      "BROKER.EXCHANGE (or BROKER for the default exchange) for messages that are rejected, expire or do not fit in "
-      "the queue", NULL },
+      "exchange for rejected, expired and overflowing messages: BROKER.EXCHANGE, or BROKER for the default exchange",
+      NULL },
     { "dead-letter-routing-key", PARAM_TEXT, offsetof(QueueConfig, dead_key), "", 0, 0,
       "routing key of dead-lettered messages; default: their original key", NULL },
     { "max-priority", PARAM_COUNT, offsetof(QueueConfig, settings.max_priority), "0", 0, 255,
       "highest message priority; 0: the queue ignores priorities", NULL },
     { "single-active-consumer", PARAM_BOOL, offsetof(QueueConfig, settings.single_active), "no", 0, 0,
-      "deliver all messages to one consumer; the next takes over when that one leaves", NULL },
+      "deliver all messages to one consumer; if it leaves, the next consumer takes over", NULL },
     PARAM_END
 };
 
@@ -92,9 +93,11 @@ static const Param binding_params[] = {
     { "destination", PARAM_TEXT, offsetof(BindingConfig, destination), NULL, 0, 0,
       "BROKER.QUEUE, or BROKER.EXCHANGE if no queue has this name", NULL },
     { "key", PARAM_TEXT, offsetof(BindingConfig, key), "", 0, 0,
-      "routing key, or for a topic exchange a pattern: * is one word, # any number (write \"#\" in quotes)", NULL },
+      "routing key; a topic exchange allows patterns: * matches one word, # any number of words (write \"#\" in "
+      "quotes)", NULL },
     { "x-match", PARAM_CHOICE, offsetof(BindingConfig, match), "all", 0, 0,
-      "whether a message must have all of `headers` or only one; all and any ignore headers that start with x-",
+      "all: a message must match all `headers`; any: at least one; only all-with-x and any-with-x also compare headers "
+      "that start with x-",
       "all|any|all-with-x|any-with-x" },
     { "headers", PARAM_TEXT, offsetof(BindingConfig, headers), "", 0, 0,
       "headers to match, only for a headers exchange: KEY:VALUE, …", NULL },
@@ -216,7 +219,7 @@ static void *build_broker(const ModelSection *section, ModelScope *scope)
     AmqpSettings client = amqp_defaults;
     settings.ack_timeout = MAX(0, settings.ack_timeout);
     client.stream.overlay = settings.stream.overlay;
-    client.heartbeat = 0;                               /* 0: use the heartbeat interval of the broker */
+    client.heartbeat = 0;                               /* the client accepts the heartbeat interval of the broker */
     client.timeout = CLIENT_TIMEOUT_S * SIM_S;
     BuiltBroker *built = g_new0(BuiltBroker, 1);
     built->broker = broker_new(model_ipc(scope), config->node, section->name, &settings);
@@ -305,7 +308,7 @@ static const MetricName metrics[] = {
     { "amqp_given_up", "messages", "messages given up", BETTER_LOWER, 0,
       "publications that were unconfirmed when the connection closed and were not resent" },
     { "amqp_connections", "connections", "connections", BETTER_NEITHER, 0,
-      "connections that producers opened, including the first" },
+      "connections that producers opened, including reconnections" },
     { "amqp_depth_max", "messages", "longest queue", BETTER_LOWER, 5, "maximum number of messages in the queue" },
     METRIC_END
 };

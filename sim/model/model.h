@@ -10,8 +10,8 @@
 #include "core/metric_name.h"
 #include "ipc/host/outlet.h"
 
-typedef struct ModelScope ModelScope;       /* state during build() and report() of one run; owned by the world */
-typedef struct ModelCheck ModelCheck;       /* state during check() of one section; owned by the scenario */
+typedef struct ModelScope ModelScope;       /* passed to build() and report() of one section */
+typedef struct ModelCheck ModelCheck;       /* passed to check() of one section */
 
 typedef struct {
     const char *section;        /* keyword, such as "rpc-client" */
@@ -26,8 +26,8 @@ typedef struct {
     Variant variant;
     void (*check)(const ModelSection *section, ModelCheck *check);  /* (optional) checks references to other sections */
 
-    /* (optional) Checks the name of an object, if one section can create several objects, such as worker[0] to
-     * worker[3].  If this function is NULL, [failure NAME] can only refer to the name of a section. */
+    /* (optional) Checks that the object `name` exists.  Needed if one section creates several objects, such as
+     * worker[0] to worker[3].  Without this function, the target of a failure must be the name of a section. */
     bool (*refer)(ModelCheck *check, const char *key, const char *name);
     void *(*build)(const ModelSection *section, ModelScope *scope);
     void (*report)(void *built, ModelScope *scope);         /* (optional) stores the metrics at the end of a run */
@@ -40,8 +40,7 @@ typedef struct {
     Variant variant;                        /* name and summary of the model; params is NULL */
     const Variant *const *sections;         /* the kinds of sections that the model defines; ended by NULL */
     const MetricName *metrics;              /* metrics that report() stores; ended by METRIC_END */
-    const char *books;                      /* prefix of the metrics that count messages: "zmq" for zmq_published, …;
-                                             * NULL: no such metrics */
+    const char *books;                      /* prefix of the message counters, as in zmq_published; NULL: none */
 } Model;
 
 /* Parameter `route` of all sections that send packets.  `field` is an int: 0 is direct, 1 is overlay. */
@@ -51,10 +50,10 @@ typedef struct {
 
 /* ---- for check() ---- */
 
-/* The next three functions report an error at `key` and return false if [section NAME] does not exist. */
+/* Checks that a section with this keyword and name exists.  If not, reports an error at `key` and returns false. */
 bool model_refer(ModelCheck *check, const char *key, const char *section, const char *name);
 bool model_refer_any(ModelCheck *check, const char *key, const char *const *sections, const char *name);
-/* `names` is a list of processes, such as "a, worker[0..3]". */
+/* Like model_refer(), for a list of processes such as "a, worker[0..3]". */
 bool model_refer_processes(ModelCheck *check, const char *key, const char *names);
 
 const void *model_config(const ModelCheck *check, const char *section, const char *name);  /* NULL: no such section */
@@ -75,7 +74,7 @@ Random *model_random(ModelScope *scope);                /* random stream of this
 
 uint32_t model_serial(ModelScope *scope);               /* a number that is unique in this run: 0, 1, … */
 
-/* Returns `port` or, if this function has already returned it for this host, the next higher unused port. */
+/* Reserves and returns the lowest port of the host that is at least `port` and not reserved yet. */
 uint32_t model_port(ModelScope *scope, NodeId host, uint32_t port);
 
 /* Returns the result of build() for [section NAME], or NULL if it is missing or not built yet. */
@@ -111,14 +110,14 @@ void model_inlet(ModelScope *scope, const char *name, const Inlet *inlet);
 const Outlet *model_outlet_of(const ModelScope *scope, const char *name);           /* NULL: no such name */
 const Inlet *model_inlet_of(const ModelScope *scope, const char *name);
 
-/* Registers a function for failures.  When a failure of type `kind` happens to `target`, call(subject, value) runs.
- * `value` is "" if the failure has no value. */
+/* Registers how an object reacts to a failure: when a failure of type `kind` affects `target`, call(subject, value)
+ * runs.  `value` is "" if the failure has no value. */
 void model_control(ModelScope *scope, const char *kind, const char *target,
                    void (*call)(void *subject, const char *value), void *subject);
 
-/* Stores a metric of this section as METRIC[section], and adds it to METRIC, the sum over all sections. */
+/* Stores a metric of this section, for example as rpc_calls[NAME].  Also adds it to the total, here rpc_calls. */
 void model_value(ModelScope *scope, const char *metric, double value);
-/* Stores a ratio as METRIC[section].  METRIC is the sum of all numerators divided by the sum of all denominators. */
+/* Like model_value(), for a ratio.  The total is the sum of all numerators divided by the sum of all denominators. */
 void model_ratio(ModelScope *scope, const char *metric, double numerator, double denominator);
-/* Stores only METRIC[section], for values that cannot be added, such as quantiles. */
+/* Like model_value(), but without a total.  For values that cannot be added, such as quantiles. */
 void model_own(ModelScope *scope, const char *metric, double value);

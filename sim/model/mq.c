@@ -21,16 +21,17 @@ typedef struct { char *from, *to; MqChannelSettings settings; } MqChannelConfig;
 static const Param manager_params[] = {
     { "node", PARAM_COUNT, offsetof(MqManagerConfig, node), "0", 0, 0, "node of the queue manager", NULL },
     { "dead-letter-queue", PARAM_TEXT, offsetof(MqManagerConfig, settings.dead_letter_queue), "", 0, 0,
-      "NAME of the [mq-queue] for messages that its channels cannot deliver; default: the channel stops", NULL },
+      "queue of this manager for messages that a channel cannot deliver; default: none, the channel stops", NULL },
     { "default-xmitq", PARAM_TEXT, offsetof(MqManagerConfig, settings.default_xmitq), "", 0, 0,
-      "NAME of the transmission queue for messages to managers that have no transmission queue here", NULL },
+      "transmission queue that is used if the destination manager has no transmission queue of its own", NULL },
     { "npmclass", PARAM_CHOICE, offsetof(MqManagerConfig, settings.keeps_all), "normal", 0, 0,
-      "normal: nonpersistent messages are lost when the manager stops; high: only when it crashes", "normal|high" },
+      "when nonpersistent messages are lost; normal: at each stop or crash of the manager; high: only at a crash",
+      "normal|high" },
     { "heartbeat", PARAM_DURATION, offsetof(MqManagerConfig, settings.heartbeat), "10 s", 0, 1e18,
       "heartbeat interval of client connections; a connection fails after three intervals without an answer; 0 s: "
       "no heartbeats", NULL },
     { "store-latency", PARAM_DURATION, offsetof(MqManagerConfig, settings.store_latency), "0 s", 0, 0x1p62,
-      "time to write a persistent message to disk; delays puts and commits of programs, not the batches of channels",
+      "time to write a persistent message to disk; delays the puts and commits of processes, but not channels",
       NULL },
     MODEL_ROUTE(MqManagerConfig, settings.overlay),
     PARAM_END
@@ -45,22 +46,20 @@ static const Param queue_params[] = {
       "order of delivery: highest priority first, or oldest first",
       "priority|fifo" },
     { "trigger", PARAM_CHOICE, offsetof(MqQueueConfig, set.trigger_first), "none", 0, 0,
-      "first: when a message arrives in the empty transmission queue, start the channel of the queue if it is "
-      "inactive", "none|first" },
+      "first: a message that arrives in the empty transmission queue starts the inactive channel", "none|first" },
     { "channel", PARAM_TEXT, offsetof(MqQueueConfig, set.channel), "", 0, 0,
       "name of the [channel] to start; default: the channel that reads this queue", NULL },
     { "remote", PARAM_TEXT, offsetof(MqQueueConfig, remote), "", 0, 0,
-      "QUEUE@QMGR: this section only gives a local name to that queue of another manager; @QMGR: to the manager itself",
-      NULL },
+      "QUEUE@QMGR: this queue stands for a queue of another manager; @QMGR: it stands for that manager", NULL },
     { "alias", PARAM_TEXT, offsetof(MqQueueConfig, alias), "", 0, 0,
-      "NAME of a queue of the same manager: this section only gives another name to that queue", NULL },
+      "make this queue an alias of the given queue of the same manager", NULL },
     { "xmitq", PARAM_TEXT, offsetof(MqQueueConfig, xmitq), "", 0, 0,
-      "transmission queue for `remote`; default: the queue named like the remote manager; if there is none, "
-      "default-xmitq", NULL },
-    { "backout-threshold", PARAM_COUNT, offsetof(MqQueueConfig, threshold), "0", 0, 1e6,
-      "move a message to the backout queue after this number of backouts; 0: never", NULL },
-    { "backout-queue", PARAM_TEXT, offsetof(MqQueueConfig, backout), "", 0, 0, "NAME of a queue of the same manager",
+      "transmission queue for `remote`; default: the queue with the name of the remote manager, or else default-xmitq",
       NULL },
+    { "backout-threshold", PARAM_COUNT, offsetof(MqQueueConfig, threshold), "0", 0, 1e6,
+      "move a message to the backout queue after this number of backouts (rollbacks); 0: never", NULL },
+    { "backout-queue", PARAM_TEXT, offsetof(MqQueueConfig, backout), "", 0, 0,
+      "queue of the same manager for messages with too many backouts", NULL },
     PARAM_END
 };
 
@@ -68,7 +67,7 @@ static const Param channel_params[] = {
     { "from", PARAM_TEXT, offsetof(MqChannelConfig, from), NULL, 0, 0, "sending [qmgr]", NULL },
     { "to", PARAM_TEXT, offsetof(MqChannelConfig, to), NULL, 0, 0, "receiving [qmgr]", NULL },
     { "xmitq", PARAM_TEXT, offsetof(MqChannelConfig, settings.xmitq), NULL, 0, 0,
-      "NAME of the transmission queue that the channel reads", NULL },
+      "transmission queue that the channel reads", NULL },
     { "batchsz", PARAM_COUNT, offsetof(MqChannelConfig, settings.batch_size), "50", 1, 9999,
       "maximum number of messages per batch, which is committed as a whole", NULL },
     { "batchint", PARAM_DURATION, offsetof(MqChannelConfig, settings.batch_interval), "0 s", 0, 0x1p62,
@@ -88,13 +87,14 @@ static const Param channel_params[] = {
     { "mrrty", PARAM_COUNT, offsetof(MqChannelConfig, settings.message_retries), "10", 0, 999999999,
       "number of retries when a queue refuses a message; other messages wait meanwhile", NULL },
     { "mrtmr", PARAM_DURATION, offsetof(MqChannelConfig, settings.message_timer), "1 s", 0, 1e18,
-      "interval between the retries of `mrrty`", NULL },
+      "delay before the channel retries a message that a queue has refused", NULL },
     { "hbint", PARAM_DURATION, offsetof(MqChannelConfig, settings.heartbeat), "300 s", 0, 1e18,
       "heartbeat interval of an idle channel, and maximum time for an answer; 0 s: no heartbeats", NULL },
     { "discint", PARAM_DURATION, offsetof(MqChannelConfig, settings.disconnect), "6000 s", 0, 1e18,
       "time without messages after which the channel becomes inactive; 0 s: never", NULL },
     { "start", PARAM_CHOICE, offsetof(MqChannelConfig, settings.start), "auto", 0, 0,
-      "what starts the channel: the start of its manager, only channel-start, or the trigger of the transmission queue",
+      "auto: the channel starts with its manager; manual: at a channel-start event; triggered: when a message arrives "
+      "in its transmission queue",
           "auto|manual|triggered" },
     { "usedlq", PARAM_BOOL, offsetof(MqChannelConfig, settings.uses_dead_letters), "yes", 0, 0,
       "send undeliverable messages to the dead-letter queue", NULL },
@@ -155,8 +155,8 @@ static void check_manager(const ModelSection *section, ModelCheck *check)
     check_own(check, "default-xmitq", section->name, config->settings.default_xmitq, true);
 }
 
-/* Checks the key `remote`, which has the form QUEUE@QMGR.  QMGR must be the name of a [qmgr], or of an [mq-queue]
- * that is another name for a queue manager. */
+/* Checks the key `remote`, such as orders@hq.  The part after @ must name a [qmgr], or an [mq-queue] that stands for a
+ * manager. */
 static void check_remote(const MqQueueConfig *config, const char *manager, ModelCheck *check)
 {
     static const char *const either[] = { "qmgr", NULL };
@@ -297,13 +297,13 @@ static const MetricName metrics[] = {
     { "mq_resent", "messages", "messages resent", BETTER_LOWER, 6,
       "messages that the sender backed out and sent again" },
     { "mq_indoubt", "times", "batches in doubt", BETTER_LOWER, 6,
-      "times that the channel failed when the sender did not know whether the receiver had committed a batch" },
+      "channel failures after which the sender did not know whether the last batch was committed" },
     { "mq_attempts", "times", "connection attempts", BETTER_NEITHER, 0,
       "times that the sender tried to connect to the other end" },
     { "mq_retries", "times", "repeated connection attempts", BETTER_LOWER, 6,
       "times that the sender tried to connect again after a failure" },
     { "mq_sequence", "messages", "last committed sequence number", BETTER_NEITHER, 0,
-      "last sequence number that both ends committed, as known by the sender" },
+      "sequence number of the last message that the sender knows to be committed" },
     { "mq_running", "1", "channel running", BETTER_NEITHER, 0, "1 if the channel runs at the end, else 0" },
     METRIC_END
 };

@@ -20,8 +20,8 @@ static const Param params[] = {
       "number of processes; if more than 1, they are called NAME[0], NAME[1], …", NULL },
     { "start", PARAM_DURATION, offsetof(Config, start), "0 s", 0, 0, "start time", NULL },
     { "restart", PARAM_TEXT, offsetof(Config, restart), "", 0, 0,
-      "after(2 s) or after(exponential(2 s)): delay of the restart after a crash of the process or a restart of its "
-      "host; never: no restart; default: restart only together with the host", NULL },
+      "restart delay after a crash of the process or a restart of its host, such as after(2 s) or "
+      "after(exponential(2 s)); never: no restart; default: restart only when the host restarts", NULL },
     PARAM_END
 };
 
@@ -63,7 +63,7 @@ static void *build(const ModelSection *section, ModelScope *scope)
     Built *built = g_new0(Built, 1);
     built->programs = g_new0(Program *, config->count);
     built->count = places ? config->count : 0;
-    (void)repair_parse(config, &built->repair, NULL);                  /* no error, because the scenario was checked */
+    (void)repair_parse(config, &built->repair, NULL);                  /* cannot fail: the scenario was checked */
     for (uint32_t i = 0; i < built->count; i++) {
         g_autofree char *name = config->count == 1 ? g_strdup(section->name)
                                                    : g_strdup_printf("%s[%u]", section->name, i);

@@ -25,7 +25,7 @@ static const Param params[] = {
     { "store-latency", PARAM_DURATION, offsetof(Config, settings.store_latency), "0 s", 0, 0x1p62,
       "time to write a persistent message to disk; delays its put or commit", NULL },
     { "backout-threshold", PARAM_COUNT, offsetof(Config, threshold), "0", 0, 1e6,
-      "move a message to the backout queue after this number of backouts; 0: never", NULL },
+      "move a message to the backout queue after this number of backouts (rollbacks); 0: never", NULL },
     { "backout-queue", PARAM_TEXT, offsetof(Config, backout), "", 0, 0,
       "queue for messages with too many backouts: the name of a [queue NAME] section on the same node", NULL },
     MODEL_ROUTE(Config, route),
@@ -55,8 +55,8 @@ static void check(const ModelSection *section, ModelCheck *check)
         model_fault(check, "backout-queue", "a queue cannot be its own backout queue; use another queue");
 }
 
-/* Returns the queue store of this node and route; creates it at first use.  All queues with the same node and route
- * share one store, so that one transaction (unit of work) can change several of them. */
+/* Returns the store for the queue, and creates it at first use.  Queues with equal keys `node` and `route` share one
+ * store, so that one transaction can change several of them. */
 static QueueStore *store_of(const Config *config, ModelScope *scope)
 {
     enum { PORT = 1400 };

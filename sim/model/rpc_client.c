@@ -38,7 +38,7 @@ static const Param client_params[] = {
     { "priority", PARAM_COUNT, offsetof(RpcClientConfig, priority), "0", 0, 1000,
       "priority of the calls; the server executes higher values first if it uses priorities", NULL },
     { "start", PARAM_DURATION, offsetof(RpcClientConfig, start), "0 s", 0, 0x1p62,
-      "delay after the start of the process", NULL },
+      "delay between the start of the process and the start of the client", NULL },
     { "deadline", PARAM_DURATION, offsetof(RpcClientConfig, deadline), "off", 1, 0x1p62,
       "maximum time per call, including all attempts", NULL },
     { "retry-interval", PARAM_DURATION, offsetof(RpcClientConfig, policy.retry_interval), "1 s", 0, 0x1p62,
@@ -58,13 +58,13 @@ static const Param client_params[] = {
     { "wait-for-ready", PARAM_BOOL, offsetof(RpcClientConfig, policy.wait_for_ready), "no", 0, 0,
       "wait until the server is available, instead of failing at once; only if the server uses streams", NULL },
     { "checks-incarnation", PARAM_BOOL, offsetof(RpcClientConfig, policy.checks_incarnation), "no", 0, 0,
-      "datagram: after a restart, the server rejects calls from clients that connected before the restart", NULL },
+      "only with datagrams: a restarted server rejects the calls of clients that connected before its restart", NULL },
     { "request-size", PARAM_SIZE, offsetof(RpcClientConfig, request_size), "100 B", 0, 0x1p31,
       "size of each request", NULL },
     { "reply-size", PARAM_SIZE, offsetof(RpcClientConfig, reply_size), "0 B", 0, 0x1p31, "size of each reply", NULL },
     { "reissue", PARAM_CHOICE, offsetof(RpcClientConfig, reissue), "none", 0, 0,
-      "stream: after a crash and restart of the server, repeat the last call: never, always, only if it had succeeded "
-      "(if-acked), or only if it had not (if-not-acked)", "none|always|never|if-acked|if-not-acked" },
+      "only with streams: whether the client repeats its last call after a restart of the server; if-acked: only if "
+      "the call succeeded; if-not-acked: only if it failed", "none|always|never|if-acked|if-not-acked" },
     PARAM_END
 };
 
@@ -109,7 +109,7 @@ typedef struct {
     const RpcClientConfig *config;
     const char *name;
     GArray *targets;                    /* addresses of the servers; elements: Address */
-    /* The last of the [rpc NAME] sections that the key `rpc` names.  Its settings apply to all servers. */
+    /* The last section in the key `rpc`.  The client uses its transport and semantics for all servers. */
     const RpcServed *served;
     Client *clients;
     uint32_t count;
@@ -132,7 +132,7 @@ typedef struct {
     Client *client;
     SimTime began;
     uint32_t replies, failures, needed, asked;
-    uint32_t holders;                   /* number of results that have not arrived, plus 1 while call() runs */
+    uint32_t holders;                   /* reference count: 1 per missing result, and 1 while call() runs */
     RpcStatus status;
     bool over;
     WaitList waiting;
@@ -166,7 +166,7 @@ static void result_arrived(void *user, RpcStatus status, const IpcMessage *reply
     pending_drop(pending);
 }
 
-/* Creates a request.  The id of its message contains the size of the expected reply. */
+/* Creates a request.  The field `id` of its message tells the server which size the reply must have. */
 static RpcRequest request_of(const RpcClientConfig *config, SimTime now)
 {
     bool empty = !config->request_size && !config->reply_size;
@@ -178,7 +178,7 @@ static RpcRequest request_of(const RpcClientConfig *config, SimTime now)
     };
 }
 
-/* Calls the next server or all servers.  If `wait`, returns when client->status is known, otherwise at once. */
+/* Calls the next server, or all servers.  If `wait` is true, blocks until the result is in client->status. */
 static void call(Process *self, Client *client, bool wait)
 {
     RpcClients *all = client->all;
@@ -212,9 +212,8 @@ static void call(Process *self, Client *client, bool wait)
     if (waits) (void)process_wait(self, &pending->waiting, -1);
 }
 
-/* Waits until `due`, the time of the next call (-1: there is no next call).  After a failed call, waits at least 60 s.
- * If the server restarts during this time, stops waiting.  The key `reissue` decides whether the last call is then
- * repeated. */
+/* Waits for a restart of the server, and then repeats the last call if the key `reissue` requires it.  Gives up at the
+ * time `due` (-1: never), but not within 60 s after a failed call. */
 static void reissue(Process *self, Client *client, SimTime due)
 {
     enum { PATIENCE_S = 60 };

@@ -13,7 +13,7 @@ typedef struct {
 } RpcServerConfig;
 
 typedef struct RpcServed RpcServed;
-/* A process that runs a server.  `all` describes the server with all its processes. */
+/* One process of an [rpc] section; `all` is the section. */
 typedef struct { RpcServed *all; uint32_t port; } RpcPlace;
 
 struct RpcServed {

@@ -23,7 +23,7 @@ static const Param client_params[] = {
     { "server", PARAM_TEXT, offsetof(SocketClientConfig, server), "", 0, 0,
       "name of the [socket-server NAME]; if it has several processes, clients are assigned to them in turn", NULL },
     { "address", PARAM_TEXT, offsetof(SocketClientConfig, address), "", 0, 0,
-      "node and port, such as n3:80, instead of `server`; a server need not exist there", NULL },
+      "node and port to connect to, such as n3:80; replaces `server`, and may be an address without a server", NULL },
     { "connections", PARAM_COUNT, offsetof(SocketClientConfig, connections), "1", 0, 4e9,
       "number of connections per process, one after the other", NULL },
     { "arrivals", PARAM_DURATION_LAW, offsetof(SocketClientConfig, arrivals), "1 s", 0, 0,
@@ -43,14 +43,14 @@ static const Param client_params[] = {
     { "rto", PARAM_DURATION, offsetof(SocketClientConfig, rto), "1 s", 1, 1e15,
       "time before the first retransmission of a connection request; it doubles each time", NULL },
     { "start", PARAM_DURATION, offsetof(SocketClientConfig, start), "0 s", 0, 0x1p62,
-      "delay after the start of the process", NULL },
+      "delay between the start of the process and its first connection", NULL },
     SOCKET_KEYS(SocketClientConfig),
     PARAM_END
 };
 
 /* ---- checks ---- */
 
-/* Reads a list of sizes with optional factors, such as "100 B, 20 * 1 kB". */
+/* Reads the key `send`: a list of sizes, each with an optional count, such as "100 B, 20 * 1 kB". */
 static void sends_read(SocketClientConfig *config, const Keys *keys)
 {
     enum { MOST = 1000000 };
@@ -198,7 +198,7 @@ static bool exchange_one(Process *self, SocketClients *all, int fd, uint64_t siz
     if (!echo) return true;
     if (datagram) {
         int64_t got = socket_receive(self, fd, NULL, SOCKET_DATAGRAM_MAX, 0);
-        if (!succeeded(self, all, got)) return got == -IPC_EAGAIN;      /* the datagram or its echo may be lost */
+        if (!succeeded(self, all, got)) return got == -IPC_EAGAIN;      /* after a timeout, send the next datagram */
         all->datagrams_back++;
         all->received += (uint64_t)got;
     } else if (!receive_all(self, all, fd, size)) {

@@ -26,9 +26,9 @@ static const Param producer_params[] = {
     { "to", PARAM_TEXT, offsetof(ProducerConfig, to), NULL, 0, 0,
       "destination: name of a [zmq] or [queue], QUEUE@MANAGER, BROKER.EXCHANGE or BROKER", NULL },
     { "topics", PARAM_TEXT, offsetof(ProducerConfig, topics), "", 0, 0,
-      "random topic per message: NAME:WEIGHT, …, or zipf(COUNT, EXPONENT)", NULL },
+      "each message gets one of these topics at random: a list of NAME:WEIGHT, or zipf(COUNT, EXPONENT)", NULL },
     { "keys", PARAM_TEXT, offsetof(ProducerConfig, keys), "", 0, 0,
-      "random routing key per message; same form as topics", NULL },
+      "each message gets one of these routing keys at random; same form as `topics`", NULL },
     { "headers", PARAM_TEXT, offsetof(ProducerConfig, headers), "", 0, 0,
       "headers of each message: KEY:VALUE, …", NULL },
     { "arrivals", PARAM_DURATION_LAW, offsetof(ProducerConfig, arrivals), "1 s", 0, 0, "time between messages", NULL },
@@ -69,7 +69,8 @@ static const Param consumer_params[] = {
     { "forward", PARAM_TEXT, offsetof(ConsumerConfig, forward), "", 0, 0,
       "destination of each message after processing; same form as `to` of a producer", NULL },
     { "mode", PARAM_CHOICE, offsetof(ConsumerConfig, options.mode), "get", 0, 0,
-      "get: blocking call; poll(INTERVAL): ask repeatedly; notify: wait for a notification; push: the queue pushes",
+      "get: block until a message arrives; poll(INTERVAL): ask repeatedly; notify: wait for a notification; push: the "
+      "queue sends messages without a request",
       "get|poll(poll)|notify|push" },
     { "poll", PARAM_DURATION, offsetof(ConsumerConfig, options.poll), "100 ms", 1, 0x1p62,
       "interval between two requests, if mode is poll", NULL },
@@ -153,8 +154,8 @@ static void *outlet_wait(const Outlet *outlet, Process *self, const OutletOption
     return handle;
 }
 
-/* Sends the messages of a producer.  Each message has a planned time.  If a send blocks, the planned times of the
- * later messages do not change, so all overdue messages are sent at once afterwards. */
+/* Sends the messages of a producer at their planned times.  A blocked send does not change the plan: the messages that
+ * are late are sent immediately after it. */
 static void produce(Process *self, void *argument)
 {
     Worker *worker = argument;
@@ -297,8 +298,8 @@ static void *build_consumer(const ModelSection *section, ModelScope *scope)
 }
 
 static const MetricName metrics[] = {
-    { "producer_sent", "messages", "sent", BETTER_NEITHER, 2, "messages that the model accepted from the producers" },
-    { "producer_failed", "messages", "refused", BETTER_LOWER, 4, "messages that the model refused" },
+    { "producer_sent", "messages", "sent", BETTER_NEITHER, 2, "messages that the producers sent without an error" },
+    { "producer_failed", "messages", "refused", BETTER_LOWER, 4, "messages that the producers could not send" },
     { "producer_blocked_ms", "ms", "time blocked", BETTER_LOWER, 0, "mean time that a producer was blocked by a send" },
     { "producer_blocked_max_ms", "ms", "longest time blocked", BETTER_LOWER, 5,
       "longest time that a producer was blocked by a send" },

@@ -95,7 +95,7 @@ static void *outlet_open(void *object, Process *thread, const OutletOptions *opt
     return socket_of(object, thread);
 }
 
-/* Adds the frames that the receiving socket expects before the message: the routing id or topic, and an empty frame. */
+/* Prepends the frames that ZeroMQ requires: `key` (a routing id or topic) and an empty delimiter frame. */
 static IpcMessage *dress(const ProcessSocket *own, IpcMessage *message, const char *key)
 {
     const ZmqConfig *config = own->all->config;
@@ -170,9 +170,9 @@ static void inlet_close(void *handle) { }        /* nothing to do: the process o
 
 /* ---- building ---- */
 
-/* Converts the endpoints in `text` to addresses such as tcp://n1:1400, and adds them to `list`.  If `own` is set,
- * skips the endpoints of all other processes. */
-static void add_endpoints(ModelScope *scope, GPtrArray *list, const char *text, const Program *own)
+/* Converts the endpoints in `text` to addresses such as tcp://n1:1400, and adds them to `list`.  If `only` is not NULL,
+ * adds only the endpoints of that process. */
+static void add_endpoints(ModelScope *scope, GPtrArray *list, const char *text, const Program *only)
 {
     g_auto(GStrv) items = parse_list(text ? text : "");
     for (char **item = items; *item; item++) {
@@ -182,7 +182,7 @@ static void add_endpoints(ModelScope *scope, GPtrArray *list, const char *text, 
         if (zmq_is_local(*item)) continue;
         g_autofree Program **programs = model_programs(scope, process, &count);
         for (uint32_t i = 0; i < count; i++) {
-            if (own && programs[i] != own) continue;
+            if (only && programs[i] != only) continue;
             g_autofree char *name = g_strconcat(program_name(programs[i]), strrchr(*item, '.'), NULL);
             uint32_t port = zeromq_port(model_ipc(scope), name);
             g_ptr_array_add(list, g_strdup_printf("tcp://n%u:%u", program_host(programs[i]), port));
@@ -257,11 +257,12 @@ static const MetricName metrics[] = {
     { "zmq_attached", "peers", "peers connected", BETTER_NEITHER, 0, "peers that connected, including reconnections" },
     { "zmq_detached", "peers", "peers disconnected", BETTER_LOWER, 0, "peers that disconnected" },
     { "zmq_retried", "attempts", "reconnection attempts", BETTER_LOWER, 0, "attempts to reconnect" },
-    { "zmq_muted", "times", "times blocked", BETTER_LOWER, 0, "times that a sender found no peer with free capacity" },
+    { "zmq_muted", "times", "times blocked", BETTER_LOWER, 0,
+      "times that a sender found the queues to all its peers full" },
     { "zmq_missed_early", "messages", "not subscribed yet", BETTER_LOWER, 0,
-      "messages published before the first subscription of the subscriber" },
+      "messages that a subscriber missed because it had not subscribed yet" },
     { "zmq_missed_filtered", "messages", "filtered by topic", BETTER_NEITHER, 0,
-      "messages without a matching subscription of the subscriber" },
+      "messages whose topic matched no subscription of a subscriber" },
     { "zmq_missed_full", "messages", "queue full", BETTER_LOWER, 0,
       "messages dropped because the queue to the subscriber was full" },
     METRIC_END

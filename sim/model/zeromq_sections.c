@@ -38,7 +38,7 @@ const Param zmq_params[] = {
     { "handover", PARAM_BOOL, offsetof(ZmqConfig, options.handover), "no", 0, 0,
       "ROUTER: a new peer replaces the old peer with the same routing-id", NULL },
     { "routing-id", PARAM_TEXT, offsetof(ZmqConfig, routing_id), "", 0, 0,
-      "identity of the socket at a ROUTER; process: use the process name", NULL },
+      "name by which a ROUTER addresses this socket; the value 'process' means the name of the process", NULL },
     { "relaxed", PARAM_BOOL, offsetof(ZmqConfig, options.relaxed), "no", 0, 0,
       "REQ: allow a new request before the reply arrives", NULL },
     { "correlate", PARAM_BOOL, offsetof(ZmqConfig, options.correlate), "no", 0, 0,
@@ -54,11 +54,11 @@ const Param zmq_params[] = {
     { "heartbeat", PARAM_TEXT, offsetof(ZmqConfig, heartbeat), "", 0, 0,
       "INTERVAL/TIMEOUT of heartbeats, for example 1 s/3 s; default: no heartbeats", NULL },
     { "heartbeat-ttl", PARAM_DURATION, offsetof(ZmqConfig, options.heartbeat_ttl), "0 s", 0, 0x1p62,
-      "the peer disconnects after this time without traffic; 0 s: never", NULL },
+      "tell the peer to disconnect if it receives nothing for this time; 0 s: never", NULL },
     { "subscribe", PARAM_TEXT, offsetof(ZmqConfig, subscribe), "", 0, 0,
       "SUB, XSUB: topic prefixes to subscribe to; *: all topics (default of SUB)", NULL },
     { "strict-rfc", PARAM_BOOL, offsetof(ZmqConfig, options.strict_rfc), "no", 0, 0,
-      "drop unread messages when their sender disconnects, as the RFCs specify", NULL },
+      "drop unread messages when their sender disconnects, as the ZeroMQ RFCs require", NULL },
     MODEL_ROUTE(ZmqConfig, options.overlay),
     PARAM_END
 };

@@ -10,9 +10,7 @@ typedef struct {
     uint64_t reply;
     ZeromqOptions options;
     Distribution at;
-    /* The key that the scenario uses: "processes" or "process".  After the check, the member `processes` has the value
-     * of this key in both cases. */
-    const char *own;
+    const char *own;            /* the key that the user wrote, "processes" or "process"; for error messages */
 } ZmqConfig;
 
 typedef struct { char *processes, *front, *back; } ZmqProxyConfig;
@@ -23,9 +21,8 @@ void zmq_check_keys(void *config, const Keys *keys);
 void zmq_check(const ModelSection *section, ModelCheck *check);
 void zmq_check_proxy(const ModelSection *section, ModelCheck *check);
 
-/* Checks a producer (`sends` is true) or consumer whose `key` refers to [zmq NAME].  Reports an error if one of its
- * processes does not have this socket, or if the socket type does not allow the producer to send or the consumer to
- * receive.  Has no effect if there is no [zmq NAME]. */
+/* Checks that the `processes` can send (or receive, if `sends` is false) through the ZeroMQ socket `name`.  Reports
+ * errors at `key`.  Does nothing if there is no such socket. */
 void zmq_check_user(ModelCheck *check, const char *key, const char *name, const char *processes, bool sends);
 
 /* Returns PROCESS of the endpoint "PROCESS.NAME", or NULL if the endpoint does not have this form.  The caller frees

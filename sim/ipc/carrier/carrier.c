@@ -10,8 +10,8 @@ Carrier *carrier_new(Ipc *ipc, const CarrierSettings *settings, const CarrierUse
         [CARRIER_RPC] = &carrier_rpc,
     };
     const CarrierModel *model = models[settings->kind];
-    /* This call creates the process library, which must exist before the carrier library.  After a host crash, the
-     * processes of the host then end before host_down() of the carrier is called. */
+    /* Libraries learn of a host crash in the order of their creation.  Create the process library first, so that the
+     * processes have ended when host_down() of the carrier runs. */
     (void)process_running(ipc);
     Carrier *carrier = ipc_library(ipc, &carrier_library);
     *carrier = (Carrier){ .ipc = ipc, .settings = *settings, .user = *user, .model = model };

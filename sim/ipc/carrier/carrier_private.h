@@ -9,18 +9,18 @@
 
 enum { CARRIER_PORT = 4000 };
 
-typedef uint64_t TransferId;                    /* lower 32 bits: index in `transfers`; upper 32 bits: `serial` + 1 */
+typedef uint64_t TransferId;  /* upper 32 bits: Transfer.serial + 1; lower 32 bits: index in Carrier.transfers */
 
-/* A message in transit.  `serial` is the number of earlier messages that used this object. */
+/* A message in transit.  This struct is reused for later messages; `serial` counts how often. */
 typedef struct { NodeId from, to; uint32_t number, next_free, serial; } Transfer;
 
-/* The endpoint on one host.  Its process receives messages and owns the handles. */
+/* The endpoint on one host.  Its process receives the messages, and owns the sockets, channels or queues. */
 typedef struct {
     Carrier *carrier;
     NodeId host;
     Process *process;
-    /* For each other host, the connection, RPC channel, socket or queue for messages to that host.  It is created for
-     * the first message after each start of this host. */
+    /* Maps a destination host to the connection, RPC channel, socket or queue that leads to it.  An entry is created
+     * with the first message, and removed when this host goes down. */
     GHashTable *handles;
     void *own;                  /* private data of the model, such as a queue manager */
 } CarrierEnd;
@@ -41,7 +41,7 @@ struct Carrier {
     const CarrierModel *model;
     CarrierEnd *ends;           /* one per host */
     GArray *transfers;          /* elements: Transfer */
-    uint32_t free;              /* 1 + index of an unused transfer; 0: all transfers are in use */
+    uint32_t free;              /* index of the first unused transfer, plus 1; 0: all transfers are in use */
     uint32_t in_transit;        /* number of transfers in use */
 };
 

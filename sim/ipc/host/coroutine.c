@@ -26,14 +26,14 @@
 #endif
 
 enum { CHUNK = 256, GUARDED = 16384, PAGE = 4096 };
-static const uint64_t MARK = 0x62616e79616e2121u;
+static const uint64_t MARK = 0x62616e79616e2121u;       /* a stack overflow overwrites this value */
 
 /* A stack on which no code is running at the moment. */
 typedef struct {
     void *pointer;              /* saved stack pointer */
     const void *bottom;         /* lowest address, directly above the guard page */
     size_t size;
-    void *fake;                 /* data of the address sanitizer */
+    void *fake;                 /* only for AddressSanitizer: its "fake stack" */
 } Stack;
 
 struct Coroutine {
@@ -43,7 +43,7 @@ struct Coroutine {
     void (*entry)(void *argument);
     void *argument;
     bool ended;
-    bool marked;                /* true if the stack has no guard page; then its lowest bytes contain MARK */
+    bool marked;                /* true: the stack has no guard page, so overflows are detected with MARK */
     Coroutine *next_free;
 };
 
@@ -54,7 +54,7 @@ struct CoroutineSlab {
     Coroutine *running;
 };
 
-/* The coroutine that this thread resumed last; begin() runs the entry function of this coroutine. */
+/* The coroutine that this thread resumed last.  begin() needs this variable, because it cannot have arguments. */
 static _Thread_local Coroutine *entered;
 
 #if defined(__x86_64__)
@@ -89,7 +89,7 @@ static void coroutine_switch(void **from, void *to)
 }
 #endif
 
-/* Saves the running code in *from and continues the code of *to.  Returns when another switch continues *from. */
+/* Suspends the code on stack *from and resumes the code on stack *to.  Returns when *from is resumed. */
 static inline void switch_stack(Stack *from, Stack *to)
 {
 #ifdef FIBERS
@@ -111,7 +111,7 @@ static void begin(void)
     coroutine->entry(coroutine->argument);
     coroutine->ended = true;
 #ifdef FIBERS
-    __sanitizer_start_switch_fiber(NULL, caller->bottom, caller->size);         /* NULL: this coroutine has ended */
+    __sanitizer_start_switch_fiber(NULL, caller->bottom, caller->size);  /* first argument NULL: the coroutine ends */
 #endif
     coroutine_switch(&coroutine->own.pointer, caller->pointer);
     g_assert_not_reached();
@@ -170,12 +170,12 @@ Coroutine *coroutine_new(CoroutineSlab *slab, void (*entry)(void *argument), voi
     coroutine->argument = argument;
     coroutine->ended = false;
 #ifdef FIBERS
-    __asan_unpoison_memory_region(coroutine->memory, COROUTINE_STACK);   /* address sanitizer: allow access again */
+    __asan_unpoison_memory_region(coroutine->memory, COROUTINE_STACK);  /* AddressSanitizer: the stack is valid again */
 #endif
     if (coroutine->marked) memcpy(coroutine->memory, &MARK, sizeof MARK);
     void **top = (void **)(coroutine->memory + COROUTINE_STACK);
 #if defined(__x86_64__)
-    top -= SAVED + 2;                           /* at function entry, %rsp must be a multiple of 16, plus 8 */
+    top -= SAVED + 2;                           /* the x86-64 ABI requires %rsp mod 16 = 8 when a function starts */
     memset(top, 0, (SAVED + 2) * sizeof *top);
     top[SAVED] = (void *)(uintptr_t)begin;
 #elif defined(__aarch64__)
@@ -183,7 +183,7 @@ Coroutine *coroutine_new(CoroutineSlab *slab, void (*entry)(void *argument), voi
     memset(top, 0, 20 * sizeof *top);
     top[11] = (void *)(uintptr_t)begin;         /* register x30: return address */
 #else
-    ucontext_t *first = (ucontext_t *)(coroutine->memory + 64);         /* only needed until the coroutine starts */
+    ucontext_t *first = (ucontext_t *)(coroutine->memory + 64);  /* the first context is stored in the new stack */
     getcontext(first);
     first->uc_stack = (stack_t){ .ss_sp = coroutine->memory, .ss_size = COROUTINE_STACK };
     makecontext(first, begin, 0);

@@ -2,7 +2,7 @@
 /* Reasons why a message of a communication model was not delivered. */
 #pragma once
 
-/* Each entry: X(constant, part of the metric name, text for users) */
+/* The list of reasons.  Each entry is X(name of the constant, name in metrics, text in reports). */
 #define IPC_DROPS(X) \
     X(NO_SUBSCRIBER, "no-subscriber", "no subscriber") \
     X(HWM, "hwm", "queue full") \

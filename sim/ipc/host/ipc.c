@@ -14,7 +14,7 @@ struct Timer {
     void *subject;
     uint64_t handle;            /* result of Fabric.timer(), needed to cancel the timer */
     uint32_t index;             /* index in Ipc.timers */
-    /* How often this struct was already used for a timer.  An IpcTimer contains this number in its upper 32 bits. */
+    /* Counts how often this struct was reused.  IpcTimer contains the count, so old handles can be recognized. */
     uint32_t serial;
 };
 
@@ -104,8 +104,7 @@ static Packet flight_end(Flight *flight, PacketFate fate)
     return packet;
 }
 
-/* Called at the end of the run.  Reports each packet in flight to its library: as unfinished or, if the library has no
- * function unfinished(), as lost. */
+/* At the end of the run, passes each packet in flight to its library, which frees the content. */
 static void flights_end(Ipc *ipc)
 {
     for (guint i = 0; i < ipc->flights->len; i++) {
@@ -282,7 +281,7 @@ void ipc_host_down(Ipc *ipc, NodeId host)
         IpcCall call = timer->call;
         ipc->fabric.cancel(ipc->fabric.user, timer->handle);
         timer_end(ipc, timer);
-        if (call == arrive) lose(timer->subject);       /* a packet that the host sent to itself */
+        if (call == arrive) lose(timer->subject);       /* this timer would have delivered a local packet */
     }
     ipc_settle(ipc);
 }

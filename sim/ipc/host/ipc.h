@@ -14,7 +14,7 @@
 
 typedef struct Ipc Ipc;
 
-/* The network and the clock that the models use.  The simulated world or a test provides them.  For each packet
+/* The fabric: the network and the clock that the models use.  The simulation or a test implements it.  For each packet
  * passed to send(), the fabric later calls either ipc_arrived() or ipc_lost(). */
 typedef struct {
     void *user;
@@ -69,9 +69,9 @@ typedef struct {
     NodeId from, to;
     uint32_t size;              /* bytes on the wire, without the network header */
     uint32_t port_from, port_to;
-    uint64_t word, other;       /* free for use by the library */
+    uint64_t word, other;       /* two values that the library may use for any purpose */
     void *content;              /* owned by the packet until arrive() or lost() */
-    uint8_t kind;               /* free for use by the library */
+    uint8_t kind;               /* index in Library.kinds */
     bool overlay;               /* send over overlay links */
 } Packet;
 
@@ -84,8 +84,8 @@ struct Library {
     /* Handles a packet that has arrived, and takes ownership of packet->content.  NULL if the library sends no
      * packets. */
     void (*arrive)(void *state, Packet *packet);
-    /* Handles a packet that was lost, and takes ownership of packet->content.  A real sender does not learn of a
-     * loss, so a model may only retransmit when its retransmission timer would have expired. */
+    /* Handles a packet that was lost, and takes ownership of packet->content.  The library must not retransmit at once:
+     * a real sender notices the loss only when its timer expires. */
     void (*lost)(void *state, Packet *packet);
     void (*host_down)(void *state, NodeId host);    /* (optional) called when a host goes down */
     void (*host_up)(void *state, NodeId host);      /* (optional) called when a host comes up again */
@@ -111,18 +111,15 @@ void ipc_on_settle(Ipc *ipc, void (*settle)(void *data), void *data);
 
 /* ---- message accounting ---- */
 
-/* Message counters of an object, such as a queue.  A publication that is copied to several queues or receivers counts
- * as several message instances, and each instance ends in exactly one way, such as "delivered" or "expired".
- *
- * A library counts instances during the run.  At the end of the run, it also counts the instances that are still in
- * its queues. */
+/* Message counters of an object, such as a queue.  If a message is copied to several queues or receivers, each copy is
+ * one "instance".  Each instance is counted once in `entered`, and once in one of the counters after `entered`. */
 typedef struct {
     char *model, *object;       /* such as "zmq" and "out"; owned */
     uint64_t published;         /* number of messages that applications sent; copies are not counted */
     uint64_t entered;           /* number of message instances; includes those that were dropped immediately */
     uint64_t delivered;         /* received by an application, and acknowledged if the model requires it */
     uint64_t returned;          /* returned to the sender */
-    uint64_t dead_lettered;     /* moved to a dead-letter queue, whose account counts them again */
+    uint64_t dead_lettered;     /* moved to a dead-letter queue; they enter the account of that queue */
     uint64_t expired;
     uint64_t dropped[IPC_DROP_REASONS];
     uint64_t queued, in_flight; /* not yet delivered at the end of the run */
@@ -133,8 +130,8 @@ Account *ipc_account(Ipc *ipc, const char *model, const char *object);
 unsigned ipc_account_count(const Ipc *ipc);
 Account *ipc_account_at(Ipc *ipc, unsigned i);
 uint64_t account_dropped(const Account *account);       /* sum over all reasons */
-/* Returns the number of message instances that entered, but were not counted as delivered, dropped, queued, and so on.
- * If the accounting is correct, this number is 0. */
+/* Returns `entered` minus the sum of all outcomes (delivered, dropped, queued, …).  The result is 0 if the accounting
+ * is correct. */
 int64_t account_balance(const Account *account);
 
 /* ---- traces ---- */
@@ -146,8 +143,8 @@ typedef struct {
     NodeId node;
     const char *process;
     const char *object;         /* name of the queue, socket, call, … */
-    uint64_t message;           /* message id */
-    uint64_t number;            /* sequence number or another value that belongs to the event */
+    uint64_t message;           /* id of the message */
+    uint64_t number;            /* its meaning depends on the event; for example, a sequence number */
     const char *reason;
 } IpcEvent;
 

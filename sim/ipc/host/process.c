@@ -121,8 +121,8 @@ static void start(Ipc *ipc, void *state)
     ipc_on_settle(ipc, settle, all);
 }
 
-/* Removes all resources from their processes, because another library may free its resources before the processes
- * are freed. */
+/* Makes all processes forget their resources at the end of the run.  Other libraries free these resources, possibly
+ * before the processes are freed. */
 static void detach(void *state)
 {
     Processes *all = state;

@@ -18,8 +18,8 @@ void program_setup(Program *program, ProcessBody setup, void *argument);
 /* Adds a thread that starts after the setup.  Call this function before the first start. */
 void program_thread(Program *program, const char *role, ProcessBody body, void *argument);
 
-/* Makes the program restart after each crash of the program and each restart of its host.  The delay before the
- * restart is drawn from the distribution `repair`, which must stay valid. */
+/* Enables automatic restarts: after a crash of the program, and after a restart of its host.  The delay is drawn from
+ * the distribution `repair`, which must stay valid. */
 void program_restarts(Program *program, const Distribution *repair, Random random);
 
 const char *program_name(const Program *program);

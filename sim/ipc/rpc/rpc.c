@@ -150,7 +150,7 @@ static void rpc_unfinished(void *state, Packet *packet) { pdu_free(packet->conte
 static void rpc_finish(void *state)
 {
     Rpc *rpc = state;
-    for (guint i = 0; i < rpc->totals->len; i++) {            /* count all remaining replies as in flight */
+    for (guint i = 0; i < rpc->totals->len; i++) {  /* servers: replies without an outcome are still in flight */
         Account *account = ((Totals *)rpc->totals->pdata[i])->account;
         if (((Totals *)rpc->totals->pdata[i])->calls.calls) continue;
         account->in_flight = 0;

@@ -42,10 +42,10 @@ typedef enum { RPC_MAYBE, RPC_AT_LEAST_ONCE, RPC_AT_MOST_ONCE } RpcSemantics;
 typedef enum { RPC_FIFO, RPC_PRIORITY, RPC_PREEMPTIVE } RpcDiscipline;
 typedef enum {
     ORPHANS_IGNORED,            /* orphans are completed; their replies are dropped */
-    ORPHANS_EXTERMINATED,       /* the client logs its calls; after a restart it asks the servers to kill them */
+    ORPHANS_EXTERMINATED,       /* a restarted client asks the servers to kill the calls in its log */
     ORPHANS_REINCARNATED,       /* after a client restarts, the server kills all calls from the client's host */
     ORPHANS_GENTLE,             /* like ORPHANS_REINCARNATED, but the server kills only the calls of this client */
-    ORPHANS_EXPIRE              /* a call pauses at regular intervals (`quantum`) until its client confirms it */
+    ORPHANS_EXPIRE              /* the server pauses a call at regular intervals, until the client confirms the call */
 } RpcOrphans;
 
 /* ---- server ---- */
@@ -65,8 +65,8 @@ typedef struct {
     SimTime quantum;                /* ORPHANS_EXPIRE: time after which the client must confirm a call */
     int reply_first;                /* 1: send the reply before the work is done */
     int overlay;                    /* 1: send packets over overlay links */
-    /* (optional) Called at each step of a call.  `done` is 0 at the start, 1 when either the work is done or the
-     * reply is sent, and 2 after both.  The function may crash the process of the server. */
+    /* (optional) Called three times per call, which has two steps: the work and the reply.  `done` is the number of
+     * finished steps: 0, 1 or 2.  The function may crash the process of the server. */
     void (*step)(void *user, RpcExecution *execution, int done);
     /* (optional) Returns the time for which a call occupies a thread; default: 0. */
     SimTime (*service)(void *user, const RpcExecution *execution, Random *random);
@@ -99,7 +99,7 @@ typedef struct {
     SimTime busy;                   /* sum of the busy times of all threads, ns */
     unsigned __int128 waiting;      /* total time that calls have waited, ns */
     unsigned __int128 present;      /* total time that calls have waited or run, ns */
-    unsigned __int128 squared;      /* integral over time of (number of waiting and running calls)^2, ns */
+    unsigned __int128 squared;      /* integral of n^2 over time, where n is the number of waiting and running calls */
     SimTime idle;                   /* time during which no call was executed */
 } RpcServerCounts;
 /* Returns the sum of the counts of all servers with the same name as `server`, including those that ended before a
@@ -136,8 +136,8 @@ typedef struct {
  * 1, a call is repeated only after the status RPC_UNAVAILABLE. */
 extern const RpcPolicy rpc_policy_defaults;
 
-/* Creates a channel from a process to a server.  It connects at the first call.  If policy->checks_incarnation is
- * set, this function asks the server how often it has started, and blocks until the answer arrives. */
+/* Creates a channel from a process to a server.  The channel connects at the first call.  If policy->checks_incarnation
+ * is set, this function blocks until the server has sent its incarnation (the number of its starts). */
 RpcChannel *rpc_dial(Process *owner, Address server, const RpcPolicy *policy);
 
 typedef struct {

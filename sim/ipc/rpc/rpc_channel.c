@@ -124,7 +124,8 @@ static void announce(RpcChannel *channel)
     }
 }
 
-/* Asks the server how often it has started.  If no answer arrives, channel->incarnation stays 0 (unknown). */
+/* Requests the incarnation of the server (the number of its starts).  Without an answer, channel->incarnation stays
+ * 0. */
 static void bind_server(RpcChannel *channel)
 {
     RpcFuture *future = call_new(channel);

@@ -15,14 +15,14 @@ typedef enum {
 typedef struct {
     PduKind kind;
     uint64_t call;              /* id of the call */
-    uint64_t process;           /* the client process; upper half: hash of its name; lower half: number of its starts */
+    uint64_t process;           /* id of the client process; see RpcChannel.process */
     NodeId host;                /* host of the client */
     const char *method;
     IpcMessage *message;        /* request or reply; NULL: empty */
     int priority;
     unsigned attempt, incarnation;
     RpcStatus status;
-    Account *account;           /* only for PDU_REPLY: counts the replies of the server */
+    Account *account;           /* only for PDU_REPLY: the account in which this reply is counted */
 } RpcPdu;
 
 /* Statistics of all servers or channels with the same name.  They survive restarts. */
@@ -62,7 +62,7 @@ struct RpcChannel {
     NodeId host;
     Address here;               /* address at which this channel receives datagrams */
     Address server;             /* address of the server */
-    uint64_t process;           /* the client process: hash of its name << 32 | number of its starts */
+    uint64_t process;  /* upper 32 bits: hash of the owner's name; lower 32 bits: number of the owner's starts */
     Account *account;
     RpcChannelCounts *counts;   /* shared by all channels with this name */
     ChannelState state;
@@ -70,7 +70,7 @@ struct RpcChannel {
     SimTime backoff;            /* delay before the next connection attempt */
     IpcTimer reconnect;
     bool was_broken;
-    unsigned incarnation;       /* number of starts of the server before this channel was created; 0: unknown */
+    unsigned incarnation;       /* how often the server had started when this channel was created; 0: unknown */
     GQueue calls;               /* pending calls */
     WaitList restarts;          /* processes that wait in rpc_wait_restart() */
 };
@@ -98,7 +98,7 @@ typedef enum { EXECUTION_QUEUED, EXECUTION_RUNNING, EXECUTION_PAUSED } Execution
 struct RpcExecution {
     RpcServer *server;
     uint64_t call, process;
-    Address client;             /* the host is always set; the port only for datagrams */
+    Address client;             /* address of the client; the port is only valid for datagrams */
     Connection *connection;     /* NULL: received as a datagram, or the connection has ended */
     bool by_connection;
     const char *method;
@@ -164,9 +164,9 @@ void remember_reply(RpcServer *server, const RpcExecution *execution);
 /* rpc_server_service.c */
 /* Updates the sums over time in RpcServerCounts, such as `busy` and `idle`, to the present time. */
 void server_integrate(RpcServer *server);
-/* Adds a call to the queue, after the calls of the same priority.  If `first` is true (for an interrupted call), adds
- * the call before them. */
-void server_enqueue(RpcServer *server, RpcExecution *execution, bool first);
+/* Adds a call to the queue.  A new call goes behind the other calls of its priority, an interrupted call before
+ * them. */
+void server_enqueue(RpcServer *server, RpcExecution *execution, bool interrupted);
 void server_dispatch(RpcServer *server);                /* executes waiting calls while threads are free */
 void server_answer(RpcServer *server, Address to, Connection *connection, uint64_t call, RpcStatus status,
                    IpcMessage *reply);

@@ -24,14 +24,14 @@ RpcServerCounts rpc_server_counts(RpcServer *server)
     return server->totals->counts;
 }
 
-void server_enqueue(RpcServer *server, RpcExecution *execution, bool first)
+void server_enqueue(RpcServer *server, RpcExecution *execution, bool interrupted)
 {
     server_integrate(server);
     GList *before = server->waiting.tail;
-    int lowest = execution->priority + first;           /* minimum priority of the calls that stay before this call */
+    int lowest = execution->priority + interrupted;     /* calls with a lower priority are overtaken */
     while (before && server->settings.discipline != RPC_FIFO && ((RpcExecution *)before->data)->priority < lowest)
         before = before->prev;
-    execution->state = first ? EXECUTION_PAUSED : EXECUTION_QUEUED;
+    execution->state = interrupted ? EXECUTION_PAUSED : EXECUTION_QUEUED;
     g_queue_insert_after_link(&server->waiting, before, &execution->link);
 }
 
@@ -251,8 +251,8 @@ static void begin(RpcExecution *execution)
     run(execution);
 }
 
-/* Returns the running call that a call of this priority should interrupt, or NULL.  It is the call with the lowest
- * priority; if there are several, the one that started last. */
+/* Returns the running call with the lowest priority, if that is below `priority`; otherwise NULL.  Among equal calls,
+ * chooses the one that started last. */
 static RpcExecution *victim(const RpcServer *server, int priority)
 {
     RpcExecution *least = NULL;

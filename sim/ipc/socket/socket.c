@@ -258,7 +258,7 @@ void socket_tell(const Socket *socket, const char *event, uint64_t number) { tel
 
 void socket_called(Socket *socket, const char *call)
 {
-    /* A chart shows the calls only if no socket has more than 8 of them.  So more than 9 reports are never needed. */
+    /* Charts show at most 8 calls per socket.  The 9th report tells the chart that there are too many. */
     enum { MOST = 9 };
     if (socket->calls < MOST) tell(socket, "sock.call", ++socket->calls, call);
 }

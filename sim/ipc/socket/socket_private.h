@@ -28,7 +28,8 @@ struct Socket {
     unsigned calls;             /* number of calls recorded by socket_called() */
     bool bound, shut_read, shut_write, fin_reported, blocked;
     bool unreported;            /* true if connect() returned early and its result was not reported yet */
-    /* True if shutdown() was called before a failed connect() was reported.  The socket can then never connect. */
+    /* True if the socket can never connect again.  This happens if connect() fails and the process calls shutdown()
+     * before it has read the error. */
     bool is_dead;
     bool closed_first;          /* this side closed the connection first */
     Socket *next_bound;         /* next bound socket of the same host and type */
@@ -48,9 +49,9 @@ typedef struct { Address at; SimTime until; bool reuse; } TimeWait;
 struct SocketLibrary {
     Ipc *ipc;
     GHashTable *tables;         /* key: Process *, value: Descriptors * */
-    Descriptors *latest;        /* most recent result of table_of() */
+    Descriptors *latest;        /* cache: the table that was looked up last */
     Socket **bound[2];          /* bound[type][host] is a linked list of the bound sockets */
-    uint32_t *ports;            /* per host: last port that was chosen automatically, minus FIRST_PORT */
+    uint32_t *ports;            /* per host: offset from FIRST_PORT of the last automatically chosen port */
     GArray *time_waits;         /* elements: TimeWait */
     uint64_t flying;            /* bytes of datagrams in flight */
     Account *bytes, *datagrams; /* count the bytes of streams and of datagrams; NULL: not used */
@@ -75,7 +76,7 @@ int socket_find_port(Socket *socket, uint32_t port);        /* binds the socket;
 /* Returns the pending error as a negative number and clears it; 0: none. */
 int socket_error_once(Socket *socket);
 void socket_tell(const Socket *socket, const char *event, uint64_t number);
-void socket_called(Socket *socket, const char *call);       /* reports the first calls of each socket, for charts */
+void socket_called(Socket *socket, const char *call);       /* reports a call such as "bind" for sequence charts */
 /* Blocks the process in the wait list `list`.  Returns 0 when the process is woken, -IPC_EAGAIN on timeout or if the
  * call must not block, or -IPC_EDEADLK if called from outside the process. */
 int socket_wait(Socket *socket, WaitList *list, int flags, SimTime until);

@@ -23,8 +23,8 @@ static void connected(void *user, Connection *connection)
     wake(socket);
 }
 
-/* Handles the failure of a connection.  If the peer has closed its side before a reset, recv() returns no error, but
- * a later send() fails with EPIPE. */
+/* Handles the failure of a connection.  If a reset arrives after the peer has closed its side, receiving reports no
+ * error, but sending fails with EPIPE. */
 static void failed(void *user, Connection *connection, int error)
 {
     Socket *socket = user;
@@ -144,8 +144,8 @@ int socket_accept(Process *self, int fd, Address *peer)
     return made->fd;
 }
 
-/* Reports the result of a connect() that returned before its result was known.  After a failure the socket can
- * connect again. */
+/* An earlier connect() has returned EINPROGRESS; returns its final result.  After a failure, the socket can connect
+ * again. */
 static int report_connect(Socket *socket)
 {
     int error = socket_error_once(socket);
@@ -205,7 +205,7 @@ static size_t send_piece(Socket *socket, const char *data, size_t size)
     return size;
 }
 
-/* Returns an error code if sending can never succeed, otherwise 0. */
+/* Returns a negative error code if the socket has an error or is not open for sending, otherwise 0. */
 static int send_error(Socket *socket)
 {
     int error = socket_error_once(socket);

@@ -189,7 +189,8 @@ bool connection_is_open(const Connection *connection)
 
 void connection_abort(Connection *end)
 {
-    if (end->state == END_FREE || !ipc_is_up(end->all->ipc, end->here.host)) {      /* its host went down */
+    /* The host of the connection has crashed. */
+    if (end->state == END_FREE || !ipc_is_up(end->all->ipc, end->here.host)) {
         g_assert(!ipc_is_up(end->all->ipc, end->here.host));
         return;
     }

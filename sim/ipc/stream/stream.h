@@ -30,8 +30,8 @@ typedef struct { NodeId host; uint32_t port; } Address;
 typedef struct Connection Connection;           /* one end of a connection */
 typedef struct Listener Listener;
 
-/* Functions that notify the user of a connection.  They are called from events, never while one of the functions
- * below is running.  Each of them may be NULL. */
+/* Callbacks that notify the user of a connection.  They are called from events, never from inside a function such as
+ * connection_send().  Each of them may be NULL. */
 typedef struct {
     void (*connected)(void *user, Connection *connection);
     /* Connecting has failed, or the connection is broken.  `error` is IPC_ECONNREFUSED, IPC_ETIMEDOUT,
@@ -42,10 +42,10 @@ typedef struct {
     void (*received)(void *user, Connection *connection, void *content, uint32_t size);
     /* The peer has closed its side, and all its records were received. */
     void (*ended)(void *user, Connection *connection);
-    /* If connection_room() returns less than half of the size of the send buffer, this function is called once: when
-     * the buffer has more free space. */
+    /* The send buffer has more free space.  Called once after connection_room() has found the buffer more than half
+     * full. */
     void (*drained)(void *user, Connection *connection);
-    /* The peer has acknowledged all records and the shutdown after them. */
+    /* This side is shut down, and the peer has acknowledged all records and the shutdown. */
     void (*flushed)(void *user, Connection *connection);
     /* A record or the peer's shutdown has arrived while the connection is paused; see connection_peek(). */
     void (*readable)(void *user, Connection *connection);
@@ -57,7 +57,7 @@ typedef enum { CONGESTION_NONE, CONGESTION_RENO, CONGESTION_CUBIC } CongestionCo
 
 typedef struct {
     uint64_t sndbuf, rcvbuf;        /* buffer sizes in bytes; 0 means 212,992, the default of Linux */
-    uint32_t syn_retries;           /* retransmissions of a SYN; UINT32_MAX means 6, so connecting fails after 127 s */
+    uint32_t syn_retries;           /* maximum retransmissions of a SYN; UINT32_MAX: the default, 6 (127 s in total) */
     SimTime rto;                    /* initial retransmission timeout; 0 means 1 s */
     SimTime user_timeout;           /* maximum time without an acknowledgement; 0: fail after 15 retransmissions */
     SimTime keepalive_idle;         /* idle time before the first keepalive probe; 0: no keepalive */
@@ -91,7 +91,7 @@ Listener *listener_open(Ipc *ipc, Address at, const ListenerSettings *settings);
 /* Removes the oldest connection from the backlog and returns it, or NULL.  Call connection_use() next. */
 Connection *listener_take(Listener *listener);
 unsigned listener_backlog(const Listener *listener);        /* connections in the backlog */
-/* Allows `more` connections in addition to the backlog: one for each process that waits in accept(). */
+/* Lets the listener queue `more` connections beyond its backlog.  Used while a process waits in accept(). */
 void listener_allow(Listener *listener, uint32_t more);
 void listener_resize(Listener *listener, uint32_t backlog); /* keeps the connections that are already in the backlog */
 void listener_close(Listener *listener);                    /* resets the connections in the backlog */
@@ -116,12 +116,11 @@ uint64_t connection_unsent(Connection *connection);         /* bytes that are no
 void connection_pause(Connection *connection, bool paused);
 uint64_t connection_unread(const Connection *connection);   /* bytes in the receive buffer */
 
-/* For users that keep the connection paused and read at their own speed.  Finds the oldest record in the receive
- * buffer.  Sets *content to the content of the record, *left to its number of unread bytes, and *size to its size in
- * bytes.  Returns false if the buffer is empty.  Also works after ended() or failed(). */
+/* Looks at the oldest record in the receive buffer of a paused connection.  Sets *content to its content, *left to its
+ * unread bytes, and *size to all its bytes.  Returns false if the buffer is empty.  Also works after ended() or
+ * failed(). */
 bool connection_peek(const Connection *connection, void **content, uint32_t *left, uint32_t *size);
-/* Marks the next `bytes` bytes of this record as read; `bytes` is at most *left.  When all bytes of the record are
- * read, the record is freed. */
+/* Marks the next `bytes` unread bytes of the oldest record as read.  Frees the record when all its bytes are read. */
 void connection_read(Connection *connection, uint32_t bytes);
 /* True if the peer has closed its side; there may still be unread records. */
 bool connection_ended(const Connection *connection);

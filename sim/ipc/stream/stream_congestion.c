@@ -14,7 +14,7 @@
 struct Congestion {
     double window;                      /* congestion window, bytes */
     double threshold;                   /* window at which slow start ends, bytes */
-    double inflation;                   /* added to `window` in fast recovery: bytes received after a missing packet */
+    double inflation;                   /* fast recovery: extra window for the bytes that arrived after a gap */
     uint64_t recover;                   /* recovery ends when all data before this byte is acknowledged */
     bool recovers;
     double most;                        /* CUBIC: window before the last reduction, bytes */

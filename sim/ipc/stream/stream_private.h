@@ -16,11 +16,11 @@ struct Segment {
     bool completes;             /* true if the packet contains the last byte of a record */
     bool fin;                   /* true if no more data will follow */
     bool push;                  /* true if the receiver must acknowledge this segment immediately */
-    bool hole;                  /* requests fast retransmission of a missing segment */
-    uint64_t ack;               /* the sender of the packet has received all bytes before number `ack` */
-    uint64_t edge;              /* the receiver of the packet may send all bytes before number `edge` */
+    bool hole;                  /* true if this acknowledgement reports a missing segment (fast retransmit) */
+    uint64_t ack;               /* acknowledgement: all bytes before this sequence number were received */
+    uint64_t edge;              /* end of the receive window: only bytes before this sequence number may be sent */
     SimTime sent;
-    SimTime echo;               /* the round-trip time is the arrival time minus `echo`; -1: unknown */
+    SimTime echo;               /* start time of the round trip that this packet completes; -1: unknown */
     void *content;
     void (*release)(void *content);
 };
@@ -41,10 +41,10 @@ enum {
 
 struct Connection {
     Streams *all;
-    /* The ids of this end and of the other end.  The lower half of an id is the index of the end in Streams.ends, the
-     * upper half is a serial number. */
+    /* The ids of this end and of the other end.  Lower 32 bits: index in Streams.ends.  Upper 32 bits: a number that
+     * grows each time the struct is reused. */
     uint64_t id, peer_id;
-    uint64_t closed_id;         /* `id` of the last connection that used this object and closed normally */
+    uint64_t closed_id;         /* id of the last normally closed connection in this (reused) struct */
     Address here, peer;
     EndState state;
     bool orphan;                /* freed by its user, but still closing */
@@ -68,8 +68,8 @@ struct Connection {
     uint64_t sequence;          /* number of the next byte to send */
     uint64_t edge, pushed, recover, room_asked;
     uint64_t peer_buffer;
-    SimTime base;               /* time at which the retransmission timeout started */
-    SimTime progress;           /* time at which the user timeout started */
+    SimTime base;               /* the retransmission timeout is measured from this time */
+    SimTime progress;           /* options.user_timeout is measured from this time */
     SimTime last_sent;
     SimTime rto;                /* retransmission timeout */
     SimTime srtt;               /* smoothed round-trip time; -1: not measured yet */
@@ -82,8 +82,8 @@ struct Connection {
     uint64_t told_ack, told_edge;
     uint64_t unread_bytes, partial;
     uint32_t head_read, early_count;
-    SimTime echo_sent;          /* time at which the latest segment in sequence was sent */
-    SimTime echo_at;            /* time at which the latest segment in sequence arrived; -1: none has arrived */
+    SimTime echo_sent;          /* send time of the last segment that arrived in the correct order */
+    SimTime echo_at;            /* arrival time of the segment of `echo_sent`; -1: none has arrived */
     SimTime heard;
     IpcTimer timer, keep_timer, wake_timer;
 };
@@ -110,7 +110,7 @@ struct Streams {
     GPtrArray *chunks;          /* elements: arrays of CHUNK segments */
     struct Connections *by_host;
     struct Listeners *listeners;        /* one list per host */
-    struct Listeners gone;      /* listeners whose hosts went down; their users may still refer to them */
+    struct Listeners gone;      /* listeners of crashed hosts; kept because their users may still have pointers */
     uint32_t *ports;            /* for each host: port at which the search for a free port starts; 0: FIRST_PORT */
 };
 
@@ -127,9 +127,9 @@ Segment *segments_pop(Segments *list);
 void segments_insert(Segments *list, Segment *segment); /* keeps the list sorted by seq */
 Connection *end_new(Streams *all, NodeId host, Address peer, const StreamOptions *options);
 Connection *end_find(Streams *all, uint64_t id);        /* NULL: the connection is closed */
-void end_release(Connection *end);                      /* frees this end without notifying its user */
-void end_finish(Connection *end);                       /* frees this end after both sides have closed the connection */
-void end_fail(Connection *end, int error);              /* closes this end and reports the error to its user */
+void end_release(Connection *end);                      /* frees one end of a connection; does not notify its user */
+void end_finish(Connection *end);                       /* frees one end after both sides have closed the connection */
+void end_fail(Connection *end, int error);              /* closes one end and reports the error to its user */
 void end_tell(const Connection *end, const char *event, uint64_t number);
 void end_wake(Connection *end);                         /* schedules an event that notifies the user */
 
@@ -146,17 +146,17 @@ void send_control(Connection *end, SegmentKind kind);   /* sends a packet withou
 void send_queued(Connection *end);
 void send_reset(Streams *all, const Packet *packet);    /* answers a packet for an unknown connection */
 void send_acknowledged(Connection *end, const Segment *segment);
-void send_granted(Connection *end);                     /* marks data as acknowledged without a simulated packet */
-bool send_is_granted(const Connection *end);            /* true if send_granted() will acknowledge the sent data */
-SimTime send_granted_at(const Connection *end);         /* time when send_granted() marks the data as acknowledged */
+/* Most acknowledgements are not simulated as packets.  Such an implicit acknowledgement takes effect after a delay. */
+bool implicit_ack_pending(const Connection *end);       /* true if sent data waits for an implicit acknowledgement */
+SimTime implicit_ack_time(const Connection *end);       /* time at which the implicit acknowledgement is due */
+void implicit_ack_apply(Connection *end);               /* acknowledges the sent data, if the time has come */
 void send_room_made(Connection *end);                   /* notifies the user that waits for free buffer space */
 
 /* stream_congestion.c; without congestion control, the functions have no effect */
 Congestion *congestion_new(void);                       /* free with g_free() */
 uint64_t congestion_edge(const Connection *end);        /* first byte after the congestion window */
 void congestion_acknowledged(Connection *end, uint64_t bytes);          /* call after `bytes` bytes were acknowledged */
-/* Call the next function when `segments` segments have arrived after a missing segment. */
-void congestion_duplicates(Connection *end, unsigned segments);
+void congestion_duplicates(Connection *end, unsigned segments);         /* `segments` have arrived after a gap */
 void congestion_timeout(Connection *end);
 bool congestion_retransmits(const Connection *end, bool hole);          /* true if lost segments may be resent now */
 

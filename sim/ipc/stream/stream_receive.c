@@ -121,7 +121,7 @@ static bool take_in_order(Connection *end, Segment *segment, bool *hole)
         *hole = ++end->early_count % FAST_RETRANSMIT == 0;
         return *hole;
     }
-    end->echo_sent = segment->sent;     /* measure the round-trip time with this segment, not with later ones */
+    end->echo_sent = segment->sent;     /* only segments that arrive in order measure the round-trip time */
     end->echo_at = end->heard;
     take(end, segment);
     if (G_LIKELY(!end->early.first)) return answer;
@@ -141,11 +141,10 @@ static void receive_data(Connection *end, Segment *segment)
     }
     receive_deliver(end);
     if (end->id != id || end->state != END_OPEN) return;
-    /* True if receive_deliver() has already sent the acknowledgement, together with data of the user. */
-    bool told = end->expected != before && end->told_ack == end->expected;
-    /* True if the sender may soon have to wait for an acknowledgement. */
-    bool much = end->expected - end->told_ack >= MAX(end->options.rcvbuf / 4, 1);
-    if ((answer && !told) || much) {
+    /* The user may have sent data during receive_deliver(); that data has carried the acknowledgement. */
+    bool already_acked = end->expected != before && end->told_ack == end->expected;
+    bool sender_may_block = end->expected - end->told_ack >= MAX(end->options.rcvbuf / 4, 1);
+    if ((answer && !already_acked) || sender_may_block) {
         Segment *ack = segment_new(end->all);
         ack->hole = hole;
         send_packet(end, KIND_ACK, ack);

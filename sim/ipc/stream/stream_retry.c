@@ -73,11 +73,9 @@ void retry_packet_lost(void *state, Packet *packet)
     Segment *segment = packet->content;
     Connection *from = end_find(all, packet->other), *to = end_find(all, packet->word);
     bool data = packet->kind == KIND_DATA || packet->kind == KIND_FIN;
-    /* True if the lost packet contained an acknowledgement or a reset. */
-    bool told = data || packet->kind == KIND_ACK || packet->kind == KIND_RST;
-    if (told && to && to->state == END_OPEN) {
-        /* Some acknowledgements are not simulated as packets.  First, process those that are due. */
-        send_granted(to);
+    bool acks_or_resets = data || packet->kind == KIND_ACK || packet->kind == KIND_RST;
+    if (acks_or_resets && to && to->state == END_OPEN) {
+        implicit_ack_apply(to);
         if (to->una < to->sequence && (segment->ack > to->una || packet->kind == KIND_RST))
             suspect(to, to->una, to->last_sent);
     }
@@ -117,8 +115,8 @@ static void open_timer(Connection *end)
         else retry_at(end, retry_deadline(end));
         return;
     }
-    send_granted(end);
-    if (end->asked && send_is_granted(end)) retry_at(end, send_granted_at(end));
+    implicit_ack_apply(end);
+    if (end->asked && implicit_ack_pending(end)) retry_at(end, implicit_ack_time(end));
     else send_room_made(end);
 }
 

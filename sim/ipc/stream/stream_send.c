@@ -32,7 +32,7 @@ void send_reset(Streams *all, const Packet *packet)
     bool asks = packet->kind == KIND_FIN || packet->kind == KIND_PROBE;
     const Connection *closed = index < all->ends->len ? all->ends->pdata[index] : NULL;
     if (asks && closed && closed->closed_id == packet->word) {
-        kind = KIND_ACK;            /* the last acknowledgement was lost; a real host repeats it in TIME-WAIT */
+        kind = KIND_ACK;            /* repeat the lost last acknowledgement, as TCP does in the state TIME-WAIT */
         segment->ack = ((const Segment *)packet->content)->seq + (packet->kind == KIND_FIN);
     }
     Packet back = { .library = &stream_library, .from = packet->to, .to = packet->from, .port_from = packet->port_to,
@@ -41,19 +41,19 @@ void send_reset(Streams *all, const Packet *packet)
     ipc_send(all->ipc, &back);
 }
 
-SimTime send_granted_at(const Connection *end)
+SimTime implicit_ack_time(const Connection *end)
 {
     return end->last_sent + (end->srtt < 0 ? end->rto : end->srtt) + ACK_DELAY;
 }
 
-bool send_is_granted(const Connection *end)
+bool implicit_ack_pending(const Connection *end)
 {
     return end->una != end->sequence && !end->suspect && !end->fin_sent && !end->congestion;
 }
 
-void send_granted(Connection *end)
+void implicit_ack_apply(Connection *end)
 {
-    if (send_is_granted(end) && ipc_now(end->all->ipc) >= send_granted_at(end)) end->una = end->sequence;
+    if (implicit_ack_pending(end) && ipc_now(end->all->ipc) >= implicit_ack_time(end)) end->una = end->sequence;
 }
 
 /* ---- data ---- */
@@ -71,7 +71,7 @@ static void send_next(Connection *end)
     Segment *segment = segments_pop(&end->queued);
     uint64_t length = segment_length(segment);
     SimTime now = ipc_now(end->all->ipc);
-    send_granted(end);
+    implicit_ack_apply(end);
     if (end->una == end->sequence) {
         end->base = end->progress = now;
         if (!end->suspect) end->rto = retry_rto(end), end->retries = 0;
@@ -156,7 +156,7 @@ void connection_shutdown(Connection *end)
 
 uint64_t connection_unsent(Connection *end)
 {
-    send_granted(end);
+    implicit_ack_apply(end);
     uint64_t bytes = end->sequence - end->una + end->queued_bytes;
     return end->fin_sent && bytes ? bytes - 1 : bytes;
 }
@@ -167,7 +167,7 @@ uint64_t connection_room(Connection *end)
     if (room * 2 < sndbuf && end->state == END_OPEN) {
         end->asked = true;
         end->room_asked = room;
-        if (send_is_granted(end)) retry_at(end, send_granted_at(end));
+        if (implicit_ack_pending(end)) retry_at(end, implicit_ack_time(end));
     }
     return room;
 }
