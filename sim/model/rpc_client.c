@@ -210,6 +210,7 @@ static void call(Process *self, Client *client, bool wait)
     bool waits = wait && !pending->over;
     pending_drop(pending);
     if (waits) (void)process_wait(self, &pending->waiting, -1);
+    all->blocked += process_now(self) - now;
 }
 
 /* Waits for a restart of the server, and then repeats the last call if the key `reissue` requires it.  Gives up at the

@@ -34,10 +34,30 @@ static void a_successful_call_does_not_delay_the_next(void)
     g_assert_cmpfloat(begun("turns", "always", 5, "15 s"), ==, 6);
 }
 
+/* Two calls of 720 ms each, in a scenario that ends with `more`. */
+static double metric_of_two_calls(const char *metric, const char *more)
+{
+    g_autofree char *text = g_strconcat(
+        "[scenario]\nduration = 20 s\n[network]\nlatency = 10 ms\n[overlay]\nkind = ring\nnodes = 6\n"
+        "[process server]\nnode = 0..1\ncount = 2\n[process client]\nnode = 3\n"
+        "[rpc print]\nserver = server\nservice-time = 700 ms\n"
+        "[rpc-client c]\nprocesses = client\nrpc = print\narrivals = 1 s\ncalls = 2\n", more, NULL);
+    g_autoptr(RunResult) result = run_text(text, 0);
+    return metric_value(result, metric);
+}
+
+static void a_closed_loop_blocks_the_caller(void)
+{
+    g_assert_cmpfloat_with_epsilon(metric_of_two_calls("rpc_blocked_s", "spread = turns\n"), 1.44, 1e-3);
+    g_assert_cmpfloat_with_epsilon(metric_of_two_calls("rpc_blocked_s", "spread = all\n"), 1.44, 1e-3);
+    g_assert_cmpfloat(metric_of_two_calls("rpc_blocked_s", "spread = all\nloop = open\n"), ==, 0);
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/rpc_client/calls_are_repeated_by_policy", calls_are_repeated_by_policy);
     g_test_add_func("/rpc_client/a_successful_call_does_not_delay_the_next", a_successful_call_does_not_delay_the_next);
+    g_test_add_func("/rpc_client/a_closed_loop_blocks_the_caller", a_closed_loop_blocks_the_caller);
     return g_test_run();
 }
