@@ -315,7 +315,7 @@ static void report(void *built, ModelScope *scope)
     model_value(scope, "rpc_unavailable", (double)ended[RPC_UNAVAILABLE]);
     model_value(scope, "rpc_resource_exhausted", (double)ended[RPC_RESOURCE_EXHAUSTED]);
     model_value(scope, "rpc_failed_precondition", (double)ended[RPC_FAILED_PRECONDITION]);
-    model_value(scope, "rpc_pending", (double)(all->calls - over));
+    model_value(scope, "rpc_pending", (double)(all->calls - over + ended[RPC_CANCELLED]));
 }
 
 static void clear(void *built)

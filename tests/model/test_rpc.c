@@ -53,11 +53,22 @@ static void a_closed_loop_blocks_the_caller(void)
     g_assert_cmpfloat(metric_of_two_calls("rpc_blocked_s", "spread = all\nloop = open\n"), ==, 0);
 }
 
+static void the_call_of_a_crashed_caller_is_pending(void)
+{
+    static const char *const modes[] = { "loop = closed", "loop = open", "spread = all" };
+    for (size_t i = 0; i < G_N_ELEMENTS(modes); i++) {
+        g_autofree char *more =
+            g_strconcat(modes[i], "\n[failure f]\nkind = process-crash\ntarget = client\nat = 1500 ms\n", NULL);
+        g_assert_cmpfloat(metric_of_two_calls("rpc_pending", more), ==, 1);
+    }
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/rpc_client/calls_are_repeated_by_policy", calls_are_repeated_by_policy);
     g_test_add_func("/rpc_client/a_successful_call_does_not_delay_the_next", a_successful_call_does_not_delay_the_next);
     g_test_add_func("/rpc_client/a_closed_loop_blocks_the_caller", a_closed_loop_blocks_the_caller);
+    g_test_add_func("/rpc_client/the_call_of_a_crashed_caller_is_pending", the_call_of_a_crashed_caller_is_pending);
     return g_test_run();
 }
