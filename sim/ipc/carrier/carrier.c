@@ -81,7 +81,8 @@ IpcMessage *carrier_message(Carrier *carrier, TransferId transfer, uint32_t size
 {
     IpcMessage *message = ipc_message_new(NULL, size);
     message->id = transfer;
-    ipc_message_on_end(message, message_gone, carrier);
+    message->on_end = message_gone;
+    message->end_user = carrier;
     return message;
 }
 

@@ -11,7 +11,6 @@
  * (swapcontext). */
 #pragma once
 #include <stdbool.h>
-#include <stddef.h>
 
 typedef struct Coroutine Coroutine;
 typedef struct CoroutineSlab CoroutineSlab;

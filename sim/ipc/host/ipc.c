@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "ipc/host/ipc.h"
 
-#include <glib.h>
 #include <string.h>
 #include <sys/queue.h>
 
@@ -37,7 +36,6 @@ struct Ipc {
     unsigned library_count;
     GPtrArray *accounts;        /* elements: Account * */
     Random *randoms;            /* one per host */
-    uint64_t random_key;
     void (*settle)(void *data);
     void *settle_data;
     IpcWatch watch;
@@ -63,7 +61,6 @@ Ipc *ipc_new(const Fabric *fabric)
     ipc->host_timers = g_new0(struct Timers, fabric->hosts + 1);
     ipc->flights = g_ptr_array_new_with_free_func(g_free);
     ipc->accounts = g_ptr_array_new_with_free_func(account_free);
-    ipc->random_key = random_key(fabric->seed, "ipc");
     return ipc;
 }
 
@@ -104,9 +101,13 @@ static Packet flight_end(Flight *flight, PacketFate fate)
     return packet;
 }
 
-/* At the end of the run, passes each packet in flight to its library, which frees the content. */
-static void flights_end(Ipc *ipc)
+void ipc_finish(Ipc *ipc)
 {
+    if (ipc->finished) return;
+    ipc->finished = true;
+    ipc->packet_watch = NULL;
+    for (unsigned i = 0; i < ipc->library_count; i++)
+        if (ipc->libraries[i].library->finish) ipc->libraries[i].library->finish(ipc->libraries[i].state);
     for (guint i = 0; i < ipc->flights->len; i++) {
         Flight *flight = ipc->flights->pdata[i];
         if (!flight->used) continue;
@@ -115,16 +116,6 @@ static void flights_end(Ipc *ipc)
         if (packet.library->unfinished) packet.library->unfinished(state, &packet);
         else packet.library->lost(state, &packet);
     }
-}
-
-void ipc_finish(Ipc *ipc)
-{
-    if (ipc->finished) return;
-    ipc->finished = true;
-    ipc->packet_watch = NULL;
-    for (unsigned i = 0; i < ipc->library_count; i++)
-        if (ipc->libraries[i].library->finish) ipc->libraries[i].library->finish(ipc->libraries[i].state);
-    flights_end(ipc);
 }
 
 void *ipc_library(Ipc *ipc, const Library *library)
@@ -157,24 +148,11 @@ Random *ipc_random(Ipc *ipc, NodeId host)
 {
     if (!ipc->randoms) ipc->randoms = g_new0(Random, ipc->fabric.hosts);
     Random *random = &ipc->randoms[host];
-    if (!random->key) *random = random_keyed(ipc->random_key, host);
+    if (!random->key) *random = random_keyed(random_key(ipc->fabric.seed, "ipc"), host);
     return random;
 }
 
 /* ---- timers ---- */
-
-static Timer *timer_take(Ipc *ipc)
-{
-    Timer *timer = LIST_FIRST(&ipc->unused_timers);
-    if (timer) {
-        LIST_REMOVE(timer, others);
-        return timer;
-    }
-    timer = g_new0(Timer, 1);
-    timer->index = ipc->timers->len;
-    g_ptr_array_add(ipc->timers, timer);
-    return timer;
-}
 
 static void timer_end(Ipc *ipc, Timer *timer)
 {
@@ -187,7 +165,14 @@ static void timer_end(Ipc *ipc, Timer *timer)
 IpcTimer ipc_after(Ipc *ipc, NodeId host, SimTime delay, IpcCall call, void *subject)
 {
     g_assert(delay >= 0 && call && host < ipc->fabric.hosts);
-    Timer *timer = timer_take(ipc);
+    Timer *timer = LIST_FIRST(&ipc->unused_timers);
+    if (timer) {
+        LIST_REMOVE(timer, others);
+    } else {
+        timer = g_new0(Timer, 1);
+        timer->index = ipc->timers->len;
+        g_ptr_array_add(ipc->timers, timer);
+    }
     timer->call = call;
     timer->subject = subject;
     timer->handle = ipc->fabric.timer(ipc->fabric.user, host, delay, timer->index);

@@ -5,9 +5,6 @@
  * processes (process.h).  A host is a node of the simulated network.  When a host crashes, its timers and processes
  * end, packets to it are lost, and no other host is notified. */
 #pragma once
-#include <stdbool.h>
-#include <stddef.h>
-
 #include "core/random.h"
 #include "core/units.h"
 #include "ipc/host/drops.h"

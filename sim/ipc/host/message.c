@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "ipc/host/message.h"
 
-#include <glib.h>
 #include <string.h>
 
 IpcMessage *ipc_message_empty(void)
@@ -42,12 +41,6 @@ void ipc_message_drop(IpcMessage *message)
     g_free(message->frames);
     g_free(message->headers);
     g_free(message);
-}
-
-void ipc_message_on_end(IpcMessage *message, void (*on_end)(void *user, uint64_t id), void *user)
-{
-    message->on_end = on_end;
-    message->end_user = user;
 }
 
 void ipc_message_frame(IpcMessage *message, const void *data, uint32_t size)

@@ -24,7 +24,7 @@ typedef struct {
     uint16_t frame_count, header_count;
     Frame *frames;              /* owned */
     Header *headers;            /* owned */
-    void (*on_end)(void *user, uint64_t id);    /* (optional) set by ipc_message_on_end() */
+    void (*on_end)(void *user, uint64_t id);    /* (optional) called when the message is freed; not copied */
     void *end_user;
 } IpcMessage;
 
@@ -36,9 +36,6 @@ IpcMessage *ipc_message_empty(void);                    /* creates a message wit
 IpcMessage *ipc_message_hold(IpcMessage *message);      /* adds a reference */
 /* Removes a reference, and frees the message if it was the last one.  `message` may be NULL. */
 void ipc_message_drop(IpcMessage *message);
-
-/* Calls on_end(user, id) when the last reference to this message is removed, even if copies of the message remain. */
-void ipc_message_on_end(IpcMessage *message, void (*on_end)(void *user, uint64_t id), void *user);
 
 void ipc_message_frame(IpcMessage *message, const void *data, uint32_t size);       /* appends a frame */
 void ipc_message_header(IpcMessage *message, const char *key, const char *value);   /* adds or replaces a header */

@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "ipc/host/process.h"
 
-#include <glib.h>
-#include <string.h>
-
 #include "ipc/host/coroutine.h"
 
 /* A process in a list of waiting processes. */
@@ -62,6 +59,7 @@ static void tell(Process *process, const char *event)
 /* Releases the stack, the resources and the kept messages of a process that has ended. */
 static void end(Process *process, ProcessEnd why)
 {
+    tell(process, why == PROCESS_EXITED ? "proc.exit" : why == PROCESS_CRASHED ? "proc.crash" : "proc.lost");
     coroutine_free(process->coroutine);
     process->coroutine = NULL;
     process->crashes_itself = false;
@@ -83,13 +81,8 @@ static void resume(Process *process)
     all->running = process;
     bool returned = !coroutine_resume(process->coroutine);
     all->running = NULL;
-    if (process->crashes_itself) {
-        tell(process, "proc.crash");
-        end(process, PROCESS_CRASHED);
-    } else if (returned) {
-        tell(process, "proc.exit");
-        end(process, PROCESS_EXITED);
-    }
+    if (process->crashes_itself) end(process, PROCESS_CRASHED);
+    else if (returned) end(process, PROCESS_EXITED);
 }
 
 static void settle(void *data)
@@ -262,7 +255,6 @@ static void crash(Process *process, ProcessEnd why)
     unblock(process);
     if (process->is_ready) g_queue_unlink(&process->all->ready, &process->ready_link);
     process->is_ready = false;
-    tell(process, why == PROCESS_HOST_DOWN ? "proc.lost" : "proc.crash");
     end(process, why);
 }
 

@@ -5,8 +5,6 @@
  * returns.  Libraries then release the resources of the process (sockets, channels, …).  After a process crash, the
  * host closes the connections of the process.  After a host crash, no peer is notified. */
 #pragma once
-#include <glib.h>
-
 #include "ipc/host/ipc.h"
 #include "ipc/host/message.h"
 

@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "ipc/host/program.h"
 
-#include <glib.h>
 #include <string.h>
 
-typedef struct { ProcessBody body; void *argument; Process *thread; } Step;
+typedef struct { ProcessBody body; void *argument; } Step;
 
 struct Program {
-    Ipc *ipc;
     Process *main;
-    GArray *setups, *threads;       /* elements: Step */
+    GArray *setups;                 /* elements: Step */
+    GPtrArray *threads;             /* elements: Process * */
     const Distribution *repair;     /* delay before a restart; NULL: no restart */
     Random random;
     IpcTimer restart;
@@ -23,7 +22,7 @@ static void program_free(gpointer data)
 {
     Program *program = data;
     g_array_unref(program->setups);
-    g_array_unref(program->threads);
+    g_ptr_array_unref(program->threads);
     g_free(program);
 }
 
@@ -44,7 +43,7 @@ static void run(Process *self, void *argument)
         const Step *step = &g_array_index(program->setups, Step, i);
         step->body(self, step->argument);
     }
-    for (guint i = 0; i < program->threads->len; i++) process_restart(g_array_index(program->threads, Step, i).thread);
+    for (guint i = 0; i < program->threads->len; i++) process_restart(program->threads->pdata[i]);
     (void)process_wait_any(self, NULL, 0, -1);
 }
 
@@ -54,20 +53,16 @@ static void restart_later(Program *program)
 {
     if (!program->repair) return;
     SimTime delay = distribution_time(program->repair, &program->random);
-    program->restart = ipc_after(program->ipc, program_host(program), delay, begin, program);
+    program->restart = ipc_after(program_ipc(program), program_host(program), delay, begin, program);
 }
 
 Program *program_new(Ipc *ipc, NodeId host, const char *name, SimTime start)
 {
-    /* This call creates the process library, which must exist before the program library: libraries are stopped in
-     * reverse order. */
-    (void)process_find(ipc, name);
-    Programs *programs = ipc_library(ipc, &programs_library);
     Program *program = g_new0(Program, 1);
-    program->ipc = ipc;
     program->setups = g_array_new(FALSE, FALSE, sizeof(Step));
-    program->threads = g_array_new(FALSE, FALSE, sizeof(Step));
+    program->threads = g_ptr_array_new();
     program->main = process_new(ipc, host, name, run, program);
+    Programs *programs = ipc_library(ipc, &programs_library);
     g_ptr_array_add(programs->list, program);
     (void)ipc_after(ipc, host, start, begin, program);
     return program;
@@ -75,15 +70,14 @@ Program *program_new(Ipc *ipc, NodeId host, const char *name, SimTime start)
 
 void program_setup(Program *program, ProcessBody setup, void *argument)
 {
-    Step step = { setup, argument, NULL };
+    Step step = { setup, argument };
     g_array_append_val(program->setups, step);
 }
 
 void program_thread(Program *program, const char *role, ProcessBody body, void *argument)
 {
     g_autofree char *name = g_strdup_printf("%s/%s", program_name(program), role);
-    Step step = { body, argument, process_new(program->ipc, program_host(program), name, body, argument) };
-    g_array_append_val(program->threads, step);
+    g_ptr_array_add(program->threads, process_new(program_ipc(program), program_host(program), name, body, argument));
 }
 
 void program_restarts(Program *program, const Distribution *repair, Random random)
@@ -94,7 +88,7 @@ void program_restarts(Program *program, const Distribution *repair, Random rando
 
 const char *program_name(const Program *program) { return process_name(program->main); }
 NodeId program_host(const Program *program) { return process_host(program->main); }
-Ipc *program_ipc(const Program *program) { return program->ipc; }
+Ipc *program_ipc(const Program *program) { return process_ipc(program->main); }
 
 Program *program_of(const Process *thread)
 {
@@ -106,15 +100,15 @@ Program *program_of(const Process *thread)
 void program_crash(Program *program)
 {
     if (!process_is_up(program->main)) return;
-    for (guint i = 0; i < program->threads->len; i++) process_crash(g_array_index(program->threads, Step, i).thread);
+    for (guint i = 0; i < program->threads->len; i++) process_crash(program->threads->pdata[i]);
     process_crash(program->main);
     restart_later(program);
 }
 
 void program_restart(Program *program)
 {
-    if (process_is_up(program->main) || !ipc_is_up(program->ipc, program_host(program))) return;
-    ipc_cancel(program->ipc, &program->restart);
+    if (process_is_up(program->main) || !ipc_is_up(program_ipc(program), program_host(program))) return;
+    ipc_cancel(program_ipc(program), &program->restart);
     process_restart(program->main);
 }
 
