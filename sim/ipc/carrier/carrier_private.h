@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Internal declarations for carrier*.c. */
 #pragma once
-#include <glib.h>
-
 #include "ipc/carrier/carrier.h"
-#include "ipc/host/message.h"
 #include "ipc/host/process.h"
 
 enum { CARRIER_PORT = 4000 };

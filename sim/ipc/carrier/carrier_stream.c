@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Carries each message as one record of a connection.  Each pair of hosts has one connection per direction. */
 #include "ipc/carrier/carrier_private.h"
-#include "ipc/stream/stream.h"
 
 /* The content of a record. */
 typedef struct { Carrier *carrier; TransferId transfer; } CarrierRecord;
@@ -30,17 +29,11 @@ static bool incoming(void *user, Connection *connection)
     return true;
 }
 
-static StreamOptions options_of(const CarrierEnd *end)
-{
-    StreamOptions options = stream_defaults;
-    options.congestion = end->carrier->settings.congestion;
-    return options;
-}
-
 static void serve(Process *self, void *argument)
 {
     const CarrierEnd *end = argument;
-    ListenerSettings settings = { .backlog = 4096, .options = options_of(end), .incoming = incoming, .user = argument };
+    ListenerSettings settings = { .backlog = 4096, .options = stream_defaults, .incoming = incoming };
+    settings.options.congestion = end->carrier->settings.congestion;
     (void)listener_open(end->carrier->ipc, (Address){ end->host, CARRIER_PORT }, &settings);
     (void)process_wait_any(self, NULL, 0, -1);
 }
@@ -58,7 +51,8 @@ static void send_record(CarrierEnd *from, NodeId to, TransferId transfer, uint32
 {
     Connection *connection = handle_of(from, to);
     if (!connection) {
-        StreamOptions options = options_of(from);
+        StreamOptions options = stream_defaults;
+        options.congestion = from->carrier->settings.congestion;
         connection = connection_open(from->carrier->ipc, from->host, (Address){ to, CARRIER_PORT }, &options,
                                      &outgoing_calls, from);
         g_hash_table_insert(from->handles, GUINT_TO_POINTER(to), connection);

@@ -240,11 +240,9 @@ int64_t socket_stream_send(Socket *socket, const char *data, size_t size, int fl
 static size_t read_some(Socket *socket, char *data, size_t size)
 {
     size_t done = 0;
-    void *content;
-    uint32_t left, whole;
-    while (done < size && connection_peek(socket->connection, &content, &left, &whole)) {
-        SocketPiece *piece = content;
-        uint32_t take = (uint32_t)MIN(left, size - done);
+    SocketPiece *piece;
+    while (done < size && (piece = connection_peek(socket->connection))) {
+        uint32_t take = (uint32_t)MIN(piece->size - piece->read, size - done);
         if (data && piece->filled) memcpy(data + done, piece->data + piece->read, take);
         else if (data) memset(data + done, 0, take);
         piece->read += take;

@@ -4,7 +4,7 @@
 
 enum { CHUNK = 256, FIRST_PORT = 49152 };
 
-const StreamOptions stream_defaults = { .syn_retries = UINT32_MAX };
+const StreamOptions stream_defaults = { .syn_retries = 6 };
 
 /* ---- segments ---- */
 
@@ -30,7 +30,7 @@ void segment_free(Segment *segment, Streams *all)
     all->free_segment = segment;
 }
 
-void segments_free(Segments *list, Streams *all)
+static void segments_free(Segments *list, Streams *all)
 {
     while (list->first) segment_free(segments_pop(list), all);
 }
@@ -95,7 +95,6 @@ Connection *end_new(Streams *all, NodeId host, Address peer, const StreamOptions
     if (!end->options.sndbuf) end->options.sndbuf = 212992;
     if (!end->options.rcvbuf) end->options.rcvbuf = 212992;
     if (!end->options.rto) end->options.rto = SIM_S;
-    if (end->options.syn_retries == UINT32_MAX) end->options.syn_retries = 6;
     if (!end->here.port) end->here.port = port_take(all, host);
     if (end->options.congestion) end->congestion = congestion_new();
     end->rto = end->options.rto;
@@ -161,25 +160,6 @@ void end_tell(const Connection *end, const char *event, uint64_t number)
                                          .number = number });
 }
 
-static void woken(void *subject)
-{
-    Connection *end = subject;
-    end->wake_timer = 0;
-    receive_deliver(end);
-}
-
-void end_wake(Connection *end)
-{
-    if (!end->wake_timer) end->wake_timer = ipc_after(end->all->ipc, end->here.host, 0, woken, end);
-}
-
-void connection_use(Connection *connection, const ConnectionUser *calls, void *user)
-{
-    connection->calls = calls;
-    connection->user = user;
-    if (connection->unread.first || connection->ended || connection->state == END_FAILED) end_wake(connection);
-}
-
 Address connection_here(const Connection *connection) { return connection->here; }
 Address connection_peer(const Connection *connection) { return connection->peer; }
 bool connection_is_open(const Connection *connection)
@@ -190,10 +170,8 @@ bool connection_is_open(const Connection *connection)
 void connection_abort(Connection *end)
 {
     /* The host of the connection has crashed. */
-    if (end->state == END_FREE || !ipc_is_up(end->all->ipc, end->here.host)) {
-        g_assert(!ipc_is_up(end->all->ipc, end->here.host));
-        return;
-    }
+    if (!ipc_is_up(end->all->ipc, end->here.host)) return;      /* the crash has already freed the connection */
+    g_assert(end->state != END_FREE);
     if (end->state == END_OPEN || end->state == END_HALF) send_control(end, KIND_RST);
     end_release(end);
 }
@@ -227,27 +205,19 @@ static void start(Ipc *ipc, void *state)
 static void arrive(void *state, Packet *packet)
 {
     Streams *all = state;
-    if (packet->kind == KIND_SYN) {
-        connect_request(all, packet);
-        return;
-    }
-    if (packet->kind == KIND_SYN_ACK) {
-        connect_answer(all, packet);
-        return;
-    }
     Connection *end = end_find(all, packet->word);
-    if (!end || end->state == END_FAILED) {
-        if (packet->kind != KIND_RST) send_reset(all, packet);
-        segment_free(packet->content, all);
-        return;
-    }
-    receive_segment(end, packet);
+    bool kept = false;
+    if (packet->kind == KIND_SYN) connect_request(all, packet);
+    else if (packet->kind == KIND_SYN_ACK) connect_answer(all, packet);
+    else if (end && end->state != END_FAILED) kept = receive_segment(end, packet);
+    else if (packet->kind != KIND_RST) send_reset(all, packet);
+    if (!kept) segment_free(packet->content, all);
 }
 
 /* Frees the other end of the connection if it is only waiting for this end to close. */
 static void release_closing_peer(Connection *end)
 {
-    Connection *peer = end->peer_id ? end_find(end->all, end->peer_id) : NULL;
+    Connection *peer = end_find(end->all, end->peer_id);
     if (peer && peer->orphan && peer->fin_sent && peer->una == peer->sequence) end_release(peer);
 }
 
@@ -263,7 +233,7 @@ static void host_down(void *state, NodeId host)
     }
     for (Listener *listener; (listener = LIST_FIRST(&all->listeners[host]));) {
         LIST_REMOVE(listener, others);
-        LIST_INSERT_HEAD(&all->gone, listener, others);
+        all->gone = g_slist_prepend(all->gone, listener);
         listener->gone = true;
     }
 }
@@ -289,10 +259,7 @@ static void stop(void *state)
     }
     g_ptr_array_unref(all->ends);
     g_free(all->by_host);
-    for (Listener *listener; (listener = LIST_FIRST(&all->gone));) {
-        LIST_REMOVE(listener, others);
-        g_free(listener);
-    }
+    g_slist_free_full(all->gone, g_free);
     g_free(all->listeners);
     g_free(all->ports);
     g_ptr_array_unref(all->chunks);

@@ -57,7 +57,7 @@ typedef enum { CONGESTION_NONE, CONGESTION_RENO, CONGESTION_CUBIC } CongestionCo
 
 typedef struct {
     uint64_t sndbuf, rcvbuf;        /* buffer sizes in bytes; 0 means 212,992, the default of Linux */
-    uint32_t syn_retries;           /* maximum retransmissions of a SYN; UINT32_MAX: the default, 6 (127 s in total) */
+    uint32_t syn_retries;           /* maximum retransmissions of a SYN; stream_defaults has 6 (127 s in total) */
     SimTime rto;                    /* initial retransmission timeout; 0 means 1 s */
     SimTime user_timeout;           /* maximum time without an acknowledgement; 0: fail after 15 retransmissions */
     SimTime keepalive_idle;         /* idle time before the first keepalive probe; 0: no keepalive */
@@ -116,10 +116,9 @@ uint64_t connection_unsent(Connection *connection);         /* bytes that are no
 void connection_pause(Connection *connection, bool paused);
 uint64_t connection_unread(const Connection *connection);   /* bytes in the receive buffer */
 
-/* Looks at the oldest record in the receive buffer of a paused connection.  Sets *content to its content, *left to its
- * unread bytes, and *size to all its bytes.  Returns false if the buffer is empty.  Also works after ended() or
- * failed(). */
-bool connection_peek(const Connection *connection, void **content, uint32_t *left, uint32_t *size);
+/* Returns the content of the oldest unread record of a paused connection, or NULL if there is none.  Also works after
+ * ended() or failed(). */
+void *connection_peek(const Connection *connection);
 /* Marks the next `bytes` unread bytes of the oldest record as read.  Frees the record when all its bytes are read. */
 void connection_read(Connection *connection, uint32_t bytes);
 /* True if the peer has closed its side; there may still be unread records. */
@@ -138,4 +137,3 @@ void connection_free(Connection *connection);
 /* Calls call(content, data) for the content of each undelivered record that was sent with this `release` function.
  * Used to count undelivered messages at the end of the run. */
 void stream_each(Ipc *ipc, void (*release)(void *content), void (*call)(void *content, void *data), void *data);
-

@@ -95,14 +95,13 @@ static void answer(Listener *listener, const Packet *packet)
     send_handshake(end, KIND_SYN_ACK);
 }
 
-void connect_request(Streams *all, Packet *packet)
+void connect_request(Streams *all, const Packet *packet)
 {
     Listener *listener = listener_find(all, (Address){ packet->to, packet->port_to });
     Connection *end = listener ? find_half(listener, packet) : NULL;
     if (end) send_control(end, KIND_SYN_ACK);
     else if (listener && has_room(listener)) answer(listener, packet);
     else if (!listener || listener->settings.overflow_resets) send_reset(all, packet);
-    segment_free(packet->content, all);
 }
 
 static void established(Connection *end)
@@ -115,9 +114,9 @@ static void established(Connection *end)
     retry_keepalive(end);
 }
 
-void connect_answer(Streams *all, Packet *packet)
+void connect_answer(Streams *all, const Packet *packet)
 {
-    Segment *segment = packet->content;
+    const Segment *segment = packet->content;
     Connection *end = end_find(all, packet->word);
     if (!end || end->state == END_FAILED || (end->state == END_OPEN && end->peer_id != packet->other)) {
         send_reset(all, packet);
@@ -133,7 +132,6 @@ void connect_answer(Streams *all, Packet *packet)
         if (end->calls && end->calls->connected) end->calls->connected(end->user, end);
         if (end->id == id && end->state == END_OPEN) receive_deliver(end);
     }
-    segment_free(segment, all);
 }
 
 void connect_finish(Connection *end, const Segment *segment)

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Internal declarations for stream*.c. */
 #pragma once
-#include <glib.h>
 #include <sys/queue.h>
 
 #include "ipc/stream/stream.h"
@@ -110,7 +109,7 @@ struct Streams {
     GPtrArray *chunks;          /* elements: arrays of CHUNK segments */
     struct Connections *by_host;
     struct Listeners *listeners;        /* one list per host */
-    struct Listeners gone;      /* listeners of crashed hosts; kept because their users may still have pointers */
+    GSList *gone;               /* listeners of crashed hosts; kept because their users may still have pointers */
     uint32_t *ports;            /* for each host: port at which the search for a free port starts; 0: FIRST_PORT */
 };
 
@@ -121,7 +120,6 @@ static inline uint64_t segment_length(const Segment *segment) { return segment->
 /* stream.c */
 Segment *segment_new(Streams *all);
 void segment_free(Segment *segment, Streams *all);      /* also releases its content */
-void segments_free(Segments *list, Streams *all);
 void segments_append(Segments *list, Segment *segment);
 Segment *segments_pop(Segments *list);
 void segments_insert(Segments *list, Segment *segment); /* keeps the list sorted by seq */
@@ -131,12 +129,11 @@ void end_release(Connection *end);                      /* frees one end of a co
 void end_finish(Connection *end);                       /* frees one end after both sides have closed the connection */
 void end_fail(Connection *end, int error);              /* closes one end and reports the error to its user */
 void end_tell(const Connection *end, const char *event, uint64_t number);
-void end_wake(Connection *end);                         /* schedules an event that notifies the user */
 
 /* stream_connect.c */
 Listener *listener_find(Streams *all, Address at);
-void connect_request(Streams *all, Packet *packet);     /* handles a SYN */
-void connect_answer(Streams *all, Packet *packet);      /* handles a SYN-ACK */
+void connect_request(Streams *all, const Packet *packet);       /* handles a SYN */
+void connect_answer(Streams *all, const Packet *packet);        /* handles a SYN-ACK */
 void connect_finish(Connection *end, const Segment *segment);   /* handles the first packet after the SYN-ACK */
 void connect_timer(Connection *end);
 
@@ -172,5 +169,5 @@ void retry_keepalive(Connection *end);                  /* starts the keepalive 
 
 /* stream_receive.c */
 uint64_t receive_edge(const Connection *end);
-void receive_segment(Connection *end, Packet *packet);
+bool receive_segment(Connection *end, Packet *packet);  /* returns true if it has taken ownership of the segment */
 void receive_deliver(Connection *end);                  /* passes received records and events to the user */

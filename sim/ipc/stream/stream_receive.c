@@ -61,6 +61,26 @@ void receive_deliver(Connection *end)
     }
 }
 
+static void woken(void *subject)
+{
+    Connection *end = subject;
+    end->wake_timer = 0;
+    receive_deliver(end);
+}
+
+/* Schedules an event that notifies the user. */
+static void end_wake(Connection *end)
+{
+    if (!end->wake_timer) end->wake_timer = ipc_after(end->all->ipc, end->here.host, 0, woken, end);
+}
+
+void connection_use(Connection *connection, const ConnectionUser *calls, void *user)
+{
+    connection->calls = calls;
+    connection->user = user;
+    if (connection->unread.first || connection->ended || connection->state == END_FAILED) end_wake(connection);
+}
+
 void connection_pause(Connection *connection, bool paused)
 {
     connection->paused = paused;
@@ -69,16 +89,7 @@ void connection_pause(Connection *connection, bool paused)
 
 uint64_t connection_unread(const Connection *connection) { return connection->unread_bytes; }
 bool connection_ended(const Connection *connection) { return connection->ended; }
-
-bool connection_peek(const Connection *connection, void **content, uint32_t *left, uint32_t *size)
-{
-    const Segment *head = connection->unread.first;
-    if (!head) return false;
-    *content = head->content;
-    *left = head->whole - connection->head_read;
-    *size = head->whole;
-    return true;
-}
+void *connection_peek(const Connection *end) { return end->unread.first ? end->unread.first->content : NULL; }
 
 void connection_read(Connection *end, uint32_t bytes)
 {
@@ -152,29 +163,23 @@ static void receive_data(Connection *end, Segment *segment)
     if (end->orphan && end->ended && end->fin_sent && end->una == end->sequence) end_finish(end);
 }
 
-void receive_segment(Connection *end, Packet *packet)
+bool receive_segment(Connection *end, Packet *packet)
 {
     uint64_t id = end->id;
     Segment *segment = packet->content;
     end->heard = ipc_now(end->all->ipc);
     if (packet->kind == KIND_RST) {
-        segment_free(segment, end->all);
         end_fail(end, end->state == END_CONNECTING ? IPC_ECONNREFUSED : IPC_ECONNRESET);
-        return;
+        return false;
     }
     if (end->state == END_HALF) connect_finish(end, segment);
     if (end->id == id && end->state == END_OPEN) {
         if (end->blocked && !end->suspect) end->retries = 0, end->progress = end->heard;
         send_acknowledged(end, segment);
     }
-    if (end->id != id || end->state != END_OPEN) {
-        segment_free(segment, end->all);
-        return;
-    }
-    if (packet->kind == KIND_DATA || packet->kind == KIND_FIN) {
-        receive_data(end, segment);
-        return;
-    }
-    segment_free(segment, end->all);
+    if (end->id != id || end->state != END_OPEN) return false;
+    bool data = packet->kind == KIND_DATA || packet->kind == KIND_FIN;
+    if (data) receive_data(end, segment);
     if (packet->kind == KIND_PROBE) send_control(end, KIND_ACK);
+    return data;
 }

@@ -346,9 +346,7 @@ static void a_stopped_reader_fills_both_buffers(void)
     g_assert_cmpuint(connection_unread(server), ==, 4);
     g_string_truncate(pair->side[CLIENT].log, 0);
     lab_run(pair->lab, 2 * S);
-    void *content;
-    uint32_t left, size;
-    g_assert_true(connection_peek(server, &content, &left, &size) && left == 1 && size == 1);
+    g_assert_nonnull(connection_peek(server));
     connection_read(server, 1);
     lab_run(pair->lab, 2100 * MS);
     g_assert_cmpstr(pair->side[CLIENT].log->str, ==, "drained@2030 ");  /* window update, byte, acknowledgement */
