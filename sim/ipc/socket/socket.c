@@ -14,18 +14,28 @@ static const int64_t defaults[SOCKET_OPTIONS] = {
 
 /* ---- descriptors ---- */
 
-static void close_socket(Socket *socket, bool crash)
+static void unbind(Socket *socket)
+{
+    Socket **at = &socket->all->bound[socket->type][socket->here.host];
+    while (*at != socket) at = &(*at)->next_bound;
+    *at = socket->next_bound;
+}
+
+static void close_socket(Descriptors *table, Socket *socket, bool crash)
 {
     if (socket->type == SOCKET_STREAM) socket_stream_close(socket);
     else socket_datagram_empty(socket, crash);
-    socket_free(socket);
+    if (socket->bound) unbind(socket);
+    socket_wake(socket);
+    table->sockets->pdata[socket->fd - FIRST_DESCRIPTOR] = NULL;
+    g_free(socket);
 }
 
 static void table_end(Resource *resource, ProcessEnd why)
 {
     Descriptors *table = (Descriptors *)resource;
     for (guint i = 0; i < table->sockets->len; i++)
-        if (table->sockets->pdata[i]) close_socket(table->sockets->pdata[i], why != PROCESS_EXITED);
+        if (table->sockets->pdata[i]) close_socket(table, table->sockets->pdata[i], why != PROCESS_EXITED);
     if (table->all->latest == table) table->all->latest = NULL;
     g_hash_table_remove(table->all->tables, table->process);
 }
@@ -102,25 +112,6 @@ int socket_pass(Process *self, int fd, Process *to)
     return there;
 }
 
-static void unbind(Socket *socket)
-{
-    if (!socket->bound) return;
-    Socket **at = &socket->all->bound[socket->type][socket->here.host];
-    while (*at != socket) at = &(*at)->next_bound;
-    *at = socket->next_bound;
-    socket->bound = false;
-}
-
-void socket_free(Socket *socket)
-{
-    Descriptors *table = table_of(socket->process);
-    unbind(socket);
-    wait_list_wake_all(&socket->readers);
-    wait_list_wake_all(&socket->writers);
-    table->sockets->pdata[socket->fd - FIRST_DESCRIPTOR] = NULL;
-    g_free(socket);
-}
-
 int socket_open(Process *self, SocketType type)
 {
     Socket *socket = socket_new(self, type);
@@ -142,7 +133,7 @@ int socket_close(Process *self, int fd)
         while (socket->state == SOCKET_CONNECTED && connection_unsent(connection) > 0)
             if (socket_wait(socket, &socket->writers, 0, until) < 0) break;
     }
-    close_socket(socket, false);
+    close_socket(table_of(self), socket, false);
     return 0;
 }
 
@@ -176,10 +167,10 @@ static bool taken(const Socket *socket, uint32_t port)
     return false;
 }
 
-int socket_find_port(Socket *socket, uint32_t port)
+void socket_bind_port(Socket *socket, uint32_t port)
 {
+    if (socket->bound) return;
     uint32_t *next = &socket->all->ports[socket->here.host];
-    if (port && taken(socket, port)) return -IPC_EADDRINUSE;
     while (!port)
         if (!taken(socket, ++*next + FIRST_PORT)) port = *next + FIRST_PORT;
     Socket **list = &socket->all->bound[socket->type][socket->here.host];
@@ -187,7 +178,6 @@ int socket_find_port(Socket *socket, uint32_t port)
     socket->bound = true;
     socket->next_bound = *list;
     *list = socket;
-    return 0;
 }
 
 int socket_bind(Process *self, int fd, Address at)
@@ -195,9 +185,10 @@ int socket_bind(Process *self, int fd, Address at)
     Socket *socket = socket_find(self, fd);
     if (!socket) return -IPC_EBADF;
     if (socket->bound || socket->state != SOCKET_NEW || at.host != socket->here.host) return -IPC_EINVAL;
-    int error = socket_find_port(socket, at.port);
-    if (!error) socket_called(socket, "bind");
-    return error;
+    if (at.port && taken(socket, at.port)) return -IPC_EADDRINUSE;
+    socket_bind_port(socket, at.port);
+    socket_called(socket, "bind");
+    return 0;
 }
 
 /* ---- options ---- */
@@ -308,7 +299,8 @@ int socket_connect(Process *self, int fd, Address to)
     if (socket->type == SOCKET_STREAM) return socket_stream_connect(socket, to);
     socket->peer = to;
     socket->state = SOCKET_CONNECTED;
-    return socket->bound ? 0 : socket_find_port(socket, 0);
+    socket_bind_port(socket, 0);
+    return 0;
 }
 
 /* ---- the library ---- */
@@ -344,7 +336,6 @@ static void finish(void *state)
     for (NodeId host = 0; host < ipc_hosts(all->ipc); host++)
         for (const Socket *socket = all->bound[SOCKET_DATAGRAM][host]; socket; socket = socket->next_bound)
             if (socket->received.head) all->datagrams->queued += socket_datagram_bytes(socket);
-    if (all->datagrams) all->datagrams->in_flight += all->flying;
 }
 
 static void stop(void *state)
@@ -356,8 +347,11 @@ static void stop(void *state)
     g_array_unref(all->time_waits);
 }
 
-/* Frees a datagram in flight at the end of the run; finish() has already counted it. */
-static void unfinished(void *state, Packet *packet) { g_free(packet->content); }
+static void unfinished(void *state, Packet *packet)
+{
+    ((SocketLibrary *)state)->datagrams->in_flight += packet->size;
+    g_free(packet->content);
+}
 
 static const char *const kinds[] = { "datagram", "unreachable", NULL };
 

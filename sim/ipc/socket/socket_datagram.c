@@ -6,12 +6,12 @@
 
 typedef enum { KIND_DATAGRAM, KIND_UNREACHABLE } Kind;
 
-struct Datagram {
+typedef struct {
     Address from;
     uint32_t size;
     bool filled;
     char data[];
-};
+} Datagram;
 
 static void count_drop(SocketLibrary *all, const Packet *packet, IpcDrop why)
 {
@@ -28,14 +28,13 @@ int64_t socket_datagram_send(Socket *socket, const void *data, size_t size, Addr
     if (socket->shut_write) return -IPC_EPIPE;
     if (size > SOCKET_DATAGRAM_MAX) return -IPC_EMSGSIZE;
     if (to.host >= ipc_hosts(all->ipc)) return -IPC_ENETUNREACH;
-    if (!socket->bound && (error = socket_find_port(socket, 0)) < 0) return error;
+    socket_bind_port(socket, 0);
     Datagram *datagram = g_malloc(sizeof(Datagram) + (data ? size : 0));
     *datagram = (Datagram){ .from = socket->here, .size = (uint32_t)size, .filled = data != NULL };
     if (data) memcpy(datagram->data, data, size);
     if (!all->datagrams) all->datagrams = ipc_account(all->ipc, "socket", "datagram");
     all->datagrams->published += size;
     all->datagrams->entered += size;
-    all->flying += size;
     Packet packet = { .library = &socket_library, .from = socket->here.host, .to = to.host, .size = (uint32_t)size,
                       .port_from = socket->here.port, .port_to = to.port, .content = datagram, .kind = KIND_DATAGRAM,
                       .overlay = socket->options[SOCKET_OVERLAY] != 0 };
@@ -64,7 +63,6 @@ void socket_datagram_arrive(void *state, Packet *packet)
         wait_list_wake_all(&socket->readers);
         return;
     }
-    all->flying -= packet->size;
     uint32_t size = MAX(packet->size, 1);
     if (socket && socket->unread_bytes + size <= (uint64_t)socket->options[SOCKET_RCVBUF]) {
         g_queue_push_tail(&socket->received, packet->content);
@@ -84,7 +82,6 @@ void socket_datagram_lost(void *state, Packet *packet)
 {
     SocketLibrary *all = state;
     if (packet->kind == KIND_UNREACHABLE) return;
-    all->flying -= packet->size;
     count_drop(all, packet, ipc_is_up(all->ipc, packet->to) ? IPC_DROP_LINK_LOSS : IPC_DROP_CRASH);
     g_free(packet->content);
 }

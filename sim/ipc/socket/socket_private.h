@@ -1,15 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Internal declarations for socket*.c. */
 #pragma once
-#include <glib.h>
-
 #include "ipc/socket/socket.h"
 
 typedef enum { SOCKET_NEW, SOCKET_LISTENING, SOCKET_CONNECTING, SOCKET_CONNECTED, SOCKET_DEAD } SocketState;
 
 typedef struct SocketLibrary SocketLibrary;
 typedef struct Socket Socket;
-typedef struct Datagram Datagram;
 
 /* The descriptors of a process. */
 typedef struct {
@@ -53,7 +50,6 @@ struct SocketLibrary {
     Socket **bound[2];          /* bound[type][host] is a linked list of the bound sockets */
     uint32_t *ports;            /* per host: offset from FIRST_PORT of the last automatically chosen port */
     GArray *time_waits;         /* elements: TimeWait */
-    uint64_t flying;            /* bytes of datagrams in flight */
     Account *bytes, *datagrams; /* count the bytes of streams and of datagrams; NULL: not used */
 };
 
@@ -71,8 +67,7 @@ typedef struct {
 /* socket.c */
 Socket *socket_find(Process *self, int fd);                 /* NULL: bad descriptor */
 Socket *socket_new(Process *self, SocketType type);         /* gets the smallest free descriptor; NULL: none is free */
-void socket_free(Socket *socket);                           /* frees the descriptor and the socket */
-int socket_find_port(Socket *socket, uint32_t port);        /* binds the socket; port 0: any free port */
+void socket_bind_port(Socket *socket, uint32_t port);       /* port 0: any free port; ignores a bound socket */
 /* Returns the pending error as a negative number and clears it; 0: none. */
 int socket_error_once(Socket *socket);
 void socket_tell(const Socket *socket, const char *event, uint64_t number);
@@ -83,6 +78,7 @@ int socket_wait(Socket *socket, WaitList *list, int flags, SimTime until);
 SimTime socket_until(const Socket *socket, SocketOption time_out);  /* time at which the timeout ends; -1: never */
 
 /* socket_stream.c */
+void socket_wake(Socket *socket);                           /* wakes all processes that wait for the socket */
 int64_t socket_stream_send(Socket *socket, const char *data, size_t size, int flags);
 int64_t socket_stream_receive(Socket *socket, char *data, size_t size, int flags);
 bool socket_stream_readable(const Socket *socket);

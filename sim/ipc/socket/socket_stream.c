@@ -9,7 +9,7 @@ enum { PIECE = 65536 };     /* maximum size of a record in bytes */
 
 /* ---- notifications from the connection ---- */
 
-static void wake(Socket *socket)
+void socket_wake(Socket *socket)
 {
     wait_list_wake_all(&socket->readers);
     wait_list_wake_all(&socket->writers);
@@ -20,7 +20,7 @@ static void connected(void *user, Connection *connection)
     Socket *socket = user;
     socket->state = SOCKET_CONNECTED;
     socket_tell(socket, "sock.established", 0);
-    wake(socket);
+    socket_wake(socket);
 }
 
 /* Handles the failure of a connection.  If a reset arrives after the peer has closed its side, receiving reports no
@@ -36,7 +36,7 @@ static void failed(void *user, Connection *connection, int error)
         connection_free(connection);
         socket->connection = NULL;
     }
-    wake(socket);
+    socket_wake(socket);
 }
 
 static void readable(void *user, Connection *connection)
@@ -83,7 +83,7 @@ static void reset_to_new(Socket *socket)
     socket->connection = NULL;
     socket->unreported = socket->fin_reported = socket->shut_read = socket->shut_write = false;
     socket->state = SOCKET_NEW;
-    wake(socket);
+    socket_wake(socket);
 }
 
 static void waiting(void *user)
@@ -102,8 +102,7 @@ int socket_listen(Process *self, int fd, int backlog)
         return 0;
     }
     if (socket->state != SOCKET_NEW) return -IPC_EINVAL;
-    int error = socket->bound ? 0 : socket_find_port(socket, 0);
-    if (error < 0) return error;
+    socket_bind_port(socket, 0);
     ListenerSettings settings = { .backlog = (uint32_t)MAX(backlog, 0) + 1, .options = stream_options(socket),
                                   .overflow_resets = socket->options[SOCKET_OVERFLOW_RESETS] != 0,
                                   .waiting = waiting, .user = socket };
@@ -223,9 +222,8 @@ int64_t socket_stream_send(Socket *socket, const char *data, size_t size, int fl
         if (done && socket->error) return (int64_t)done;        /* the next call reports the error */
         int error = send_error(socket);
         if (error < 0) return done ? (int64_t)done : error;
-        size_t more = 0;
         while (socket->state == SOCKET_CONNECTED && done < size) {
-            more = send_piece(socket, data ? data + done : NULL, size - done);
+            size_t more = send_piece(socket, data ? data + done : NULL, size - done);
             if (!more) break;
             done += more;
         }
@@ -325,7 +323,7 @@ int socket_shutdown(Process *self, int fd, SocketSide side)
             connection_shutdown(socket->connection);
         }
     }
-    wake(socket);
+    socket_wake(socket);
     return 0;
 }
 
