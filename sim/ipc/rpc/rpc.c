@@ -39,9 +39,9 @@ Totals *totals_of(Rpc *rpc, const char *name)
         if (g_strcmp0(totals->name, name) == 0) return totals;
     }
     Totals *totals = g_new0(Totals, 1);
-    totals->name = g_strdup(name);
     totals->executed = g_hash_table_new(id_hash, NULL);
     totals->account = ipc_account(rpc->ipc, "rpc", name);
+    totals->name = totals->account->object;
     g_ptr_array_add(rpc->totals, totals);
     return totals;
 }
@@ -50,7 +50,6 @@ static void totals_free(gpointer data)
 {
     Totals *totals = data;
     g_hash_table_unref(totals->executed);
-    g_free(totals->name);
     g_free(totals);
 }
 
@@ -127,19 +126,14 @@ static void rpc_arrive(void *state, Packet *packet)
     Rpc *rpc = state;
     RpcPdu *pdu = packet->content;
     Address from = { packet->from, packet->port_from }, to = { packet->to, packet->port_to };
-    switch (pdu->kind) {
-    case PDU_REPLY: case PDU_UNREACHABLE: case PDU_WELCOME: case PDU_ASK:
+    if (pdu->kind == PDU_REPLY || pdu->kind == PDU_UNREACHABLE || pdu->kind == PDU_WELCOME || pdu->kind == PDU_ASK) {
         channel_receive(rpc, to.host, pdu);
         return;
-    default: break;
     }
     RpcServer *server = g_hash_table_lookup(rpc->servers, address_key(to));
-    if (server) {
-        server_receive(server, from, pdu, NULL);
-        return;
-    }
-    if (pdu->kind == PDU_CALL) pdu_post(rpc, to, from, pdu_new(PDU_UNREACHABLE, pdu->call), packet->overlay);
-    pdu_free(pdu);
+    if (server) server_receive(server, from, pdu, NULL);
+    else if (pdu->kind == PDU_CALL) pdu_post(rpc, to, from, pdu_new(PDU_UNREACHABLE, pdu->call), packet->overlay);
+    if (!server) pdu_free(pdu);
 }
 
 static void rpc_packet_lost(void *state, Packet *packet) { pdu_lose(packet->content); }
@@ -151,14 +145,12 @@ static void rpc_finish(void *state)
 {
     Rpc *rpc = state;
     for (guint i = 0; i < rpc->totals->len; i++) {  /* servers: replies without an outcome are still in flight */
-        Account *account = ((Totals *)rpc->totals->pdata[i])->account;
-        if (((Totals *)rpc->totals->pdata[i])->calls.calls) continue;
-        account->in_flight = 0;
-        account->in_flight = (uint64_t)account_balance(account);
+        const Totals *totals = rpc->totals->pdata[i];
+        if (!totals->calls.calls) totals->account->in_flight += (uint64_t)account_balance(totals->account);
     }
     for (guint i = 0; i < rpc->futures->len; i++) {
         const RpcFuture *future = rpc->futures->pdata[i];
-        if (future->channel && !future->done) future->channel->account->in_flight++;
+        if (future->channel) future->channel->account->in_flight++;
     }
 }
 

@@ -13,7 +13,6 @@
  * Not included: authentication, streaming calls, one-way calls, cancellation by the client, hedging, name
  * resolution. */
 #pragma once
-#include "ipc/host/message.h"
 #include "ipc/host/process.h"
 #include "ipc/stream/stream.h"
 

@@ -12,7 +12,7 @@ static void attempt(RpcFuture *future);
 
 static uint64_t id_of(const RpcFuture *future) { return (uint64_t)future->serial << 32 | future->index; }
 
-RpcFuture *call_new(RpcChannel *channel)
+static RpcFuture *call_new(RpcChannel *channel, const RpcRequest *request)
 {
     Rpc *rpc = channel->rpc;
     guint unused = rpc->unused->len;
@@ -22,7 +22,9 @@ RpcFuture *call_new(RpcChannel *channel)
         g_ptr_array_add(rpc->futures, future);
     }
     *future = (RpcFuture){ .rpc = rpc, .channel = channel, .serial = future->serial + 1, .index = future->index,
-                           .link.data = future };
+                           .request = *request, .link.data = future };
+    channel->account->published++;
+    channel->account->entered++;
     g_queue_push_tail_link(&channel->calls, &future->link);
     return future;
 }
@@ -50,7 +52,6 @@ static void finish(RpcFuture *future, RpcStatus status, IpcMessage *reply)
     Account *account = channel->account;
     timers_stop(future);
     g_queue_unlink(&future->channel->calls, &future->link);
-    future->done = true;
     future->channel = NULL;
     future->status = status;
     future->reply = reply;
@@ -68,12 +69,11 @@ static void finish(RpcFuture *future, RpcStatus status, IpcMessage *reply)
 
 /* ---- sending ---- */
 
-RpcPdu *call_pdu(const RpcFuture *future, PduKind kind)
+static RpcPdu *call_pdu(const RpcFuture *future, PduKind kind)
 {
     const RpcChannel *channel = future->channel;
     RpcPdu *pdu = pdu_new(kind, id_of(future));
     pdu->process = channel->process;
-    pdu->host = channel->host;
     pdu->method = future->request.method;
     pdu->priority = future->request.priority;
     pdu->attempt = future->attempt - 1;
@@ -82,7 +82,7 @@ RpcPdu *call_pdu(const RpcFuture *future, PduKind kind)
 }
 
 /* Sends a message over the channel.  Without a connection, the message is lost. */
-void channel_post(RpcChannel *channel, RpcPdu *pdu)
+static void channel_post(RpcChannel *channel, RpcPdu *pdu)
 {
     if (channel->policy.transport == RPC_DATAGRAM)
         pdu_post(channel->rpc, channel->here, channel->server, pdu, channel->policy.overlay);
@@ -167,16 +167,7 @@ static void attempt(RpcFuture *future)
     else if (channel->state == CHANNEL_FAILED && !policy->wait_for_ready) call_attempt_failed(future, RPC_UNAVAILABLE);
 }
 
-static void deadline_over(void *subject)
-{
-    finish(subject, RPC_DEADLINE_EXCEEDED, NULL);
-}
-
-void call_expire_at(RpcFuture *future, SimTime delay)
-{
-    RpcChannel *channel = future->channel;
-    future->deadline = ipc_after(channel->rpc->ipc, channel->host, delay, deadline_over, future);
-}
+static void deadline_over(void *future) { finish(future, RPC_DEADLINE_EXCEEDED, NULL); }
 
 void call_abandon(RpcFuture *future)
 {
@@ -192,22 +183,21 @@ void call_abandon(RpcFuture *future)
 
 static RpcFuture *start(RpcChannel *channel, const RpcRequest *request)
 {
-    RpcFuture *future = call_new(channel);
-    future->request = *request;
+    Ipc *ipc = channel->rpc->ipc;
+    RpcFuture *future = call_new(channel, request);
     channel->counts->calls++;
-    channel->account->published++;
-    channel->account->entered++;
     rpc_tell(channel->rpc, "rpc.send", channel->host, channel->policy.name, id_of(future), 0);
-    if (request->deadline >= 0) call_expire_at(future, MAX(0, request->deadline - ipc_now(channel->rpc->ipc)));
+    SimTime left = request->deadline - ipc_now(ipc);
+    if (request->deadline >= 0) future->deadline = ipc_after(ipc, channel->host, MAX(0, left), deadline_over, future);
     attempt(future);
     return future;
 }
 
 void rpc_start(RpcChannel *channel, const RpcRequest *request) { (void)start(channel, request); }
 
-RpcStatus call_wait(RpcFuture *future, IpcMessage **reply)
+static RpcStatus call_wait(RpcFuture *future, IpcMessage **reply)
 {
-    if (!future->done) (void)process_wait(process_running(future->rpc->ipc), &future->waiting, -1);
+    if (future->channel) (void)process_wait(process_running(future->rpc->ipc), &future->waiting, -1);
     RpcStatus status = future->status;
     if (reply) *reply = g_steal_pointer(&future->reply);
     future_free(future);
@@ -217,6 +207,16 @@ RpcStatus call_wait(RpcFuture *future, IpcMessage **reply)
 RpcStatus rpc_call(RpcChannel *channel, const RpcRequest *request, IpcMessage **reply)
 {
     return call_wait(start(channel, request), reply);
+}
+
+void channel_greet(RpcChannel *channel)
+{
+    RpcFuture *future = call_new(channel, &(RpcRequest){ .method = "" });
+    SimTime timeout = channel->policy.retry_interval;
+    future->attempt = 1;
+    future->deadline = ipc_after(future->rpc->ipc, channel->host, timeout, deadline_over, future);
+    channel_post(channel, call_pdu(future, PDU_HELLO));
+    (void)call_wait(future, NULL);
 }
 
 /* ---- arriving messages ---- */
@@ -229,18 +229,15 @@ static void reply_arrive(Rpc *rpc, NodeId host, RpcFuture *future, RpcPdu *pdu)
         return;
     }
     pdu->account->delivered++;
-    if (pdu->status != RPC_OK) {
-        call_attempt_failed(future, pdu->status);
-        return;
-    }
-    finish(future, RPC_OK, g_steal_pointer(&pdu->message));
+    if (pdu->status == RPC_OK) finish(future, RPC_OK, g_steal_pointer(&pdu->message));
+    else call_attempt_failed(future, pdu->status);
 }
 
 /* Returns the pending call with this id, or NULL if it has ended. */
 static RpcFuture *future_of(const Rpc *rpc, uint64_t call, NodeId host)
 {
     RpcFuture *future = (uint32_t)call < rpc->futures->len ? rpc->futures->pdata[(uint32_t)call] : NULL;
-    bool pending = future && future->channel && future->serial == call >> 32 && !future->done;
+    bool pending = future && future->channel && future->serial == call >> 32;
     return pending && future->channel->host == host ? future : NULL;
 }
 

@@ -114,7 +114,6 @@ static void announce(RpcChannel *channel)
     if (process_incarnation(channel->owner) < 2) return;
     RpcPdu *epoch = pdu_new(PDU_EPOCH, 0);
     epoch->process = channel->process;
-    epoch->host = channel->host;
     pdu_post(rpc, channel->here, channel->server, epoch, channel->policy.overlay);
     for (guint i = rpc->log->len; i-- > 0; ) {
         Logged logged = g_array_index(rpc->log, Logged, i);
@@ -122,19 +121,6 @@ static void announce(RpcChannel *channel)
         pdu_post(rpc, channel->here, logged.server, pdu_new(PDU_KILL, logged.call), channel->policy.overlay);
         g_array_remove_index(rpc->log, i);
     }
-}
-
-/* Requests the incarnation of the server (the number of its starts).  Without an answer, channel->incarnation stays
- * 0. */
-static void bind_server(RpcChannel *channel)
-{
-    RpcFuture *future = call_new(channel);
-    future->request.method = "";
-    future->attempt = 1;
-    call_expire_at(future, channel->policy.retry_interval);
-    channel->account->published++, channel->account->entered++;
-    channel_post(channel, call_pdu(future, PDU_HELLO));
-    (void)call_wait(future, NULL);
 }
 
 RpcChannel *rpc_dial(Process *owner, Address server, const RpcPolicy *policy)
@@ -151,6 +137,6 @@ RpcChannel *rpc_dial(Process *owner, Address server, const RpcPolicy *policy)
     process_owns(owner, &channel->resource);
     g_ptr_array_add(rpc->channels, channel);
     announce(channel);
-    if (policy->checks_incarnation && policy->transport == RPC_DATAGRAM) bind_server(channel);
+    if (policy->checks_incarnation && policy->transport == RPC_DATAGRAM) channel_greet(channel);
     return channel;
 }

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Internal declarations for rpc*.c. */
 #pragma once
-#include <glib.h>
-
 #include "ipc/rpc/rpc.h"
 
 typedef struct Rpc Rpc;                     /* state of the library in a run */
@@ -16,7 +14,6 @@ typedef struct {
     PduKind kind;
     uint64_t call;              /* id of the call */
     uint64_t process;           /* id of the client process; see RpcChannel.process */
-    NodeId host;                /* host of the client */
     const char *method;
     IpcMessage *message;        /* request or reply; NULL: empty */
     int priority;
@@ -27,7 +24,7 @@ typedef struct {
 
 /* Statistics of all servers or channels with the same name.  They survive restarts. */
 typedef struct {
-    char *name;
+    const char *name;           /* owned by `account` */
     unsigned incarnation;
     RpcServerCounts counts;
     GHashTable *executed;       /* ids of all calls that were executed */
@@ -83,7 +80,6 @@ typedef struct {
     RpcRequest request;
     unsigned attempt;           /* number of the current attempt, from 1 */
     bool sent;                  /* true if the call was sent in the current attempt */
-    bool done;
     RpcStatus status;
     IpcMessage *reply;
     WaitList waiting;
@@ -146,14 +142,11 @@ void channel_connect(RpcChannel *channel);
 void channel_close(RpcChannel *channel, bool host_down);
 
 /* rpc_call.c */
-RpcFuture *call_new(RpcChannel *channel);
 void call_send(RpcFuture *future);                      /* sends the call over the connection, or as a datagram */
 void call_attempt_failed(RpcFuture *future, RpcStatus status);      /* retries the call, or ends it with this status */
-void call_expire_at(RpcFuture *future, SimTime delay);              /* sets the deadline to `delay` ns from now */
-RpcStatus call_wait(RpcFuture *future, IpcMessage **reply);         /* returns the result, and frees the future */
 void call_abandon(RpcFuture *future);                   /* ends the call because its process has ended */
-RpcPdu *call_pdu(const RpcFuture *future, PduKind kind);
-void channel_post(RpcChannel *channel, RpcPdu *pdu);    /* sends `pdu` to the server, and takes ownership of it */
+/* Asks the server for channel->incarnation, and blocks until the answer arrives or `retry_interval` is over. */
+void channel_greet(RpcChannel *channel);
 void channel_receive(Rpc *rpc, NodeId host, RpcPdu *pdu);
 
 /* rpc_server.c */
@@ -172,4 +165,4 @@ void server_answer(RpcServer *server, Address to, Connection *connection, uint64
                    IpcMessage *reply);
 void server_post(RpcServer *server, Address to, Connection *connection, RpcPdu *pdu);
 void execution_free(RpcExecution *execution);
-void orphans_message(RpcServer *server, const RpcPdu *pdu);         /* handles PDU_EPOCH, PDU_KILL and PDU_RENEW */
+void orphans_message(RpcServer *server, NodeId from, const RpcPdu *pdu);   /* handles PDU_EPOCH, PDU_KILL, PDU_RENEW */

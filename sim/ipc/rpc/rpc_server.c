@@ -76,7 +76,7 @@ static void call_arrive(RpcServer *server, Address from, RpcPdu *pdu, Connection
     RpcExecution *execution = g_slice_new(RpcExecution);
     *execution = (RpcExecution){
         .link.data = execution, .server = server, .call = pdu->call, .process = pdu->process,
-        .client = { pdu->host, from.port }, .connection = connection, .by_connection = connection != NULL,
+        .client = from, .connection = connection, .by_connection = connection != NULL,
         .method = pdu->method, .request = g_steal_pointer(&pdu->message),
         .priority = pdu->priority, .arrived = ipc_now(server->rpc->ipc), .attempt = pdu->attempt,
     };
@@ -93,7 +93,7 @@ void server_receive(RpcServer *server, Address from, RpcPdu *pdu, Connection *co
         welcome->incarnation = server->totals->incarnation;
         server_post(server, from, connection, welcome);
     } else {
-        orphans_message(server, pdu);
+        orphans_message(server, from.host, pdu);
     }
     pdu_free(pdu);
 }
@@ -136,9 +136,8 @@ static bool incoming(void *user, Connection *connection)
 
 static void executions_free(RpcServer *server)
 {
-    GQueue *lists[] = { &server->waiting, &server->running };
-    for (size_t l = 0; l < G_N_ELEMENTS(lists); l++)
-        for (GList *link; (link = g_queue_pop_head_link(lists[l]));) execution_free(link->data);
+    while (server->waiting.head) execution_free(g_queue_pop_head_link(&server->waiting)->data);
+    while (server->running.head) execution_free(g_queue_pop_head_link(&server->running)->data);
 }
 
 static void server_end(Resource *resource, ProcessEnd why)

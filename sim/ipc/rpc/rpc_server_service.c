@@ -49,7 +49,6 @@ void server_answer(RpcServer *server, Address to, Connection *connection, uint64
     RpcPdu *pdu = pdu_new(PDU_REPLY, call);
     pdu->status = status;
     pdu->message = reply ? ipc_message_hold(reply) : NULL;
-    pdu->incarnation = server->totals->incarnation;
     pdu->account = server->totals->account;
     pdu->account->published++;
     pdu->account->entered++;
@@ -91,10 +90,12 @@ static bool step(RpcExecution *execution, int done)
 }
 
 /* Called when the service time is over. */
-static void complete(RpcExecution *execution)
+static void complete(void *subject)
 {
+    RpcExecution *execution = subject;
     RpcServer *server = execution->server;
     const RpcServerSettings *settings = &server->settings;
+    execution->timer = 0;
     RpcStatus status = settings->work ? settings->work(settings->user, execution) : RPC_OK;
     if (server->ended) return;
     execution->status = status;
@@ -113,13 +114,6 @@ static void complete(RpcExecution *execution)
     server_dispatch(server);
 }
 
-static void service_over(void *subject)
-{
-    RpcExecution *execution = subject;
-    execution->timer = 0;
-    complete(execution);
-}
-
 /* Interrupts the call, and stores its remaining service time. */
 static void execution_stop(RpcExecution *execution)
 {
@@ -133,7 +127,7 @@ static void execution_resume(RpcExecution *execution)
 {
     RpcServer *server = execution->server;
     execution->began = ipc_now(server->rpc->ipc);
-    execution->timer = ipc_after(server->rpc->ipc, server->at.host, execution->left, service_over, execution);
+    execution->timer = ipc_after(server->rpc->ipc, server->at.host, execution->left, complete, execution);
 }
 
 /* ---- orphans: calls whose clients have crashed ---- */
@@ -147,28 +141,6 @@ static void kill_execution(RpcExecution *execution)
     g_queue_unlink(execution->state == EXECUTION_RUNNING ? &server->running : &server->waiting, &execution->link);
     execution_free(execution);
 }
-
-/* Runs act() for each waiting or running remote call that matches the message `pdu`. */
-static void act_on(RpcServer *server, bool (*matches)(const RpcExecution *execution, const RpcPdu *pdu),
-                   const RpcPdu *pdu, void (*act)(RpcExecution *execution))
-{
-    GQueue *lists[] = { &server->waiting, &server->running };
-    for (size_t l = 0; l < G_N_ELEMENTS(lists); l++)
-        for (GList *link = lists[l]->head, *next; link; link = next) {
-            next = link->next;
-            if (matches(link->data, pdu)) act(link->data);
-        }
-    server_dispatch(server);
-}
-
-static bool of_host(const RpcExecution *execution, const RpcPdu *pdu) { return execution->client.host == pdu->host; }
-
-static bool of_process(const RpcExecution *execution, const RpcPdu *pdu)
-{
-    return execution->process >> 32 == pdu->process >> 32 && execution->process != pdu->process;
-}
-
-static bool of_call(const RpcExecution *execution, const RpcPdu *pdu) { return execution->call == pdu->call; }
 
 static void not_renewed(void *subject)
 {
@@ -186,10 +158,8 @@ static void quantum_over(void *subject)
     execution_stop(execution);
     rpc_tell(server->rpc, "rpc.exec.stop", server->at.host, server->totals->name, execution->call, 0);
     execution->quantum = ipc_after(server->rpc->ipc, server->at.host, server->settings.quantum, not_renewed, execution);
-    RpcPdu *ask = pdu_new(PDU_ASK, execution->call);
     if (!execution->by_connection || execution->connection)
-        server_post(server, execution->client, execution->connection, ask);
-    else pdu_free(ask);
+        server_post(server, execution->client, execution->connection, pdu_new(PDU_ASK, execution->call));
 }
 
 static void start_quantum(RpcExecution *execution)
@@ -207,48 +177,56 @@ static void renewed(RpcExecution *execution)
     if (stopped) execution_resume(execution);
 }
 
-void orphans_message(RpcServer *server, const RpcPdu *pdu)
+/* Returns true if the message `pdu` from the host `from` is about this execution. */
+static bool concerns(const RpcExecution *execution, NodeId from, const RpcPdu *pdu)
+{
+    if (pdu->kind != PDU_EPOCH) return execution->call == pdu->call;
+    if (execution->server->settings.orphans == ORPHANS_REINCARNATED) return execution->client.host == from;
+    return execution->process >> 32 == pdu->process >> 32 && execution->process != pdu->process;
+}
+
+void orphans_message(RpcServer *server, NodeId from, const RpcPdu *pdu)
 {
     RpcOrphans policy = server->settings.orphans;
-    if (pdu->kind == PDU_RENEW) act_on(server, of_call, pdu, renewed);
-    if (pdu->kind == PDU_EPOCH && policy == ORPHANS_REINCARNATED) act_on(server, of_host, pdu, kill_execution);
-    if (pdu->kind == PDU_EPOCH && policy == ORPHANS_GENTLE) act_on(server, of_process, pdu, kill_execution);
-    if (pdu->kind == PDU_KILL && policy == ORPHANS_EXTERMINATED) act_on(server, of_call, pdu, kill_execution);
+    if (pdu->kind == PDU_EPOCH && policy != ORPHANS_REINCARNATED && policy != ORPHANS_GENTLE) return;
+    if (pdu->kind == PDU_KILL && policy != ORPHANS_EXTERMINATED) return;
+    GQueue *lists[] = { &server->waiting, &server->running };
+    for (size_t l = 0; l < G_N_ELEMENTS(lists); l++)
+        for (GList *link = lists[l]->head, *next; link; link = next) {
+            next = link->next;
+            if (!concerns(link->data, from, pdu)) continue;
+            if (pdu->kind == PDU_RENEW) renewed(link->data);
+            else kill_execution(link->data);
+        }
+    server_dispatch(server);
 }
 
 /* ---- execution ---- */
 
-static void run(RpcExecution *execution)
-{
-    RpcServer *server = execution->server;
-    const RpcServerSettings *settings = &server->settings;
-    Random *random = ipc_random(server->rpc->ipc, server->at.host);
-    if (execution->state == EXECUTION_QUEUED)
-        execution->left = settings->service ? settings->service(settings->user, execution, random) : 0;
-    execution->state = EXECUTION_RUNNING;
-    if (execution->left > 0) execution_resume(execution);
-    else complete(execution);
-}
-
 static void begin(RpcExecution *execution)
 {
     RpcServer *server = execution->server;
-    bool fresh = execution->state == EXECUTION_QUEUED;
+    const RpcServerSettings *settings = &server->settings;
+    Ipc *ipc = server->rpc->ipc;
     g_queue_unlink(&server->waiting, &execution->link);
     g_queue_push_tail_link(&server->running, &execution->link);
-    if (fresh) {
+    if (execution->state == EXECUTION_QUEUED) {
         server->totals->counts.begun++;
-        server->totals->counts.waited += execution->arrived < ipc_now(server->rpc->ipc);
+        server->totals->counts.waited += execution->arrived < ipc_now(ipc);
         rpc_tell(server->rpc, "rpc.exec.begin", server->at.host, server->totals->name, execution->call,
                  execution->attempt);
         if (!step(execution, 0)) return;
-        if (server->settings.reply_first) {
+        if (settings->reply_first) {
             reply(execution);
             if (!step(execution, 1)) return;
         }
-        if (server->settings.orphans == ORPHANS_EXPIRE) start_quantum(execution);
+        if (settings->orphans == ORPHANS_EXPIRE) start_quantum(execution);
+        if (settings->service)
+            execution->left = settings->service(settings->user, execution, ipc_random(ipc, server->at.host));
     }
-    run(execution);
+    execution->state = EXECUTION_RUNNING;
+    if (execution->left > 0) execution_resume(execution);
+    else complete(execution);
 }
 
 /* Returns the running call with the lowest priority, if that is below `priority`; otherwise NULL.  Among equal calls,
@@ -264,14 +242,6 @@ static RpcExecution *victim(const RpcServer *server, int priority)
     return least;
 }
 
-static void interrupt(RpcExecution *execution)
-{
-    RpcServer *server = execution->server;
-    execution_stop(execution);
-    g_queue_unlink(&server->running, &execution->link);
-    server_enqueue(server, execution, true);
-}
-
 void server_dispatch(RpcServer *server)
 {
     while (!server->ended && server->waiting.head) {
@@ -281,7 +251,11 @@ void server_dispatch(RpcServer *server)
         RpcExecution *out = interrupts ? victim(server, next->priority) : NULL;
         if (full && !out) return;
         server_integrate(server);
-        if (out) interrupt(out);
+        if (out) {
+            execution_stop(out);
+            g_queue_unlink(&server->running, &out->link);
+            server_enqueue(server, out, true);
+        }
         begin(next);
     }
 }
