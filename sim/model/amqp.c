@@ -117,9 +117,7 @@ static void binding_check(void *data, const Keys *keys)
 {
     BindingConfig *config = data;
     unquote(config->key);
-    g_auto(GStrv) headers = config->headers ? parse_list(config->headers) : NULL;
-    for (char **header = headers; header && *header; header++)
-        if (!strchr(*header, ':')) keys_fault(keys, "headers", "invalid header '%s'; write KEY:VALUE", *header);
+    headers_check(keys, config->headers);
 }
 
 static void queue_check(void *data, const Keys *keys)
@@ -133,15 +131,10 @@ static void queue_check(void *data, const Keys *keys)
 
 /* ---- checks across sections ---- */
 
-static bool same_broker(const char *a, const char *b)
-{
-    size_t length = strcspn(a, ".");
-    return length == strcspn(b, ".") && strncmp(a, b, length) == 0;
-}
-
 static void check_same_broker(ModelCheck *check, const char *key, const char *here, const char *other)
 {
-    if (!same_broker(here, other))
+    g_autofree char *a = name_owner(here), *b = name_owner(other);
+    if (strcmp(a, b) != 0)
         model_fault(check, key, "'%s' and '%s' are at different brokers; use the same broker", other, here);
 }
 
@@ -213,14 +206,13 @@ static void start_broker(void *subject, const char *value) { broker_start(subjec
 
 static void *build_broker(const ModelSection *section, ModelScope *scope)
 {
-    enum { CLIENT_TIMEOUT_S = 10 };
     const BrokerConfig *config = section->config;
     BrokerSettings settings = config->settings;
     AmqpSettings client = amqp_defaults;
     settings.ack_timeout = MAX(0, settings.ack_timeout);
     client.stream.overlay = settings.stream.overlay;
     client.heartbeat = 0;                               /* the client accepts the heartbeat interval of the broker */
-    client.timeout = CLIENT_TIMEOUT_S * SIM_S;
+    client.timeout = 10 * SIM_S;
     BuiltBroker *built = g_new0(BuiltBroker, 1);
     built->broker = broker_new(model_ipc(scope), config->node, section->name, &settings);
     built->topology = amqp_topology_new(broker_address(built->broker), &client, (AmqpVersion)config->protocol);

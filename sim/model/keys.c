@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/memory.h"
 #include "core/units.h"
 
 typedef struct { char *name; double up_to; } Key;       /* up_to: sum of the weights of this and all earlier keys */
@@ -51,12 +52,7 @@ char *key_choice_read(const char *text, GArray **out)
 const char *key_choice_draw(const GArray *choice, Random *random)
 {
     if (!choice) return NULL;
-    double at = random_unit(random) * g_array_index(choice, Key, choice->len - 1).up_to;
-    uint32_t low = 0, high = choice->len - 1;
-    while (low < high) {
-        uint32_t middle = (low + high) / 2;
-        if (at < g_array_index(choice, Key, middle).up_to) high = middle;
-        else low = middle + 1;
-    }
-    return g_array_index(choice, Key, low).name;
+    const Key *keys = &g_array_index(choice, Key, 0);
+    double at = random_unit(random) * keys[choice->len - 1].up_to;
+    return keys[list_place(keys, choice->len - 1, up_to, at)].name;
 }

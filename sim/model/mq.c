@@ -136,9 +136,8 @@ static void check_own(ModelCheck *check, const char *key, const char *manager, c
 {
     if (!name) return;
     g_autofree char *full = g_strconcat(manager, ".", name, NULL);
-    if (!model_refer(check, key, "mq-queue", full)) return;
-    const MqQueueConfig *config = queue_of(check, manager, name);
-    if (!config) return;
+    const MqQueueConfig *config = model_config(check, "mq-queue", full);
+    if (!model_refer(check, key, "mq-queue", full) || !config) return;
     if (transmission && !config->set.transmission)
         model_fault(check, key, "[mq-queue %s] is not a transmission queue; set usage = xmit there", full);
     if (!transmission && (config->remote || config->alias || config->set.transmission))
@@ -159,10 +158,9 @@ static void check_manager(const ModelSection *section, ModelCheck *check)
  * manager. */
 static void check_remote(const MqQueueConfig *config, const char *manager, ModelCheck *check)
 {
-    static const char *const either[] = { "qmgr", NULL };
     const char *target = strchr(config->remote, '@') + 1;
     const MqQueueConfig *renamed = queue_of(check, manager, target);
-    if (!renamed || !renamed->remote) (void)model_refer_any(check, "remote", either, target);
+    if (!renamed || !renamed->remote) (void)model_refer(check, "remote", "qmgr", target);
     check_own(check, "xmitq", manager, config->xmitq, true);
 }
 
@@ -217,12 +215,12 @@ static void start_channel(void *subject, const char *value) { (void)mq_channel_s
 
 static void resolve_channel(void *subject, const char *value)
 {
-    (void)mq_channel_resolve(subject, value && strcmp(value, "commit") == 0);
+    (void)mq_channel_resolve(subject, strcmp(value, "commit") == 0);
 }
 
 static void reset_channel(void *subject, const char *value)
 {
-    guint64 number = value ? g_ascii_strtoull(value, NULL, 10) : 1;
+    guint64 number = g_ascii_strtoull(value, NULL, 10);
     (void)mq_channel_reset(subject, number ? (uint32_t)number : 1);
 }
 
@@ -240,13 +238,11 @@ static void *build_queue(const ModelSection *section, ModelScope *scope)
     const MqQueueConfig *config = section->config;
     g_autofree char *owner = name_owner(section->name);
     const char *name = name_own(section->name);
-    g_autofree char *full = g_strconcat(name, "@", owner, NULL), *base = config->remote ? g_strdup(config->remote)
-        : NULL;
+    g_autofree char *full = g_strconcat(name, "@", owner, NULL);
     MqManager *manager = model_built(scope, "qmgr", owner);
     if (config->remote) {
-        char *at = strchr(base, '@');
-        *at = '\0';
-        mq_define_remote(manager, name, *base ? base : NULL, at + 1, config->xmitq);
+        g_auto(GStrv) parts = g_strsplit(config->remote, "@", 2);
+        mq_define_remote(manager, name, *parts[0] ? parts[0] : NULL, parts[1], config->xmitq);
     } else if (config->alias) {
         mq_define_alias(manager, name, config->alias);
     } else {

@@ -9,17 +9,16 @@ typedef struct {
     uint32_t count;
     SimTime start;
     char *restart;
+    Distribution repair;        /* delay from the key `restart`; LAW_ABSENT: no automatic restart */
 } Config;
 
-typedef struct { Program **programs; uint32_t count; Distribution repair; } Built;
-
 static const Param params[] = {
-    { "node", PARAM_NODES, offsetof(Config, node), "0", 0, 0,
+    { "node", PARAM_NODES, FIELD(node), "0", 0, 0,
       "node of the process; with several nodes, `count` processes are placed on them in turn", NULL },
-    { "count", PARAM_COUNT, offsetof(Config, count), "1", 1, 100000,
+    { "count", PARAM_COUNT, FIELD(count), "1", 1, 100000,
       "number of processes; if more than 1, they are called NAME[0], NAME[1], …", NULL },
-    { "start", PARAM_DURATION, offsetof(Config, start), "0 s", 0, 0, "start time", NULL },
-    { "restart", PARAM_TEXT, offsetof(Config, restart), "", 0, 0,
+    { "start", PARAM_DURATION, FIELD(start), "0 s", 0, 0, "start time", NULL },
+    { "restart", PARAM_TEXT, FIELD(restart), "", 0, 0,
       "restart delay after a crash of the process or a restart of its host, such as after(2 s) or "
       "after(exponential(2 s)); never: no restart; default: restart only when the host restarts", NULL },
     PARAM_END
@@ -40,17 +39,23 @@ static void check(const ModelSection *section, ModelCheck *check)
         model_fault(check, "node", "unsupported node set; use a node number, a range, all or random(COUNT)");
 }
 
-/* Reads the key `restart` into *repair.  repair->kind is LAW_ABSENT if the process does not restart by itself. */
-static bool repair_parse(const Config *config, Distribution *repair, GError **error)
+static void restart_read(void *data, const Keys *keys)
 {
+    Config *config = data;
     const char *text = config->restart;
-    size_t length = text ? strlen(text) : 0;
-    bool call = length && g_str_has_prefix(text, "after(") && text[length - 1] == ')';
-    g_autofree char *time = call ? g_strndup(text + 6, length - 7) : g_strdup(text);
-    *repair = (Distribution){ .kind = LAW_ABSENT };
-    return !time || strcmp(time, "never") == 0 || strcmp(time, "off") == 0 ||
-           distribution_parse(g_strstrip(time), UNIT_TIME, NULL, repair, error);
+    config->repair.kind = LAW_ABSENT;
+    if (!text) return;
+    bool call = g_str_has_prefix(text, "after(") && g_str_has_suffix(text, ")");
+    g_autofree char *time = call ? g_strndup(text + 6, strlen(text) - 7) : g_strdup(text);
+    g_autoptr(GError) error = NULL;
+    if (strcmp(time, "never") == 0 || strcmp(time, "off") == 0) return;
+    if (!distribution_parse(g_strstrip(time), UNIT_TIME, NULL, &config->repair, &error))
+        keys_fault(keys, "restart", "%s; use never or, for example, after(2 s)", error->message);
+    else if (config->repair.kind == LAW_EMPIRICAL)
+        keys_fault(keys, "restart", "empirical(FILE) is not supported; use another distribution");
 }
+
+static void restart_clear(void *config) { distribution_clear(&((Config *)config)->repair); }
 
 static void crash(void *subject, const char *value) { program_crash(subject); }
 static void restart(void *subject, const char *value) { program_restart(subject); }
@@ -60,31 +65,23 @@ static void *build(const ModelSection *section, ModelScope *scope)
     const Config *config = section->config;
     uint32_t places;
     g_autofree NodeId *nodes = process_section_nodes(config, model_nodes(scope), model_random(scope), &places);
-    Built *built = g_new0(Built, 1);
-    built->programs = g_new0(Program *, config->count);
-    built->count = places ? config->count : 0;
-    (void)repair_parse(config, &built->repair, NULL);                  /* cannot fail: the scenario was checked */
-    for (uint32_t i = 0; i < built->count; i++) {
+    GPtrArray *programs = g_ptr_array_new();
+    for (uint32_t i = 0; places && i < config->count; i++) {
         g_autofree char *name = config->count == 1 ? g_strdup(section->name)
                                                    : g_strdup_printf("%s[%u]", section->name, i);
-        Program *program = built->programs[i] = program_new(model_ipc(scope), nodes[i % places], name, config->start);
-        if (built->repair.kind != LAW_ABSENT)
-            program_restarts(program, &built->repair, random_keyed(random_bits(model_random(scope)), i));
+        Program *program = program_new(model_ipc(scope), nodes[i % places], name, config->start);
+        g_ptr_array_add(programs, program);
+        if (config->repair.kind != LAW_ABSENT)
+            program_restarts(program, &config->repair, random_keyed(random_bits(model_random(scope)), i));
         model_control(scope, "process-crash", name, crash, program);
         model_control(scope, "process-restart", name, restart, program);
         g_autofree char *host = g_strdup_printf("n%u", nodes[i % places]);
         if (!config->restart) model_control(scope, "host-restart", host, restart, program);
     }
-    return built;
+    return programs;
 }
 
-static void clear(void *data)
-{
-    Built *built = data;
-    distribution_clear(&built->repair);
-    g_free(built->programs);
-    g_free(built);
-}
+static void clear(void *programs) { g_ptr_array_unref(programs); }
 
 char *process_name_read(const char *name, char **base, uint32_t *low, uint32_t *high)
 {
@@ -103,30 +100,6 @@ char *process_name_read(const char *name, char **base, uint32_t *low, uint32_t *
     *low = (uint32_t)first;
     *high = (uint32_t)last;
     return NULL;
-}
-
-const char *name_own(const char *name)
-{
-    const char *point = strchr(name, '.');
-    return point && point[1] && point > name ? point + 1 : NULL;
-}
-
-char *name_owner(const char *name) { return g_strndup(name, strcspn(name, ".")); }
-
-void address_read(const char *text, const Keys *keys, NodeId *node, uint32_t *port)
-{
-    *node = NODE_NONE;
-    if (!text) return;
-    char *end = (char *)text;
-    guint64 host = NODE_NONE, number = 0;
-    if (*end == 'n' && g_ascii_isdigit(end[1])) host = g_ascii_strtoull(end + 1, &end, 10);
-    if (*end == ':' && g_ascii_isdigit(end[1])) number = g_ascii_strtoull(end + 1, &end, 10);
-    if (*end || host >= NODE_NONE || number < 1 || number > 65535) {
-        keys_fault(keys, "address", "invalid address '%s'; write nNODE:PORT, for example n0:%u", text, *port);
-        return;
-    }
-    *node = (NodeId)host;
-    *port = (uint32_t)number;
 }
 
 static bool refer(ModelCheck *check, const char *key, const char *name)
@@ -165,28 +138,17 @@ Program **model_programs(const ModelScope *scope, const char *names, uint32_t *c
         if (!**name) continue;
         uint32_t low, high;
         g_autofree char *base = NULL, *fault = process_name_read(*name, &base, &low, &high);
-        const Built *built = model_built(scope, "process", base);
+        const GPtrArray *built = model_built(scope, "process", base);
         g_assert(built && !fault);                      /* always true, because the scenario was checked */
-        for (uint32_t i = low; i < built->count && i <= high; i++) g_ptr_array_add(programs, built->programs[i]);
+        for (uint32_t i = low; i < built->len && i <= high; i++) g_ptr_array_add(programs, built->pdata[i]);
     }
     *count = programs->len;
     return (Program **)g_ptr_array_free(programs, FALSE);
 }
 
-static void check_restart(void *data, const Keys *keys)
-{
-    Distribution repair;
-    g_autoptr(GError) error = NULL;
-    if (!repair_parse(data, &repair, &error))
-        keys_fault(keys, "restart", "%s; use never or, for example, after(2 s)", error->message);
-    else if (repair.kind == LAW_EMPIRICAL)
-        keys_fault(keys, "restart", "empirical(FILE) is not supported; use another distribution");
-    distribution_clear(&repair);
-}
-
 static const ModelKind process = {
     .variant = { .name = "process", .summary = "one or more processes with a common name",
-                 .params = params, .config_size = sizeof(Config), .check = check_restart },
+                 .params = params, .config_size = sizeof(Config), .check = restart_read, .clear = restart_clear },
     .check = check, .refer = refer, .build = build, .clear = clear,
 };
 

@@ -14,19 +14,19 @@ typedef struct {
 } Config;
 
 static const Param params[] = {
-    { "node", PARAM_COUNT, offsetof(Config, node), "0", 0, 0, "node that stores the queue", NULL },
-    { "maxdepth", PARAM_COUNT, offsetof(Config, settings.max_depth), "0", 0, 4e9,
+    { "node", PARAM_COUNT, FIELD(node), "0", 0, 0, "node that stores the queue", NULL },
+    { "maxdepth", PARAM_COUNT, FIELD(settings.max_depth), "0", 0, 4e9,
       "maximum number of messages, including those in open transactions; further messages are refused; 0: no limit",
       NULL },
-    { "order", PARAM_CHOICE, offsetof(Config, settings.by_priority), "fifo", 0, 0,
+    { "order", PARAM_CHOICE, FIELD(settings.by_priority), "fifo", 0, 0,
       "order of delivery: oldest first, or highest priority first", "fifo|priority" },
-    { "persistent-default", PARAM_BOOL, offsetof(Config, settings.persistent), "no", 0, 0,
+    { "persistent-default", PARAM_BOOL, FIELD(settings.persistent), "no", 0, 0,
       "all messages survive a crash of the node, even if their producer does not request it", NULL },
-    { "store-latency", PARAM_DURATION, offsetof(Config, settings.store_latency), "0 s", 0, 0x1p62,
+    { "store-latency", PARAM_DURATION, FIELD(settings.store_latency), "0 s", 0, 0x1p62,
       "time to write a persistent message to disk; delays its put or commit", NULL },
-    { "backout-threshold", PARAM_COUNT, offsetof(Config, threshold), "0", 0, 1e6,
+    { "backout-threshold", PARAM_COUNT, FIELD(threshold), "0", 0, 1e6,
       "move a message to the backout queue after this number of backouts (rollbacks); 0: never", NULL },
-    { "backout-queue", PARAM_TEXT, offsetof(Config, backout), "", 0, 0,
+    { "backout-queue", PARAM_TEXT, FIELD(backout), "", 0, 0,
       "queue for messages with too many backouts: the name of a [queue NAME] section on the same node", NULL },
     MODEL_ROUTE(Config, route),
     PARAM_END

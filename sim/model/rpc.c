@@ -74,9 +74,8 @@ static void serve(Process *self, void *argument)
     settings.step = make_reply;
     settings.service = service_time;
     settings.user = served;
-    RpcServer *server = rpc_serve(self, place->port, &settings);
-    g_assert(server);
-    served->latest = server;
+    served->latest = rpc_serve(self, place->at.port, &settings);
+    g_assert(served->latest);
 }
 
 static void *build(const ModelSection *section, ModelScope *scope)
@@ -84,12 +83,12 @@ static void *build(const ModelSection *section, ModelScope *scope)
     RpcServed *served = g_new0(RpcServed, 1);
     served->config = section->config;
     served->name = section->name;
-    served->programs = model_programs(scope, served->config->server, &served->count);
+    g_autofree Program **programs = model_programs(scope, served->config->server, &served->count);
     served->places = g_new0(RpcPlace, served->count);
     for (uint32_t i = 0; i < served->count; i++) {
-        uint32_t port = model_port(scope, program_host(served->programs[i]), served->config->port);
-        served->places[i] = (RpcPlace){ served, port };
-        program_setup(served->programs[i], serve, &served->places[i]);
+        NodeId host = program_host(programs[i]);
+        served->places[i] = (RpcPlace){ served, { host, model_port(scope, host, served->config->port) } };
+        program_setup(programs[i], serve, &served->places[i]);
     }
     return served;
 }
@@ -114,8 +113,8 @@ static void report(void *built, ModelScope *scope)
     model_own(scope, "rpc_utilisation", (double)c.busy / (time * threads));
     model_own(scope, "rpc_idle_share", (double)c.idle / time);
     model_own(scope, "rpc_line_mean", (double)c.waiting / time);
-    model_own(scope, "rpc_present_mean", (double)c.present / time);
     double mean = (double)c.present / time;
+    model_own(scope, "rpc_present_mean", mean);
     model_own(scope, "rpc_present_variance", (double)c.squared / time - mean * mean);
     model_ratio(scope, "rpc_waited_share", (double)c.waited, (double)c.begun);
     model_ratio(scope, "rpc_wait_mean_ms", (double)c.waiting / SIM_MS, (double)c.begun);
@@ -124,7 +123,6 @@ static void report(void *built, ModelScope *scope)
 static void clear(void *built)
 {
     RpcServed *served = built;
-    g_free(served->programs);
     g_free(served->places);
     g_free(served);
 }

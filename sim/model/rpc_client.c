@@ -17,52 +17,52 @@ typedef struct {
     int loop, reissue, spread;
     uint64_t request_size, reply_size;
     RpcPolicy policy;
-} RpcClientConfig;
+} Config;
 
 static const Param client_params[] = {
-    { "processes", PARAM_TEXT, offsetof(RpcClientConfig, processes), NULL, 0, 0,
+    { "processes", PARAM_TEXT, FIELD(processes), NULL, 0, 0,
       "calling processes: NAME, NAME[0..3], …", NULL },
-    { "rpc", PARAM_TEXT, offsetof(RpcClientConfig, rpc), NULL, 0, 0,
+    { "rpc", PARAM_TEXT, FIELD(rpc), NULL, 0, 0,
       "called servers: names of [rpc NAME] sections", NULL },
-    { "method", PARAM_TEXT, offsetof(RpcClientConfig, method), "call", 0, 0,
+    { "method", PARAM_TEXT, FIELD(method), "call", 0, 0,
       "name of the method in traces and charts", NULL },
-    { "calls", PARAM_COUNT, offsetof(RpcClientConfig, calls), "1", 0, 4e9, "number of calls per process", NULL },
-    { "arrivals", PARAM_DURATION_LAW, offsetof(RpcClientConfig, arrivals), "1 s", 0, 0,
+    { "calls", PARAM_COUNT, FIELD(calls), "1", 0, 4e9, "number of calls per process", NULL },
+    { "arrivals", PARAM_DURATION_LAW, FIELD(arrivals), "1 s", 0, 0,
       "time between calls; closed loop: from the end of a call to the next call; open loop: from call to call", NULL },
-    { "loop", PARAM_CHOICE, offsetof(RpcClientConfig, loop), "closed", 0, 0,
+    { "loop", PARAM_CHOICE, FIELD(loop), "closed", 0, 0,
       "closed: wait for each call before the next one; open: calls can overlap", "closed|open" },
-    { "spread", PARAM_CHOICE, offsetof(RpcClientConfig, spread), "turns", 0, 0,
+    { "spread", PARAM_CHOICE, FIELD(spread), "turns", 0, 0,
       "with several servers: each call goes to the next server (turns), or to all servers (all)", "turns|all" },
-    { "quorum", PARAM_COUNT, offsetof(RpcClientConfig, quorum), "0", 0, 1e6,
+    { "quorum", PARAM_COUNT, FIELD(quorum), "0", 0, 1e6,
       "if `spread` is all: number of replies to wait for; 0: all replies", NULL },
-    { "priority", PARAM_COUNT, offsetof(RpcClientConfig, priority), "0", 0, 1000,
+    { "priority", PARAM_COUNT, FIELD(priority), "0", 0, 1000,
       "priority of the calls; the server executes higher values first if it uses priorities", NULL },
-    { "start", PARAM_DURATION, offsetof(RpcClientConfig, start), "0 s", 0, 0x1p62,
+    { "start", PARAM_DURATION, FIELD(start), "0 s", 0, 0x1p62,
       "delay between the start of the process and the start of the client", NULL },
-    { "deadline", PARAM_DURATION, offsetof(RpcClientConfig, deadline), "off", 1, 0x1p62,
+    { "deadline", PARAM_DURATION, FIELD(deadline), "off", 1, 0x1p62,
       "maximum time per call, including all attempts", NULL },
-    { "retry-interval", PARAM_DURATION, offsetof(RpcClientConfig, policy.retry_interval), "1 s", 0, 0x1p62,
+    { "retry-interval", PARAM_DURATION, FIELD(policy.retry_interval), "1 s", 0, 0x1p62,
       "time between two retransmissions, if the server uses datagrams; 0 s: no retransmissions", NULL },
-    { "max-attempts", PARAM_COUNT, offsetof(RpcClientConfig, policy.max_attempts), "1", 1, 5,
+    { "max-attempts", PARAM_COUNT, FIELD(policy.max_attempts), "1", 1, 5,
       "maximum number of attempts per call", NULL },
-    { "initial-backoff", PARAM_DURATION, offsetof(RpcClientConfig, policy.initial_backoff), "100 ms", 0, 0x1p62,
+    { "initial-backoff", PARAM_DURATION, FIELD(policy.initial_backoff), "100 ms", 0, 0x1p62,
       "delay before the second attempt", NULL },
-    { "max-backoff", PARAM_DURATION, offsetof(RpcClientConfig, policy.max_backoff), "10 s", 0, 0x1p62,
+    { "max-backoff", PARAM_DURATION, FIELD(policy.max_backoff), "10 s", 0, 0x1p62,
       "maximum delay between attempts", NULL },
-    { "backoff-multiplier", PARAM_NUMBER, offsetof(RpcClientConfig, policy.multiplier), "2", 1, 100,
+    { "backoff-multiplier", PARAM_NUMBER, FIELD(policy.multiplier), "2", 1, 100,
       "factor by which the delay grows with each attempt", NULL },
-    { "jitter", PARAM_CHOICE, offsetof(RpcClientConfig, policy.jitter), "full", 0, 0,
+    { "jitter", PARAM_CHOICE, FIELD(policy.jitter), "full", 0, 0,
       "random variation of the delay: none, 20 % up or down, or between 0 and the full delay", "none|20%|full" },
-    { "retryable", PARAM_TEXT, offsetof(RpcClientConfig, retryable), "UNAVAILABLE", 0, 0,
+    { "retryable", PARAM_TEXT, FIELD(retryable), "UNAVAILABLE", 0, 0,
       "statuses after which a call is attempted again", NULL },
-    { "wait-for-ready", PARAM_BOOL, offsetof(RpcClientConfig, policy.wait_for_ready), "no", 0, 0,
+    { "wait-for-ready", PARAM_BOOL, FIELD(policy.wait_for_ready), "no", 0, 0,
       "wait until the server is available, instead of failing at once; only if the server uses streams", NULL },
-    { "checks-incarnation", PARAM_BOOL, offsetof(RpcClientConfig, policy.checks_incarnation), "no", 0, 0,
+    { "checks-incarnation", PARAM_BOOL, FIELD(policy.checks_incarnation), "no", 0, 0,
       "only with datagrams: a restarted server rejects the calls of clients that connected before its restart", NULL },
-    { "request-size", PARAM_SIZE, offsetof(RpcClientConfig, request_size), "100 B", 0, 0x1p31,
+    { "request-size", PARAM_SIZE, FIELD(request_size), "100 B", 0, 0x1p31,
       "size of each request", NULL },
-    { "reply-size", PARAM_SIZE, offsetof(RpcClientConfig, reply_size), "0 B", 0, 0x1p31, "size of each reply", NULL },
-    { "reissue", PARAM_CHOICE, offsetof(RpcClientConfig, reissue), "none", 0, 0,
+    { "reply-size", PARAM_SIZE, FIELD(reply_size), "0 B", 0, 0x1p31, "size of each reply", NULL },
+    { "reissue", PARAM_CHOICE, FIELD(reissue), "none", 0, 0,
       "only with streams: whether the client repeats its last call after a restart of the server; if-acked: only if "
       "the call succeeded; if-not-acked: only if it failed", "none|always|never|if-acked|if-not-acked" },
     PARAM_END
@@ -78,7 +78,7 @@ static int status_of(const char *name)
 
 static void client_check(void *data, const Keys *keys)
 {
-    RpcClientConfig *config = data;
+    Config *config = data;
     g_auto(GStrv) list = parse_list(config->retryable);
     for (char **name = list; *name; name++) {
         int status = status_of(*name);
@@ -95,7 +95,7 @@ static void client_check(void *data, const Keys *keys)
 
 static void check(const ModelSection *section, ModelCheck *check)
 {
-    const RpcClientConfig *config = section->config;
+    const Config *config = section->config;
     g_auto(GStrv) list = parse_list(config->rpc);
     (void)model_refer_processes(check, "processes", config->processes);
     for (char **name = list; *name; name++) (void)model_refer(check, "rpc", "rpc", *name);
@@ -106,7 +106,7 @@ typedef struct Client Client;
 
 /* All client processes of one [rpc-client NAME] section. */
 typedef struct {
-    const RpcClientConfig *config;
+    const Config *config;
     const char *name;
     GArray *targets;                    /* addresses of the servers; elements: Address */
     /* The last section in the key `rpc`.  The client uses its transport and semantics for all servers. */
@@ -128,7 +128,6 @@ struct Client {
 
 /* A pending call, to one or all servers. */
 typedef struct {
-    RpcClients *all;
     Client *client;
     SimTime began;
     uint32_t replies, failures, needed, asked;
@@ -160,14 +159,14 @@ static void result_arrived(void *user, RpcStatus status, const IpcMessage *reply
         pending->over = true;
         if (enough) pending->status = RPC_OK;
         pending->client->status = pending->status;
-        call_over(pending->all, pending->status, pending->began, ipc_now(pending->ipc));
+        call_over(pending->client->all, pending->status, pending->began, ipc_now(pending->ipc));
         wait_list_wake_all(&pending->waiting);
     }
     pending_drop(pending);
 }
 
 /* Creates a request.  The field `id` of its message tells the server which size the reply must have. */
-static RpcRequest request_of(const RpcClientConfig *config, SimTime now)
+static RpcRequest request_of(const Config *config, SimTime now)
 {
     bool empty = !config->request_size && !config->reply_size;
     IpcMessage *message = empty ? NULL : ipc_message_new(NULL, (uint32_t)config->request_size);
@@ -182,7 +181,7 @@ static RpcRequest request_of(const RpcClientConfig *config, SimTime now)
 static void call(Process *self, Client *client, bool wait)
 {
     RpcClients *all = client->all;
-    const RpcClientConfig *config = all->config;
+    const Config *config = all->config;
     SimTime now = process_now(self);
     RpcRequest request = request_of(config, now);
     bool every = config->spread == SPREAD_ALL;
@@ -195,7 +194,7 @@ static void call(Process *self, Client *client, bool wait)
         return;
     }
     PendingCall *pending = g_new0(PendingCall, 1);
-    *pending = (PendingCall){ .all = all, .client = client, .began = now, .asked = every ? all->targets->len : 1,
+    *pending = (PendingCall){ .client = client, .began = now, .asked = every ? all->targets->len : 1,
                               .ipc = process_ipc(self) };
     pending->holders = pending->asked + 1;
     pending->needed = every && config->quorum ? MIN(config->quorum, pending->asked) : pending->asked;
@@ -230,7 +229,7 @@ static void reissue(Process *self, Client *client, SimTime due)
 static void dial(Process *self, Client *client)
 {
     const RpcClients *all = client->all;
-    const RpcClientConfig *config = all->config;
+    const Config *config = all->config;
     RpcPolicy policy = config->policy;
     const RpcServerConfig *server = all->served->config;
     policy.name = all->name;
@@ -247,7 +246,7 @@ static void dial(Process *self, Client *client)
 static void run_client(Process *self, void *argument)
 {
     Client *client = argument;
-    const RpcClientConfig *config = client->all->config;
+    const Config *config = client->all->config;
     process_sleep(self, config->start);
     dial(self, client);
     SimTime due = process_now(self);
@@ -273,10 +272,7 @@ static void *build(const ModelSection *section, ModelScope *scope)
     g_auto(GStrv) list = parse_list(all->config->rpc);
     for (char **name = list; *name; name++) {
         const RpcServed *served = all->served = model_built(scope, "rpc", *name);
-        for (uint32_t i = 0; i < served->count; i++) {
-            Address at = { program_host(served->programs[i]), served->places[i].port };
-            g_array_append_val(all->targets, at);
-        }
+        for (uint32_t i = 0; i < served->count; i++) g_array_append_val(all->targets, served->places[i].at);
     }
     g_autofree Program **programs = model_programs(scope, all->config->processes, &all->count);
     all->clients = g_new0(Client, all->count);
@@ -330,6 +326,6 @@ static void clear(void *built)
 
 const ModelKind model_rpc_client = {
     .variant = { .name = "rpc-client", .summary = "processes that call RPC servers",
-                 .params = client_params, .config_size = sizeof(RpcClientConfig), .check = client_check },
+                 .params = client_params, .config_size = sizeof(Config), .check = client_check },
     .check = check, .build = build, .report = report, .clear = clear,
 };

@@ -14,12 +14,11 @@ typedef struct {
 
 typedef struct RpcServed RpcServed;
 /* One process of an [rpc] section; `all` is the section. */
-typedef struct { RpcServed *all; uint32_t port; } RpcPlace;
+typedef struct { RpcServed *all; Address at; } RpcPlace;
 
 struct RpcServed {
     const RpcServerConfig *config;
     const char *name;
-    Program **programs;
     RpcPlace *places;
     uint32_t count;
     RpcServer *latest;                  /* the server that started last; NULL: none has started */

@@ -42,7 +42,6 @@ static const Param server_params[] = {
 void socket_keys_read(SocketKeys *config, const Keys *keys)
 {
     if (config->type) config->type = 1;                 /* "datagram" and "dgram" have the same meaning */
-    config->idle = 0;
     if (!config->keepalive) return;
     g_auto(GStrv) part = g_strsplit(config->keepalive, "/", -1);
     uint64_t probes = 0;
@@ -79,10 +78,7 @@ int socket_keys_open(const SocketKeys *keys, Process *self)
 static void check_keys(void *data, const Keys *keys)
 {
     SocketServerConfig *config = data;
-    if (config->processes && config->process)
-        keys_fault(keys, "process", "conflicts with 'processes'; remove one of them");
-    if (!config->processes && !config->process)
-        keys_fault(keys, NULL, "no process selected; set 'processes' or 'process'");
+    config->processes_key = processes_read(keys, &config->processes, &config->process);
     config->port = 80;
     address_read(config->address, keys, &config->node, &config->port);
     socket_keys_read(&config->keys, keys);
@@ -93,8 +89,7 @@ static void check_keys(void *data, const Keys *keys)
 static void check(const ModelSection *section, ModelCheck *check)
 {
     const SocketServerConfig *config = section->config;
-    if (config->process) (void)model_refer_processes(check, "process", config->process);
-    else (void)model_refer_processes(check, "processes", config->processes);
+    (void)model_refer_processes(check, config->processes_key, config->processes);
     model_check_node(check, "address", config->node);
 }
 
@@ -113,7 +108,6 @@ struct SocketServing {
     SocketServer *server;
     GPtrArray *workers;                 /* all workers; elements: SocketWorker * */
     GPtrArray *idle;
-    uint32_t busy;
     WaitList finished;
     Random random;
 };
@@ -146,7 +140,6 @@ static void work(Process *self, void *argument)
     for (;;) {
         serve(self, serving, worker->fd);
         socket_close(self, worker->fd);
-        serving->busy--;
         g_ptr_array_add(serving->idle, worker);
         (void)wait_list_wake(&serving->finished);
         (void)process_wait(self, &worker->work, -1);
@@ -178,7 +171,6 @@ static void hand_over(Process *self, SocketServing *serving, int fd)
     bool sleeps = process_is_up(worker->process);
     if (!sleeps) process_restart(worker->process);
     worker->fd = socket_pass(self, fd, worker->process);
-    serving->busy++;
     if (sleeps) (void)wait_list_wake(&worker->work);
 }
 
@@ -201,7 +193,8 @@ static void accept_all(Process *self, SocketServing *serving, int listener)
 {
     const SocketServerConfig *config = serving->server->config;
     for (;;) {
-        while (config->threads && serving->busy >= config->threads) (void)process_wait(self, &serving->finished, -1);
+        while (config->threads && serving->workers->len - serving->idle->len >= config->threads)
+            (void)process_wait(self, &serving->finished, -1);
         process_sleep(self, distribution_time(&config->accept_delay, &serving->random));
         int fd = socket_accept(self, listener, NULL);
         if (fd < 0) return;
@@ -231,7 +224,6 @@ static void run_server(Process *self, void *argument)
 {
     SocketServing *serving = argument;
     const SocketServerConfig *config = serving->server->config;
-    serving->busy = 0;
     serving->finished = (WaitList)G_QUEUE_INIT;
     g_ptr_array_set_size(serving->idle, 0);
     for (guint i = 0; i < serving->workers->len; i++) g_ptr_array_add(serving->idle, serving->workers->pdata[i]);
@@ -251,8 +243,7 @@ static void *build(const ModelSection *section, ModelScope *scope)
 {
     SocketServer *server = g_new0(SocketServer, 1);
     server->config = section->config;
-    const char *names = server->config->process ? server->config->process : server->config->processes;
-    server->programs = model_programs(scope, names, &server->count);
+    server->programs = model_programs(scope, server->config->processes, &server->count);
     server->serving = g_new0(SocketServing, server->count);
     for (uint32_t i = 0; i < server->count; i++) {
         SocketServing *serving = &server->serving[i];

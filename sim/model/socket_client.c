@@ -13,49 +13,48 @@ typedef struct {
     bool half_close, wait_for_end;
     SimTime start, rto, receive_timeout;
     Distribution arrivals, think_time;
-    uint64_t *sizes;                    /* message sizes, read from the key `send`; owned */
-    uint32_t size_count;
-} SocketClientConfig;
+    GArray *sizes;                      /* message sizes from the key `send`; elements: uint64_t */
+} Config;
 
 static const Param client_params[] = {
-    { "processes", PARAM_TEXT, offsetof(SocketClientConfig, processes), NULL, 0, 0,
+    { "processes", PARAM_TEXT, FIELD(processes), NULL, 0, 0,
       "connecting processes: NAME, NAME[0..3], …", NULL },
-    { "server", PARAM_TEXT, offsetof(SocketClientConfig, server), "", 0, 0,
+    { "server", PARAM_TEXT, FIELD(server), "", 0, 0,
       "name of the [socket-server NAME]; if it has several processes, clients are assigned to them in turn", NULL },
-    { "address", PARAM_TEXT, offsetof(SocketClientConfig, address), "", 0, 0,
+    { "address", PARAM_TEXT, FIELD(address), "", 0, 0,
       "node and port to connect to, such as n3:80; replaces `server`, and may be an address without a server", NULL },
-    { "connections", PARAM_COUNT, offsetof(SocketClientConfig, connections), "1", 0, 4e9,
+    { "connections", PARAM_COUNT, FIELD(connections), "1", 0, 4e9,
       "number of connections per process, one after the other", NULL },
-    { "arrivals", PARAM_DURATION_LAW, offsetof(SocketClientConfig, arrivals), "1 s", 0, 0,
+    { "arrivals", PARAM_DURATION_LAW, FIELD(arrivals), "1 s", 0, 0,
       "time from the end of a connection to the start of the next one", NULL },
-    { "send", PARAM_TEXT, offsetof(SocketClientConfig, send), "100 B", 0, 0,
+    { "send", PARAM_TEXT, FIELD(send), "100 B", 0, 0,
       "sizes of the messages on each connection, for example 100 B, 20 * 1 kB", NULL },
-    { "think-time", PARAM_DURATION_LAW, offsetof(SocketClientConfig, think_time), "0 s", 0, 0,
+    { "think-time", PARAM_DURATION_LAW, FIELD(think_time), "0 s", 0, 0,
       "delay before each message except the first", NULL },
-    { "half-close", PARAM_BOOL, offsetof(SocketClientConfig, half_close), "no", 0, 0,
+    { "half-close", PARAM_BOOL, FIELD(half_close), "no", 0, 0,
       "after sending, close this side and read until the server closes its side", NULL },
-    { "wait-for-end", PARAM_BOOL, offsetof(SocketClientConfig, wait_for_end), "no", 0, 0,
+    { "wait-for-end", PARAM_BOOL, FIELD(wait_for_end), "no", 0, 0,
       "after sending, read until the server closes the connection", NULL },
-    { "receive-timeout", PARAM_DURATION, offsetof(SocketClientConfig, receive_timeout), "off", 1, 0x1p62,
+    { "receive-timeout", PARAM_DURATION, FIELD(receive_timeout), "off", 1, 0x1p62,
       "maximum time that a client waits for data", NULL },
-    { "syn-retries", PARAM_COUNT, offsetof(SocketClientConfig, syn_retries), "6", 0, 64,
+    { "syn-retries", PARAM_COUNT, FIELD(syn_retries), "6", 0, 64,
       "number of retransmissions of a connection request", NULL },
-    { "rto", PARAM_DURATION, offsetof(SocketClientConfig, rto), "1 s", 1, 1e15,
+    { "rto", PARAM_DURATION, FIELD(rto), "1 s", 1, 1e15,
       "time before the first retransmission of a connection request; it doubles each time", NULL },
-    { "start", PARAM_DURATION, offsetof(SocketClientConfig, start), "0 s", 0, 0x1p62,
+    { "start", PARAM_DURATION, FIELD(start), "0 s", 0, 0x1p62,
       "delay between the start of the process and its first connection", NULL },
-    SOCKET_KEYS(SocketClientConfig),
+    SOCKET_KEYS(Config),
     PARAM_END
 };
 
 /* ---- checks ---- */
 
 /* Reads the key `send`: a list of sizes, each with an optional count, such as "100 B, 20 * 1 kB". */
-static void sends_read(SocketClientConfig *config, const Keys *keys)
+static void sends_read(Config *config, const Keys *keys)
 {
     enum { MOST = 1000000 };
     g_auto(GStrv) list = parse_list(config->send ? config->send : "");
-    GArray *sizes = g_array_new(FALSE, FALSE, sizeof(uint64_t));
+    GArray *sizes = config->sizes = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     double most = config->keys.type ? SOCKET_DATAGRAM_MAX : 0x1p30;
     for (char **item = list; *item; item++) {
         g_autoptr(GError) error = NULL;
@@ -73,13 +72,11 @@ static void sends_read(SocketClientConfig *config, const Keys *keys)
         for (uint64_t i = 0; right && size <= most && sizes->len < MOST && i < times; i++)
             g_array_append_val(sizes, bytes);
     }
-    config->size_count = sizes->len;
-    config->sizes = (uint64_t *)g_array_free(sizes, FALSE);
 }
 
 static void check_keys(void *data, const Keys *keys)
 {
-    SocketClientConfig *config = data;
+    Config *config = data;
     config->port = 80;
     address_read(config->address, keys, &config->node, &config->port);
     socket_keys_read(&config->keys, keys);
@@ -90,11 +87,11 @@ static void check_keys(void *data, const Keys *keys)
     sends_read(config, keys);
 }
 
-static void clear_keys(void *data) { g_free(((SocketClientConfig *)data)->sizes); }
+static void clear_keys(void *data) { g_clear_pointer(&((Config *)data)->sizes, g_array_unref); }
 
 static void check(const ModelSection *section, ModelCheck *check)
 {
-    const SocketClientConfig *config = section->config;
+    const Config *config = section->config;
     (void)model_refer_processes(check, "processes", config->processes);
     model_check_node(check, "address", config->node);
     if (!config->server || !model_refer(check, "server", "socket-server", config->server)) return;
@@ -113,7 +110,7 @@ typedef struct SocketClient SocketClient;
 
 /* All client processes of one [socket-client NAME] section. */
 typedef struct {
-    const SocketClientConfig *config;
+    const Config *config;
     const SocketServer *server;         /* NULL: only an address is given */
     SocketClient *clients;
     uint32_t count;
@@ -211,11 +208,11 @@ static bool exchange_one(Process *self, SocketClients *all, int fd, uint64_t siz
 static bool exchange(Process *self, SocketClient *client, int fd)
 {
     SocketClients *all = client->all;
-    const SocketClientConfig *config = all->config;
+    const Config *config = all->config;
     bool echo = all->server && all->server->config->answer == ANSWER_ECHO;
-    for (uint32_t i = 0; i < config->size_count; i++) {
+    for (uint32_t i = 0; i < config->sizes->len; i++) {
         if (i) process_sleep(self, distribution_time(&config->think_time, &client->random));
-        if (!exchange_one(self, all, fd, config->sizes[i], echo)) return false;
+        if (!exchange_one(self, all, fd, g_array_index(config->sizes, uint64_t, i), echo)) return false;
     }
     if (config->half_close && !succeeded(self, all, socket_shutdown(self, fd, SOCKET_WRITE_SIDE))) return false;
     return !(config->half_close || config->wait_for_end) || receive_all(self, all, fd, UINT64_MAX);
@@ -224,7 +221,7 @@ static bool exchange(Process *self, SocketClient *client, int fd)
 static void use_connection(Process *self, SocketClient *client)
 {
     SocketClients *all = client->all;
-    const SocketClientConfig *config = all->config;
+    const Config *config = all->config;
     int fd = socket_keys_open(&config->keys, self);
     socket_set(self, fd, SOCKET_SYN_RETRIES, config->syn_retries);
     socket_set(self, fd, SOCKET_RTO, config->rto);
@@ -238,7 +235,7 @@ static void use_connection(Process *self, SocketClient *client)
 static void run_client(Process *self, void *argument)
 {
     SocketClient *client = argument;
-    const SocketClientConfig *config = client->all->config;
+    const Config *config = client->all->config;
     process_sleep(self, config->start);
     while (client->made < config->connections) {
         client->made++;
@@ -251,7 +248,7 @@ static void run_client(Process *self, void *argument)
 static void *build(const ModelSection *section, ModelScope *scope)
 {
     SocketClients *all = g_new0(SocketClients, 1);
-    const SocketClientConfig *config = all->config = section->config;
+    const Config *config = all->config = section->config;
     all->last = all->failed_at = -1;
     if (config->server) all->server = model_built(scope, "socket-server", config->server);
     const SocketServer *server = all->server;
@@ -316,7 +313,7 @@ static void clear(void *built)
 
 const ModelKind model_socket_client = {
     .variant = { .name = "socket-client", .summary = "processes that connect to a server and send data",
-                 .params = client_params, .config_size = sizeof(SocketClientConfig), .check = check_keys,
+                 .params = client_params, .config_size = sizeof(Config), .check = check_keys,
                  .clear = clear_keys },
     .check = check, .build = build, .report = report, .clear = clear,
 };

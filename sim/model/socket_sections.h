@@ -38,7 +38,8 @@ typedef enum { ANSWER_NONE, ANSWER_ECHO, ANSWER_AT_END } SocketAnswer;
 
 typedef struct {
     SocketKeys keys;
-    char *processes, *process, *address;        /* either `processes` or `process` is set */
+    char *processes, *process, *address;
+    const char *processes_key;          /* the key that the user wrote: "processes" or "process" */
     uint32_t port, node;                /* parts of `address`; node is NODE_NONE without an address */
     int overflow, answer;
     uint32_t backlog, threads;

@@ -3,7 +3,6 @@
  * of other sections, or receive messages from them. */
 #include "core/histogram.h"
 #include "model/keys.h"
-#include "model/model.h"
 #include "model/zeromq_sections.h"
 
 #include <string.h>
@@ -100,9 +99,7 @@ static void producer_check(void *data, const Keys *keys)
     if (config->topics && config->keys) keys_fault(keys, "keys", "conflicts with 'topics'; remove one of them");
     g_autofree char *wrong = text ? key_choice_read(text, &config->choice) : NULL;
     if (wrong) keys_fault(keys, key, "%s", wrong);
-    g_auto(GStrv) headers = config->headers ? parse_list(config->headers) : NULL;
-    for (char **header = headers; header && *header; header++)
-        if (!strchr(*header, ':')) keys_fault(keys, "headers", "invalid header '%s'; write KEY:VALUE", *header);
+    headers_check(keys, config->headers);
 }
 
 static void producer_clear(void *data) { g_clear_pointer(&((ProducerConfig *)data)->choice, g_array_unref); }
@@ -185,12 +182,9 @@ static void count_taken(const Worker *worker, const Taken *taken, SimTime now)
     traffic->last = now;
     traffic->redelivered += taken->redelivered;
     if (!message->id) return;
-    if (g_hash_table_contains(worker->seen, &message->id)) {
-        traffic->duplicates++;
-        return;
-    }
-    g_hash_table_add(worker->seen, g_memdup2(&message->id, sizeof message->id));
-    histogram_add(&traffic->latency, (uint64_t)(now - message->created));
+    bool first = g_hash_table_add(worker->seen, g_memdup2(&message->id, sizeof message->id));
+    if (first) histogram_add(&traffic->latency, (uint64_t)(now - message->created));
+    else traffic->duplicates++;
 }
 
 static void consume(Process *self, void *argument)

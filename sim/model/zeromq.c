@@ -36,17 +36,6 @@ static ProcessSocket *socket_of(const Sockets *all, const Process *thread)
     return NULL;
 }
 
-static ZeromqOptions options_of(const ProcessSocket *own)
-{
-    const ZmqConfig *config = own->all->config;
-    ZeromqOptions options = config->options;
-    options.rcvtimeo = config->type == ZEROMQ_REQ ? options.sndtimeo : -1;
-    options.strict_rfc = own->all->strict;
-    bool by_process = g_strcmp0(config->routing_id, "process") == 0;
-    options.routing_id = by_process ? program_name(own->program) : config->routing_id;
-    return options;
-}
-
 /* Binds and connects the socket.  If this fails, the process crashes. */
 static void attach(Process *self, const ProcessSocket *own)
 {
@@ -75,8 +64,12 @@ static void subscribe(const ProcessSocket *own)
 static void set_up(Process *self, void *argument)
 {
     ProcessSocket *own = argument;
-    ZeromqOptions options = options_of(own);
-    own->socket = zeromq_open(self, (ZeromqType)own->all->config->type, own->all->name, &options);
+    const ZmqConfig *config = own->all->config;
+    ZeromqOptions options = config->options;
+    options.rcvtimeo = config->type == ZEROMQ_REQ ? options.sndtimeo : -1;
+    options.strict_rfc = own->all->strict;
+    options.routing_id = g_strcmp0(config->routing_id, "process") ? config->routing_id : program_name(own->program);
+    own->socket = zeromq_open(self, (ZeromqType)config->type, own->all->name, &options);
     subscribe(own);
     if (own->at == 0) attach(self, own);
 }
@@ -114,16 +107,12 @@ static int outlet_put(void *handle, IpcMessage *message, const char *key)
     ProcessSocket *own = handle;
     message = dress(own, message, key);
     int error = zeromq_send(own->socket, message, 0);
-    if (error) {
-        ipc_message_drop(message);
-        return error;
-    }
-    if (own->all->config->type != ZEROMQ_REQ) return 0;
+    if (error) ipc_message_drop(message);
+    if (error || own->all->config->type != ZEROMQ_REQ) return error;
     IpcMessage *reply;
     error = zeromq_recv(own->socket, &reply, 0);
-    if (error) return error;
-    ipc_message_drop(reply);
-    return 0;
+    if (!error) ipc_message_drop(reply);
+    return error;
 }
 
 /* ---- consumers ---- */

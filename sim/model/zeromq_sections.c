@@ -128,12 +128,7 @@ static GPtrArray *endpoints_of(const ModelCheck *check, const char *text)
 void zmq_check_keys(void *data, const Keys *keys)
 {
     ZmqConfig *config = data;
-    if (config->processes && config->process)
-        keys_fault(keys, "process", "conflicts with 'processes'; remove one of them");
-    if (!config->processes && !config->process)
-        keys_fault(keys, NULL, "no process selected; set 'processes' or 'process'");
-    config->own = config->process ? "process" : "processes";
-    if (!config->processes) config->processes = config->process ? g_steal_pointer(&config->process) : g_strdup("");
+    config->processes_key = processes_read(keys, &config->processes, &config->process);
     if (!config->heartbeat) return;
     g_auto(GStrv) parts = g_strsplit(config->heartbeat, "/", -1);
     g_autoptr(GError) error = NULL;
@@ -177,7 +172,7 @@ static void check_endpoints(ModelCheck *check, const ZmqConfig *config)
         g_autofree char *process = zmq_process_of(bound->pdata[i]);
         if (!g_hash_table_contains(owners, process))
             model_fault(check, "bind", "process '%s' does not belong to this section; add it to '%s'", process,
-                        config->own);
+                        config->processes_key);
         else if (GPOINTER_TO_UINT(g_hash_table_lookup(binders, bound->pdata[i])) > 1)
             model_fault(check, "bind", "'%s' is bound twice; use another name", (char *)bound->pdata[i]);
     }
@@ -196,7 +191,7 @@ static void check_owned(ModelCheck *check, const char *key, const char *name, co
     for (guint i = 0; i < users->len; i++)
         if (!g_hash_table_contains(owners, users->pdata[i]))
             model_fault(check, key, "process '%s' has no socket '%s'; add it to '%s' of [zmq %s]",
-                        (char *)users->pdata[i], name, socket->own, name);
+                        (char *)users->pdata[i], name, socket->processes_key, name);
 }
 
 void zmq_check_proxy(const ModelSection *section, ModelCheck *check)
@@ -214,7 +209,7 @@ void zmq_check_proxy(const ModelSection *section, ModelCheck *check)
 void zmq_check(const ModelSection *section, ModelCheck *check)
 {
     const ZmqConfig *config = section->config;
-    bool known = model_refer_processes(check, config->own, config->processes);
+    bool known = model_refer_processes(check, config->processes_key, config->processes);
     if (!config->bind && !config->connect) model_fault(check, "bind", "no endpoint; set 'bind' or 'connect'");
     check_form(check, "bind", config->bind);
     check_form(check, "connect", config->connect);

@@ -10,7 +10,7 @@ typedef struct {
     uint64_t reply;
     ZeromqOptions options;
     Distribution at;
-    const char *own;            /* the key that the user wrote, "processes" or "process"; for error messages */
+    const char *processes_key;  /* the key that the user wrote: "processes" or "process" */
 } ZmqConfig;
 
 typedef struct { char *processes, *front, *back; } ZmqProxyConfig;

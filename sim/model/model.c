@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Names and keys that the sections of several models have. */
+#include "model/model.h"
+
+#include <string.h>
+
+const char *name_own(const char *name)
+{
+    const char *point = strchr(name, '.');
+    return point && point[1] && point > name ? point + 1 : NULL;
+}
+
+char *name_owner(const char *name) { return g_strndup(name, strcspn(name, ".")); }
+
+void address_read(const char *text, const Keys *keys, NodeId *node, uint32_t *port)
+{
+    *node = NODE_NONE;
+    if (!text) return;
+    char *end = (char *)text;
+    guint64 host = NODE_NONE, number = 0;
+    if (*end == 'n' && g_ascii_isdigit(end[1])) host = g_ascii_strtoull(end + 1, &end, 10);
+    if (*end == ':' && g_ascii_isdigit(end[1])) number = g_ascii_strtoull(end + 1, &end, 10);
+    if (*end || host >= NODE_NONE || number < 1 || number > 65535) {
+        keys_fault(keys, "address", "invalid address '%s'; write nNODE:PORT, for example n0:%u", text, *port);
+        return;
+    }
+    *node = (NodeId)host;
+    *port = (uint32_t)number;
+}
+
+const char *processes_read(const Keys *keys, char **processes, char **process)
+{
+    const char *key = *process ? "process" : "processes";
+    if (*processes && *process) keys_fault(keys, "process", "conflicts with 'processes'; remove one of them");
+    if (!*processes && !*process) keys_fault(keys, NULL, "no process selected; set 'processes' or 'process'");
+    if (!*processes) *processes = *process ? g_steal_pointer(process) : g_strdup("");
+    return key;
+}
+
+void headers_check(const Keys *keys, const char *headers)
+{
+    g_auto(GStrv) list = parse_list(headers ? headers : "");
+    for (char **header = list; *header; header++)
+        if (!strchr(*header, ':')) keys_fault(keys, "headers", "invalid header '%s'; write KEY:VALUE", *header);
+}
