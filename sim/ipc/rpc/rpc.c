@@ -131,9 +131,12 @@ static void rpc_arrive(void *state, Packet *packet)
         return;
     }
     RpcServer *server = g_hash_table_lookup(rpc->servers, address_key(to));
-    if (server) server_receive(server, from, pdu, NULL);
-    else if (pdu->kind == PDU_CALL) pdu_post(rpc, to, from, pdu_new(PDU_UNREACHABLE, pdu->call), packet->overlay);
-    if (!server) pdu_free(pdu);
+    if (server) {
+        server_receive(server, from, pdu, NULL);
+        return;
+    }
+    if (pdu->kind == PDU_CALL) pdu_post(rpc, to, from, pdu_new(PDU_UNREACHABLE, pdu->call), packet->overlay);
+    pdu_free(pdu);
 }
 
 static void rpc_packet_lost(void *state, Packet *packet) { pdu_lose(packet->content); }
