@@ -32,7 +32,7 @@ static void finish(void *state)
         frame->account->entered += frame->fresh;
         frame->account->in_flight++;
     }
-    amqp->over = true;
+    amqp->finished = true;
 }
 
 static void stop(void *state)

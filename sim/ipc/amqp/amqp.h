@@ -77,8 +77,8 @@ typedef struct { uint32_t ready, unacked, consumers; } AmqpQueueState;
 
 typedef enum { AMQP_REJECTED, AMQP_EXPIRED, AMQP_MAXLEN } AmqpDeathReason;
 extern const char *const amqp_death_names[];
-/* One record of the x-death history of a dead-lettered message.  `queue` removed the message, which had been published
- * to `exchange` with the routing key `key`. */
+/* A dead-lettered message has a history (x-death) of these records.  The message was published to `exchange` with the
+ * routing key `key`, and `queue` removed it `count` times for `reason`. */
 typedef struct {
     const char *queue, *exchange, *key;
     AmqpDeathReason reason;
@@ -175,7 +175,7 @@ typedef struct {
 } AmqpConsume;
 
 int amqp_qos(AmqpChannel *channel, uint32_t prefetch, bool global);        /* waits for the broker */
-/* Waits for the broker.  Returns the number of the consumer. */
+/* Subscribes to a queue, and waits for the broker.  Returns the number that identifies the new consumer. */
 int amqp_consume(AmqpChannel *channel, const AmqpConsume *settings);
 /* Waits for the broker.  Returns 1 and the first message of the queue, or 0 if the queue is empty. */
 int amqp_get(AmqpChannel *channel, const char *queue, bool auto_ack, AmqpDelivery *delivery);
@@ -193,19 +193,19 @@ int amqp_recover(AmqpChannel *channel);
 
 /* ---- AMQP 1.0 (OASIS AMQP 1.0, parts 2 and 3) ----
  *
- * A session is a channel with one link, over which the client either sends or receives.  These functions wait for the
+ * In this library, a session is a channel that either sends or receives messages.  These functions wait for the
  * broker, except amqp10_flow().  They return IPC_ENOENT if the exchange or queue does not exist. */
 
-/* Opens a session to publish to `exchange`.  amqp_publish() then waits until the broker grants credit.  If `confirmed`
- * is set, the broker settles each message (delivery at least once), and refuses messages that reach no queue.
- * Otherwise the client settles each message when it sends it (delivery at most once). */
+/* Opens a session to publish to `exchange`.  amqp_publish() waits until the broker allows more messages (grants
+ * credit).  If `confirmed` is set, the broker confirms each message, and refuses messages that reach no queue.
+ * Otherwise the client does not learn whether a message has arrived. */
 int amqp10_sender(AmqpConnection *connection, const char *exchange, AmqpConfirmed confirmed, void *user,
                   AmqpChannel **session);
-/* Opens a session to receive from `queue` with amqp_next().  If `settled`, the broker settles each message when it
- * sends the message.  Otherwise the client must acknowledge or reject it. */
+/* Opens a session to receive from `queue` with amqp_next().  If `settled` is true, the broker deletes each message when
+ * it sends the message.  Otherwise the client must acknowledge or reject each message. */
 int amqp10_receiver(AmqpConnection *connection, const char *queue, bool settled, AmqpChannel **session);
-/* Allows the broker to send `credit` more messages.  If `drain` is set and the queue becomes empty, the remaining
- * credit expires and amqp_next() returns 0. */
+/* Allows the broker to send `credit` more messages.  If `drain` is set, this permission ends when the queue is empty,
+ * and amqp_next() then returns 0. */
 int amqp10_flow(AmqpChannel *session, uint32_t credit, bool drain);
 /* Requests one message.  Returns 1 and the message.  If the queue is empty: waits for a message if `waits` is set,
  * otherwise returns 0. */

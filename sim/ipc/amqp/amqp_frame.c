@@ -80,7 +80,7 @@ void amqp_frame_settled(AmqpFrame *frame)
 
 void amqp_frame_drop(AmqpFrame *frame, IpcDrop reason)
 {
-    if (frame->account && !frame->amqp->over) {
+    if (frame->account && !frame->amqp->finished) {
         frame->account->entered += frame->fresh;
         frame->account->dropped[reason]++;
         ipc_tell(frame->amqp->ipc, &(IpcEvent){ .event = "amqp.drop", .node = frame->node,

@@ -5,9 +5,9 @@
  * Each frame is one record of a connection (stream.h).  A publication with its method, header
  * and body counts as one frame.  Names and keys are interned.
  *
- * Some frames carry a message that no queue counts.  If such a frame is freed before the message arrives,
- * amqp_frame_drop() counts the message as dropped.  Amqp.flying lists these frames, so that finish() can count the
- * messages in transit at the end of the run. */
+ * A message is in no queue while it travels from a publisher, or to a consumer that does not acknowledge.  Its frame
+ * then does the message accounting: the message counts as dropped if the frame is lost, and as in transit if the run
+ * ends. */
 #pragma once
 #include <sys/queue.h>
 
@@ -28,8 +28,7 @@ typedef enum {
     FRAME_METHODS
 } AmqpMethod;
 
-/* Flags of a frame.  FRAME_REFUSE: the sender of the frame does not accept a message that it has received.
- * FRAME_AUTO_ACK: the receiver does not acknowledge messages. */
+/* Flags of a frame.  FRAME_REFUSE: a negative acknowledgement.  FRAME_AUTO_ACK: messages need no acknowledgement. */
 enum {
     FRAME_MULTIPLE = 1, FRAME_REQUEUE = 2, FRAME_MANDATORY = 4, FRAME_AUTO_ACK = 8, FRAME_REFUSE = 16,
     FRAME_GLOBAL = 32, FRAME_REDELIVERED = 64, FRAME_SENDS = 128, FRAME_DRAIN = 256
@@ -53,16 +52,16 @@ struct AmqpFrame {
     Amqp *amqp;
     uint8_t method;             /* a value of AmqpMethod */
     uint16_t flags, channel, code;
-    uint32_t number, count;     /* meaning depends on the method */
+    uint32_t number, count;     /* two arguments of the method, such as a prefetch limit or a priority */
     uint32_t serial;            /* number of a request; its answer has the same number */
     uint64_t tag;               /* delivery tag or publication number */
     SimTime time;
     const char *name;
     void *settings;             /* arguments of some methods, in one memory block; owned */
     AmqpContent *content;       /* the publication in this frame; holds one reference to it */
-    Account *account;           /* counts the message in this frame; NULL: nothing to count */
+    Account *account;           /* message counters to update if the frame is lost; NULL: none */
     NodeId node;                /* sender of the message */
-    bool fresh;                 /* true for a publication that no queue has counted yet */
+    bool fresh;                 /* the message comes from a publisher and has not been in a queue yet */
 };
 
 /* State of the AMQP library in one simulation run (amqp.c). */
@@ -71,7 +70,7 @@ struct Amqp {
     GPtrArray *brokers;         /* elements: Broker *, owned */
     LIST_HEAD(, AmqpConnection) connections;    /* connections of all clients */
     LIST_HEAD(, AmqpFrame) flying;              /* frames in transit that carry a message */
-    bool over;                  /* all messages have been counted; the library reports no more events */
+    bool finished;              /* the run has ended; the library reports no more events */
 };
 
 Amqp *amqp_of(Ipc *ipc);
@@ -85,12 +84,11 @@ void amqp_content_drop(AmqpContent *content);                /* NULL is allowed 
 
 AmqpFrame *amqp_frame_new(Amqp *amqp, AmqpMethod method, unsigned channel);
 AmqpFrame *amqp_frame_answer(const AmqpFrame *request, AmqpMethod method);
-/* Records that `node` has sent the message in the frame, and that `account` must count the message.  `fresh` is true if
- * no queue has counted it yet. */
+/* Stores the arguments in the frame.  If the frame is lost afterwards, `account` counts its message as dropped. */
 void amqp_frame_carries(AmqpFrame *frame, Account *account, NodeId node, bool fresh);
-void amqp_frame_settled(AmqpFrame *frame);                   /* records that the message has been counted */
+void amqp_frame_settled(AmqpFrame *frame);                   /* undoes amqp_frame_carries() */
 void amqp_frame_drop(AmqpFrame *frame, IpcDrop reason);      /* frees the frame; counts its message as dropped */
-void amqp_frame_free(void *frame);                           /* like amqp_frame_drop(), but chooses the reason */
+void amqp_frame_free(void *frame);                           /* calls amqp_frame_drop() with the default reason */
 void amqp_frame_label(const void *frame, GString *words);    /* appends text such as "publish news.at #3" */
 void amqp_frame_send(AmqpFrame *frame, Connection *stream);  /* if `stream` is NULL, frees `frame` instead */
 

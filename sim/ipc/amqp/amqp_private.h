@@ -11,10 +11,10 @@ struct AmqpChannel {
     uint32_t serial;            /* number of the last request */
     AmqpFrame *answer;          /* answer to the last request; owned; NULL: none yet */
     WaitList waiting;           /* processes that wait for an answer, a delivery, a confirm or the send buffer */
-    uint32_t consumers;         /* number of the newest consumer */
+    uint32_t consumers;         /* number of consumers created so far */
     GQueue inbox;               /* deliveries for amqp_next(); elements: AmqpFrame *, owned */
     const char *exchange;       /* exchange of the last publication */
-    Account *account;           /* message counts of `exchange` */
+    Account *account;           /* message counters of `exchange` */
     bool confirms;
     uint64_t published;         /* number of the last publication */
     GHashTable *unconfirmed;    /* set with the numbers of all unconfirmed publications */
@@ -26,7 +26,7 @@ struct AmqpChannel {
     void (*closed)(void *user, AmqpChannel *channel);
     void *closed_user;
     bool session;               /* true if the channel uses AMQP 1.0 */
-    bool drained;               /* true if the last amqp10_flow() with `drain` has ended */
+    bool drained;               /* AMQP 1.0: the broker has no more messages for the last request */
     uint32_t credit;            /* AMQP 1.0: number of messages that the sender may still send */
 };
 

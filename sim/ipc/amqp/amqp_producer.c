@@ -15,7 +15,7 @@ static void confirmed(void *user, uint64_t number, bool multiple, bool stored)
 {
     ProducerHandle *producer = user;
     AmqpProducerCounts *counts = &producer->exchange->counts;
-    for (GList *l = producer->open.head, *next; l; l = next) {
+    for (GList *l = producer->unconfirmed.head, *next; l; l = next) {
         Unconfirmed *open = l->data;
         next = l->next;
         if (open->number > number) break;
@@ -23,9 +23,9 @@ static void confirmed(void *user, uint64_t number, bool multiple, bool stored)
         if (stored) counts->confirmed++;
         else counts->refused++;
         unconfirmed_free(open);
-        g_queue_delete_link(&producer->open, l);
+        g_queue_delete_link(&producer->unconfirmed, l);
     }
-    if (producer->over && !producer->open.length) wait_list_wake_all(&producer->changed);
+    if (producer->over && !producer->unconfirmed.length) wait_list_wake_all(&producer->changed);
 }
 
 static void closed(void *user, AmqpChannel *channel)
@@ -34,8 +34,7 @@ static void closed(void *user, AmqpChannel *channel)
     wait_list_wake_all(&producer->changed);
 }
 
-/* Publishes a message.  Sets *number to the number of the publication.  When the broker confirms the message, it sends
- * this number back. */
+/* Publishes a message, and sets *number to its sequence number on the channel. */
 static int send(ProducerHandle *producer, const char *key, IpcMessage *message, uint64_t *number)
 {
     AmqpTarget to = { producer->exchange->name, key, producer->options.mandatory };
@@ -47,7 +46,7 @@ static int send(ProducerHandle *producer, const char *key, IpcMessage *message, 
 
 static void resend(ProducerHandle *producer)
 {
-    for (GList *l = producer->open.head; l; l = l->next) {
+    for (GList *l = producer->unconfirmed.head; l; l = l->next) {
         Unconfirmed *open = l->data;
         if (send(producer, open->key, open->message, &open->number) < 0) return;
         producer->exchange->counts.resent++;
@@ -74,7 +73,7 @@ static int set_up(ProducerHandle *producer, AmqpConnection *connection)
     return 0;
 }
 
-static bool is_done(const ProducerHandle *producer) { return producer->over && !producer->open.length; }
+static bool is_done(const ProducerHandle *producer) { return producer->over && !producer->unconfirmed.length; }
 
 void amqp_producer_free(void *handle)
 {
@@ -100,15 +99,15 @@ static void keep(Process *self, void *argument)
         producer->channel = NULL;
         amqp_close(connection);
         if (!producer->options.resend) {
-            producer->exchange->counts.given_up += producer->open.length;
-            g_queue_clear_full(&producer->open, unconfirmed_free);
+            producer->exchange->counts.given_up += producer->unconfirmed.length;
+            g_queue_clear_full(&producer->unconfirmed, unconfirmed_free);
         }
         if (!is_done(producer)) process_sleep(self, RETRY);
     } while (!is_done(producer));
 }
 
-/* Called when the producer has ended.  If the producer crashed, the process `keeper` crashes, too.  Otherwise `keeper`
- * waits for the last confirms. */
+/* Each producer has a second process, `keeper`, for its connection.  This process crashes with the producer, but
+ * continues if the producer ends normally. */
 static void thread_ended(Resource *resource, ProcessEnd why)
 {
     ProducerHandle *producer = (ProducerHandle *)((char *)resource - offsetof(ProducerHandle, of_thread));
@@ -121,7 +120,7 @@ static void keeper_ended(Resource *resource, ProcessEnd why)
 {
     ProducerHandle *producer = (ProducerHandle *)((char *)resource - offsetof(ProducerHandle, of_keeper));
     process_disowns(&producer->of_thread);
-    producer->exchange->counts.given_up += producer->open.length;
+    producer->exchange->counts.given_up += producer->unconfirmed.length;
     g_ptr_array_remove(producer->exchange->topology->producers, producer);
 }
 
@@ -132,7 +131,7 @@ static void *producer_open(void *object, Process *thread, const OutletOptions *o
     *producer = (ProducerHandle){ .of_thread.end = thread_ended, .of_keeper.end = keeper_ended, .exchange = object,
                             .options = *options };
     producer->options.confirm = options->confirm || options->resend;
-    g_queue_init(&producer->open);
+    g_queue_init(&producer->unconfirmed);
     producer->keeper = process_spawn(process_ipc(thread), process_host(thread), name, keep, producer);
     process_owns(producer->keeper, &producer->of_keeper);
     process_owns(thread, &producer->of_thread);
@@ -146,7 +145,7 @@ static bool usable(const ProducerHandle *producer)
     return producer->channel && amqp_channel_is_open(producer->channel);
 }
 
-/* Publishes a message.  If the broker confirms messages, producer->open stores the message until it is confirmed. */
+/* Publishes a message.  With the option `confirm`, keeps the message until the broker has confirmed it. */
 static int producer_put(void *handle, IpcMessage *message, const char *key)
 {
     ProducerHandle *producer = handle;
@@ -164,7 +163,7 @@ static int producer_put(void *handle, IpcMessage *message, const char *key)
     }
     Unconfirmed *open = g_new(Unconfirmed, 1);
     *open = (Unconfirmed){ number, key ? g_intern_string(key) : NULL, message };
-    g_queue_push_tail(&producer->open, open);
+    g_queue_push_tail(&producer->unconfirmed, open);
     return 0;
 }
 

@@ -207,8 +207,8 @@ static bool same_word(const char *pattern, const char *word)
 
 static bool is_hash(const char *word) { return word[0] == '#' && (word[1] == '\0' || word[1] == '.'); }
 
-/* In a pattern, * stands for one word, and # for any number of words.  If a word does not match, this function lets the
- * last # stand for one more word, and continues from there.  The earlier # never need to change. */
+/* In a pattern, * stands for one word, and # for any number of words.  At first, # stands for no word.  After each
+ * mismatch, the most recent # takes one more word, and the comparison continues after this word. */
 bool amqp_topic_matches(const char *pattern, const char *key)
 {
     const char *p = *pattern ? pattern : NULL, *k = *key ? key : NULL;

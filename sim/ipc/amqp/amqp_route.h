@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Exchanges and bindings of one broker: finds the queues for a message.
  *
- * The caller interns all names and keys (g_intern_string()), so that equal strings have equal pointers.
- * amqp_binding_copy() does this for a binding.  Routes are cached per exchange and key until a binding changes;
- * routes through a headers exchange are not cached. */
+ * All names and keys must come from g_intern_string(), because the router compares only their pointers.  Routes are
+ * cached per exchange and key until a binding changes; routes through a headers exchange are not cached. */
 #pragma once
 #include "ipc/amqp/amqp.h"
 
@@ -11,7 +10,7 @@
 typedef struct {
     const char *name;
     bool durable;
-    uint32_t stamp;             /* number of the last search that found this queue */
+    uint32_t stamp;             /* equals Router.stamp if the current message has already reached this queue */
 } RouteEnd;
 
 typedef struct Router Router;

@@ -53,8 +53,7 @@ void amqp_topology_bind(AmqpTopology *topology, const AmqpBinding *binding)
 
 /* ---- declaring again ---- */
 
-/* Declares an exchange again, unless it is durable.  Also declares its bindings to other exchanges, and to queues that
- * are durable and not exclusive. */
+/* Declares a non-durable exchange and its bindings again.  Skips the bindings to non-durable or exclusive queues. */
 int amqp_topology_redeclare_exchange(DeclaredExchange *exchange, AmqpChannel *channel)
 {
     const AmqpTopology *topology = exchange->topology;

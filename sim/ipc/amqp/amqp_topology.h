@@ -14,10 +14,10 @@
  * Only objects that the broker may have removed are declared again: those that are not durable, and
  * queues that are exclusive, auto-delete or expire when unused.
  *
- * Over AMQP 1.0, if `confirm` or `resend` is set, the broker settles each message (delivery at least once).
- * Otherwise the producer settles each message immediately (delivery at most once).  If `ack` is `auto`,
- * consumers receive settled messages.  The prefetch limit is the link credit of a consumer; in mode `get`, the
- * credit is one message.  Clients cannot declare exchanges and queues, and `ack` cannot be `uow`. */
+ * With AMQP 1.0, the broker confirms messages only if `confirm` or `resend` is set.  If `ack` is `auto`, the broker
+ * deletes each message when it sends the message.  The prefetch limit is the number of messages that a consumer
+ * allows the broker to send (link credit); in mode `get`, this number is 1.  Clients cannot declare exchanges and
+ * queues, and cannot use transactions. */
 #pragma once
 #include "ipc/amqp/amqp.h"
 #include "ipc/host/outlet.h"

@@ -26,7 +26,7 @@ struct AmqpTopology {
 };
 
 typedef struct {
-    uint64_t number;            /* number that the broker repeats when it confirms the message */
+    uint64_t number;            /* sequence number; the broker's confirm contains this number */
     const char *key;
     IpcMessage *message;
 } Unconfirmed;
@@ -37,7 +37,7 @@ typedef struct {
     OutletOptions options;
     Process *keeper;            /* keeps the connection open, and waits for the last confirms */
     AmqpChannel *channel;       /* NULL: disconnected */
-    GQueue open;                /* unconfirmed messages; elements: Unconfirmed *, ascending by number */
+    GQueue unconfirmed;         /* elements: Unconfirmed *, ascending by number */
     bool over;                  /* the producer has finished */
     WaitList changed;           /* `keeper` waits here until the channel closes or the last confirm arrives */
     WaitList ready;             /* the producer waits here for a connection */

@@ -10,7 +10,7 @@ Address broker_address(const Broker *broker) { return (Address){ broker->host, b
 void broker_tell(const BrokerQueue *queue, const char *event, const AmqpContent *content, const char *reason)
 {
     const Broker *broker = queue->broker;
-    if (G_LIKELY(!ipc_watched(broker->ipc)) || broker->amqp->over) return;
+    if (G_LIKELY(!ipc_watched(broker->ipc)) || broker->amqp->finished) return;
     ipc_tell(broker->ipc, &(IpcEvent){ .event = event, .node = broker->host, .object = queue->label,
                                        .message = content->message->id, .reason = reason });
 }
@@ -100,8 +100,8 @@ void broker_start(Broker *broker)
     broker_settle(broker);
 }
 
-/* Removes the streams from all connections, but does not free them.  The transport frees all streams itself after a
- * host crash and at the end of the run. */
+/* Sets all pointers to transport connections to NULL.  After a host crash and at the end of the run, the transport
+ * frees these connections itself. */
 static void discard_streams(const Broker *broker)
 {
     for (guint i = 0; i < broker->connections->len; i++)

@@ -16,13 +16,14 @@ typedef struct Broker Broker;
 typedef struct {
     uint32_t port;
     SimTime store_latency;
-    /* If no frame arrives from a client during this time, the connection has failed.  If the client has a shorter
-     * heartbeat, the client's heartbeat is used.  If this member is 0, the client's heartbeat is always used. */
+    /* A connection fails if no frame arrives during this time.  If the client proposes a shorter time, or if this value
+     * is 0, the broker uses the client's value. */
     SimTime heartbeat;
     SimTime ack_timeout;        /* if a client does not acknowledge a delivery within this time, the broker closes the
                                  * channel with the reply code 406; 0: no limit */
-    int flag_all_after_crash;   /* 1: mark all recovered messages as redelivered, as RabbitMQ 3.10.8 does; otherwise
-                                 * only those delivered before the crash */
+    /* 1: after a crash, mark all stored messages as redelivered, as RabbitMQ 3.10.8 does; 0: mark only the messages
+     * that were delivered before the crash. */
+    int flag_all_after_crash;
     StreamOptions stream;
 } BrokerSettings;
 

@@ -147,7 +147,7 @@ static void get(BrokerChannel *channel, AmqpFrame *frame)
 static void settle_all(BrokerChannel *channel, uint64_t first, uint64_t last, bool accepts)
 {
     BrokerQueue *queue = NULL;
-    g_autoptr(GPtrArray) others = NULL;             /* the other queues if the messages come from several queues */
+    g_autoptr(GPtrArray) others = NULL;             /* affected queues in addition to `queue` */
     for (uint64_t tag = first; tag <= last; tag++) {
         const Unacked *unacked = broker_channel_unacked(channel, tag);
         if (!unacked) continue;

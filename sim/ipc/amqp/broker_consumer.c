@@ -23,7 +23,7 @@ static void able_remove(Consumer *consumer)
     consumer->able = false;
 }
 
-/* Adds the consumer to queue->able, after all others with the same or a higher priority. */
+/* Adds the consumer to the round robin of its queue, after all consumers with the same or a higher priority. */
 static void able_add(Consumer *consumer)
 {
     struct ConsumerList *able = &consumer->queue->able;
@@ -34,8 +34,8 @@ static void able_add(Consumer *consumer)
     consumer->able = true;
 }
 
-/* Adds the consumer to queue->able if it can receive a message.  As in RabbitMQ, a consumer that can no longer receive
- * messages stays in this list until its turn comes. */
+/* Adds the consumer to the round robin of its queue if it can receive a message.  As in RabbitMQ, a consumer is removed
+ * only when its turn comes and it cannot receive. */
 void broker_consumer_refresh(Consumer *consumer)
 {
     if (!consumer->able && may_take(consumer)) able_add(consumer);
@@ -205,7 +205,7 @@ Consumer *broker_consumer_new(BrokerChannel *channel, BrokerQueue *queue, const 
     return consumer;
 }
 
-/* Returns the next single active consumer: the first one with the highest priority. */
+/* Returns the consumer with the highest priority; among equals, the oldest one. */
 static Consumer *successor(const BrokerQueue *queue)
 {
     Consumer *best = NULL;

@@ -57,7 +57,7 @@ static void republish(Broker *broker, const Dead *dead)
 {
     AmqpTarget to = { .exchange = dead->exchange, .key = dead->key ? dead->key : dead->content->key };
     AmqpContent *content = amqp_content_new(ipc_message_hold(dead->content->message), to.exchange, to.key);
-    content->ttl = -1;                                  /* remove the TTL, as RabbitMQ does */
+    content->ttl = -1;                                  /* a dead letter loses its time to live, as in RabbitMQ */
     content->deaths = history(dead->content, dead, &content->death_count);
     unsigned reached = 0;
     g_autoptr(GPtrArray) queues = amqp_router_route(broker->router, &to, content->message);

@@ -70,7 +70,7 @@ struct BrokerQueue {
     GPtrArray *consumers;               /* elements: Consumer *, in order of subscription */
     Consumer *active;                   /* the active consumer, if single-active-consumer is set */
     bool deleted;
-    bool drains;                        /* if false, no consumer has a channel with `drains` set */
+    bool drains;                        /* true if the channel of some consumer may have `drains` set */
     SimTime used;
     IpcTimer ttl_timer, unused_timer;
     SimTime ttl_due;
@@ -111,7 +111,7 @@ struct BrokerChannel {
     IpcTimer ack_timer;
     bool session;                       /* this is a session of AMQP 1.0 */
     uint32_t credit;                    /* AMQP 1.0: number of messages that the sender may still send */
-    bool drains;                        /* AMQP 1.0: the credit ends when the queue is empty */
+    bool drains;                        /* AMQP 1.0: set `credit` to 0 when the queue is empty */
 };
 
 struct BrokerConnection {
@@ -183,8 +183,8 @@ void broker_queue_recover(BrokerQueue *queue, bool crashed);   /* removes messag
 void broker_queue_pump(BrokerQueue *queue);    /* delivers ready messages, then calls broker_queue_trim() */
 Consumer *broker_consumer_new(BrokerChannel *channel, BrokerQueue *queue, const AmqpFrame *wish);
 void broker_consumer_end(Consumer *consumer);  /* frees the consumer; its deliveries stay unacknowledged */
-void broker_consumer_refresh(Consumer *consumer);              /* if it can receive a message, adds it to queue->able */
-void broker_channel_refresh(BrokerChannel *channel);           /* refreshes its consumers, then delivers messages */
+void broker_consumer_refresh(Consumer *consumer);           /* adds the consumer to the round robin if it can receive */
+void broker_channel_refresh(BrokerChannel *channel);      /* adds its consumers to the round robin; delivers messages */
 /* Sends `frame` with a message that was removed from its queue.  If `consumer` is NULL, basic.get has fetched the
  * message. */
 void broker_channel_hand_out(BrokerChannel *channel, Entry *entry, Consumer *consumer, bool auto_ack, AmqpFrame *frame);
@@ -201,7 +201,7 @@ void broker_channel_commit(BrokerChannel *channel);
 
 /* ---- broker_confirm.c ---- */
 Confirm *broker_confirm_new(BrokerChannel *channel);
-/* Decreases confirm->waits.  If the new value is 0, the broker confirms the message to the publisher. */
+/* Subtracts 1 from confirm->waits.  If the result is 0, the broker confirms the message to the publisher. */
 void broker_confirm_part(Confirm *confirm);
 void broker_confirm_channel_closed(BrokerChannel *channel);
 void broker_store_write(Broker *broker, Entry *entry);
@@ -228,7 +228,7 @@ void broker_connection_notice(BrokerConnection *connection, int code);         /
 /* ---- broker_session.c: AMQP 1.0 ---- */
 void broker_session_attach(BrokerChannel *channel, AmqpFrame *frame);
 void broker_session_flow(BrokerChannel *channel, AmqpFrame *frame);
-void broker_session_grant(BrokerChannel *channel);     /* if a publisher has used half of its credit, renews it */
-/* For all consumers whose channel has `drains` set: if the queue is empty or the credit is used up, ends the credit and
- * notifies the client. */
+void broker_session_grant(BrokerChannel *channel);     /* refills channel->credit if at least half is used */
+/* Notifies each consumer that has requested a drain, if the queue is empty or the consumer may receive no more
+ * messages.  Sets the credit of these consumers to 0. */
 void broker_session_drain(BrokerQueue *queue);

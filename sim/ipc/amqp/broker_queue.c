@@ -9,8 +9,7 @@ static void due(void *subject);
 
 static Entry *previous_of(Entry *entry) { return TAILQ_PREV(entry, EntryList, place); }
 
-/* Inserts a requeued message, so that the messages stay sorted by position.  The search for its place starts at the
- * message that was requeued last. */
+/* Inserts a requeued message at its old position.  The search starts at the message that was requeued last. */
 static void level_insert(Level *level, Entry *entry)
 {
     Entry *after = level->finger ? level->finger : TAILQ_FIRST(&level->entries), *next;
@@ -86,13 +85,13 @@ void broker_entry_dies(Entry *entry, AmqpDeathReason reason)
 
 /* ---- expiry and limits ---- */
 
-/* Removes expired messages at the head of the queue.  As in RabbitMQ, an expired message stays
- * while a message before it has not expired.  If `now_too` is true, also removes messages that expire right now. */
-static void expire_heads(BrokerQueue *queue, bool now_too)
+/* Removes expired messages from the head of the queue.  As in RabbitMQ, it stops at the first message that has not
+ * expired.  A message that expires exactly now is removed only if `including_now` is true. */
+static void expire_heads(BrokerQueue *queue, bool including_now)
 {
     SimTime now = broker_now(queue->broker);
     for (Entry *e; (e = first_of(queue)) && e->expires >= 0;) {
-        if (now_too ? e->expires > now : e->expires >= now) return;
+        if (including_now ? e->expires > now : e->expires >= now) return;
         broker_queue_take(queue, e);
         broker_entry_dies(e, AMQP_EXPIRED);
     }

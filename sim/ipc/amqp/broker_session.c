@@ -24,8 +24,8 @@ void broker_session_attach(BrokerChannel *channel, AmqpFrame *frame)
     broker_channel_send(channel, answer);
     if (queue) {
         broker_consumer_new(channel, queue, frame);
-        /* The list queue->able contains the new consumer, although it has no credit yet.  broker_queue_pump() can
-         * remove it from the list. */
+        /* The new consumer may not receive messages yet.  If a message waits, this call removes the consumer from the
+         * round robin. */
         broker_queue_pump(queue);
     } else if (found) {
         (void)amqp_account_at(broker->amqp, broker_address(broker), name);  /* adds the exchange to the statistics */

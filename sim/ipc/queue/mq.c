@@ -11,7 +11,7 @@ const MqQueueSettings mq_queue_defaults = { .max_depth = 5000 };
 
 void flow_send(Connection *connection, QueuePdu *pdu)
 {
-    static const QueueStoreSettings flow = { .header = 456 };       /* size of the segment and transmission headers */
+    static const QueueStoreSettings flow = { .header = 456 };       /* bytes that IBM MQ adds to each message */
     queue_pdu_send(connection, pdu, &flow);
 }
 
@@ -108,7 +108,7 @@ static void ended(void *user)
 
 MqManager *mq_manager_new(Ipc *ipc, NodeId host, const char *name, const MqManagerSettings *settings)
 {
-    enum { CLIENT_HEADER = 392 };                       /* size of the segment header and the message descriptor */
+    enum { CLIENT_HEADER = 392 };                       /* bytes that IBM MQ adds to each message of a client */
     if (!settings) settings = &mq_manager_defaults;
     MqManager *manager = g_new0(MqManager, 1);
     *manager = (MqManager){ .ipc = ipc, .all = queues_of(ipc), .name = g_strdup(name),

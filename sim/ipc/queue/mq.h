@@ -35,7 +35,7 @@ typedef struct {
     int keeps_all;              /* 1: nonpersistent messages survive a normal stop, as with NPMCLASS(HIGH) */
     int overlay;                /* 1: send client packets over overlay links */
     SimTime heartbeat;          /* heartbeat interval of client connections; 0: none */
-    SimTime store_latency;      /* time to write a persistent message; delays puts and commits, but not channels */
+    SimTime store_latency;      /* time to write a persistent message to disk; channels ignore this time */
 } MqManagerSettings;
 
 typedef struct {
@@ -46,8 +46,8 @@ typedef struct {
     const char *channel;        /* name of the channel to start; NULL: the channel that reads this queue */
 } MqQueueSettings;
 
-/* How a channel is started.  MQ_AUTO: with its manager, or by a trigger.  MQ_MANUAL: only by mq_channel_start().
- * MQ_TRIGGERED: by a trigger, or by mq_channel_start(). */
+/* What starts a channel, in addition to mq_channel_start().  MQ_MANUAL: nothing.  MQ_TRIGGERED: the first message on
+ * its transmission queue (see `trigger_first`).  MQ_AUTO: such a message, or the start of its manager. */
 typedef enum { MQ_AUTO, MQ_MANUAL, MQ_TRIGGERED } MqStart;
 
 /* The names in capitals are the attributes of IBM MQ. */
@@ -56,7 +56,7 @@ typedef struct {
     Address to;                 /* only for a sender: mq_address() of the receiver's manager */
     uint32_t batch_size;        /* BATCHSZ: batch size limit, default 50; the smaller value of both ends is used */
     SimTime batch_interval;     /* BATCHINT: maximum duration of a batch; 0: until the transmission queue is empty */
-    int normal;                 /* 1: send nonpersistent messages in batches, too, as with NPMSPEED(NORMAL) */
+    int normal;                 /* NPMSPEED: 1: batches also contain nonpersistent messages; 0: they do not */
     SimTime heartbeat;          /* HBINT: heartbeat interval, default 300 s; 0: no heartbeats */
     SimTime disconnect;         /* DISCINT: idle time until the sender disconnects, default 6000 s; 0: never */
     /* A channel that has failed is restarted up to short_retries times, each time after short_timer, then up to
@@ -80,8 +80,8 @@ Address mq_address(const MqManager *manager);                   /* address to wh
 
 Queue *mq_define_local(MqManager *manager, const char *name, const MqQueueSettings *settings);
 /* Defines `name` as a local name for the queue `queue` of the manager `target`.  If `queue` is NULL, `name` becomes
- * another name for the manager `target`.  `xmitq` is the transmission queue to use.  If it is NULL, uses the queue with
- * the name `target` or, if there is none, the default transmission queue. */
+ * another name for the manager `target`.  Messages go through the transmission queue `xmitq`.  If `xmitq` is NULL, they
+ * go through the queue named `target` or, if there is none, the default transmission queue. */
 void mq_define_remote(MqManager *manager, const char *name, const char *queue, const char *target, const char *xmitq);
 void mq_define_alias(MqManager *manager, const char *name, const char *queue);
 /* Defines the sending end of a channel.  Its transmission queue must exist.  If settings->start is MQ_AUTO, the
@@ -103,7 +103,7 @@ int mq_channel_stop(MqChannel *channel, bool force);
  * doubt: if `commit` is set, it deletes the messages of the batch; otherwise the sender will send them again.  Returns
  * -IPC_EINVAL if the channel is running or not in doubt. */
 int mq_channel_resolve(MqChannel *channel, bool commit);
-/* Sets the sequence number of the next message.  When a sender starts again, it also sets this number at the receiver.
+/* Sets the sequence number of the next message.  A sending channel passes the number to its receiver at the next start.
  * Returns -IPC_EINVAL if the channel is running or in doubt. */
 int mq_channel_reset(MqChannel *channel, uint32_t sequence);
 

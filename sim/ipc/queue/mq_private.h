@@ -56,7 +56,7 @@ struct MqChannel {
     uint32_t short_left, long_left;
     IpcTimer batch_timer, beat_timer, answer_timer, idle_timer, retry_timer, wake_timer;
     SimTime sent;                               /* time when the channel last sent anything */
-    SimTime moved;                              /* start of the idle time after which the channel disconnects */
+    SimTime idle_since;                         /* time of the last message transfer; the idle timeout starts here */
     MqChannelStatus counts;
 };
 

@@ -23,7 +23,7 @@ static IpcTimer later(Agent *agent, SimTime delay, IpcCall call)
 static QueuePdu *flow_new(const Agent *agent, QueuePduKind kind) { return queue_pdu_new(agent->manager->all, kind); }
 static void out(Agent *agent, QueuePdu *pdu) { flow_send(agent->connection, pdu); }
 
-/* Returns the message counts (Account) of the queue to which the message is addressed. */
+/* Returns the message counters of the queue to which the message is addressed. */
 static Account *account_of(const Agent *agent, const QueuePdu *pdu)
 {
     return queue_account(agent->manager->store, pdu->name ? pdu->name : "");
@@ -79,8 +79,8 @@ static int put(Agent *agent, const QueuePdu *pdu, const Destination *destination
     return error;
 }
 
-/* Puts an undeliverable message on the dead-letter queue.  Returns false if this fails for a message of a batch.  If
- * it fails for a message outside of a batch, drops the message and returns true. */
+/* Puts an undeliverable message on the dead-letter queue.  If this fails, a message outside of a batch is dropped.
+ * Returns false only if a message of a batch could not be stored. */
 static bool dead_letter(Agent *agent, const QueuePdu *pdu, const char *reason)
 {
     const MqManager *manager = agent->manager;
@@ -137,7 +137,7 @@ static void release(Agent *agent)
     channel_state(agent->channel, MQ_RUNNING);
 }
 
-/* Puts a message on its queue, or schedules a retry.  Returns false if the agent has ended. */
+/* Puts a message on its queue, or schedules a retry.  Returns false if it has closed the connection. */
 static bool deliver(Agent *agent, QueuePdu *pdu)
 {
     Destination destination;

@@ -103,7 +103,7 @@ static void leave(MqChannel *channel)
 static void idle(void *subject)
 {
     MqChannel *channel = subject;
-    SimTime due = channel->moved + channel->settings.disconnect, now = now_of(channel);
+    SimTime due = channel->idle_since + channel->settings.disconnect, now = now_of(channel);
     if (due <= now && !channel->xmitq->ready && !channel->batch.gets.length) leave(channel);
     else channel->idle_timer = later(channel, due > now ? due - now : channel->settings.disconnect, idle);
 }
@@ -134,7 +134,7 @@ static void commit(MqChannel *channel)
     channel->luwid = channel->doubt_luwid;
     channel->counts.batches++;
     channel->counts.messages += count;
-    channel->moved = now_of(channel);
+    channel->idle_since = now_of(channel);
     unit_commit(&channel->batch);
     channel_tell(channel, "mq.batch.commit", count, NULL);
 }
@@ -163,7 +163,7 @@ static void data(MqChannel *channel, QueueEntry *entry)
         pdu->account = entry->queue->account;
         pdu->fate = IPC_DROP_NONPERSISTENT_CHANNEL;
         channel->counts.fast++;
-        channel->moved = now_of(channel);
+        channel->idle_since = now_of(channel);
         queue_leaves(entry);
     } else {
         ipc_message_hold(pdu->message);
@@ -220,7 +220,7 @@ static void accepted(MqChannel *channel, const QueuePdu *pdu)
     channel->batch_size = MAX(1, MIN(channel->settings.batch_size, pdu->count));
     channel->short_left = channel->settings.short_retries;
     channel->long_left = channel->settings.long_retries;
-    channel->moved = now_of(channel);
+    channel->idle_since = now_of(channel);
     channel_state(channel, MQ_RUNNING);
     if (channel->settings.heartbeat) channel->beat_timer = later(channel, channel->settings.heartbeat, beat);
     if (channel->settings.disconnect) channel->idle_timer = later(channel, channel->settings.disconnect, idle);
@@ -240,7 +240,7 @@ static void received(void *user, Connection *connection, void *content, uint32_t
     MqChannel *channel = user;
     QueuePdu *pdu = content;
     ipc_cancel(channel->manager->ipc, &channel->answer_timer);
-    /* After an error, the receiver has backed out the batch, so the sender backs it out, too. */
+    /* After an error, the receiver has cancelled the batch.  The sender returns the messages to its queue. */
     if (pdu->kind == QPDU_ERROR && channel->in_doubt) sender_resolve(channel, false);
     if (pdu->kind == QPDU_ACCEPT) accepted(channel, pdu);
     else if (pdu->kind == QPDU_CONFIRMED) confirmed(channel, pdu);

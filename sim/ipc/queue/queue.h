@@ -65,7 +65,7 @@ typedef struct {
     uint64_t puts, gets;
     uint64_t refused;               /* number of puts to a full queue */
     uint64_t backouts;
-    double depth_time;              /* integral of (depth + uncommitted) over time, ns */
+    double depth_time;              /* sum of queue length × duration in ns, with uncommitted messages */
     double wait_time;               /* sum of the times that the read messages have waited in the queue, ns */
 } QueueCounts;
 QueueCounts queue_counts(const Queue *queue);

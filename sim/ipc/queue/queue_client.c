@@ -154,7 +154,7 @@ static void serve_notify(StoreClient *client, const QueuePdu *request)
     Queue *queue = opened->destination.queue;
     notice_leave(&opened->notice);
     answer_status(client, opened->destination.target ? -IPC_ENOTSUP : 0);
-    /* If `unit` is false, the request only removes the handler. */
+    /* In this kind of request, `unit` is false if the client wants no more notifications. */
     if (!request->unit || opened->destination.target) return;
     opened->notice.call = notify;
     notice_join(queue, &opened->notice);

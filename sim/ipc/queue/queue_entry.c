@@ -104,8 +104,8 @@ static QueueEntry *first_unexpired(Queue *queue)
     }
 }
 
-/* Inserts a message into the list, which is sorted by the sequence numbers `order`.  The search for
- * its position starts at the end, or, if `back` is true, at the front: a message that returns to the queue is old. */
+/* Inserts a message into the queue, sorted by `order`.  `back` is true for a message that returns to the queue.  Such a
+ * message is old, so the search for its position starts at the front. */
 static void list(Queue *queue, QueueEntry *entry, bool back)
 {
     GQueue *level = level_of(queue, entry);

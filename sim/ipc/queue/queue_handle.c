@@ -29,12 +29,10 @@ static void noticed(Notice *notice)
     handle_notify((QueueHandle *)((char *)notice - offsetof(QueueHandle, notice)));
 }
 
-/* If the process has not received its message yet, returns the message to the queue.  A message of a
- * transaction returns later, when the transaction is backed out. */
 void handle_return(QueueHandle *handle)
 {
     QueueEntry *entry = g_steal_pointer(&handle->handed);
-    if (entry && !handle->getter.unit) queue_return(entry, false);
+    if (entry && !handle->getter.unit) queue_return(entry, false);      /* a transaction returns its messages itself */
 }
 
 void handle_free(QueueHandle *handle)

@@ -56,7 +56,7 @@ static int check_handle(User *user, int error)
 {
     bool broken = error < 0 && error != -IPC_EAGAIN && error != -IPC_ENOBUFS && error != -IPC_ENOTSUP;
     if (broken && user->handle) queue_close(g_steal_pointer(&user->handle));
-    user->was_notified |= broken;              /* after opening the queue again, the process checks it for messages */
+    user->was_notified |= broken;              /* do not wait for a notification from the closed handle */
     return error;
 }
 

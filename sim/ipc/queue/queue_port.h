@@ -9,7 +9,7 @@ typedef struct QueuePort QueuePort;
 typedef struct {
     QueueStore *store;
     const char *name;
-    uint32_t backout_threshold;         /* number of backouts until a message is moved to the backout queue; 0: never */
+    uint32_t backout_threshold;         /* a message that was put back this often moves to `backout_queue`; 0: never */
     const char *backout_queue;          /* name of the backout queue in the same store */
 } QueuePortSettings;
 
@@ -21,8 +21,8 @@ void queue_port_free(void *port);
  * to the transaction.  The routing key is ignored.  After a restart of the store the next put opens the queue again. */
 Outlet queue_port_outlet(QueuePort *port);
 
-/* Returns the queue as a source for consumers.  With manual acknowledgement, each message is one transaction.
- * The mode TAKE_PUSH works like TAKE_GET. */
+/* Returns the queue as a source for consumers.  With manual acknowledgement, each message is one transaction.  The
+ * queue does not push messages: with TAKE_PUSH, the consumer requests each message. */
 Inlet queue_port_inlet(QueuePort *port);
 
 /* Returns the queue, or NULL if the store has no queue with this name, for example because the name is an alias. */

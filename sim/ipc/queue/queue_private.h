@@ -19,20 +19,20 @@ struct QueueEntry {
     SimTime expires;            /* time at which the message expires; -1: never */
     const char *target, *manager;       /* on a transmission queue: destination queue and its manager; interned */
     const char *reason;         /* reason why a dead letter was not delivered */
-    Account *meant_for;         /* message counters of the queue to which a dead letter was sent */
+    Account *meant_for;         /* only for a dead letter: message counters of its original destination */
     uint32_t backouts;
     bool persistent;
 };
 
 /* A transaction (unit of work): a process gets and puts several messages in one step.  Other processes cannot read
- * these messages until the transaction is committed.  The queues count them as `hidden`. */
+ * these messages before the transaction ends. */
 typedef struct UnitOfWork UnitOfWork;
 struct UnitOfWork {
     LIST_ENTRY(UnitOfWork) others;      /* links the transactions in store->units */
     QueueStore *store;          /* NULL: the transaction has not started */
     GQueue gets, puts;
-    /* True if a stop of the store does not back out the transaction.  Set while the sender of a channel does not know
-     * whether the receiver has committed the messages of the transaction. */
+    /* True: the transaction stays open when the store stops.  A channel sets this flag while it does not know whether
+     * its receiver has committed the messages. */
     bool survives_stop;
 };
 
@@ -40,7 +40,7 @@ struct UnitOfWork {
 typedef struct Getter Getter;
 struct Getter {
     GList link;
-    Queue *queue;               /* NULL: the process is not waiting */
+    Queue *queue;               /* the queue at which the process waits; NULL: none */
     UnitOfWork *unit;           /* NULL: the process does not use a transaction */
     void (*give)(Getter *getter, QueueEntry *entry);
 };
@@ -67,12 +67,12 @@ struct Queue {
     SimTime depth_since;
 };
 
-/* The local queue that stores messages for a given queue name.  If it is a transmission queue, `target` and `manager`
- * are the destination queue and its manager; otherwise they are NULL. */
+/* Describes where a put stores its message.  If `queue` is a transmission queue, the message is forwarded to the queue
+ * `target` of the queue manager `manager`.  Otherwise both names are NULL. */
 typedef struct { Queue *queue; const char *target, *manager; } Destination;
 
 typedef struct StoreClient StoreClient;         /* a connected process on another host */
-typedef struct QueueSession QueueSession;       /* access of a process to a store */
+typedef struct QueueSession QueueSession;       /* state of one process that uses a store */
 
 struct QueueStore {
     Queues *all;
@@ -98,13 +98,13 @@ typedef enum {
     QPDU_ERROR
 } QueuePduKind;
 
-/* A protocol message: request, reply, or channel message. */
+/* A protocol data unit (PDU): a request, a reply, or a message between the two ends of a channel. */
 typedef struct QueuePdu QueuePdu;
 struct QueuePdu {
     LIST_ENTRY(QueuePdu) others;
     Queues *all;
     IpcMessage *message;
-    Account *account;           /* message counters if the PDU has the only copy of the message; else NULL */
+    Account *account;           /* message counters to update if `message` is lost; NULL: none */
     const char *name;           /* name of a queue; interned */
     const char *manager;        /* name of its queue manager; interned */
     const char *reason;
@@ -139,12 +139,12 @@ QueueEntry *entry_new(Queue *queue, IpcMessage *message);            /* takes ov
 void entry_free(QueueEntry *entry);
 void queue_tell(const Queue *queue, const char *event, const QueueEntry *entry, const char *reason);
 
-bool queue_has_room(Queue *queue);              /* if the queue is full, first removes expired messages */
+bool queue_has_room(Queue *queue);              /* may remove expired messages to make room */
 /* Puts a message: immediately if `unit` is NULL, otherwise when the transaction is committed.  If the queue is full,
  * returns -IPC_ENOBUFS, and the caller keeps the entry. */
 int queue_add(Queue *queue, QueueEntry *entry, UnitOfWork *unit);
 void queue_enter(QueueEntry *entry);            /* makes a message readable for all processes */
-/* Updates the mean length of the queue.  Call it before each change of ready + hidden. */
+/* Updates the statistics of the queue length.  Call it before the number of messages in the queue changes. */
 void queue_depth_note(Queue *queue);
 /* Takes the first message and adds it to `unit`.  If `unit` is NULL, the caller must pass the entry to queue_done(),
  * queue_leaves(), queue_return() or unit_adopt().  Returns NULL if the queue is empty. */
@@ -152,7 +152,7 @@ QueueEntry *queue_pick(Queue *queue, UnitOfWork *unit);
 /* Puts a message back at its old position in the queue.  If `counts` is true, also increases its backout count. */
 void queue_return(QueueEntry *entry, bool counts);
 IpcMessage *queue_done(QueueEntry *entry);      /* removes an entry after delivery; the caller owns the message */
-/* Removes an entry without counting a delivery.  The caller owns the message and must count it. */
+/* Like queue_done(), but does not count the message as delivered. */
 void queue_leaves(QueueEntry *entry);
 void queue_purge(Queue *queue);                 /* drops nonpersistent messages */
 void queue_count(Queue *queue);                 /* counts the readable messages at the end of the run */
@@ -168,10 +168,10 @@ void unit_begin(UnitOfWork *unit, QueueStore *store);         /* no effect if th
 SimTime unit_latency(const UnitOfWork *unit);                 /* time to write the commit to disk */
 /* Returns the time to write the message to disk. */
 SimTime destination_latency(const Destination *destination, const IpcMessage *message);
-void unit_adopt(UnitOfWork *unit, QueueEntry *entry);         /* adds an entry that was taken by queue_pick() */
+void unit_adopt(UnitOfWork *unit, QueueEntry *entry);         /* adds a message from queue_pick() to `unit` */
 void unit_commit(UnitOfWork *unit);
 void unit_backout(UnitOfWork *unit);
-void unit_purge(UnitOfWork *unit);                            /* drops the nonpersistent messages that it has read */
+void unit_purge(UnitOfWork *unit);                            /* drops the nonpersistent messages in unit->gets */
 
 /* ---- connections (queue_pdu.c) ---- */
 QueuePdu *queue_pdu_new(Queues *all, QueuePduKind kind);

@@ -63,7 +63,7 @@ static void session_break(QueueSession *session, int error)
         getter_leave(&handle->getter);
         notice_leave(&handle->notice);
         handle_return(handle);
-        handle_notify(handle);                            /* handle->handler runs soon and detects the failure */
+        handle_notify(handle);                            /* tells the application that the store has failed */
     }
     unit_backout(&session->unit);
     if (session->connection) connection_free(g_steal_pointer(&session->connection));

@@ -10,7 +10,7 @@ struct QueueHandle {
     QueueSession *session;
     Destination destination;    /* only for a local store: the opened queue */
     uint32_t number;            /* only for a remote store: number of the handle at that store */
-    QueueEntry *handed;         /* message for the waiting process, which has not resumed yet */
+    QueueEntry *handed;         /* message that has arrived while the process waited; NULL: none */
     IpcMessage *storing;        /* message being written to disk; dropped if the process ends */
     WaitList waiting;
     void (*handler)(QueueHandle *handle, void *argument);
@@ -19,7 +19,7 @@ struct QueueHandle {
     IpcTimer notify_timer;
 };
 
-/* The access of a process to one store. */
+/* The state of one process that uses one store: its open queues, its transaction and its connection. */
 struct QueueSession {
     Resource resource;          /* must be the first member */
     LIST_ENTRY(QueueSession) others;
@@ -29,7 +29,7 @@ struct QueueSession {
     Connection *connection;     /* NULL: the store is on the same host */
     int error;                  /* < 0: the store or the connection has failed */
     bool connected;
-    /* True if the process has a transaction at a remote store, or if a local store has lost its transaction. */
+    /* True if the process has a transaction that `unit` does not hold: the store is on another host, or has stopped. */
     bool in_unit;
     UnitOfWork unit;
     QueuePdu *reply;
@@ -49,7 +49,7 @@ void session_drop(QueueSession *session);
 int session_call(QueueSession *session, QueuePdu *request, QueuePdu **reply);
 
 /* ---- queue_handle.c ---- */
-void handle_notify(QueueHandle *handle);        /* notifies the handler of one more message */
+void handle_notify(QueueHandle *handle);        /* schedules one call of handle->handler */
 /* If a message was taken from the queue for the process, but the process has not received it yet, puts it back. */
 void handle_return(QueueHandle *handle);
 void handle_free(QueueHandle *handle);

@@ -111,8 +111,8 @@ typedef struct {
     uint64_t attached, detached;        /* connections established and closed */
     uint64_t retried;           /* reconnection attempts */
     uint64_t muted;             /* how often a sender found all queues full */
-    /* SUB, XSUB: messages that publishers did not send to these sockets: */
-    uint64_t early;             /* messages published before the first subscription */
+    /* The next three counters are for SUB and XSUB sockets.  They count messages that publishers did not send. */
+    uint64_t early;             /* messages published before the first subscription had arrived */
     uint64_t filtered;          /* messages without a matching subscription */
     uint64_t overflowed;        /* messages dropped because the queue to the subscriber was full */
 } ZeromqCounts;

@@ -107,7 +107,7 @@ int zeromq_send(ZeromqSocket *socket, IpcMessage *message, unsigned flags)
         socket->muted = true;
         if (flags & ZEROMQ_DONTWAIT) return error;
         Process *self = process_running(socket->all->ipc);
-        if (self) process_keep(self, message);              /* frees the message if the process crashes now */
+        if (self) process_keep(self, message);         /* if the process crashes while it waits, the message is freed */
         error = block(socket, &socket->writers, until);
         if (self) process_unkeep(self, message);
         if (error) return error;

@@ -3,7 +3,7 @@
 
 #include "ipc/zeromq/zeromq_private.h"
 
-/* ---- round robin: follows libzmq (fq.cpp, lb.cpp) exactly, so that pipes take turns in the same order ---- */
+/* ---- round robin, in exactly the same order as in libzmq (files fq.cpp and lb.cpp) ---- */
 
 static void swap(Rotation *rotation, uint32_t a, uint32_t b)
 {
@@ -251,7 +251,7 @@ Pipe *pipe_read_next(ZeromqSocket *socket, Parcel *parcel)
     (void)parcels_pop(&pipe->in, parcel, &credit);
     rotation_advance(&socket->rotations[ROTATION_READ]);
     if (credit && pipe->peer) pipe_credited(pipe->peer);
-    if (credit && pipe->paused) {                       /* continue to receive */
+    if (credit && pipe->paused) {                       /* the queue has room again: resume the connection */
         pipe->paused = false;
         if (pipe->connection) connection_pause(pipe->connection, false);
     }

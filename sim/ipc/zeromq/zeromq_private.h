@@ -19,17 +19,17 @@ typedef enum { ZMTP_MESSAGE, ZMTP_SUBSCRIBE, ZMTP_CANCEL, ZMTP_GREETING, ZMTP_RE
 /* One element of a queue; owns one reference to the message. */
 typedef struct {
     IpcMessage *message;
-    Account *account;           /* account of the sender; NULL: an internal message that is not counted */
+    Account *account;           /* message counters of the sender; NULL: do not count this message */
     ZmtpKind kind;              /* MESSAGE, SUBSCRIBE or CANCEL */
 } Parcel;
 
-/* Holds at most `limit` messages.  Each time the reader has read (limit + 1) / 2 messages, it returns credit:
- * it tells the writer that there is room for more messages.  This is the same as in libzmq. */
+/* A queue for at most `limit` messages.  As in libzmq, the writer learns of free space only each time the reader has
+ * read (limit + 1) / 2 messages. */
 typedef struct {
     GQueue parcels;             /* elements: Parcel *, owned, oldest first */
     uint32_t limit;             /* maximum number of messages; 0: unlimited */
     uint64_t written, read;     /* number of messages written and read so far */
-    uint64_t credited;          /* value of `read` when the writer last received credit */
+    uint64_t credited;          /* value of `read` that the writer knows */
     bool conflate;              /* keep only the newest message; `limit` has no effect */
 } ParcelQueue;
 
@@ -47,8 +47,8 @@ void parcels_count(const ParcelQueue *queue);               /* adds 1 to account
 enum { ROTATION_READ, ROTATION_WRITE, ROTATIONS };
 enum { NOT_IN_ROTATION = UINT32_MAX };
 
-/* A socket reads from its pipes in turn, and writes to them in turn.  Only the first `active` elements of `pipes` take
- * part.  The remaining pipes have no message to read, or have no room for a message to write. */
+/* The round-robin order in which a socket reads from its pipes, or writes to them.  The first `active` elements of
+ * `pipes` take turns.  The other pipes are empty (for reading) or full (for writing). */
 typedef struct { GPtrArray *pipes; uint32_t active, current; unsigned which; } Rotation;
 
 void rotation_add(Rotation *rotation, Pipe *pipe);
@@ -70,13 +70,13 @@ struct Pipe {
     bool leaving;               /* closed by the socket; queued messages are still sent */
     bool ignored;               /* new messages are dropped, because another peer took over the routing id */
     uint32_t slot[ROTATIONS];   /* for each rotation, the index of this pipe in it, or NOT_IN_ROTATION */
-    uint64_t stamp;             /* PUB: number of the last search that found this pipe; see socket->stamp */
+    uint64_t stamp;             /* PUB: equals socket->stamp if the current message matches this pipe */
     GPtrArray *topics;          /* PUB: subscriptions of the peer; elements: Topic *; NULL: none */
     ZeromqCounts *peer_counts;  /* counters of the peer's socket; NULL before the handshake */
-    bool returning, peer_returning;     /* true if this side (or the peer) had an earlier connection */
+    bool returning, peer_returning;     /* true if this end (or the peer's end) has connected before */
     bool subscribed;            /* PUB: the peer has subscribed */
-    uint64_t since;             /* PUB: value of socket->published at the last call of zeromq_count_filtered() */
-    uint64_t matched;           /* PUB: number of messages sent to this peer since that call */
+    uint64_t since;             /* PUB: value of socket->published when `matched` was last set to 0 */
+    uint64_t matched;           /* PUB: number of recent messages that matched a subscription of the peer */
     GBytes *identity;           /* ROUTER: identity that the application uses to address this peer; NULL: none */
     GBytes *announced;          /* routing id of the peer; NULL: none */
 
@@ -101,7 +101,7 @@ void pipe_attach(Pipe *pipe);
 bool pipe_is_refused(const Pipe *pipe);         /* true if a PAIR socket already has another peer */
 void pipe_close_out(Pipe *pipe);                /* stops the socket from writing to the pipe */
 void pipe_end(Pipe *pipe);                      /* closes the pipe after the peer has left permanently */
-void pipe_leave(Pipe *pipe);                    /* closes the pipe for the socket, and frees it after the linger time */
+void pipe_leave(Pipe *pipe);                    /* closes the pipe; sends its messages during the linger time */
 void pipe_empty(Pipe *pipe, ParcelQueue *queue, IpcDrop reason);
 Pipe *pipe_read_next(ZeromqSocket *socket, Parcel *parcel);     /* reads from the pipes in turn; NULL: no message */
 bool pipe_waits(ZeromqSocket *socket);                          /* true if a message can be read */
@@ -109,13 +109,13 @@ Pipe *pipe_write_next(ZeromqSocket *socket);                    /* next pipe wit
 
 /* ---- ZMTP over a connection (zeromq_zmtp.c) ---- */
 
-/* A ZMTP frame or command on its way to the peer.  The connection carries it as one record (stream.h). */
+/* A frame or command of the ZeroMQ protocol (ZMTP), in transit on a connection. */
 typedef struct {
     Zeromq *all;
     const ZeromqSocket *from;
     NodeId host;                /* node of `from` */
     bool returning;             /* true if the sender was connected to this peer before */
-    /* parcel.message is the whole message if the record is its last frame.  It is NULL for the frames before. */
+    /* Only the last frame of a message carries the message.  In earlier frames, parcel.message is NULL. */
     Parcel parcel;
 } ZmtpRecord;
 
@@ -128,7 +128,7 @@ void zmtp_count(Zeromq *all);                           /* counts the messages t
 
 typedef struct {
     uint32_t peers;             /* bit mask of the socket types that this type can connect to: 1 << type */
-    /* (optional) Called when the socket begins to use a pipe.  Default: adds the pipe to both rotations. */
+    /* (optional) Called when the socket begins to use a pipe.  Default: the socket reads and writes the pipe. */
     void (*attached)(ZeromqSocket *socket, Pipe *pipe);
     /* (optional) Called when the socket can no longer write to a pipe. */
     void (*closed)(ZeromqSocket *socket, Pipe *pipe);
@@ -136,8 +136,8 @@ typedef struct {
     void (*arrived)(ZeromqSocket *socket, Pipe *pipe, Parcel parcel);
     /* (optional) Called after a parcel was appended to pipe->in. */
     void (*noticed)(ZeromqSocket *socket, Pipe *pipe);
-    /* (optional) `message` contains the first frames of a message.  Returns 0 if the message can be sent now, or an
-     * error.  Stores the pipe for the remaining frames in socket->reserved. */
+    /* (optional) Called for the first part of a multipart message.  Returns 0 if the socket can send now, or an error.
+     * May choose the pipe for the message and store it in socket->reserved. */
     int (*ready)(ZeromqSocket *socket, const IpcMessage *message);
     int (*send)(ZeromqSocket *socket, IpcMessage *message);
     int (*fetch)(ZeromqSocket *socket, Parcel *parcel);
@@ -154,7 +154,7 @@ extern const Pattern zeromq_pair, zeromq_push, zeromq_pull, zeromq_dealer;      
 extern const Pattern zeromq_req, zeromq_rep, zeromq_router;                         /* zeromq_request.c */
 extern const Pattern zeromq_pub, zeromq_sub, zeromq_xpub, zeromq_xsub;              /* zeromq_publish.c */
 void zeromq_resubscribe(ZeromqSocket *socket, Pipe *pipe);      /* SUB, XSUB: send all subscriptions to a new peer */
-void zeromq_count_filtered(Pipe *pipe);         /* PUB: updates the number of filtered messages */
+void zeromq_count_filtered(Pipe *pipe);         /* PUB: counts the messages that the peer did not subscribe to */
 
 bool zeromq_queue_writable(ZeromqSocket *socket);
 int zeromq_queue_ready(ZeromqSocket *socket, const IpcMessage *message);
@@ -170,7 +170,7 @@ struct Endpoint {
     char *name;                 /* owned */
     bool bound;
     const char *key;            /* only in-process: host and name, as an interned string; NULL: tcp */
-    bool cut;                   /* the endpoint was disconnected, but its pipe still sends the queued messages */
+    bool cut;                   /* zeromq_disconnect() was called, but the pipe still sends queued messages */
     Address address;            /* only for tcp */
     Listener *listener;         /* only for bound tcp endpoints */
     Pipe *pipe;                 /* pipe of a connected endpoint; NULL: closed, or a bound endpoint */
@@ -207,7 +207,7 @@ struct ZeromqSocket {
     uint32_t identities;        /* ROUTER: number of identities generated so far */
     GTree *topics;              /* subscriptions in byte order; elements: Topic *; NULL: none */
     GPtrArray *found;           /* PUB: pipes with a matching subscription */
-    uint64_t stamp;             /* PUB: number of searches for matching subscriptions */
+    uint64_t stamp;             /* PUB: increases with each attempt to send a message */
     uint64_t published;         /* PUB: number of messages sent by the application */
     ParcelQueue notices;        /* XPUB: subscriptions that the application has not read yet, oldest first */
 };
@@ -225,13 +225,13 @@ struct Zeromq {
 
 void zeromq_wake_readers(ZeromqSocket *socket);
 void zeromq_wake_writers(ZeromqSocket *socket);
-void zeromq_release(ZeromqSocket *socket);      /* frees a closed socket if it has no pipes left */
+void zeromq_release(ZeromqSocket *socket);      /* if the socket is closed and has no pipes, frees its contents */
 
 /* Returns a message that may be modified: `message` itself, or a copy if others refer to it. */
 IpcMessage *zeromq_own(IpcMessage *message);
 void zeromq_shift(IpcMessage *message, unsigned frames);        /* removes the first `frames` frames */
-int zeromq_envelope(const IpcMessage *message);     /* number of frames before the empty delimiter; -1: no delimiter */
-/* REQ: like zeromq_envelope(), but only a request number can come before the delimiter. */
+int zeromq_envelope(const IpcMessage *message);     /* index of the empty frame after the addresses; -1: none */
+/* Returns the index of the empty frame in a reply: 0, or 1 after a request number.  Returns -1 for an invalid reply. */
 int zeromq_reply_delimiter(const IpcMessage *message);
 
 /* ---- events and message accounting (zeromq_account.c) ---- */

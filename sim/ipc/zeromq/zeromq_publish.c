@@ -41,8 +41,8 @@ static Topic *topic_of(ZeromqSocket *socket, const void *text, uint32_t size)
     return topic;
 }
 
-/* Returns the shortest topic that is a prefix of the message and has at least *size bytes, or NULL.  Sets *size so
- * that the next call finds the next longer topic. */
+/* Returns the next topic that is a prefix of the message, shortest first, or NULL.  *size is the minimum length of the
+ * topic: start with 0; each call increases it. */
 static const Topic *topic_match(const ZeromqSocket *socket, const IpcMessage *message, uint32_t *size)
 {
     static const Frame nothing;
@@ -217,7 +217,7 @@ void zeromq_resubscribe(ZeromqSocket *socket, Pipe *pipe)
     Parcel parcel;
     if (socket->type != ZEROMQ_SUB && socket->type != ZEROMQ_XSUB) return;
     if (socket->topics) g_tree_foreach(socket->topics, repeat, pipe);
-    /* Of the parcels that were in the queue before this call, keep the messages and drop the old subscriptions. */
+    /* Remove the old subscriptions from the queue, and keep its messages. */
     for (; waiting; waiting--) {
         (void)parcels_pop(&pipe->out, &parcel, NULL);
         if (parcel.kind == ZMTP_MESSAGE) parcels_push(socket, &pipe->out, parcel);

@@ -50,7 +50,7 @@ static void router_attached(ZeromqSocket *socket, Pipe *pipe)
     if (pipe->identity || identify(socket, pipe)) rotation_add(&socket->rotations[ROTATION_READ], pipe);
 }
 
-/* If another peer has used the same routing id, checks with each new message whether the id is free now. */
+/* A peer has no route while another peer uses its routing id.  Tries again to add the route when a message arrives. */
 static void router_arrived(ZeromqSocket *socket, Pipe *pipe)
 {
     if (!pipe->identity && pipe->attached) router_attached(socket, pipe);
@@ -66,7 +66,7 @@ static void router_closed(ZeromqSocket *socket, Pipe *pipe)
     pipe->announced = kept;
 }
 
-/* Sets *pipe to the pipe that the first frame addresses.  Returns 0 or an error. */
+/* Sets *pipe to the pipe of the peer whose identity is in the first frame.  Returns 0 or an error. */
 static int destination(ZeromqSocket *socket, const IpcMessage *message, Pipe **pipe)
 {
     const Frame *first = message->frames;

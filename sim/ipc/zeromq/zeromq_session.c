@@ -143,7 +143,7 @@ static void parcel_arrived(Pipe *pipe, Parcel parcel, Connection *connection)
 {
     pipe_arrived(pipe, parcel);
     if (pipe->paused || parcels_writable(&pipe->in)) return;
-    pipe->paused = true;                                /* flow control then stops the sender */
+    pipe->paused = true;                                /* the receive buffer will fill up and stop the sender */
     connection_pause(connection, true);
 }
 
