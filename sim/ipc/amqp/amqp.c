@@ -7,14 +7,13 @@ static void start(Ipc *ipc, void *state)
 {
     Amqp *amqp = state;
     amqp->ipc = ipc;
-    amqp->brokers = g_ptr_array_new();
+    amqp->brokers = g_ptr_array_new_with_free_func(broker_free);
 }
 
 static void host_down(void *state, NodeId host)
 {
     Amqp *amqp = state;
     for (guint i = 0; i < amqp->brokers->len; i++) broker_host_down(amqp->brokers->pdata[i], host);
-    amqp_clients_host_down(amqp, host);
 }
 
 static void host_up(void *state, NodeId host)
@@ -39,7 +38,6 @@ static void stop(void *state)
 {
     Amqp *amqp = state;
     amqp_clients_stop(amqp);
-    for (guint i = 0; i < amqp->brokers->len; i++) broker_free(amqp->brokers->pdata[i]);
     g_ptr_array_unref(amqp->brokers);
 }
 

@@ -111,7 +111,6 @@ bool amqp_is_open(const AmqpConnection *connection);
 int amqp_code(const AmqpConnection *connection);    /* reply code if the broker closed the connection; else 0 */
 int amqp_error(const AmqpConnection *connection);   /* why the connection was lost, such as IPC_ECONNRESET; else 0 */
 
-
 int amqp_channel_open(AmqpConnection *connection, AmqpChannel **channel);          /* waits for the broker */
 int amqp_channel_close(AmqpChannel *channel);       /* waits for the broker; frees the channel */
 bool amqp_channel_is_open(const AmqpChannel *channel);

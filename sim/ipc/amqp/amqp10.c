@@ -6,16 +6,10 @@
  * of a queue.  If the broker refuses the link, the session stays open until the connection is closed. */
 static int link_open(AmqpConnection *connection, const char *name, unsigned flags, AmqpChannel **out)
 {
-    if (!connection->open) return -IPC_EPIPE;
-    AmqpChannel *channel = amqp_channel_new(connection);
-    AmqpFrame *answer;
-    channel->session = true;
-    int error = amqp_channel_ask(channel, amqp_frame_new(connection->amqp, FRAME_LINK_OPEN, channel->number), NULL);
-    if (error) {
-        amqp_channel_end(channel);
-        return error;
-    }
-    AmqpFrame *frame = amqp_frame_new(connection->amqp, FRAME_LINK_ATTACH, channel->number);
+    AmqpChannel *channel;
+    int error = amqp_channel_begin(connection, FRAME_LINK_OPEN, &channel);
+    if (error) return error;
+    AmqpFrame *frame = amqp_channel_frame(channel, FRAME_LINK_ATTACH), *answer;
     frame->flags = (uint16_t)flags;
     frame->settings = g_strdup(name);
     error = amqp_channel_ask(channel, frame, &answer);
@@ -45,7 +39,7 @@ int amqp10_receiver(AmqpConnection *connection, const char *queue, bool settled,
 int amqp10_flow(AmqpChannel *session, uint32_t credit, bool drain)
 {
     if (!session->open) return -IPC_EPIPE;
-    AmqpFrame *frame = amqp_frame_new(session->connection->amqp, FRAME_LINK_FLOW, session->number);
+    AmqpFrame *frame = amqp_channel_frame(session, FRAME_LINK_FLOW);
     frame->count = credit;
     frame->flags = drain ? FRAME_DRAIN : 0;
     session->credit += credit;

@@ -18,7 +18,7 @@ void amqp_channel_end(AmqpChannel *channel)
 {
     if (!channel) return;
     channel->connection->channels->pdata[channel->number] = NULL;
-    for (AmqpFrame *frame; (frame = g_queue_pop_head(&channel->inbox));) amqp_frame_free(frame);
+    g_queue_clear_full(&channel->inbox, amqp_frame_free);
     if (channel->answer) amqp_frame_free(channel->answer);
     g_hash_table_unref(channel->unconfirmed);
     g_free(channel);
@@ -34,9 +34,13 @@ void amqp_channel_lost(AmqpChannel *channel, int code)
 
 int amqp_channel_error(AmqpChannel *channel)
 {
-    const AmqpConnection *connection = channel->connection;
     if (channel->code) return -IPC_EPROTO;
-    return connection->error == IPC_EPROTO ? -IPC_EPROTO : connection->error ? -connection->error : -IPC_EPIPE;
+    return channel->connection->error ? -channel->connection->error : -IPC_EPIPE;
+}
+
+AmqpFrame *amqp_channel_frame(const AmqpChannel *channel, AmqpMethod method)
+{
+    return amqp_frame_new(channel->connection->amqp, method, channel->number);
 }
 
 int amqp_channel_ask(AmqpChannel *channel, AmqpFrame *request, AmqpFrame **answer)
@@ -48,23 +52,21 @@ int amqp_channel_ask(AmqpChannel *channel, AmqpFrame *request, AmqpFrame **answe
         return !may ? -IPC_EDEADLK : -IPC_EPIPE;
     }
     SimTime limit = amqp_connection_limit(connection);
-    if (channel->answer) amqp_frame_free(channel->answer);
-    channel->answer = NULL;
+    g_clear_pointer(&channel->answer, amqp_frame_free);
     request->serial = ++channel->serial;
     amqp_connection_post(connection, request);
     while (!channel->answer && channel->open)
         if (!process_wait(connection->process, &channel->waiting, limit) && !channel->answer &&
             channel->open) return -IPC_ETIMEDOUT;
     if (!channel->answer) return amqp_channel_error(channel);
-    if (answer) *answer = channel->answer;
-    else amqp_frame_free(channel->answer);
-    channel->answer = NULL;
+    if (answer) *answer = g_steal_pointer(&channel->answer);
+    else g_clear_pointer(&channel->answer, amqp_frame_free);
     return 0;
 }
 
 static int ask_without_arguments(AmqpChannel *channel, AmqpMethod method)
 {
-    return amqp_channel_ask(channel, amqp_frame_new(channel->connection->amqp, method, channel->number), NULL);
+    return amqp_channel_ask(channel, amqp_channel_frame(channel, method), NULL);
 }
 
 /* ---- frames from the broker ---- */
@@ -82,13 +84,6 @@ static void receive_returned(AmqpChannel *channel, const AmqpFrame *frame)
 {
     AmqpTarget to = { .exchange = frame->content->exchange, .key = frame->content->key, .mandatory = true };
     if (channel->returned) channel->returned(channel->returned_user, frame->code, &to, frame->content->message);
-}
-
-static void closed_by_broker(AmqpChannel *channel, int code)
-{
-    amqp_connection_post(channel->connection, amqp_frame_new(channel->connection->amqp, FRAME_CHANNEL_CLOSE_OK,
-                                                             channel->number));
-    amqp_channel_lost(channel, code);
 }
 
 static void receive_flow(AmqpChannel *channel, const AmqpFrame *frame)
@@ -109,7 +104,10 @@ void amqp_channel_receive(AmqpChannel *channel, AmqpFrame *frame)
     case FRAME_ACK: case FRAME_NACK: case FRAME_LINK_DISPOSITION: receive_confirm(channel, frame); break;
     case FRAME_LINK_FLOW: receive_flow(channel, frame); break;
     case FRAME_RETURN: receive_returned(channel, frame); break;
-    case FRAME_CHANNEL_CLOSE: closed_by_broker(channel, frame->code); break;
+    case FRAME_CHANNEL_CLOSE:
+        amqp_connection_post(channel->connection, amqp_channel_frame(channel, FRAME_CHANNEL_CLOSE_OK));
+        amqp_channel_lost(channel, frame->code);
+        break;
     default:
         /* Ignore an answer to an older request, and a second answer to the current request. */
         if (frame->serial != channel->serial || channel->answer) break;
@@ -122,14 +120,20 @@ void amqp_channel_receive(AmqpChannel *channel, AmqpFrame *frame)
 
 /* ---- opening and closing ---- */
 
-int amqp_channel_open(AmqpConnection *connection, AmqpChannel **out)
+int amqp_channel_begin(AmqpConnection *connection, AmqpMethod method, AmqpChannel **out)
 {
     if (!connection->open) return -IPC_EPIPE;
     AmqpChannel *channel = amqp_channel_new(connection);
-    int error = ask_without_arguments(channel, FRAME_CHANNEL_OPEN);
+    channel->session = method == FRAME_LINK_OPEN;
+    int error = ask_without_arguments(channel, method);
     if (error) amqp_channel_end(channel);
     else *out = channel;
     return error;
+}
+
+int amqp_channel_open(AmqpConnection *connection, AmqpChannel **out)
+{
+    return amqp_channel_begin(connection, FRAME_CHANNEL_OPEN, out);
 }
 
 int amqp_channel_close(AmqpChannel *channel)
@@ -170,8 +174,7 @@ int amqp_publish(AmqpChannel *channel, const AmqpTarget *to, IpcMessage *message
         ipc_message_drop(message);
         return error;
     }
-    AmqpFrame *frame = amqp_frame_new(connection->amqp, channel->session ? FRAME_LINK_TRANSFER : FRAME_PUBLISH,
-                                      channel->number);
+    AmqpFrame *frame = amqp_channel_frame(channel, channel->session ? FRAME_LINK_TRANSFER : FRAME_PUBLISH);
     const char *exchange = g_intern_string(to->exchange);
     if (channel->exchange != exchange || !channel->account) {
         channel->exchange = exchange;

@@ -16,14 +16,8 @@ SimTime amqp_connection_limit(const AmqpConnection *connection)
 
 void amqp_connection_post(AmqpConnection *connection, AmqpFrame *frame)
 {
-    connection->sent = ipc_now(connection->amqp->ipc);
+    connection->heartbeat.sent = ipc_now(connection->amqp->ipc);
     amqp_frame_send(frame, connection->stream);
-}
-
-static void forget_timers(AmqpConnection *connection)
-{
-    ipc_cancel(connection->amqp->ipc, &connection->watch_timer);
-    ipc_cancel(connection->amqp->ipc, &connection->beat_timer);
 }
 
 /* Closes the connection after an error and wakes all waiting processes. */
@@ -32,39 +26,25 @@ static void lose(AmqpConnection *connection, int error, int code)
     connection->open = false;
     connection->error = error;
     connection->code = code;
-    forget_timers(connection);
-    if (connection->stream) connection_free(connection->stream);
-    connection->stream = NULL;
+    amqp_heartbeat_stop(&connection->heartbeat);
+    g_clear_pointer(&connection->stream, connection_free);
     for (guint i = 0; i < connection->channels->len; i++)
         if (connection->channels->pdata[i]) amqp_channel_lost(connection->channels->pdata[i], 0);
 }
 
 /* ---- heartbeats ---- */
 
-static void listen_on(void *subject)
+static void time_out(void *subject)
 {
     AmqpConnection *connection = subject;
-    Ipc *ipc = connection->amqp->ipc;
-    SimTime left = connection->received + connection->heartbeat - ipc_now(ipc);
-    if (left > 0) {
-        connection->watch_timer = ipc_after(ipc, connection->host, left, listen_on, connection);
-        return;
-    }
-    connection_abort(connection->stream);
-    connection->stream = NULL;
+    g_clear_pointer(&connection->stream, connection_abort);
     lose(connection, IPC_ETIMEDOUT, 0);
 }
 
-static void beat(void *subject)
+static void send_heartbeat(void *subject)
 {
     AmqpConnection *connection = subject;
-    Ipc *ipc = connection->amqp->ipc;
-    SimTime left = connection->sent + connection->heartbeat / 2 - ipc_now(ipc);
-    if (left <= 0) {
-        amqp_connection_post(connection, amqp_frame_new(connection->amqp, FRAME_HEARTBEAT, 0));
-        left = connection->heartbeat / 2;
-    }
-    connection->beat_timer = ipc_after(ipc, connection->host, left, beat, connection);
+    amqp_connection_post(connection, amqp_frame_new(connection->amqp, FRAME_HEARTBEAT, 0));
 }
 
 /* Returns the smaller of the two heartbeat times.  If one of them is 0 (no preference), returns the other one. */
@@ -74,35 +54,23 @@ static SimTime negotiated(SimTime here, SimTime there)
     return MIN(here, there);
 }
 
-static void start_beating(AmqpConnection *connection)
-{
-    if (connection->heartbeat < 2) return;
-    connection->watch_timer = ipc_after(connection->amqp->ipc, connection->host, connection->heartbeat, listen_on,
-                                        connection);
-    connection->beat_timer = ipc_after(connection->amqp->ipc, connection->host, connection->heartbeat / 2, beat,
-                                       connection);
-}
-
 /* ---- events of the transport ---- */
-
-static void closed_by_broker(AmqpConnection *connection, int code)
-{
-    amqp_connection_post(connection, amqp_frame_new(connection->amqp, FRAME_CLOSE_OK, 0));
-    lose(connection, IPC_EPROTO, code);
-}
 
 static void received(void *user, Connection *stream, void *content, uint32_t size)
 {
     AmqpConnection *connection = user;
     AmqpFrame *frame = content;
-    connection->received = ipc_now(connection->amqp->ipc);
+    connection->heartbeat.received = ipc_now(connection->amqp->ipc);
     const GPtrArray *channels = connection->channels;
     AmqpChannel *channel = frame->channel < channels->len ? channels->pdata[frame->channel] : NULL;
-    int code = frame->code;
-    bool closes = frame->method == FRAME_CLOSE;
-    if (channel && !closes && frame->method != FRAME_HEARTBEAT) amqp_channel_receive(channel, frame);
-    else amqp_frame_free(frame);
-    if (closes) closed_by_broker(connection, code);
+    if (frame->method == FRAME_CLOSE) {
+        amqp_connection_post(connection, amqp_frame_new(connection->amqp, FRAME_CLOSE_OK, 0));
+        lose(connection, IPC_EPROTO, frame->code);
+    } else if (channel && frame->method != FRAME_HEARTBEAT) {
+        amqp_channel_receive(channel, frame);
+        return;
+    }
+    amqp_frame_free(frame);
 }
 
 static void connected(void *user, Connection *stream)
@@ -112,15 +80,8 @@ static void connected(void *user, Connection *stream)
     wait_list_wake_all(&control->waiting);
 }
 
-static void failed(void *user, Connection *stream, int error)
-{
-    lose(user, error, 0);
-}
-
-static void ended(void *user, Connection *stream)
-{
-    lose(user, IPC_ECONNRESET, 0);
-}
+static void failed(void *user, Connection *stream, int error) { lose(user, error, 0); }
+static void ended(void *user, Connection *stream) { lose(user, IPC_ECONNRESET, 0); }
 
 static void drained(void *user, Connection *stream)
 {
@@ -136,7 +97,7 @@ static void drained(void *user, Connection *stream)
 static void forget(AmqpConnection *connection)
 {
     LIST_REMOVE(connection, entry);
-    forget_timers(connection);
+    amqp_heartbeat_stop(&connection->heartbeat);
     for (guint i = 0; i < connection->channels->len; i++) amqp_channel_end(connection->channels->pdata[i]);
     g_ptr_array_unref(connection->channels);
     g_free(connection);
@@ -145,38 +106,14 @@ static void forget(AmqpConnection *connection)
 /* Frees the connection when it is closed or its process has ended. */
 static void end(Resource *resource, ProcessEnd why)
 {
-    AmqpConnection *connection = (AmqpConnection *)((char *)resource - offsetof(AmqpConnection, resource));
-    if (connection->stream && why != PROCESS_HOST_DOWN) connection_free(connection->stream);
-    connection->stream = NULL;
+    AmqpConnection *connection = (AmqpConnection *)resource;
+    g_clear_pointer(&connection->stream, connection_free);
     forget(connection);
-}
-
-void amqp_clients_host_down(Amqp *amqp, NodeId host)
-{
-    AmqpConnection *connection;
-    LIST_FOREACH(connection, &amqp->connections, entry)
-        if (connection->host == host) connection->stream = NULL;
 }
 
 void amqp_clients_stop(Amqp *amqp)
 {
-    for (AmqpConnection *connection; (connection = LIST_FIRST(&amqp->connections));) {
-        connection->stream = NULL;
-        forget(connection);
-    }
-}
-
-static AmqpConnection *connection_new(Process *self, Address broker, const AmqpSettings *settings)
-{
-    AmqpConnection *connection = g_new0(AmqpConnection, 1);
-    Amqp *amqp = amqp_of(process_ipc(self));
-    *connection = (AmqpConnection){ .resource.end = end, .amqp = amqp, .process = self,
-                                    .host = process_host(self), .broker = broker, .set = *settings,
-                                    .channels = g_ptr_array_new() };
-    (void)amqp_channel_new(connection);
-    LIST_INSERT_HEAD(&amqp->connections, connection, entry);
-    process_owns(self, &connection->resource);
-    return connection;
+    while (!LIST_EMPTY(&amqp->connections)) forget(LIST_FIRST(&amqp->connections));
 }
 
 static int shake_hands(AmqpConnection *connection)
@@ -189,11 +126,11 @@ static int shake_hands(AmqpConnection *connection)
     if (!control->open) return -connection->error;
     for (size_t i = 0; i < G_N_ELEMENTS(requests); i++) {
         AmqpFrame *frame = amqp_frame_new(connection->amqp, requests[i], 0), *answer;
-        frame->time = connection->heartbeat;
+        frame->time = connection->heartbeat.timeout;
         int error = amqp_channel_ask(control, frame, &answer);
         if (error) return error;
         if (answer->method == FRAME_TUNE)
-            connection->heartbeat = negotiated(connection->set.heartbeat, answer->time);
+            connection->heartbeat.timeout = negotiated(connection->set.heartbeat, answer->time);
         amqp_frame_free(answer);
     }
     return 0;
@@ -203,18 +140,25 @@ int amqp_connect(Process *self, Address broker, const AmqpSettings *settings, Am
 {
     static const ConnectionUser calls = { .connected = connected, .failed = failed, .received = received,
                                           .ended = ended, .drained = drained, .label = amqp_frame_label };
-    if (process_running(process_ipc(self)) != self) return -IPC_EDEADLK;
-    AmqpConnection *connection = connection_new(self, broker, settings ? settings : &amqp_defaults);
-    connection->stream = connection_open(process_ipc(self), connection->host, broker, &connection->set.stream, &calls,
-                                         connection);
+    Ipc *ipc = process_ipc(self);
+    NodeId host = process_host(self);
+    if (process_running(ipc) != self) return -IPC_EDEADLK;
+    AmqpConnection *connection = g_new(AmqpConnection, 1);
+    *connection = (AmqpConnection){ .resource.end = end, .amqp = amqp_of(ipc), .process = self, .host = host,
+                                    .broker = broker, .set = settings ? *settings : amqp_defaults,
+                                    .heartbeat = { ipc, host, connection, .send = send_heartbeat, .silent = time_out },
+                                    .channels = g_ptr_array_new() };
+    (void)amqp_channel_new(connection);
+    LIST_INSERT_HEAD(&connection->amqp->connections, connection, entry);
+    process_owns(self, &connection->resource);
+    connection->stream = connection_open(ipc, host, broker, &connection->set.stream, &calls, connection);
     int error = shake_hands(connection);
     if (error) {
-        process_disowns(&connection->resource);
-        end(&connection->resource, PROCESS_EXITED);
+        amqp_close(connection);
         return error;
     }
     connection->open = true;
-    start_beating(connection);
+    amqp_heartbeat_start(&connection->heartbeat);
     *out = connection;
     return 0;
 }

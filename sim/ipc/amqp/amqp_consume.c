@@ -5,7 +5,7 @@
 
 static AmqpFrame *request(AmqpChannel *channel, AmqpMethod method, const char *name)
 {
-    AmqpFrame *frame = amqp_frame_new(channel->connection->amqp, method, channel->number);
+    AmqpFrame *frame = amqp_channel_frame(channel, method);
     frame->name = g_intern_string(name);
     return frame;
 }
@@ -48,7 +48,7 @@ int amqp_bind(AmqpChannel *channel, const AmqpBinding *binding)
 
 static void delivery_from(AmqpChannel *channel, AmqpFrame *frame, AmqpDelivery *delivery)
 {
-    AmqpContent *content = frame->content;
+    AmqpContent *content = g_steal_pointer(&frame->content);
     if (frame->account) frame->account->delivered++;    /* `account` is only set with automatic acknowledgement */
     amqp_frame_settled(frame);
     *delivery = (AmqpDelivery){
@@ -57,7 +57,6 @@ static void delivery_from(AmqpChannel *channel, AmqpFrame *frame, AmqpDelivery *
         .ttl = content->ttl, .message = content->message, .deaths = content->deaths,
         .death_count = content->death_count, .content = content,
     };
-    frame->content = NULL;
     amqp_frame_free(frame);
 }
 
@@ -91,12 +90,10 @@ int amqp_get(AmqpChannel *channel, const char *queue, bool auto_ack, AmqpDeliver
     frame->flags = auto_ack ? FRAME_AUTO_ACK : 0;
     int error = amqp_channel_ask(channel, frame, &answer);
     if (error) return error;
-    if (answer->method == FRAME_GET_OK) {
-        delivery_from(channel, answer, delivery);
-        return 1;
-    }
-    amqp_frame_free(answer);
-    return 0;
+    bool found = answer->method == FRAME_GET_OK;
+    if (found) delivery_from(channel, answer, delivery);
+    else amqp_frame_free(answer);
+    return found;
 }
 
 int amqp_next(AmqpChannel *channel, AmqpDelivery *delivery, SimTime until)
@@ -124,7 +121,7 @@ static int settle(AmqpChannel *channel, uint64_t tag, unsigned flags)
 {
     if (!channel->open) return -IPC_EPIPE;
     AmqpMethod method = channel->session ? FRAME_LINK_DISPOSITION : flags & FRAME_REFUSE ? FRAME_NACK : FRAME_ACK;
-    AmqpFrame *frame = amqp_frame_new(channel->connection->amqp, method, channel->number);
+    AmqpFrame *frame = amqp_channel_frame(channel, method);
     frame->tag = tag;
     frame->flags = (uint16_t)flags;
     amqp_connection_post(channel->connection, frame);

@@ -2,9 +2,17 @@
 /* AMQP consumers: processes that receive messages from a queue. */
 #include "ipc/amqp/amqp_topology_private.h"
 
+typedef struct {
+    Resource resource;          /* must be the first member */
+    DeclaredQueue *queue;
+    InletOptions options;
+    AmqpConnection *connection; /* NULL: disconnected */
+    AmqpChannel *channel;
+} ConsumerHandle;
+
 static void end(Resource *resource, ProcessEnd why)
 {
-    ConsumerHandle *consumer = (ConsumerHandle *)((char *)resource - offsetof(ConsumerHandle, resource));
+    ConsumerHandle *consumer = (ConsumerHandle *)resource;
     g_ptr_array_remove(consumer->queue->topology->consumers, consumer);
 }
 
@@ -48,8 +56,7 @@ static int set_up(ConsumerHandle *consumer)
 
 static void hang_up(ConsumerHandle *consumer)
 {
-    if (consumer->connection) amqp_close(consumer->connection);
-    consumer->connection = NULL;
+    g_clear_pointer(&consumer->connection, amqp_close);
     consumer->channel = NULL;
 }
 
@@ -119,5 +126,8 @@ static void consumer_close(void *handle)
     end(&consumer->resource, PROCESS_EXITED);
 }
 
-const Inlet amqp_consumer_inlet = { .open = consumer_open, .take = consumer_take, .settle = consumer_settle,
-                                    .close = consumer_close };
+Inlet amqp_topology_inlet(AmqpTopology *topology, const char *queue)
+{
+    return (Inlet){ .object = g_hash_table_lookup(topology->queues, queue), .open = consumer_open,
+                    .take = consumer_take, .settle = consumer_settle, .close = consumer_close };
+}

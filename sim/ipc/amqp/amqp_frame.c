@@ -136,3 +136,35 @@ AmqpBinding *amqp_binding_copy(const AmqpBinding *binding)
                                        g_intern_string(binding->arguments[i].value) };
     return copy;
 }
+
+/* ---- heartbeats ---- */
+
+static void check_silence(void *subject)
+{
+    AmqpHeartbeat *heartbeat = subject;
+    SimTime left = heartbeat->received + heartbeat->timeout - ipc_now(heartbeat->ipc);
+    if (left > 0) heartbeat->watch_timer = ipc_after(heartbeat->ipc, heartbeat->host, left, check_silence, heartbeat);
+    else heartbeat->silent(heartbeat->owner);
+}
+
+static void send_if_idle(void *subject)
+{
+    AmqpHeartbeat *heartbeat = subject;
+    SimTime now = ipc_now(heartbeat->ipc), interval = heartbeat->timeout / 2;
+    if (heartbeat->sent + interval <= now) heartbeat->send(heartbeat->owner);
+    SimTime left = heartbeat->sent + interval - now;
+    heartbeat->send_timer = ipc_after(heartbeat->ipc, heartbeat->host, left, send_if_idle, heartbeat);
+}
+
+void amqp_heartbeat_start(AmqpHeartbeat *heartbeat)
+{
+    if (heartbeat->timeout < 2) return;
+    heartbeat->watch_timer = ipc_after(heartbeat->ipc, heartbeat->host, heartbeat->timeout, check_silence, heartbeat);
+    heartbeat->send_timer = ipc_after(heartbeat->ipc, heartbeat->host, heartbeat->timeout / 2, send_if_idle, heartbeat);
+}
+
+void amqp_heartbeat_stop(AmqpHeartbeat *heartbeat)
+{
+    ipc_cancel(heartbeat->ipc, &heartbeat->watch_timer);
+    ipc_cancel(heartbeat->ipc, &heartbeat->send_timer);
+}

@@ -94,3 +94,18 @@ void amqp_frame_send(AmqpFrame *frame, Connection *stream);  /* if `stream` is N
 
 /* Returns a copy in a single memory block, with interned strings. */
 AmqpBinding *amqp_binding_copy(const AmqpBinding *binding);
+
+/* The heartbeats of one end of a connection.  The owner of this struct updates `received` and `sent`. */
+typedef struct {
+    Ipc *ipc;
+    NodeId host;
+    void *owner;
+    IpcCall send;               /* send(owner) must send a heartbeat frame */
+    IpcCall silent;             /* silent(owner) is called if no frame has arrived during `timeout` */
+    SimTime timeout;            /* 0: no heartbeats */
+    SimTime received, sent;     /* times of the last frames */
+    IpcTimer watch_timer, send_timer;
+} AmqpHeartbeat;
+
+void amqp_heartbeat_start(AmqpHeartbeat *heartbeat);
+void amqp_heartbeat_stop(AmqpHeartbeat *heartbeat);

@@ -5,6 +5,27 @@
 
 #define RETRY (100 * SIM_MS)    /* delay before the next attempt to connect */
 
+typedef struct {
+    uint64_t number;            /* sequence number; the broker's confirm contains this number */
+    const char *key;
+    IpcMessage *message;
+} Unconfirmed;
+
+typedef struct {
+    Resource of_keeper;         /* must be the first member */
+    Resource of_thread;
+    DeclaredExchange *exchange;
+    OutletOptions options;
+    Process *keeper;            /* keeps the connection open, and waits for the last confirms */
+    AmqpChannel *channel;       /* NULL: disconnected */
+    GQueue unconfirmed;         /* elements: Unconfirmed *, ascending by number */
+    bool over;                  /* the producer has finished */
+    WaitList changed;           /* `keeper` waits here until the channel closes or the last confirm arrives */
+    WaitList ready;             /* the producer waits here for a connection */
+} ProducerHandle;
+
+static bool is_done(const ProducerHandle *producer) { return producer->over && !producer->unconfirmed.length; }
+
 static void unconfirmed_free(void *open)
 {
     ipc_message_drop(((Unconfirmed *)open)->message);
@@ -25,7 +46,7 @@ static void confirmed(void *user, uint64_t number, bool multiple, bool stored)
         unconfirmed_free(open);
         g_queue_delete_link(&producer->unconfirmed, l);
     }
-    if (producer->over && !producer->unconfirmed.length) wait_list_wake_all(&producer->changed);
+    if (is_done(producer)) wait_list_wake_all(&producer->changed);
 }
 
 static void closed(void *user, AmqpChannel *channel)
@@ -63,21 +84,9 @@ static int open_channel(ProducerHandle *producer, AmqpConnection *connection)
     return error || !call ? error : amqp_confirm(producer->channel, call, producer);
 }
 
-static int set_up(ProducerHandle *producer, AmqpConnection *connection)
-{
-    int error = open_channel(producer, connection);
-    if (error) return error;
-    amqp_channel_on_closed(producer->channel, closed, producer);
-    producer->exchange->counts.connections++;
-    resend(producer);
-    return 0;
-}
-
-static bool is_done(const ProducerHandle *producer) { return producer->over && !producer->unconfirmed.length; }
-
 void amqp_producer_free(void *handle)
 {
-    g_queue_clear_full(&((ProducerHandle *)handle)->open, unconfirmed_free);
+    g_queue_clear_full(&((ProducerHandle *)handle)->unconfirmed, unconfirmed_free);
     g_free(handle);
 }
 
@@ -91,7 +100,10 @@ static void keep(Process *self, void *argument)
             process_sleep(self, RETRY);
             continue;
         }
-        if (set_up(producer, connection) == 0) {
+        if (open_channel(producer, connection) == 0) {
+            amqp_channel_on_closed(producer->channel, closed, producer);
+            producer->exchange->counts.connections++;
+            resend(producer);
             wait_list_wake_all(&producer->ready);
             while (amqp_channel_is_open(producer->channel) && !is_done(producer))
                 (void)process_wait(self, &producer->changed, -1);
@@ -118,7 +130,7 @@ static void thread_ended(Resource *resource, ProcessEnd why)
 
 static void keeper_ended(Resource *resource, ProcessEnd why)
 {
-    ProducerHandle *producer = (ProducerHandle *)((char *)resource - offsetof(ProducerHandle, of_keeper));
+    ProducerHandle *producer = (ProducerHandle *)resource;
     process_disowns(&producer->of_thread);
     producer->exchange->counts.given_up += producer->unconfirmed.length;
     g_ptr_array_remove(producer->exchange->topology->producers, producer);
@@ -129,9 +141,8 @@ static void *producer_open(void *object, Process *thread, const OutletOptions *o
     ProducerHandle *producer = g_new0(ProducerHandle, 1);
     g_autofree char *name = g_strconcat(process_name(thread), ".amqp", NULL);
     *producer = (ProducerHandle){ .of_thread.end = thread_ended, .of_keeper.end = keeper_ended, .exchange = object,
-                            .options = *options };
+                                  .options = *options };
     producer->options.confirm = options->confirm || options->resend;
-    g_queue_init(&producer->unconfirmed);
     producer->keeper = process_spawn(process_ipc(thread), process_host(thread), name, keep, producer);
     process_owns(producer->keeper, &producer->of_keeper);
     process_owns(thread, &producer->of_thread);
@@ -162,9 +173,13 @@ static int producer_put(void *handle, IpcMessage *message, const char *key)
         return error;
     }
     Unconfirmed *open = g_new(Unconfirmed, 1);
-    *open = (Unconfirmed){ number, key ? g_intern_string(key) : NULL, message };
+    *open = (Unconfirmed){ number, g_intern_string(key), message };
     g_queue_push_tail(&producer->unconfirmed, open);
     return 0;
 }
 
-const Outlet amqp_producer_outlet = { .open = producer_open, .put = producer_put };
+Outlet amqp_topology_outlet(AmqpTopology *topology, const char *exchange)
+{
+    return (Outlet){ .object = g_hash_table_lookup(topology->exchanges, exchange), .open = producer_open,
+                     .put = producer_put };
+}

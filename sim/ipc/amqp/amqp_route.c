@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "ipc/amqp/amqp_route.h"
 
-#include <glib.h>
 #include <string.h>
 
 #include "ipc/amqp/amqp_frame.h"
@@ -17,10 +16,9 @@ typedef struct Exchange {
 } Exchange;
 
 typedef struct {
-    Exchange *source;
     Exchange *exchange;             /* destination, if it is an exchange; otherwise NULL */
     RouteEnd *queue;                /* destination, if it is a queue; otherwise NULL */
-    const AmqpBinding *set;         /* copy of the declared binding; owned */
+    AmqpBinding *set;               /* copy of the declared binding; owned */
 } Binding;
 
 struct Router {
@@ -34,7 +32,7 @@ struct Router {
 
 static void binding_free(gpointer data)
 {
-    g_free((gpointer)((Binding *)data)->set);
+    g_free(((Binding *)data)->set);
     g_free(data);
 }
 
@@ -87,7 +85,6 @@ Router *amqp_router_new(void)
 
 void amqp_router_free(Router *router)
 {
-    if (!router) return;
     g_hash_table_unref(router->exchanges);
     g_hash_table_unref(router->queues);
     g_ptr_array_unref(router->order);
@@ -126,17 +123,19 @@ static bool same_binding(const Binding *one, const Binding *other)
            one->set->match == other->set->match && same_arguments(one->set->arguments, other->set->arguments);
 }
 
-int amqp_router_bind(Router *router, const AmqpBinding *set)
+int amqp_router_bind(Router *router, const AmqpBinding *binding)
 {
-    Binding made = { .source = find(router, set->source), .set = set };
+    g_autofree AmqpBinding *set = amqp_binding_copy(binding);
+    Exchange *source = find(router, set->source);
+    Binding made = { .set = set };
     if (set->to_exchange) made.exchange = find(router, set->destination);
     else made.queue = amqp_router_queue(router, set->destination);
-    if (!made.source || (!made.exchange && !made.queue)) return AMQP_NOT_FOUND;
-    if (!*made.source->name || (made.exchange && !*made.exchange->name)) return AMQP_REFUSED;
-    for (guint i = 0; i < made.source->bindings->len; i++)
-        if (same_binding(made.source->bindings->pdata[i], &made)) return 0;
-    made.set = amqp_binding_copy(set);
-    g_ptr_array_add(made.source->bindings, g_memdup2(&made, sizeof made));
+    if (!source || (!made.exchange && !made.queue)) return AMQP_NOT_FOUND;
+    if (!*source->name || (made.exchange && !*made.exchange->name)) return AMQP_REFUSED;
+    for (guint i = 0; i < source->bindings->len; i++)
+        if (same_binding(source->bindings->pdata[i], &made)) return 0;
+    made.set = g_steal_pointer(&set);
+    g_ptr_array_add(source->bindings, g_memdup2(&made, sizeof made));
     forget_routes(router);
     return 0;
 }
@@ -150,8 +149,7 @@ static void cut(Router *router, Exchange *source, const RouteEnd *queue, const E
     guint before = source->bindings->len;
     for (guint i = before; i-- > 0;) {
         const Binding *b = source->bindings->pdata[i];
-        bool removed = (queue && b->queue == queue) || (exchange && b->exchange == exchange);
-        if (removed) g_ptr_array_remove_index(source->bindings, i);
+        if (b->queue == queue && b->exchange == exchange) g_ptr_array_remove_index(source->bindings, i);
     }
     if (before && !source->bindings->len && source->set.auto_delete) remove_exchange(router, source);
 }
@@ -247,13 +245,13 @@ static bool headers_match(AmqpMatch match, const AmqpArgument *arguments, const 
     return match == AMQP_ALL || match == AMQP_ALL_WITH_X ? all : any;
 }
 
-static bool matches(const Binding *binding, const AmqpTarget *to, const IpcMessage *message)
+static bool matches(AmqpKind kind, const AmqpBinding *binding, const AmqpTarget *to, const IpcMessage *message)
 {
-    switch (binding->source->set.kind) {
-    case AMQP_DIRECT: return binding->set->key == to->key;
+    switch (kind) {
+    case AMQP_DIRECT: return binding->key == to->key;
     case AMQP_FANOUT: return true;
-    case AMQP_TOPIC: return amqp_topic_matches(binding->set->key, to->key);
-    default: return headers_match(binding->set->match, binding->set->arguments, message);
+    case AMQP_TOPIC: return amqp_topic_matches(binding->key, to->key);
+    default: return headers_match(binding->match, binding->arguments, message);
     }
 }
 
@@ -279,13 +277,12 @@ static void pass(Router *router, Exchange *exchange, const AmqpTarget *to, const
     }
     for (guint i = 0; i < exchange->bindings->len; i++) {
         const Binding *b = exchange->bindings->pdata[i];
-        if (!matches(b, to, message)) continue;
+        if (!matches(exchange->set.kind, b->set, to, message)) continue;
         any = true;
         if (b->queue) reach(router, b->queue);
         else pass(router, b->exchange, to, message);
     }
-    if (any || !exchange->set.alternate) return;
-    Exchange *alternate = find(router, exchange->set.alternate);
+    Exchange *alternate = any ? NULL : find(router, exchange->set.alternate);
     if (alternate) pass(router, alternate, to, message);
 }
 
@@ -311,12 +308,4 @@ void amqp_router_restart(Router *router)
         Exchange *exchange = router->order->pdata[i];
         if (!exchange->set.durable) remove_exchange(router, exchange);
     }
-    for (guint i = 0; i < router->order->len; i++) {
-        Exchange *exchange = router->order->pdata[i];
-        for (guint b = exchange->bindings->len; b-- > 0;) {
-            Binding *binding = exchange->bindings->pdata[b];
-            if (binding->queue && !binding->queue->durable) g_ptr_array_remove_index(exchange->bindings, b);
-        }
-    }
-    forget_routes(router);
 }

@@ -9,7 +9,6 @@
 /* The part of a queue that the router uses.  It is the first member of BrokerQueue. */
 typedef struct {
     const char *name;
-    bool durable;
     uint32_t stamp;             /* equals Router.stamp if the current message has already reached this queue */
 } RouteEnd;
 
@@ -35,7 +34,7 @@ bool amqp_router_has(const Router *router, const char *exchange);
  * caller must not change the array, and frees it with g_ptr_array_unref(). */
 GPtrArray *amqp_router_route(Router *router, const AmqpTarget *to, const IpcMessage *message);
 
-/* Removes the exchanges and bindings that are not durable, as a restart of the broker does. */
+/* Removes the exchanges that are not durable, and their bindings, as a restart of the broker does. */
 void amqp_router_restart(Router *router);
 
 /* Compares a routing key with the pattern of a topic binding.  Both consist of words separated by dots; in the

@@ -1,8 +1,4 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "ipc/amqp/amqp_topology.h"
-
-#include <string.h>
-
 #include "ipc/amqp/amqp_frame.h"
 #include "ipc/amqp/amqp_topology_private.h"
 
@@ -61,7 +57,7 @@ int amqp_topology_redeclare_exchange(DeclaredExchange *exchange, AmqpChannel *ch
     int error = amqp_exchange_declare(channel, exchange->name, &exchange->set);
     for (guint i = 0; i < topology->bindings->len && !error; i++) {
         const AmqpBinding *b = topology->bindings->pdata[i];
-        if (strcmp(b->source, exchange->name) != 0) continue;
+        if (b->source != exchange->name) continue;
         const DeclaredQueue *queue = b->to_exchange ? NULL : g_hash_table_lookup(topology->queues, b->destination);
         if (b->to_exchange || (queue->set.durable && !queue->set.exclusive)) error = amqp_bind(channel, b);
     }
@@ -75,29 +71,13 @@ int amqp_topology_redeclare_queue(DeclaredQueue *queue, AmqpChannel *channel)
     int error = lasts ? 0 : amqp_queue_declare(channel, queue->name, &queue->set, NULL);
     for (guint i = 0; i < topology->bindings->len && !error; i++) {
         const AmqpBinding *b = topology->bindings->pdata[i];
-        if (b->to_exchange || strcmp(b->destination, queue->name) != 0) continue;
+        if (b->to_exchange || b->destination != queue->name) continue;
         DeclaredExchange *source = g_hash_table_lookup(topology->exchanges, b->source);
         if (lasts && source->set.durable) continue;
         error = amqp_topology_redeclare_exchange(source, channel);
         if (!error) error = amqp_bind(channel, b);
     }
     return error;
-}
-
-/* ---- producers and consumers ---- */
-
-Outlet amqp_topology_outlet(AmqpTopology *topology, const char *exchange)
-{
-    Outlet outlet = amqp_producer_outlet;
-    outlet.object = g_hash_table_lookup(topology->exchanges, exchange);
-    return outlet;
-}
-
-Inlet amqp_topology_inlet(AmqpTopology *topology, const char *queue)
-{
-    Inlet inlet = amqp_consumer_inlet;
-    inlet.object = g_hash_table_lookup(topology->queues, queue);
-    return inlet;
 }
 
 AmqpProducerCounts amqp_topology_counts(const AmqpTopology *topology, const char *exchange)

@@ -25,37 +25,9 @@ struct AmqpTopology {
     GPtrArray *consumers;               /* elements: ConsumerHandle *, owned */
 };
 
-typedef struct {
-    uint64_t number;            /* sequence number; the broker's confirm contains this number */
-    const char *key;
-    IpcMessage *message;
-} Unconfirmed;
-
-typedef struct {
-    Resource of_thread, of_keeper;
-    DeclaredExchange *exchange;
-    OutletOptions options;
-    Process *keeper;            /* keeps the connection open, and waits for the last confirms */
-    AmqpChannel *channel;       /* NULL: disconnected */
-    GQueue unconfirmed;         /* elements: Unconfirmed *, ascending by number */
-    bool over;                  /* the producer has finished */
-    WaitList changed;           /* `keeper` waits here until the channel closes or the last confirm arrives */
-    WaitList ready;             /* the producer waits here for a connection */
-} ProducerHandle;
-
-typedef struct {
-    Resource resource;
-    DeclaredQueue *queue;
-    InletOptions options;
-    AmqpConnection *connection; /* NULL: disconnected */
-    AmqpChannel *channel;
-} ConsumerHandle;
-
 /* These two functions declare an exchange or a queue again, with its bindings, if the broker may have lost them.  They
  * return 0 or an error. */
 int amqp_topology_redeclare_exchange(DeclaredExchange *exchange, AmqpChannel *channel);
 int amqp_topology_redeclare_queue(DeclaredQueue *queue, AmqpChannel *channel);
 
 void amqp_producer_free(void *handle);
-extern const Outlet amqp_producer_outlet;       /* `object` is a DeclaredExchange * */
-extern const Inlet amqp_consumer_inlet;         /* `object` is a DeclaredQueue * */

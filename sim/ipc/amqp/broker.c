@@ -15,6 +15,13 @@ void broker_tell(const BrokerQueue *queue, const char *event, const AmqpContent 
                                        .message = content->message->id, .reason = reason });
 }
 
+void broker_count_drop(const BrokerQueue *queue, const AmqpContent *content, IpcDrop reason)
+{
+    if (reason == IPC_DROP_EXPIRED) queue->account->expired++;
+    else queue->account->dropped[reason]++;
+    broker_tell(queue, "amqp.drop", content, ipc_drop_names[reason]);
+}
+
 void broker_settle(Broker *broker)
 {
     while (!STAILQ_EMPTY(&broker->dead) || !STAILQ_EMPTY(&broker->done)) {
@@ -40,8 +47,8 @@ Broker *broker_new(Ipc *ipc, NodeId host, const char *name, const BrokerSettings
     Amqp *amqp = amqp_of(ipc);
     Broker *broker = g_new0(Broker, 1);
     *broker = (Broker){ .amqp = amqp, .ipc = ipc, .host = host, .name = g_intern_string(name), .set = *settings,
-                        .router = amqp_router_new(), .queues = g_ptr_array_new(), .deleted = g_ptr_array_new(),
-                        .connections = g_ptr_array_new() };
+                        .router = amqp_router_new(), .queues = g_ptr_array_new(), .connections = g_ptr_array_new(),
+                        .deleted = g_ptr_array_new_with_free_func(broker_queue_free) };
     STAILQ_INIT(&broker->writes);
     STAILQ_INIT(&broker->done);
     STAILQ_INIT(&broker->dead);
@@ -51,19 +58,26 @@ Broker *broker_new(Ipc *ipc, NodeId host, const char *name, const BrokerSettings
     return broker;
 }
 
-/* Ends all connections and keeps only the contents of stable storage. */
-static void down(Broker *broker, bool crashed)
+/* Ends all connections, and discards the unfinished disk writes. */
+static void halt(Broker *broker)
 {
     broker->up = false;
     while (broker->connections->len) broker_connection_free(broker->connections->pdata[0]);
     broker_dead_flush(broker);
     broker_store_end(broker, false);
+}
+
+/* Stops the broker and keeps only the contents of stable storage. */
+static void down(Broker *broker, bool crashed)
+{
+    listener_close(broker->listener);
+    halt(broker);
     for (guint i = broker->queues->len; i-- > 0;) {
         BrokerQueue *queue = broker->queues->pdata[i];
         ipc_cancel(broker->ipc, &queue->ttl_timer);
         ipc_cancel(broker->ipc, &queue->unused_timer);
         broker_queue_recover(queue, crashed);
-        if (!queue->end.durable) broker_queue_delete(queue);
+        if (!queue->set.durable) broker_queue_delete(queue);
     }
     amqp_router_restart(broker->router);
     ipc_tell(broker->ipc, &(IpcEvent){ .event = crashed ? "amqp.killed" : "amqp.stopped", .node = broker->host,
@@ -75,17 +89,17 @@ void broker_stop(Broker *broker)
     if (!broker->up) return;
     broker_store_end(broker, true);
     broker_settle(broker);
-    for (guint i = 0; i < broker->connections->len; i++)
-        broker_connection_notice(broker->connections->pdata[i], AMQP_CONNECTION_FORCED);
-    listener_close(broker->listener);
+    for (guint i = 0; i < broker->connections->len; i++) {
+        AmqpFrame *notice = amqp_frame_new(broker->amqp, FRAME_CLOSE, 0);
+        notice->code = AMQP_CONNECTION_FORCED;
+        broker_connection_send(broker->connections->pdata[i], notice);
+    }
     down(broker, false);
 }
 
 void broker_kill(Broker *broker)
 {
-    if (!broker->up) return;
-    listener_close(broker->listener);
-    down(broker, true);
+    if (broker->up) down(broker, true);
 }
 
 void broker_start(Broker *broker)
@@ -112,9 +126,8 @@ void broker_host_down(Broker *broker, NodeId host)
 {
     if (broker->host != host) return;
     broker->was_up = broker->up;
-    if (!broker->up) return;
     discard_streams(broker);
-    down(broker, true);
+    broker_kill(broker);
 }
 
 void broker_host_up(Broker *broker, NodeId host)
@@ -122,16 +135,13 @@ void broker_host_up(Broker *broker, NodeId host)
     if (broker->host == host && broker->was_up) broker_start(broker);
 }
 
-void broker_free(Broker *broker)
+void broker_free(void *data)
 {
-    broker->up = false;
+    Broker *broker = data;
     discard_streams(broker);
-    while (broker->connections->len) broker_connection_free(broker->connections->pdata[0]);
-    broker_dead_flush(broker);
-    broker_store_end(broker, false);
-    for (guint i = 0; i < broker->queues->len; i++) broker_queue_free(broker->queues->pdata[i]);
-    for (guint i = 0; i < broker->deleted->len; i++) broker_queue_free(broker->deleted->pdata[i]);
+    halt(broker);
     amqp_router_free(broker->router);
+    g_ptr_array_set_free_func(broker->queues, broker_queue_free);
     g_ptr_array_unref(broker->queues);
     g_ptr_array_unref(broker->deleted);
     g_ptr_array_unref(broker->connections);
@@ -150,11 +160,7 @@ int broker_declare_queue(Broker *broker, const char *name, const AmqpQueueSettin
     return broker_queue_declare(broker, g_intern_string(name), settings, NULL);
 }
 
-int broker_bind(Broker *broker, const AmqpBinding *binding)
-{
-    g_autofree AmqpBinding *interned = amqp_binding_copy(binding);
-    return amqp_router_bind(broker->router, interned);
-}
+int broker_bind(Broker *broker, const AmqpBinding *binding) { return amqp_router_bind(broker->router, binding); }
 
 bool broker_queue_state(const Broker *broker, const char *name, AmqpQueueState *state)
 {
@@ -171,28 +177,15 @@ uint32_t broker_depth_max(const Broker *broker, const char *name)
 
 /* ---- message accounting ---- */
 
-static void count_ready(const BrokerQueue *queue)
+static void count_queue(void *data, void *unused)
 {
-    const Entry *e;
-    for (unsigned i = 0; i <= queue->set.max_priority; i++)
-        TAILQ_FOREACH(e, &queue->levels[i].entries, place) queue->account->queued++;
-}
-
-static void count_channel(BrokerChannel *channel)
-{
-    for (uint64_t tag = channel->first; tag <= channel->last; tag++) {
-        const Unacked *unacked = broker_channel_unacked(channel, tag);
-        if (unacked) unacked->entry->queue->account->in_flight++;
-    }
+    const BrokerQueue *queue = data;
+    queue->account->queued += queue->ready;
+    queue->account->in_flight += queue->unacked;
 }
 
 void broker_count(Broker *broker)
 {
-    for (guint i = 0; i < broker->queues->len; i++) count_ready(broker->queues->pdata[i]);
-    for (guint i = 0; i < broker->connections->len; i++) {
-        const BrokerConnection *connection = broker->connections->pdata[i];
-        for (guint n = 0; n < connection->channels->len; n++)
-            if (connection->channels->pdata[n]) count_channel(connection->channels->pdata[n]);
-    }
+    g_ptr_array_foreach(broker->queues, count_queue, NULL);
+    g_ptr_array_foreach(broker->deleted, count_queue, NULL);
 }
-

@@ -12,12 +12,6 @@ BrokerChannel *broker_channel_new(BrokerConnection *connection, unsigned number)
     return channel;
 }
 
-void broker_channel_send(BrokerChannel *channel, AmqpFrame *frame)
-{
-    frame->channel = (uint16_t)channel->number;
-    broker_connection_send(channel->connection, frame);
-}
-
 /* Requeues the unacknowledged messages.  Ends the consumers first, so that this channel does not receive the messages
  * again. */
 static void tear_down(BrokerChannel *channel)
@@ -25,8 +19,7 @@ static void tear_down(BrokerChannel *channel)
     g_autoptr(GPtrArray) queues = g_ptr_array_new();
     if (channel->closing) return;
     broker_confirm_channel_closed(channel);
-    for (guint i = 0; channel->pending && i < channel->pending->len; i++) amqp_frame_free(channel->pending->pdata[i]);
-    if (channel->pending) g_ptr_array_set_size(channel->pending, 0);
+    g_queue_clear_full(&channel->pending, amqp_frame_free);
     while (channel->consumers->len) {
         Consumer *consumer = channel->consumers->pdata[0];
         g_ptr_array_add(queues, consumer->queue);
@@ -43,7 +36,6 @@ void broker_channel_free(BrokerChannel *channel)
     if (!channel) return;
     tear_down(channel);
     g_ptr_array_unref(channel->consumers);
-    if (channel->pending) g_ptr_array_unref(channel->pending);
     g_hash_table_unref(channel->unacked);
     g_free(channel);
 }
@@ -54,14 +46,14 @@ void broker_channel_error(BrokerChannel *channel, int code)
     tear_down(channel);
     AmqpFrame *notice = amqp_frame_new(channel->broker->amqp, FRAME_CHANNEL_CLOSE, channel->number);
     notice->code = (uint16_t)code;
-    broker_channel_send(channel, notice);
+    broker_connection_send(channel->connection, notice);
 }
 
 /* Answers the frame `to` with OK if `code` is 0.  Otherwise, closes the channel with this error code. */
 static void answer(BrokerChannel *channel, const AmqpFrame *to, int code)
 {
     if (code) broker_channel_error(channel, code);
-    else broker_channel_send(channel, amqp_frame_answer(to, FRAME_OK));
+    else broker_connection_send(channel->connection, amqp_frame_answer(to, FRAME_OK));
 }
 
 /* Returns the queue with this name.  If the queue is missing or exclusive to another connection, closes
@@ -93,7 +85,7 @@ static void queue_declare(BrokerChannel *channel, AmqpFrame *frame)
     ok->name = frame->name;
     ok->number = queue->ready;
     ok->count = queue->consumers->len;
-    broker_channel_send(channel, ok);
+    broker_connection_send(channel->connection, ok);
 }
 
 static void bind(BrokerChannel *channel, AmqpFrame *frame)
@@ -118,9 +110,8 @@ static void consume(BrokerChannel *channel, AmqpFrame *frame)
 {
     BrokerQueue *queue = usable(channel, frame->name);
     if (!queue) return;
-    Consumer *consumer = broker_consumer_new(channel, queue, frame);
+    broker_consumer_new(channel, queue, frame);
     answer(channel, frame, 0);
-    broker_consumer_refresh(consumer);
     broker_queue_pump(queue);
 }
 
@@ -131,13 +122,8 @@ static void get(BrokerChannel *channel, AmqpFrame *frame)
     broker_queue_used(queue);
     Entry *entry = broker_queue_head(queue);
     AmqpFrame *got = amqp_frame_answer(frame, entry ? FRAME_GET_OK : FRAME_GET_EMPTY);
-    if (entry) {
-        broker_queue_take(queue, entry);
-        broker_tell(queue, "amqp.deliver", entry->content, NULL);
-        broker_channel_hand_out(channel, entry, NULL, frame->flags & FRAME_AUTO_ACK, got);
-    } else {
-        broker_channel_send(channel, got);
-    }
+    if (entry) broker_channel_hand_out(channel, entry, NULL, frame->flags & FRAME_AUTO_ACK, got);
+    else broker_connection_send(channel->connection, got);
     broker_queue_trim(queue);
 }
 
@@ -164,6 +150,12 @@ static void settle_all(BrokerChannel *channel, uint64_t first, uint64_t last, bo
     if (queue) broker_queue_pump(queue);
 }
 
+static void requeue(BrokerChannel *channel, uint64_t first, uint64_t last)
+{
+    broker_channel_requeue(channel, first, last);
+    if (channel->prefetch_all) broker_channel_refresh(channel);
+}
+
 static void settle(BrokerChannel *channel, AmqpFrame *frame)
 {
     bool multiple = frame->flags & FRAME_MULTIPLE;
@@ -173,19 +165,14 @@ static void settle(BrokerChannel *channel, AmqpFrame *frame)
         return;
     }
     uint64_t first = multiple ? channel->first : last;
-    if (!(frame->flags & FRAME_REQUEUE)) {
-        settle_all(channel, first, last, !(frame->flags & FRAME_REFUSE));
-    } else {
-        broker_channel_requeue(channel, first, last);
-        if (channel->prefetch_all) broker_channel_refresh(channel);
-    }
+    if (frame->flags & FRAME_REQUEUE) requeue(channel, first, last);
+    else settle_all(channel, first, last, !(frame->flags & FRAME_REFUSE));
 }
 
 static void recover(BrokerChannel *channel, AmqpFrame *frame)
 {
     answer(channel, frame, 0);
-    broker_channel_requeue(channel, channel->first, channel->last);
-    if (channel->prefetch_all) broker_channel_refresh(channel);
+    requeue(channel, channel->first, channel->last);
 }
 
 /* ---- confirms and transactions ---- */
@@ -199,7 +186,6 @@ static void confirm_select(BrokerChannel *channel, AmqpFrame *frame)
 static void tx_select(BrokerChannel *channel, AmqpFrame *frame)
 {
     channel->transacted = channel->transacted || !channel->confirms;
-    if (channel->transacted && !channel->pending) channel->pending = g_ptr_array_new();
     answer(channel, frame, channel->confirms ? AMQP_PRECONDITION : 0);
 }
 
@@ -227,7 +213,7 @@ void broker_channel_receive(BrokerChannel *channel, AmqpFrame *frame)
     } else if (frame->method == FRAME_PUBLISH || frame->method == FRAME_LINK_TRANSFER) {
         broker_channel_publish(channel, frame);
     } else if (waits) {
-        g_ptr_array_add(channel->pending, frame);
+        g_queue_push_tail(&channel->pending, frame);
     } else {
         handlers[frame->method](channel, frame);
         amqp_frame_free(frame);

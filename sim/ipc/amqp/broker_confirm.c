@@ -64,7 +64,7 @@ void broker_confirm_flush(Broker *broker)
         frame->flags = (uint16_t)((multiple ? FRAME_MULTIPLE : 0) | (refused ? FRAME_REFUSE : 0));
         ipc_tell(broker->ipc, &(IpcEvent){ .event = "amqp.confirm", .node = broker->host, .object = broker->name,
                                            .number = number, .reason = refused ? "nack" : "ack" });
-        broker_channel_send(channel, frame);
+        broker_connection_send(channel->connection, frame);
     }
 }
 
@@ -74,8 +74,7 @@ static void written(Entry *entry)
 {
     entry->stored = true;
     entry->write = NULL;
-    if (entry->confirm) broker_confirm_part(entry->confirm);
-    entry->confirm = NULL;
+    g_clear_pointer(&entry->confirm, broker_confirm_part);
 }
 
 static void writes_due(void *subject)

@@ -4,49 +4,9 @@
 
 void broker_connection_send(BrokerConnection *connection, AmqpFrame *frame)
 {
-    connection->sent = broker_now(connection->broker);
+    connection->heartbeat.sent = broker_now(connection->broker);
     amqp_frame_send(frame, connection->stream);
     if (connection->stream && !connection->stalled && !connection_room(connection->stream)) connection->stalled = true;
-}
-
-/* ---- heartbeats ---- */
-
-static void listen_on(void *subject)
-{
-    BrokerConnection *connection = subject;
-    Broker *broker = connection->broker;
-    SimTime left = connection->received + connection->heartbeat - broker_now(broker);
-    if (left > 0) {
-        connection->watch_timer = ipc_after(broker->ipc, broker->host, left, listen_on, connection);
-        return;
-    }
-    ipc_tell(broker->ipc, &(IpcEvent){ .event = "amqp.silent", .node = broker->host, .object = broker->name,
-                                       .number = connection_peer(connection->stream).host });
-    connection_abort(connection->stream);
-    connection->stream = NULL;
-    broker_connection_free(connection);
-    broker_settle(broker);
-}
-
-static void beat(void *subject)
-{
-    BrokerConnection *connection = subject;
-    Broker *broker = connection->broker;
-    SimTime left = connection->sent + connection->heartbeat / 2 - broker_now(broker);
-    if (left <= 0) {
-        broker_connection_send(connection, amqp_frame_new(broker->amqp, FRAME_HEARTBEAT, 0));
-        left = connection->heartbeat / 2;
-    }
-    connection->beat_timer = ipc_after(broker->ipc, broker->host, left, beat, connection);
-}
-
-static void start_beating(BrokerConnection *connection, SimTime heartbeat)
-{
-    Broker *broker = connection->broker;
-    connection->heartbeat = heartbeat;
-    if (heartbeat < 2) return;
-    connection->watch_timer = ipc_after(broker->ipc, broker->host, heartbeat, listen_on, connection);
-    connection->beat_timer = ipc_after(broker->ipc, broker->host, heartbeat / 2, beat, connection);
 }
 
 /* ---- receiving frames ---- */
@@ -90,12 +50,13 @@ static void receive(void *user, Connection *stream, void *content, uint32_t size
     BrokerConnection *connection = user;
     AmqpFrame *frame = content;
     Broker *broker = connection->broker;
-    connection->received = broker_now(broker);
+    connection->heartbeat.received = broker_now(broker);
     switch (frame->method) {
     case FRAME_HEADER: reply(connection, frame, FRAME_START); break;
     case FRAME_START_OK: reply(connection, frame, FRAME_TUNE); break;
     case FRAME_OPEN:
-        start_beating(connection, frame->time);
+        connection->heartbeat.timeout = frame->time;
+        amqp_heartbeat_start(&connection->heartbeat);
         reply(connection, frame, FRAME_OPEN_OK);
         break;
     case FRAME_CLOSE: reply(connection, frame, FRAME_CLOSE_OK); break;
@@ -123,6 +84,22 @@ static void lost(void *user, Connection *stream)
     broker_settle(broker);
 }
 
+static void time_out(void *subject)
+{
+    BrokerConnection *connection = subject;
+    const Broker *broker = connection->broker;
+    ipc_tell(broker->ipc, &(IpcEvent){ .event = "amqp.silent", .node = broker->host, .object = broker->name,
+                                       .number = connection_peer(connection->stream).host });
+    g_clear_pointer(&connection->stream, connection_abort);
+    lost(connection, NULL);
+}
+
+static void send_heartbeat(void *subject)
+{
+    BrokerConnection *connection = subject;
+    broker_connection_send(connection, amqp_frame_new(connection->broker->amqp, FRAME_HEARTBEAT, 0));
+}
+
 static void drained(void *user, Connection *stream)
 {
     BrokerConnection *connection = user;
@@ -138,25 +115,18 @@ bool broker_connection_incoming(void *user, Connection *stream)
                                           .label = amqp_frame_label };
     Broker *broker = user;
     BrokerConnection *connection = g_new0(BrokerConnection, 1);
-    *connection = (BrokerConnection){ .broker = broker, .stream = stream, .received = broker_now(broker),
-                                      .channels = g_ptr_array_new() };
+    *connection = (BrokerConnection){ .broker = broker, .stream = stream, .channels = g_ptr_array_new(),
+                                      .heartbeat = { broker->ipc, broker->host, connection, .send = send_heartbeat,
+                                                     .silent = time_out } };
     g_ptr_array_add(broker->connections, connection);
     connection_use(stream, &calls, connection);
     return true;
 }
 
-void broker_connection_notice(BrokerConnection *connection, int code)
-{
-    AmqpFrame *notice = amqp_frame_new(connection->broker->amqp, FRAME_CLOSE, 0);
-    notice->code = (uint16_t)code;
-    broker_connection_send(connection, notice);
-}
-
 void broker_connection_free(BrokerConnection *connection)
 {
     Broker *broker = connection->broker;
-    ipc_cancel(broker->ipc, &connection->watch_timer);
-    ipc_cancel(broker->ipc, &connection->beat_timer);
+    amqp_heartbeat_stop(&connection->heartbeat);
     g_ptr_array_remove(broker->connections, connection);
     connection->stalled = true;                               /* prevents deliveries to its consumers */
     for (guint i = 0; i < connection->channels->len; i++) broker_channel_free(connection->channels->pdata[i]);

@@ -17,9 +17,7 @@ static bool may_take(const Consumer *consumer)
 
 static void able_remove(Consumer *consumer)
 {
-    BrokerQueue *queue = consumer->queue;
-    if (!consumer->able) return;
-    TAILQ_REMOVE(&queue->able, consumer, turn);
+    if (consumer->able) TAILQ_REMOVE(&consumer->queue->able, consumer, turn);
     consumer->able = false;
 }
 
@@ -88,6 +86,8 @@ static uint64_t remember(BrokerChannel *channel, Entry *entry, Consumer *consume
 
 void broker_channel_hand_out(BrokerChannel *channel, Entry *entry, Consumer *consumer, bool auto_ack, AmqpFrame *frame)
 {
+    broker_tell(entry->queue, "amqp.deliver", entry->content, NULL);
+    broker_queue_take(entry);
     frame->flags = entry->redelivered ? FRAME_REDELIVERED : 0;
     frame->content = amqp_content_hold(entry->content);
     if (auto_ack) {
@@ -98,7 +98,7 @@ void broker_channel_hand_out(BrokerChannel *channel, Entry *entry, Consumer *con
     } else {
         frame->tag = remember(channel, entry, consumer);
     }
-    broker_channel_send(channel, frame);
+    broker_connection_send(channel->connection, frame);
 }
 
 static void deliver(Consumer *consumer, Entry *entry)
@@ -118,8 +118,6 @@ void broker_queue_pump(BrokerQueue *queue)
     while (queue->ready && (consumer = next_consumer(queue))) {
         Entry *entry = broker_queue_head(queue);
         if (!entry) break;
-        broker_tell(queue, "amqp.deliver", entry->content, NULL);
-        broker_queue_take(queue, entry);
         deliver(consumer, entry);
         able_remove(consumer);
         able_add(consumer);
@@ -161,7 +159,7 @@ void broker_channel_accept(BrokerChannel *channel, uint64_t tag)
 void broker_channel_refuse(BrokerChannel *channel, uint64_t tag, bool requeue)
 {
     Entry *entry = settle(channel, tag);
-    if (requeue) broker_queue_put_back(entry->queue, entry);
+    if (requeue) broker_queue_put_back(entry);
     else broker_entry_dies(entry, AMQP_REJECTED);
 }
 
@@ -169,16 +167,15 @@ void broker_channel_refuse(BrokerChannel *channel, uint64_t tag, bool requeue)
  * `consumer` is NULL, requeues those that basic.get fetched or whose consumer was cancelled. */
 static void requeue_of(BrokerChannel *channel, const Consumer *consumer, uint64_t first, uint64_t last)
 {
-    g_autoptr(GPtrArray) queues = NULL;
+    g_autoptr(GPtrArray) queues = g_ptr_array_new();
     for (uint64_t tag = last; tag >= first && tag > 0; tag--) {
         const Unacked *unacked = broker_channel_unacked(channel, tag);
         if (!unacked || unacked->consumer != consumer) continue;
         BrokerQueue *queue = unacked->entry->queue;
-        if (!queues) queues = g_ptr_array_new();
         broker_channel_refuse(channel, tag, true);
         if (!queues->len || queues->pdata[queues->len - 1] != queue) g_ptr_array_add(queues, queue);
     }
-    for (guint i = 0; queues && i < queues->len; i++) {
+    for (guint i = 0; i < queues->len; i++) {
         broker_queue_trim(queues->pdata[i]);
         broker_queue_pump(queues->pdata[i]);
     }
@@ -193,7 +190,7 @@ void broker_channel_requeue(BrokerChannel *channel, uint64_t first, uint64_t las
 
 /* ---- subscribing and cancelling ---- */
 
-Consumer *broker_consumer_new(BrokerChannel *channel, BrokerQueue *queue, const AmqpFrame *wish)
+void broker_consumer_new(BrokerChannel *channel, BrokerQueue *queue, const AmqpFrame *wish)
 {
     Consumer *consumer = g_new0(Consumer, 1);
     *consumer = (Consumer){ .queue = queue, .channel = channel, .number = wish->number, .prefetch = channel->prefetch,
@@ -202,7 +199,6 @@ Consumer *broker_consumer_new(BrokerChannel *channel, BrokerQueue *queue, const 
     g_ptr_array_add(queue->consumers, consumer);
     if (!queue->active) queue->active = consumer;
     able_add(consumer);
-    return consumer;
 }
 
 /* Returns the consumer with the highest priority; among equals, the oldest one. */

@@ -8,12 +8,9 @@
 
 void broker_dead_letter(BrokerQueue *queue, AmqpContent *content, AmqpDeathReason reason)
 {
-    Broker *broker = queue->broker;
     Dead *dead = g_slice_new(Dead);
-    *dead = (Dead){ .content = amqp_content_hold(content), .account = queue->account,
-                    .queue = queue->end.name, .label = queue->label,
-                    .exchange = queue->set.dead_exchange, .key = queue->set.dead_key, .reason = reason };
-    STAILQ_INSERT_TAIL(&broker->dead, dead, next);
+    *dead = (Dead){ .content = amqp_content_hold(content), .queue = queue, .reason = reason };
+    STAILQ_INSERT_TAIL(&queue->broker->dead, dead, next);
 }
 
 /* Returns the x-death history with `dead` added, newest record first.  It has one record per queue and reason. */
@@ -21,16 +18,15 @@ static AmqpDeath *history(const AmqpContent *content, const Dead *dead, uint32_t
 {
     AmqpDeath *deaths = g_new(AmqpDeath, content->death_count + 1);
     *count = 1;
-    deaths[0] = (AmqpDeath){ dead->queue, content->exchange, content->key, dead->reason, 1, content->ttl };
+    deaths[0] = (AmqpDeath){ dead->queue->end.name, content->exchange, content->key, dead->reason, 1, content->ttl };
     for (uint32_t i = 0; i < content->death_count; i++) {
         const AmqpDeath *old = &content->deaths[i];
-        if (old->queue != dead->queue || old->reason != dead->reason) {
+        if (old->queue != dead->queue->end.name || old->reason != dead->reason) {
             deaths[(*count)++] = *old;
-            continue;
+        } else {
+            deaths[0] = *old;
+            deaths[0].count++;
         }
-        uint32_t times = old->count + 1;
-        deaths[0] = *old;
-        deaths[0].count = times;
     }
     return deaths;
 }
@@ -46,16 +42,10 @@ static bool is_cycle(const AmqpContent *content, const char *queue)
     return false;
 }
 
-static void drop(Broker *broker, const Dead *dead, IpcDrop reason)
-{
-    dead->account->dropped[reason]++;
-    ipc_tell(broker->ipc, &(IpcEvent){ .event = "amqp.drop", .node = broker->host, .object = dead->label,
-                                       .message = dead->content->message->id, .reason = ipc_drop_names[reason] });
-}
-
 static void republish(Broker *broker, const Dead *dead)
 {
-    AmqpTarget to = { .exchange = dead->exchange, .key = dead->key ? dead->key : dead->content->key };
+    const BrokerQueue *from = dead->queue;
+    AmqpTarget to = { from->set.dead_exchange, .key = from->set.dead_key ? from->set.dead_key : dead->content->key };
     AmqpContent *content = amqp_content_new(ipc_message_hold(dead->content->message), to.exchange, to.key);
     content->ttl = -1;                                  /* a dead letter loses its time to live, as in RabbitMQ */
     content->deaths = history(dead->content, dead, &content->death_count);
@@ -65,14 +55,13 @@ static void republish(Broker *broker, const Dead *dead)
         BrokerQueue *queue = queues->pdata[i];
         if (dead->reason != AMQP_REJECTED && is_cycle(content, queue->end.name)) continue;
         if (!reached++) {
-            dead->account->dead_lettered++;
-            ipc_tell(broker->ipc, &(IpcEvent){ .event = "amqp.deadletter", .node = broker->host, .object = dead->label,
-                                               .message = content->message->id,
-                                                   .reason = amqp_death_names[dead->reason] });
+            from->account->dead_lettered++;
+            broker_tell(from, "amqp.deadletter", content, amqp_death_names[dead->reason]);
         }
         (void)broker_queue_put(queue, content, NULL);
     }
-    if (!reached) drop(broker, dead, queues->len ? IPC_DROP_DEAD_LETTER_CYCLE : IPC_DROP_DEAD_LETTER_MISSING);
+    IpcDrop reason = queues->len ? IPC_DROP_DEAD_LETTER_CYCLE : IPC_DROP_DEAD_LETTER_MISSING;
+    if (!reached) broker_count_drop(from, content, reason);
     amqp_content_drop(content);
 }
 

@@ -107,7 +107,7 @@ struct BrokerChannel {
     GPtrArray *consumers;               /* elements: Consumer *, owned */
     uint64_t published;                 /* number of the last publication */
     TAILQ_HEAD(, Confirm) open;
-    GPtrArray *pending;                 /* frames of the current transaction; elements: AmqpFrame *, owned */
+    GQueue pending;                     /* frames of the current transaction; elements: AmqpFrame *, owned */
     IpcTimer ack_timer;
     bool session;                       /* this is a session of AMQP 1.0 */
     uint32_t credit;                    /* AMQP 1.0: number of messages that the sender may still send */
@@ -118,8 +118,7 @@ struct BrokerConnection {
     Broker *broker;
     Connection *stream;                 /* NULL: the host is down */
     bool stalled;                       /* the send buffer is full */
-    SimTime heartbeat, received, sent;
-    IpcTimer watch_timer, beat_timer;
+    AmqpHeartbeat heartbeat;
     GPtrArray *channels;                /* elements: BrokerChannel *, by channel number; NULL: unused number */
 };
 
@@ -127,10 +126,7 @@ struct BrokerConnection {
 typedef struct Dead {
     STAILQ_ENTRY(Dead) next;
     AmqpContent *content;
-    Account *account;
-    const char *queue, *label;          /* name and label of the queue that removed the message */
-    const char *exchange;               /* the dead-letter exchange */
-    const char *key;                    /* new routing key of the message; NULL: the message keeps its routing key */
+    const BrokerQueue *queue;           /* the queue that removed the message */
     AmqpDeathReason reason;
 } Dead;
 
@@ -155,25 +151,26 @@ SimTime broker_now(const Broker *broker);
 /* Sends pending dead letters and confirms.  Every event handler calls this function last. */
 void broker_settle(Broker *broker);
 void broker_tell(const BrokerQueue *queue, const char *event, const AmqpContent *content, const char *reason);
+void broker_count_drop(const BrokerQueue *queue, const AmqpContent *content, IpcDrop reason);
 
 /* amqp.c calls these functions when a host fails or recovers, and at the end of the run. */
 void broker_host_down(Broker *broker, NodeId host);
 void broker_host_up(Broker *broker, NodeId host);
 void broker_count(Broker *broker);             /* counts the remaining messages at the end of the run */
-void broker_free(Broker *broker);
+void broker_free(void *broker);
 
 /* ---- broker_queue.c ---- */
 /* Returns 0 on success, or the AMQP reply code of the error. */
 int broker_queue_declare(Broker *broker, const char *name, const AmqpQueueSettings *settings, BrokerConnection *owner);
 BrokerQueue *broker_queue_find(const Broker *broker, const char *name);
 void broker_queue_delete(BrokerQueue *queue);  /* drops the messages; the queue must have no consumers */
-void broker_queue_free(BrokerQueue *queue);
+void broker_queue_free(void *queue);
 void broker_queue_used(BrokerQueue *queue);    /* restarts the timeout for unused queues (`expires`) */
 /* Returns false if the queue is full and has rejected the message. */
 bool broker_queue_put(BrokerQueue *queue, AmqpContent *content, Confirm *confirm);
 Entry *broker_queue_head(BrokerQueue *queue);  /* next message that has not expired; NULL: none */
-void broker_queue_take(BrokerQueue *queue, Entry *entry);      /* removes a ready message */
-void broker_queue_put_back(BrokerQueue *queue, Entry *entry);  /* returns a message to its old position */
+void broker_queue_take(Entry *entry);          /* removes a ready message from its queue */
+void broker_queue_put_back(Entry *entry);      /* returns a message to its old position */
 void broker_queue_trim(BrokerQueue *queue);    /* removes expired messages and those above the length limit */
 void broker_entry_end(Entry *entry);           /* frees an entry that was already removed from its queue */
 void broker_entry_dies(Entry *entry, AmqpDeathReason reason);  /* dead-letters or drops the message */
@@ -181,12 +178,11 @@ void broker_queue_recover(BrokerQueue *queue, bool crashed);   /* removes messag
 
 /* ---- broker_consumer.c ---- */
 void broker_queue_pump(BrokerQueue *queue);    /* delivers ready messages, then calls broker_queue_trim() */
-Consumer *broker_consumer_new(BrokerChannel *channel, BrokerQueue *queue, const AmqpFrame *wish);
+void broker_consumer_new(BrokerChannel *channel, BrokerQueue *queue, const AmqpFrame *wish);
 void broker_consumer_end(Consumer *consumer);  /* frees the consumer; its deliveries stay unacknowledged */
 void broker_consumer_refresh(Consumer *consumer);           /* adds the consumer to the round robin if it can receive */
 void broker_channel_refresh(BrokerChannel *channel);      /* adds its consumers to the round robin; delivers messages */
-/* Sends `frame` with a message that was removed from its queue.  If `consumer` is NULL, basic.get has fetched the
- * message. */
+/* Removes a message from its queue and sends it in `frame`.  `consumer` is NULL if basic.get requested the message. */
 void broker_channel_hand_out(BrokerChannel *channel, Entry *entry, Consumer *consumer, bool auto_ack, AmqpFrame *frame);
 Unacked *broker_channel_unacked(BrokerChannel *channel, uint64_t tag); /* NULL: no such delivery */
 void broker_channel_accept(BrokerChannel *channel, uint64_t tag);
@@ -217,13 +213,11 @@ BrokerChannel *broker_channel_new(BrokerConnection *connection, unsigned number)
 void broker_channel_free(BrokerChannel *channel);              /* requeues all unacknowledged messages */
 void broker_channel_error(BrokerChannel *channel, int code);   /* closes the channel with this reply code */
 void broker_channel_receive(BrokerChannel *channel, AmqpFrame *frame);         /* takes ownership of the frame */
-void broker_channel_send(BrokerChannel *channel, AmqpFrame *frame);
 
 /* ---- broker_connection.c ---- */
 bool broker_connection_incoming(void *broker, Connection *stream);
 void broker_connection_free(BrokerConnection *connection);
 void broker_connection_send(BrokerConnection *connection, AmqpFrame *frame);
-void broker_connection_notice(BrokerConnection *connection, int code);         /* sends connection.close */
 
 /* ---- broker_session.c: AMQP 1.0 ---- */
 void broker_session_attach(BrokerChannel *channel, AmqpFrame *frame);

@@ -2,22 +2,12 @@
 /* Routes publications to queues, returns messages that no queue receives, and executes transactions. */
 #include "ipc/amqp/broker_private.h"
 
-/* Puts the message into all matching queues.  Returns their number, or 0 if the exchange does not exist. */
-static unsigned route(Broker *broker, AmqpContent *content, Confirm *confirm)
-{
-    AmqpTarget to = { .exchange = content->exchange, .key = content->key };
-    g_autoptr(GPtrArray) queues = amqp_router_route(broker->router, &to, content->message);
-    for (guint i = 0; i < queues->len; i++)
-        if (!broker_queue_put(queues->pdata[i], content, confirm) && confirm) confirm->refused = true;
-    return queues->len;
-}
-
 static void return_to_publisher(BrokerChannel *channel, AmqpFrame *frame)
 {
     AmqpFrame *answer = amqp_frame_new(frame->amqp, FRAME_RETURN, channel->number);
     answer->code = AMQP_NO_ROUTE;
     answer->content = amqp_content_hold(frame->content);
-    broker_channel_send(channel, answer);
+    broker_connection_send(channel->connection, answer);
 }
 
 /* Counts a message that no queue receives.  Notifies the publisher if it has set `mandatory` or, with AMQP 1.0, if it
@@ -26,8 +16,8 @@ static void unroutable(BrokerChannel *channel, AmqpFrame *frame, Confirm *confir
 {
     bool returned = channel->session ? confirm != NULL : frame->flags & FRAME_MANDATORY;
     ipc_tell(frame->amqp->ipc, &(IpcEvent){ .event = returned ? "amqp.return" : "amqp.drop",
-                                            .node = channel->broker->host,
-                                            .object = frame->account->object, .message = frame->content->message->id,
+                                            .node = channel->broker->host, .object = frame->account->object,
+                                            .message = frame->content->message->id,
                                             .reason = ipc_drop_names[IPC_DROP_UNROUTABLE] });
     frame->account->entered++;
     if (returned) frame->account->returned++;
@@ -36,16 +26,19 @@ static void unroutable(BrokerChannel *channel, AmqpFrame *frame, Confirm *confir
     else if (returned) return_to_publisher(channel, frame);
 }
 
-/* Routes a publication.  Takes ownership of the frame. */
+/* Puts a publication into all matching queues.  Takes ownership of the frame. */
 static void publish(BrokerChannel *channel, AmqpFrame *frame)
 {
     Broker *broker = channel->broker;
     AmqpContent *content = frame->content;
     Confirm *confirm = channel->confirms ? broker_confirm_new(channel) : NULL;
-    unsigned count = route(broker, content, confirm);
+    AmqpTarget to = { .exchange = content->exchange, .key = content->key };
+    g_autoptr(GPtrArray) queues = amqp_router_route(broker->router, &to, content->message);
+    for (guint i = 0; i < queues->len; i++)
+        if (!broker_queue_put(queues->pdata[i], content, confirm) && confirm) confirm->refused = true;
     ipc_tell(broker->ipc, &(IpcEvent){ .event = "amqp.route", .node = broker->host, .object = frame->account->object,
-                                       .message = content->message->id, .number = count });
-    if (!count) unroutable(channel, frame, confirm);
+                                       .message = content->message->id, .number = queues->len });
+    if (!queues->len) unroutable(channel, frame, confirm);
     if (confirm) broker_confirm_part(confirm);
     amqp_frame_settled(frame);
     amqp_frame_free(frame);
@@ -61,7 +54,7 @@ void broker_channel_publish(BrokerChannel *channel, AmqpFrame *frame)
         amqp_frame_drop(frame, IPC_DROP_PROTOCOL);
         broker_channel_error(channel, AMQP_NOT_FOUND);
     } else if (channel->transacted) {
-        g_ptr_array_add(channel->pending, frame);
+        g_queue_push_tail(&channel->pending, frame);
     } else {
         publish(channel, frame);
     }
@@ -70,11 +63,10 @@ void broker_channel_publish(BrokerChannel *channel, AmqpFrame *frame)
 /* Executes the publications and acknowledgements of the transaction in order of arrival. */
 void broker_channel_commit(BrokerChannel *channel)
 {
-    g_autoptr(GPtrArray) pending = channel->pending;
-    channel->pending = g_ptr_array_new();
+    GQueue pending = channel->pending;
+    g_queue_init(&channel->pending);
     channel->transacted = false;
-    for (guint i = 0; i < pending->len; i++) {
-        AmqpFrame *frame = pending->pdata[i];
+    for (AmqpFrame *frame; (frame = g_queue_pop_head(&pending));) {
         if (channel->closing) amqp_frame_drop(frame, IPC_DROP_PROTOCOL);
         else if (frame->method == FRAME_PUBLISH) publish(channel, frame);
         else broker_channel_receive(channel, frame);

@@ -20,13 +20,7 @@ static void level_insert(Level *level, Entry *entry)
     level->finger = entry;
 }
 
-static void level_remove(Level *level, Entry *entry)
-{
-    if (level->finger == entry) level->finger = previous_of(entry) ? previous_of(entry) : TAILQ_NEXT(entry, place);
-    TAILQ_REMOVE(&level->entries, entry, place);
-}
-
-static Level *level_of(BrokerQueue *queue, const Entry *entry) { return &queue->levels[entry->level]; }
+static Level *level_of(const Entry *entry) { return &entry->queue->levels[entry->level]; }
 
 /* Returns the first message of the highest priority. */
 static Entry *first_of(const BrokerQueue *queue)
@@ -43,9 +37,12 @@ static void count_in(BrokerQueue *queue, const Entry *entry)
     if (queue->ready > queue->deepest) queue->deepest = queue->ready;
 }
 
-void broker_queue_take(BrokerQueue *queue, Entry *entry)
+void broker_queue_take(Entry *entry)
 {
-    level_remove(level_of(queue, entry), entry);
+    BrokerQueue *queue = entry->queue;
+    Level *level = level_of(entry);
+    if (level->finger == entry) level->finger = previous_of(entry) ? previous_of(entry) : TAILQ_NEXT(entry, place);
+    TAILQ_REMOVE(&level->entries, entry, place);
     queue->ready--;
     queue->bytes -= entry->content->message->size;
 }
@@ -62,21 +59,17 @@ void broker_entry_end(Entry *entry)
 
 static void entry_drop(Entry *entry, IpcDrop reason)
 {
-    entry->queue->account->dropped[reason]++;
-    broker_tell(entry->queue, "amqp.drop", entry->content, ipc_drop_names[reason]);
+    broker_count_drop(entry->queue, entry->content, reason);
     broker_entry_end(entry);
 }
 
 void broker_entry_dies(Entry *entry, AmqpDeathReason reason)
 {
-    static const IpcDrop drops[] = { [AMQP_REJECTED] = IPC_DROP_REJECTED, [AMQP_MAXLEN] = IPC_DROP_MAXLEN };
+    static const IpcDrop drops[] = { [AMQP_REJECTED] = IPC_DROP_REJECTED, [AMQP_EXPIRED] = IPC_DROP_EXPIRED,
+                                     [AMQP_MAXLEN] = IPC_DROP_MAXLEN };
     BrokerQueue *queue = entry->queue;
     if (queue->set.dead_exchange && !queue->deleted) {
         broker_dead_letter(queue, entry->content, reason);
-        broker_entry_end(entry);
-    } else if (reason == AMQP_EXPIRED) {
-        queue->account->expired++;
-        broker_tell(queue, "amqp.drop", entry->content, ipc_drop_names[IPC_DROP_EXPIRED]);
         broker_entry_end(entry);
     } else {
         entry_drop(entry, drops[reason]);
@@ -92,7 +85,7 @@ static void expire_heads(BrokerQueue *queue, bool including_now)
     SimTime now = broker_now(queue->broker);
     for (Entry *e; (e = first_of(queue)) && e->expires >= 0;) {
         if (including_now ? e->expires > now : e->expires >= now) return;
-        broker_queue_take(queue, e);
+        broker_queue_take(e);
         broker_entry_dies(e, AMQP_EXPIRED);
     }
 }
@@ -128,7 +121,7 @@ void broker_queue_trim(BrokerQueue *queue)
     expire_heads(queue, true);
     while (queue->set.overflow == AMQP_DROP_HEAD && queue->ready && over(queue, 0, 0)) {
         Entry *head = first_of(queue);
-        broker_queue_take(queue, head);
+        broker_queue_take(head);
         broker_entry_dies(head, AMQP_MAXLEN);
     }
     watch_head(queue);
@@ -144,17 +137,6 @@ static void due(void *subject)
 
 /* ---- adding messages ---- */
 
-static bool refuse(BrokerQueue *queue, AmqpContent *content)
-{
-    if (queue->set.overflow == AMQP_REJECT_PUBLISH_DLX && queue->set.dead_exchange) {
-        broker_dead_letter(queue, content, AMQP_MAXLEN);
-    } else {
-        queue->account->dropped[IPC_DROP_MAXLEN]++;
-        broker_tell(queue, "amqp.drop", content, ipc_drop_names[IPC_DROP_MAXLEN]);
-    }
-    return false;
-}
-
 static SimTime expiry(const BrokerQueue *queue, const AmqpContent *content)
 {
     SimTime ttl = content->ttl, all = queue->set.message_ttl;
@@ -166,31 +148,37 @@ bool broker_queue_put(BrokerQueue *queue, AmqpContent *content, Confirm *confirm
 {
     const IpcMessage *message = content->message;
     queue->account->entered++;
-    if (queue->set.overflow != AMQP_DROP_HEAD && over(queue, 1, message->size)) return refuse(queue, content);
+    if (queue->set.overflow != AMQP_DROP_HEAD && over(queue, 1, message->size)) {
+        bool dead_letters = queue->set.overflow == AMQP_REJECT_PUBLISH_DLX && queue->set.dead_exchange;
+        if (dead_letters) broker_dead_letter(queue, content, AMQP_MAXLEN);
+        else broker_count_drop(queue, content, IPC_DROP_MAXLEN);
+        return false;
+    }
     Entry *entry = g_slice_new(Entry);
     *entry = (Entry){ .content = amqp_content_hold(content), .queue = queue, .position = queue->next_position++,
                       .level = (uint8_t)MIN(message->priority, queue->set.max_priority),
                       .expires = expiry(queue, content) };
-    if (message->persistent && queue->end.durable) {
+    if (message->persistent && queue->set.durable) {
         if (confirm) confirm->waits++;
         entry->confirm = confirm;
         broker_store_write(queue->broker, entry);
     }
-    TAILQ_INSERT_TAIL(&level_of(queue, entry)->entries, entry, place);
+    TAILQ_INSERT_TAIL(&level_of(entry)->entries, entry, place);
     count_in(queue, entry);
     broker_queue_pump(queue);
     return true;
 }
 
-void broker_queue_put_back(BrokerQueue *queue, Entry *entry)
+void broker_queue_put_back(Entry *entry)
 {
+    BrokerQueue *queue = entry->queue;
     entry->redelivered = true;
     broker_tell(queue, "amqp.requeue", entry->content, NULL);
     if (queue->deleted) {
         entry_drop(entry, IPC_DROP_DELETED);
         return;
     }
-    level_insert(level_of(queue, entry), entry);
+    level_insert(level_of(entry), entry);
     count_in(queue, entry);
 }
 
@@ -231,9 +219,9 @@ static void queue_new(Broker *broker, const char *name, const AmqpQueueSettings 
 {
     BrokerQueue *queue = g_new0(BrokerQueue, 1);
     g_autofree char *label = g_strdup_printf("%s.%s", broker->name, name);
-    *queue = (BrokerQueue){ .end = { name, settings->durable, 0 }, .broker = broker, .set = *settings, .owner = owner,
-                      .label = g_intern_string(label), .account = ipc_account(broker->ipc, "amqp", label),
-                      .levels = g_new0(Level, settings->max_priority + 1), .consumers = g_ptr_array_new() };
+    *queue = (BrokerQueue){ .end = { .name = name }, .broker = broker, .set = *settings, .owner = owner,
+                            .label = g_intern_string(label), .account = ipc_account(broker->ipc, "amqp", label),
+                            .levels = g_new0(Level, settings->max_priority + 1), .consumers = g_ptr_array_new() };
     for (unsigned i = 0; i <= settings->max_priority; i++) TAILQ_INIT(&queue->levels[i].entries);
     TAILQ_INIT(&queue->able);
     g_ptr_array_add(broker->queues, queue);
@@ -269,20 +257,20 @@ void broker_queue_delete(BrokerQueue *queue)
     g_ptr_array_remove(broker->queues, queue);
     g_ptr_array_add(broker->deleted, queue);
     for (Entry *e; (e = first_of(queue));) {
-        broker_queue_take(queue, e);
+        broker_queue_take(e);
         entry_drop(e, IPC_DROP_DELETED);
     }
     ipc_cancel(broker->ipc, &queue->ttl_timer);
     ipc_cancel(broker->ipc, &queue->unused_timer);
 }
 
-void broker_queue_free(BrokerQueue *queue)
+void broker_queue_free(void *data)
 {
-    for (unsigned i = 0; i <= queue->set.max_priority; i++)
-        for (Entry *e; (e = TAILQ_FIRST(&queue->levels[i].entries));) {
-            broker_queue_take(queue, e);
-            broker_entry_end(e);
-        }
+    BrokerQueue *queue = data;
+    for (Entry *e; (e = first_of(queue));) {
+        broker_queue_take(e);
+        broker_entry_end(e);
+    }
     g_ptr_array_unref(queue->consumers);
     g_free(queue->levels);
     g_free(queue);
@@ -299,10 +287,9 @@ void broker_queue_recover(BrokerQueue *queue, bool crashed)
                 e->redelivered = e->redelivered || (crashed && queue->broker->set.flag_all_after_crash);
                 continue;
             }
-            broker_queue_take(queue, e);
-            bool meant_to_last = queue->end.durable && e->content->message->persistent;
+            broker_queue_take(e);
+            bool meant_to_last = queue->set.durable && e->content->message->persistent;
             entry_drop(e, meant_to_last ? IPC_DROP_CRASH : IPC_DROP_NONPERSISTENT_RESTART);
         }
     }
-    queue->ttl_timer = queue->unused_timer = 0;
 }

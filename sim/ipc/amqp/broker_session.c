@@ -9,7 +9,7 @@ void broker_session_grant(BrokerChannel *channel)
     AmqpFrame *frame = amqp_frame_new(channel->broker->amqp, FRAME_LINK_FLOW, channel->number);
     frame->count = GRANT - channel->credit;
     channel->credit = GRANT;
-    broker_channel_send(channel, frame);
+    broker_connection_send(channel->connection, frame);
 }
 
 void broker_session_attach(BrokerChannel *channel, AmqpFrame *frame)
@@ -21,7 +21,7 @@ void broker_session_attach(BrokerChannel *channel, AmqpFrame *frame)
     bool found = queue || (sends && amqp_router_has(broker->router, name));
     AmqpFrame *answer = amqp_frame_answer(frame, FRAME_LINK_ATTACHED);
     answer->code = found ? 0 : AMQP_NOT_FOUND;
-    broker_channel_send(channel, answer);
+    broker_connection_send(channel->connection, answer);
     if (queue) {
         broker_consumer_new(channel, queue, frame);
         /* The new consumer may not receive messages yet.  If a message waits, this call removes the consumer from the
@@ -57,6 +57,6 @@ void broker_session_drain(BrokerQueue *queue)
         frame->flags = FRAME_DRAIN;
         channel->credit = 0;
         channel->drains = false;
-        broker_channel_send(channel, frame);
+        broker_connection_send(channel->connection, frame);
     }
 }
