@@ -9,12 +9,6 @@ enum { FIRST_PORT = 1414 };
 const MqManagerSettings mq_manager_defaults = { .heartbeat = 10 * SIM_S };
 const MqQueueSettings mq_queue_defaults = { .max_depth = 5000 };
 
-void flow_send(Connection *connection, QueuePdu *pdu)
-{
-    static const QueueStoreSettings flow = { .header = 456 };       /* bytes that IBM MQ adds to each message */
-    queue_pdu_send(connection, pdu, &flow);
-}
-
 /* ---- start and stop ---- */
 
 static const Definition *defined_as(const MqManager *manager, const char *name)
@@ -26,7 +20,7 @@ static bool is_triggered(const MqChannel *channel)
 {
     const Definition *defined = defined_as(channel->manager, channel->xmitq->name);
     if (channel->settings.start == MQ_MANUAL) return false;
-    return defined->triggers && (!defined->channel || strcmp(defined->channel, channel->name) == 0);
+    return defined->triggers && (!defined->channel || defined->channel == channel->name);
 }
 
 static void started(void *user)
@@ -52,8 +46,7 @@ static void stopping(void *user)
         channel->state = channel->stopped ? MQ_STOPPED : MQ_INACTIVE;
     }
     while (!LIST_EMPTY(&manager->agents)) agent_end(LIST_FIRST(&manager->agents));
-    listener_close(manager->listener);
-    manager->listener = NULL;
+    g_clear_pointer(&manager->listener, listener_close);
 }
 
 static void wake(void *subject)
@@ -82,27 +75,12 @@ static void noticed(Notice *notice)
 
 /* ---- managers ---- */
 
-static void channel_free(gpointer data)
-{
-    g_free(((MqChannel *)data)->name);
-    g_free(data);
-}
-
-static void definition_free(gpointer data)
-{
-    Definition *defined = data;
-    g_free(defined->name), g_free(defined->base), g_free(defined->target);
-    g_free(defined->xmitq), g_free(defined->channel);
-    g_free(defined);
-}
-
 static void ended(void *user)
 {
     MqManager *manager = user;
     while (!LIST_EMPTY(&manager->agents)) agent_end(LIST_FIRST(&manager->agents));
     g_ptr_array_unref(manager->channels);
     g_hash_table_unref(manager->definitions);
-    g_free(manager->name), g_free(manager->dead_letters), g_free(manager->default_xmitq);
     g_free(manager);
 }
 
@@ -111,24 +89,24 @@ MqManager *mq_manager_new(Ipc *ipc, NodeId host, const char *name, const MqManag
     enum { CLIENT_HEADER = 392 };                       /* bytes that IBM MQ adds to each message of a client */
     if (!settings) settings = &mq_manager_defaults;
     MqManager *manager = g_new0(MqManager, 1);
-    *manager = (MqManager){ .ipc = ipc, .all = queues_of(ipc), .name = g_strdup(name),
-                            .dead_letters = g_strdup(settings->dead_letter_queue),
-                            .default_xmitq = g_strdup(settings->default_xmitq),
+    *manager = (MqManager){ .ipc = ipc, .all = queues_of(ipc), .name = g_intern_string(name),
+                            .dead_letters = g_intern_string(settings->dead_letter_queue),
+                            .default_xmitq = g_intern_string(settings->default_xmitq),
                             .store_latency = settings->store_latency };
     Address at = { host, FIRST_PORT };
     while (queue_store_at(ipc, at)) at.port += 2;
     manager->address = (Address){ host, at.port + 1 };
     QueueStoreSettings store = { .model = "mq", .manager = name, .header = CLIENT_HEADER,
-                                 .heartbeat = settings->heartbeat,
-                                 .overlay = settings->overlay, .keeps_all = settings->keeps_all };
+                                 .heartbeat = settings->heartbeat, .overlay = settings->overlay,
+                                 .keeps_all = settings->keeps_all };
     manager->store = queue_store_new(ipc, at, &store);
     manager->store->user = manager;
     manager->store->resolve = manager_resolve;
     manager->store->started = started;
     manager->store->stopping = stopping;
     manager->store->ended = ended;
-    manager->definitions = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, definition_free);
-    manager->channels = g_ptr_array_new_with_free_func(channel_free);
+    manager->definitions = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free);
+    manager->channels = g_ptr_array_new_with_free_func(g_free);
     if (manager_is_up(manager)) started(manager);
     return manager;
 }
@@ -142,8 +120,7 @@ static Definition *define(MqManager *manager, const char *name)
 {
     Definition *defined = g_new0(Definition, 1);
     g_assert(!defined_as(manager, name));
-    defined->name = g_strdup(name);
-    g_hash_table_insert(manager->definitions, defined->name, defined);
+    g_hash_table_insert(manager->definitions, (gpointer)g_intern_string(name), defined);
     return defined;
 }
 
@@ -155,21 +132,21 @@ Queue *mq_define_local(MqManager *manager, const char *name, const MqQueueSettin
                             .transmission = settings->transmission != 0, .store_latency = manager->store_latency };
     defined->queue = queue_new(manager->store, name, &queue);
     defined->triggers = settings->trigger_first;
-    defined->channel = g_strdup(settings->channel);
+    defined->channel = g_intern_string(settings->channel);
     return defined->queue;
 }
 
 void mq_define_remote(MqManager *manager, const char *name, const char *queue, const char *target, const char *xmitq)
 {
     Definition *defined = define(manager, name);
-    defined->base = g_strdup(queue);
-    defined->target = g_strdup(target);
-    defined->xmitq = g_strdup(xmitq);
+    defined->base = g_intern_string(queue);
+    defined->target = g_intern_string(target);
+    defined->xmitq = g_intern_string(xmitq);
 }
 
 void mq_define_alias(MqManager *manager, const char *name, const char *queue)
 {
-    define(manager, name)->base = g_strdup(queue);
+    define(manager, name)->base = g_intern_string(queue);
 }
 
 /* ---- name resolution ---- */
@@ -199,7 +176,7 @@ static int resolve_local(MqManager *manager, const char *name, Destination *dest
         return 0;
     }
     if (!defined || !defined->target || !defined->base) return -IPC_ENOENT;
-    if (strcmp(defined->target, manager->name) == 0) {
+    if (defined->target == manager->name) {
         const Definition *here = defined_as(manager, defined->base);
         *destination = (Destination){ .queue = here ? here->queue : NULL };
         return destination->queue ? 0 : -IPC_ENOENT;
@@ -215,7 +192,7 @@ int manager_resolve(void *user, const char *name, const char *target, Destinatio
     const Definition *renamed = defined_as(manager, target);
     if (!renamed || !renamed->target || renamed->base)
         return resolve_remote(manager, name, target, NULL, destination);
-    if (strcmp(renamed->target, manager->name) == 0) return resolve_local(manager, name, destination);
+    if (renamed->target == manager->name) return resolve_local(manager, name, destination);
     return resolve_remote(manager, name, renamed->target, renamed->xmitq, destination);
 }
 
@@ -224,7 +201,7 @@ int manager_resolve(void *user, const char *name, const char *target, Destinatio
 static MqChannel *channel_new(MqManager *manager, const char *name, const MqChannelSettings *settings)
 {
     MqChannel *channel = g_new0(MqChannel, 1);
-    *channel = (MqChannel){ .manager = manager, .name = g_strdup(name), .settings = *settings };
+    *channel = (MqChannel){ .manager = manager, .name = g_intern_string(name), .settings = *settings };
     g_ptr_array_add(manager->channels, channel);
     return channel;
 }

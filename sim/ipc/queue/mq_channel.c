@@ -3,10 +3,9 @@
 #include "ipc/queue/mq_private.h"
 
 const MqChannelSettings mq_channel_defaults = {
-    .batch_size = 50, .heartbeat = 300 * SIM_S, .disconnect = 6000 * SIM_S, .short_retries = 10,
-    .short_timer = 60 * SIM_S,
-    .long_retries = 999999999, .long_timer = 1200 * SIM_S, .message_retries = 10, .message_timer = SIM_S,
-    .uses_dead_letters = true,
+    .batch_size = 50, .heartbeat = 300 * SIM_S, .disconnect = 6000 * SIM_S,
+    .short_retries = 10, .short_timer = 60 * SIM_S, .long_retries = 999999999, .long_timer = 1200 * SIM_S,
+    .message_retries = 10, .message_timer = SIM_S, .uses_dead_letters = true,
 };
 
 const char *const mq_state_names[MQ_STATES] = {
@@ -86,7 +85,6 @@ MqChannelStatus mq_channel_status(const MqChannel *channel)
     status.sequence = channel->sequence;
     status.luwid = channel->luwid;
     status.in_doubt = channel->in_doubt;
-    status.in_batch = channel->batch.gets.length;
-    if (channel->agent) agent_count(channel->agent, &status);
+    if (channel->sender) status.in_batch = channel->batch.gets.length;
     return status;
 }

@@ -9,11 +9,9 @@
  * - to the queue manager `target`, if only `target` is set;
  * - to the queue `base` of the queue manager `target`, if both are set. */
 typedef struct {
-    char *name;
     Queue *queue;                               /* the local queue, or NULL */
-    char *base, *target, *xmitq;
+    const char *base, *target, *xmitq, *channel;        /* interned */
     bool triggers;
-    char *channel;
 } Definition;
 
 typedef struct Agent Agent;                     /* the receiving end of one connection */
@@ -22,7 +20,7 @@ struct MqManager {
     Ipc *ipc;
     Queues *all;
     QueueStore *store;
-    char *name, *dead_letters, *default_xmitq;
+    const char *name, *dead_letters, *default_xmitq;    /* interned */
     SimTime store_latency;
     Address address;                            /* listening address for channels */
     Listener *listener;
@@ -34,17 +32,16 @@ struct MqManager {
 struct MqChannel {
     Notice notice;                              /* reports new messages on the transmission queue */
     MqManager *manager;
-    char *name;
+    const char *name;                           /* interned */
     MqChannelSettings settings;
     bool sender;
     Queue *xmitq;
     /* The next members are on stable storage. */
     uint32_t sequence;
     uint64_t luwid;                             /* id of the last committed batch (logical unit of work) */
-    uint64_t luwids;                            /* last id that the sender assigned to a batch */
+    uint64_t sent_luwid;                        /* id of the last batch that the sender asked to commit */
     bool in_doubt, resets, stopped;
-    uint32_t doubt_sequence;
-    uint64_t doubt_luwid;
+    uint32_t doubt_sequence;                    /* number of the last message in the batch `sent_luwid` */
     UnitOfWork batch;                           /* messages not committed yet; on stable storage only if `in_doubt` */
     /* The next members are lost in a crash. */
     MqState state;
@@ -65,7 +62,7 @@ void channel_tell(const MqChannel *channel, const char *event, uint64_t number, 
 int manager_resolve(void *user, const char *name, const char *target, Destination *destination);
 static inline bool manager_is_up(const MqManager *manager) { return manager->store->up; }
 
-void flow_send(Connection *connection, QueuePdu *pdu);
+enum { CHANNEL_HEADER = 456 };                  /* bytes that IBM MQ adds to each message on a channel */
 
 /* ---- sending agent (mq_sender.c) ---- */
 void sender_attempt(MqChannel *channel);
@@ -77,4 +74,3 @@ void sender_resolve(MqChannel *channel, bool commit);
 /* ---- receiving agent (mq_receiver.c) ---- */
 void receiver_listen(MqManager *manager);
 void agent_end(Agent *agent);
-void agent_count(Agent *agent, MqChannelStatus *status);

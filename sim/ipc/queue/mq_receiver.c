@@ -8,8 +8,7 @@ struct Agent {
     MqChannel *channel;         /* NULL: the sender has not named the channel yet */
     Connection *connection;
     UnitOfWork batch;
-    uint32_t batch_count;       /* number of messages in the current batch, including dead letters */
-    QueuePdu *held;             /* message that cannot be delivered yet */
+    QueuePdu *held;             /* message that has arrived, but is not on its queue yet; NULL: none */
     uint32_t tries;
     SimTime heartbeat, last_received;
     IpcTimer retry, silence, beat;
@@ -21,7 +20,7 @@ static IpcTimer later(Agent *agent, SimTime delay, IpcCall call)
 }
 
 static QueuePdu *flow_new(const Agent *agent, QueuePduKind kind) { return queue_pdu_new(agent->manager->all, kind); }
-static void out(Agent *agent, QueuePdu *pdu) { flow_send(agent->connection, pdu); }
+static void out(Agent *agent, QueuePdu *pdu) { queue_pdu_send(agent->connection, pdu, CHANNEL_HEADER); }
 
 /* Returns the message counters of the queue to which the message is addressed. */
 static Account *account_of(const Agent *agent, const QueuePdu *pdu)
@@ -29,54 +28,54 @@ static Account *account_of(const Agent *agent, const QueuePdu *pdu)
     return queue_account(agent->manager->store, pdu->name ? pdu->name : "");
 }
 
-static void forget(Agent *agent)
+static void count_drop(const Agent *agent, const QueuePdu *pdu, IpcDrop reason)
 {
-    QueuePdu *held = g_steal_pointer(&agent->held);
-    if (!held) return;
-    if (held->fast) {                                   /* the sender keeps no copy, so the message is lost */
-        Account *account = account_of(agent, held);
-        account->entered++;
-        account->dropped[IPC_DROP_NONPERSISTENT_CHANNEL]++;
-    }
-    queue_pdu_free(held);
+    Account *account = account_of(agent, pdu);
+    account->entered++;
+    account->dropped[reason]++;
 }
 
 void agent_end(Agent *agent)
 {
     MqManager *manager = agent->manager;
     MqChannel *channel = agent->channel;
-    bool stopped = manager->all->stopped;
+    bool running = !manager->all->stopped;
     LIST_REMOVE(agent, others);
-    ipc_cancel(manager->ipc, &agent->retry), ipc_cancel(manager->ipc, &agent->silence),
-        ipc_cancel(manager->ipc, &agent->beat);
-    if (!stopped) connection_free(agent->connection);
-    if (stopped && agent->held) queue_pdu_free(agent->held);
-    else forget(agent);
+    ipc_cancel(manager->ipc, &agent->retry);
+    ipc_cancel(manager->ipc, &agent->silence);
+    ipc_cancel(manager->ipc, &agent->beat);
+    if (running) connection_free(agent->connection);
+    /* The sender keeps no copy of a message outside of a batch, so such a message is lost. */
+    if (running && agent->held && agent->held->fast) count_drop(agent, agent->held, IPC_DROP_NONPERSISTENT_CHANNEL);
+    if (agent->held) queue_pdu_free(agent->held);
     unit_backout(&agent->batch);
-    if (channel && channel->agent == agent) {
-        if (agent->batch_count && !stopped) channel_tell(channel, "mq.batch.backout", agent->batch_count, NULL);
+    if (channel && running) {
+        if (channel->counts.in_batch) channel_tell(channel, "mq.batch.backout", channel->counts.in_batch, NULL);
+        channel->counts.in_batch = 0;
         channel->agent = NULL;
-        if (!stopped) channel_state(channel, channel->stopped ? MQ_STOPPED : MQ_INACTIVE);
+        channel_state(channel, channel->stopped ? MQ_STOPPED : MQ_INACTIVE);
     }
     g_free(agent);
 }
 
-void agent_count(Agent *agent, MqChannelStatus *status) { status->in_batch = agent->batch_count; }
+/* Sends a refusal or an error, and closes the connection. */
+static void give_up(Agent *agent, QueuePduKind kind, const char *reason)
+{
+    QueuePdu *pdu = flow_new(agent, kind);
+    pdu->reason = reason;
+    out(agent, pdu);
+    agent_end(agent);
+}
 
 /* ---- delivery ---- */
 
 static int put(Agent *agent, const QueuePdu *pdu, const Destination *destination, const char *reason)
 {
-    QueueEntry *entry = entry_new(destination->queue, ipc_message_hold(pdu->message));
-    entry->target = destination->target;
-    entry->manager = destination->manager;
+    QueueEntry *entry = entry_new(destination, ipc_message_hold(pdu->message));
     entry->expires = pdu->expires;
     entry->reason = reason;
     if (reason) entry->meant_for = account_of(agent, pdu);
-    int error = queue_add(destination->queue, entry, pdu->fast ? NULL : &agent->batch);
-    if (error) entry_free(entry);
-    else if (destination->target) queue_tell(destination->queue, "mq.xmit", NULL, destination->manager);
-    return error;
+    return queue_add(entry, pdu->fast ? NULL : &agent->batch);
 }
 
 /* Puts an undeliverable message on the dead-letter queue.  If this fails, a message outside of a batch is dropped.
@@ -91,22 +90,9 @@ static bool dead_letter(Agent *agent, const QueuePdu *pdu, const char *reason)
         queue_tell(queue, "mq.dlq", NULL, reason);
         return true;
     }
-    if (!pdu->fast) return false;
-    Account *account = account_of(agent, pdu);
-    account->entered++;
-    account->dropped[IPC_DROP_DEAD_LETTER_MISSING]++;
-    return true;
+    if (pdu->fast) count_drop(agent, pdu, IPC_DROP_DEAD_LETTER_MISSING);
+    return pdu->fast;
 }
-
-static void give_up(Agent *agent, const char *reason)
-{
-    QueuePdu *pdu = flow_new(agent, QPDU_ERROR);
-    pdu->reason = reason;
-    out(agent, pdu);
-    agent_end(agent);
-}
-
-static void retry_delivery(void *subject);
 
 /* Sends heartbeats while the agent waits to deliver a message again.  The agent reads no data during this time, so the
  * sender would otherwise declare the channel failed. */
@@ -117,56 +103,33 @@ static void beat(void *subject)
     agent->beat = later(agent, MAX(1, agent->heartbeat / 2), beat);
 }
 
-static void hold(Agent *agent, QueuePdu *pdu)
-{
-    if (!agent->held) {
-        agent->tries = 0;
-        connection_pause(agent->connection, true);
-        channel_state(agent->channel, MQ_PAUSED);
-        if (agent->heartbeat) beat(agent);
-    }
-    agent->held = pdu;
-    agent->tries++;
-    agent->retry = later(agent, agent->channel->settings.message_timer, retry_delivery);
-}
-
-static void release(Agent *agent)
-{
-    agent->held = NULL;
-    ipc_cancel(agent->manager->ipc, &agent->beat);
-    channel_state(agent->channel, MQ_RUNNING);
-}
-
-/* Puts a message on its queue, or schedules a retry.  Returns false if it has closed the connection. */
-static bool deliver(Agent *agent, QueuePdu *pdu)
-{
-    Destination destination;
-    uint32_t retries = agent->channel->settings.message_retries;
-    int error = manager_resolve(agent->manager, pdu->name ? pdu->name : "", pdu->manager, &destination);
-    bool unknown = error == -IPC_ENOENT || error == -IPC_EHOSTUNREACH;
-    if (!error) error = put(agent, pdu, &destination, NULL);
-    if (error && !unknown && (agent->held ? agent->tries : 0) < retries) {
-        hold(agent, pdu);
-        return true;
-    }
-    if (error && !dead_letter(agent, pdu, queue_reason(error))) {
-        if (!agent->held) queue_pdu_free(pdu);
-        give_up(agent, queue_reason(error));
-        return false;
-    }
-    if (!pdu->fast) agent->batch_count++;
-    else agent->channel->counts.fast++;
-    bool was_held = agent->held != NULL;
-    if (was_held) release(agent);
-    queue_pdu_free(pdu);
-    if (was_held) connection_pause(agent->connection, false);
-    return true;
-}
-
-static void retry_delivery(void *subject)
+/* Puts the message agent->held on its queue.  If the queue is full, pauses the channel and tries again later. */
+static void deliver(void *subject)
 {
     Agent *agent = subject;
-    (void)deliver(agent, agent->held);
+    MqChannel *channel = agent->channel;
+    const QueuePdu *pdu = agent->held;
+    bool paused = channel->state == MQ_PAUSED;
+    Destination destination;
+    int error = manager_resolve(agent->manager, pdu->name ? pdu->name : "", pdu->manager, &destination);
+    if (!error) error = put(agent, pdu, &destination, NULL);
+    if (error == -IPC_ENOBUFS && agent->tries++ < channel->settings.message_retries) {
+        if (!paused) connection_pause(agent->connection, true);
+        channel_state(channel, MQ_PAUSED);
+        if (!paused && agent->heartbeat) beat(agent);
+        agent->retry = later(agent, channel->settings.message_timer, deliver);
+        return;
+    }
+    if (error && !dead_letter(agent, pdu, queue_reason(error))) {
+        give_up(agent, QPDU_ERROR, queue_reason(error));
+        return;
+    }
+    if (pdu->fast) channel->counts.fast++;
+    else channel->counts.in_batch++;
+    ipc_cancel(agent->manager->ipc, &agent->beat);
+    channel_state(channel, MQ_RUNNING);
+    g_clear_pointer(&agent->held, queue_pdu_free);
+    if (paused) connection_pause(agent->connection, false);
 }
 
 /* ---- the protocol ---- */
@@ -179,19 +142,11 @@ static void silent(void *subject)
     else agent->silence = later(agent, due > now ? due - now : 2 * agent->heartbeat, silent);
 }
 
-static void refuse(Agent *agent, const char *reason)
-{
-    QueuePdu *pdu = flow_new(agent, QPDU_REFUSE);
-    pdu->reason = reason;
-    out(agent, pdu);
-    agent_end(agent);
-}
-
 static void init(Agent *agent, const QueuePdu *pdu)
 {
     MqChannel *channel = mq_channel_find(agent->manager, pdu->name);
     if (!channel || channel->sender || channel->stopped) {
-        refuse(agent, channel && !channel->sender ? "stopped" : "unknown-channel");
+        give_up(agent, QPDU_REFUSE, channel && !channel->sender ? "stopped" : "unknown-channel");
         return;
     }
     if (channel->agent) agent_end(channel->agent);
@@ -203,7 +158,7 @@ static void init(Agent *agent, const QueuePdu *pdu)
     channel_state(channel, MQ_RUNNING);
     QueuePdu *answer = flow_new(agent, QPDU_ACCEPT);
     answer->number = channel->sequence;
-    answer->last_luwid = channel->luwid;
+    answer->luwid = channel->luwid;
     answer->count = channel->settings.batch_size;
     out(agent, answer);
     if (agent->heartbeat) agent->silence = later(agent, 2 * agent->heartbeat, silent);
@@ -212,13 +167,13 @@ static void init(Agent *agent, const QueuePdu *pdu)
 static void commit(Agent *agent, const QueuePdu *pdu)
 {
     MqChannel *channel = agent->channel;
-    g_assert(pdu->number == channel->sequence + agent->batch_count);
+    g_assert(pdu->number == channel->sequence + channel->counts.in_batch);
     channel->sequence = pdu->number;
     channel->luwid = pdu->luwid;
     channel->counts.batches++;
-    channel->counts.messages += agent->batch_count;
-    channel_tell(channel, "mq.batch.commit", agent->batch_count, NULL);
-    agent->batch_count = 0;
+    channel->counts.messages += channel->counts.in_batch;
+    channel_tell(channel, "mq.batch.commit", channel->counts.in_batch, NULL);
+    channel->counts.in_batch = 0;
     unit_commit(&agent->batch);
     QueuePdu *answer = flow_new(agent, QPDU_CONFIRMED);
     answer->luwid = pdu->luwid;
@@ -228,8 +183,10 @@ static void commit(Agent *agent, const QueuePdu *pdu)
 static void data(Agent *agent, QueuePdu *pdu)
 {
     if (pdu->account) pdu->account->delivered++, pdu->account = NULL;
-    g_assert(pdu->fast || pdu->number == agent->channel->sequence + agent->batch_count + 1);
-    (void)deliver(agent, pdu);
+    g_assert(pdu->fast || pdu->number == agent->channel->sequence + agent->channel->counts.in_batch + 1);
+    agent->held = pdu;
+    agent->tries = 0;
+    deliver(agent);
 }
 
 static void received(void *user, Connection *connection, void *content, uint32_t size)

@@ -18,7 +18,7 @@ static QueuePdu *flow_new(const MqChannel *channel, QueuePduKind kind)
 static void out(MqChannel *channel, QueuePdu *pdu)
 {
     channel->sent = now_of(channel);
-    flow_send(channel->connection, pdu);
+    queue_pdu_send(channel->connection, pdu, CHANNEL_HEADER);
 }
 
 /* ---- end of a connection ---- */
@@ -32,12 +32,10 @@ static void retry(void *subject)
 
 void sender_close(MqChannel *channel)
 {
-    Ipc *ipc = channel->manager->ipc;
-    ipc_cancel(ipc, &channel->batch_timer), ipc_cancel(ipc, &channel->beat_timer),
-        ipc_cancel(ipc, &channel->answer_timer);
-    ipc_cancel(ipc, &channel->idle_timer), ipc_cancel(ipc, &channel->retry_timer),
-        ipc_cancel(ipc, &channel->wake_timer);
-    if (channel->connection) connection_free(g_steal_pointer(&channel->connection));
+    IpcTimer *timers[] = { &channel->batch_timer, &channel->beat_timer, &channel->answer_timer, &channel->idle_timer,
+                           &channel->retry_timer, &channel->wake_timer };
+    for (size_t i = 0; i < G_N_ELEMENTS(timers); i++) ipc_cancel(channel->manager->ipc, timers[i]);
+    g_clear_pointer(&channel->connection, connection_free);
     channel->asking = channel->stops = false;
     if (channel->in_doubt) {
         if (channel->state == MQ_RUNNING || channel->state == MQ_STOPPING) {
@@ -110,28 +108,27 @@ static void idle(void *subject)
 
 /* ---- batches ---- */
 
-static void confirm(MqChannel *channel)
+/* Ends the batch: asks the receiver to commit it. */
+static void confirm(void *subject)
 {
+    MqChannel *channel = subject;
     ipc_cancel(channel->manager->ipc, &channel->batch_timer);
     channel->in_doubt = channel->asking = true;
     channel->batch.survives_stop = true;
     channel->doubt_sequence = channel->sequence + channel->batch.gets.length;
-    channel->doubt_luwid = ++channel->luwids;
     QueuePdu *pdu = flow_new(channel, QPDU_CONFIRM);
     pdu->number = channel->doubt_sequence;
-    pdu->luwid = channel->doubt_luwid;
+    pdu->luwid = ++channel->sent_luwid;
     out(channel, pdu);
     expect_answer(channel);
 }
-
-static void batch_over(void *channel) { confirm(channel); }
 
 static void commit(MqChannel *channel)
 {
     uint32_t count = channel->batch.gets.length;
     channel->in_doubt = channel->asking = false;
     channel->sequence = channel->doubt_sequence;
-    channel->luwid = channel->doubt_luwid;
+    channel->luwid = channel->sent_luwid;
     channel->counts.batches++;
     channel->counts.messages += count;
     channel->idle_since = now_of(channel);
@@ -161,7 +158,6 @@ static void data(MqChannel *channel, QueueEntry *entry)
     pdu->fast = !channel->settings.normal && !entry->persistent;
     if (pdu->fast) {
         pdu->account = entry->queue->account;
-        pdu->fate = IPC_DROP_NONPERSISTENT_CHANNEL;
         channel->counts.fast++;
         channel->idle_since = now_of(channel);
         queue_leaves(entry);
@@ -170,27 +166,22 @@ static void data(MqChannel *channel, QueueEntry *entry)
         unit_adopt(&channel->batch, entry);
         pdu->number = channel->sequence + channel->batch.gets.length;
         SimTime interval = channel->settings.batch_interval;
-        if (interval && channel->batch.gets.length == 1) channel->batch_timer = later(channel, interval, batch_over);
+        if (interval && channel->batch.gets.length == 1) channel->batch_timer = later(channel, interval, confirm);
     }
     out(channel, pdu);
 }
 
 void sender_pump(MqChannel *channel)
 {
-    while (channel->state == MQ_RUNNING && !channel->asking) {
-        if (channel->batch.gets.length >= channel->batch_size) {
-            confirm(channel);
-            break;
-        }
-        if (!connection_room(channel->connection)) break;
+    if (channel->state != MQ_RUNNING || channel->asking) return;
+    while (channel->batch.gets.length < channel->batch_size) {
+        if (!connection_room(channel->connection)) return;
         QueueEntry *entry = queue_pick(channel->xmitq, NULL);
-        if (entry) {
-            data(channel, entry);
-            continue;
-        }
-        if (channel->batch.gets.length && !channel->settings.batch_interval) confirm(channel);
-        break;
+        if (!entry) break;
+        data(channel, entry);
     }
+    uint32_t count = channel->batch.gets.length;
+    if (count >= channel->batch_size || (count && !channel->settings.batch_interval)) confirm(channel);
 }
 
 void sender_stop(MqChannel *channel)
@@ -211,7 +202,7 @@ void sender_stop(MqChannel *channel)
  * sender commits the batch, too.  If not, the sender sends the messages of the batch again. */
 static void accepted(MqChannel *channel, const QueuePdu *pdu)
 {
-    if (channel->in_doubt) sender_resolve(channel, pdu->last_luwid == channel->doubt_luwid);
+    if (channel->in_doubt) sender_resolve(channel, pdu->luwid == channel->sent_luwid);
     channel->resets = false;
     if (pdu->number != channel->sequence) {
         give_up_or_retry(channel, "sequence");
@@ -229,7 +220,7 @@ static void accepted(MqChannel *channel, const QueuePdu *pdu)
 
 static void confirmed(MqChannel *channel, const QueuePdu *pdu)
 {
-    g_assert(channel->in_doubt && pdu->luwid == channel->doubt_luwid);
+    g_assert(channel->in_doubt && pdu->luwid == channel->sent_luwid);
     commit(channel);
     if (channel->stops) leave(channel);
     else sender_pump(channel);
@@ -254,20 +245,15 @@ static void connected(void *user, Connection *connection)
     MqChannel *channel = user;
     channel_state(channel, MQ_BINDING);
     QueuePdu *pdu = flow_new(channel, QPDU_INIT);
-    pdu->name = g_intern_string(channel->name);
+    pdu->name = channel->name;
     pdu->number = channel->sequence;
     pdu->reset = channel->resets;
-    pdu->count = channel->settings.batch_size;
     pdu->wait = channel->settings.heartbeat;
     out(channel, pdu);
     expect_answer(channel);
 }
 
-static void failed(void *user, Connection *connection, int error)
-{
-    give_up_or_retry(user, ipc_error_name(error));
-}
-
+static void failed(void *user, Connection *connection, int error) { give_up_or_retry(user, ipc_error_name(error)); }
 static void ended(void *user, Connection *connection) { give_up_or_retry(user, "closed"); }
 static void drained(void *user, Connection *connection) { sender_pump(user); }
 

@@ -18,34 +18,31 @@ static void queue_free(gpointer data)
     queue_clear(queue);
     g_slist_free(queue->notices);
     g_free(queue->levels);
-    g_free(queue->name);
     g_free(queue);
 }
 
 static void store_up(QueueStore *store)
 {
     store->up = true;
+    store->purges = false;
     clients_listen(store);
     if (store->started) store->started(store->user);
 }
 
 static void store_down(QueueStore *store, bool normally)
 {
-    bool keeps = store->settings.keeps_all;
     store->up = false;
-    store->settings.keeps_all = keeps && normally;
+    store->purges = !(normally && store->settings.keeps_all);
     if (store->stopping) store->stopping(store->user);
     sessions_break(store);
     clients_end(store);
     for (UnitOfWork *unit = LIST_FIRST(&store->units), *next; unit; unit = next) {
         next = LIST_NEXT(unit, others);
         if (!unit->survives_stop) unit_backout(unit);
-        else if (!store->settings.keeps_all) unit_purge(unit);
+        else if (store->purges) unit_purge(unit);
     }
-    for (guint i = 0; i < store->queues->len && !store->settings.keeps_all; i++) queue_purge(store->queues->pdata[i]);
-    store->settings.keeps_all = keeps;
-    listener_close(store->listener);
-    store->listener = NULL;
+    for (guint i = 0; i < store->queues->len && store->purges; i++) queue_purge(store->queues->pdata[i]);
+    g_clear_pointer(&store->listener, listener_close);
 }
 
 QueueStore *queue_store_new(Ipc *ipc, Address at, const QueueStoreSettings *settings)
@@ -54,7 +51,7 @@ QueueStore *queue_store_new(Ipc *ipc, Address at, const QueueStoreSettings *sett
     QueueStore *store = g_new0(QueueStore, 1);
     *store = (QueueStore){ .all = all, .at = at, .settings = settings ? *settings : queue_store_defaults };
     if (!store->settings.model) store->settings.model = "queue";
-    store->manager = g_strdup(store->settings.manager);
+    store->settings.manager = g_intern_string(store->settings.manager);
     store->queues = g_ptr_array_new_with_free_func(queue_free);
     g_ptr_array_add(all->stores, store);
     if (ipc_is_up(ipc, at.host)) store_up(store);
@@ -107,7 +104,8 @@ static void host_up(void *state, NodeId host)
 
 Account *queue_account(const QueueStore *store, const char *name)
 {
-    g_autofree char *object = store->manager ? g_strconcat(name, "@", store->manager, NULL) : g_strdup(name);
+    const char *manager = store->settings.manager;
+    g_autofree char *object = g_strconcat(name, manager ? "@" : NULL, manager, NULL);
     return ipc_account(store->all->ipc, store->settings.model, object);
 }
 
@@ -115,10 +113,10 @@ Queue *queue_new(QueueStore *store, const char *name, const QueueSettings *setti
 {
     enum { PRIORITIES = 256 };
     Queue *queue = g_new0(Queue, 1);
-    *queue = (Queue){ .store = store, .name = g_strdup(name), .account = queue_account(store, name),
+    *queue = (Queue){ .store = store, .name = g_intern_string(name), .account = queue_account(store, name),
                       .depth_since = queues_now(store->all) };
     if (settings) queue->settings = *settings;
-    if (queue->settings.by_priority) queue->levels = g_new0(GQueue, PRIORITIES);
+    queue->levels = g_new0(GQueue, queue->settings.by_priority ? PRIORITIES : 1);
     g_ptr_array_add(store->queues, queue);
     return queue;
 }
@@ -132,32 +130,11 @@ Queue *queue_find(const QueueStore *store, const char *name)
     return NULL;
 }
 
-QueueCounts queue_counts(const Queue *queue)
-{
-    SimTime now = queues_now(queue->store->all);
-    double since = (double)(queue->ready + queue->hidden) * (double)(now - queue->depth_since);
-    return (QueueCounts){ queue->ready, queue->hidden, queue->deepest, queue->puts, queue->gets, queue->refused,
-                          queue->backouts,
-                          queue->depth_time + since, queue->wait_time };
-}
-
 int destination_find(QueueStore *store, const char *name, const char *manager, Destination *destination)
 {
     if (store->resolve) return store->resolve(store->user, name, manager, destination);
     *destination = (Destination){ .queue = manager ? NULL : queue_find(store, name) };
     return destination->queue ? 0 : -IPC_ENOENT;
-}
-
-int destination_put(const Destination *destination, IpcMessage *message, UnitOfWork *unit)
-{
-    QueueEntry *entry = entry_new(destination->queue, message);
-    entry->target = destination->target;
-    entry->manager = destination->manager;
-    int error = queue_add(destination->queue, entry, unit);
-    if (error) entry_free(entry);
-    else if (G_UNLIKELY(destination->target != NULL))
-        queue_tell(destination->queue, "mq.xmit", NULL, destination->manager);
-    return error;
 }
 
 const char *queue_reason(int error)
@@ -176,12 +153,6 @@ const char *queue_reason(int error)
 
 /* ---- start and end of the run ---- */
 
-static void count_unit(const UnitOfWork *unit)
-{
-    for (const GList *link = unit->gets.head; link; link = link->next)
-        ((QueueEntry *)link->data)->queue->account->queued++;
-}
-
 static void finish(void *state)
 {
     Queues *all = state;
@@ -189,7 +160,9 @@ static void finish(void *state)
         const QueueStore *store = all->stores->pdata[s];
         for (guint i = 0; i < store->queues->len; i++) queue_count(store->queues->pdata[i]);
         const UnitOfWork *unit;
-        LIST_FOREACH(unit, &store->units, others) count_unit(unit);
+        LIST_FOREACH(unit, &store->units, others)
+            for (const GList *link = unit->gets.head; link; link = link->next)
+                ((QueueEntry *)link->data)->queue->account->queued++;
     }
     const QueuePdu *pdu;
     LIST_FOREACH(pdu, &all->pdus, others)
@@ -197,28 +170,11 @@ static void finish(void *state)
     all->stopped = true;
 }
 
-static void free_entries(GQueue *list)
-{
-    for (GList *link; (link = g_queue_pop_head_link(list));) entry_free(link->data);
-}
-
-/* Frees the messages of all transactions.  Call this function before the owners of the transactions are freed. */
-static void units_free(QueueStore *store)
-{
-    for (UnitOfWork *unit; (unit = LIST_FIRST(&store->units));) {
-        LIST_REMOVE(unit, others);
-        free_entries(&unit->gets);
-        free_entries(&unit->puts);
-        *unit = (UnitOfWork){ 0 };
-    }
-}
-
 static void store_free(gpointer data)
 {
     QueueStore *store = data;
     clients_end(store);
     g_ptr_array_unref(store->queues);
-    g_free(store->manager);
     g_free(store);
 }
 
@@ -227,22 +183,20 @@ static void start(Ipc *ipc, void *state)
     Queues *all = state;
     all->ipc = ipc;
     all->stores = g_ptr_array_new_with_free_func(store_free);
-    all->by_process = g_hash_table_new(NULL, NULL);
-    all->chunks = g_ptr_array_new_with_free_func(g_free);
+    all->by_process = g_hash_table_new_full(NULL, NULL, NULL, g_free);
 }
 
 static void stop(void *state)
 {
     Queues *all = state;
-    for (guint i = 0; i < all->stores->len; i++) units_free(all->stores->pdata[i]);
     for (guint i = 0; i < all->stores->len; i++) {
         QueueStore *store = all->stores->pdata[i];
+        while (!LIST_EMPTY(&store->units)) unit_free(LIST_FIRST(&store->units));
         if (store->ended) store->ended(store->user);
     }
     sessions_free(all);
     g_ptr_array_unref(all->stores);
     g_hash_table_unref(all->by_process);
-    g_ptr_array_unref(all->chunks);
 }
 
 static const Library queue_library = {

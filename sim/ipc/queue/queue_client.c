@@ -22,7 +22,7 @@ struct StoreClient {
 
 static void answer(StoreClient *client, QueuePdu *reply)
 {
-    queue_pdu_send(client->connection, reply, &client->store->settings);
+    queue_pdu_send(client->connection, reply, client->store->settings.header);
 }
 
 static void answer_status(StoreClient *client, int status)
@@ -32,17 +32,18 @@ static void answer_status(StoreClient *client, int status)
     answer(client, reply);
 }
 
+static void opened_free(void *opened)
+{
+    if (opened) notice_leave(&((Opened *)opened)->notice);
+    g_free(opened);
+}
+
 static void client_end(StoreClient *client)
 {
     QueueStore *store = client->store;
     LIST_REMOVE(client, others);
     ipc_cancel(store->all->ipc, &client->later);
     getter_leave(&client->getter);
-    for (guint i = 0; i < client->opened->len; i++) {
-        Opened *opened = client->opened->pdata[i];
-        if (opened) notice_leave(&opened->notice);
-        g_free(opened);
-    }
     g_ptr_array_unref(client->opened);
     if (client->request) queue_pdu_free(client->request);
     unit_backout(&client->unit);
@@ -78,19 +79,11 @@ static void serve_open(StoreClient *client, const QueuePdu *request)
     answer(client, reply);
 }
 
-static void serve_close(StoreClient *client, const QueuePdu *request)
-{
-    Opened *opened = opened_of(client, request);
-    notice_leave(&opened->notice);
-    client->opened->pdata[request->number] = NULL;
-    g_free(opened);
-}
-
 static void serve_put(StoreClient *client, QueuePdu *request)
 {
     UnitOfWork *unit = request->unit ? &client->unit : NULL;
     const Destination *destination = &opened_of(client, request)->destination;
-    answer_status(client, destination_put(destination, g_steal_pointer(&request->message), unit));
+    answer_status(client, queue_add(entry_new(destination, g_steal_pointer(&request->message)), unit));
 }
 
 static void give(Getter *getter, QueueEntry *entry)
@@ -129,15 +122,13 @@ static void serve_get(StoreClient *client, const QueuePdu *request)
     QueueEntry *entry = queue_pick(destination->queue, client->getter.unit);
     if (entry) {
         give(&client->getter, entry);
-        return;
-    }
-    if (request->wait == 0) {
+    } else if (request->wait == 0) {
         answer_status(client, -IPC_EAGAIN);
-        return;
+    } else {
+        getter_join(destination->queue, &client->getter);
+        if (request->wait > 0)
+            client->later = ipc_after(client->store->all->ipc, client->store->at.host, request->wait, limit, client);
     }
-    getter_join(destination->queue, &client->getter);
-    if (request->wait > 0)
-        client->later = ipc_after(client->store->all->ipc, client->store->at.host, request->wait, limit, client);
 }
 
 static void notify(Notice *notice)
@@ -165,7 +156,7 @@ static void serve(StoreClient *client, QueuePdu *request)
 {
     switch (request->kind) {
     case QPDU_OPEN: serve_open(client, request); break;
-    case QPDU_CLOSE: serve_close(client, request); break;
+    case QPDU_CLOSE: g_clear_pointer(&client->opened->pdata[request->number], opened_free); break;
     case QPDU_PUT: serve_put(client, request); break;
     case QPDU_GET: serve_get(client, request); break;
     case QPDU_NOTIFY: serve_notify(client, request); break;
@@ -209,7 +200,8 @@ static bool incoming(void *user, Connection *connection)
     static const ConnectionUser calls = { .received = received, .ended = ended, .label = queue_pdu_label };
     QueueStore *store = user;
     StoreClient *client = g_new0(StoreClient, 1);
-    *client = (StoreClient){ .store = store, .connection = connection, .opened = g_ptr_array_new() };
+    *client = (StoreClient){ .store = store, .connection = connection };
+    client->opened = g_ptr_array_new_with_free_func(opened_free);
     LIST_INSERT_HEAD(&store->clients, client, others);
     connection_use(connection, &calls, client);
     return true;

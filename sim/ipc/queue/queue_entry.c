@@ -2,23 +2,13 @@
 /* Stores messages in queues, removes expired messages, and passes messages to waiting processes. */
 #include "ipc/queue/queue_private.h"
 
-enum { CHUNK = 256, LEVELS = 256 };
-
-QueueEntry *entry_new(Queue *queue, IpcMessage *message)
+QueueEntry *entry_new(const Destination *destination, IpcMessage *message)
 {
-    Queues *all = queue->store->all;
-    if (G_UNLIKELY(!all->unused_entries.head)) {
-        QueueEntry *chunk = g_new0(QueueEntry, CHUNK);
-        g_ptr_array_add(all->chunks, chunk);
-        for (unsigned i = 0; i < CHUNK; i++) {
-            chunk[i].link.data = &chunk[i];
-            g_queue_push_tail_link(&all->unused_entries, &chunk[i].link);
-        }
-    }
-    QueueEntry *entry = g_queue_pop_head_link(&all->unused_entries)->data;
-    SimTime now = queues_now(all);
+    Queue *queue = destination->queue;
+    QueueEntry *entry = g_slice_new(QueueEntry);
+    SimTime now = queues_now(queue->store->all);
     *entry = (QueueEntry){ .link.data = entry, .queue = queue, .message = message, .since = now,
-                           .order = ++queue->last_order,
+                           .order = ++queue->last_order, .target = destination->target, .manager = destination->manager,
                            .persistent = message->persistent || queue->settings.persistent,
                            .expires = message->ttl < 0 ? -1 : now + message->ttl };
     return entry;
@@ -26,9 +16,8 @@ QueueEntry *entry_new(Queue *queue, IpcMessage *message)
 
 void entry_free(QueueEntry *entry)
 {
-    Queues *all = entry->queue->store->all;
     ipc_message_drop(entry->message);
-    g_queue_push_head_link(&all->unused_entries, &entry->link);
+    g_slice_free(QueueEntry, entry);
 }
 
 void queue_tell(const Queue *queue, const char *event, const QueueEntry *entry, const char *reason)
@@ -40,50 +29,54 @@ void queue_tell(const Queue *queue, const char *event, const QueueEntry *entry, 
     ipc_tell(queue->store->all->ipc, &told);
 }
 
-/* ---- visible messages ---- */
+/* ---- length of the queue ---- */
 
-static inline GQueue *level_of(Queue *queue, const QueueEntry *entry)
+/* Returns the length of the queue, multiplied by the time since the last update_depth(). */
+static double recent_depth_time(const Queue *queue)
 {
-    return queue->levels ? &queue->levels[entry->message->priority] : &queue->only;
+    return (double)(queue->ready + queue->hidden) * (double)(queues_now(queue->store->all) - queue->depth_since);
 }
 
-/* Returns the nonempty list with the highest priority. */
-static GQueue *top_level(Queue *queue)
+/* Updates the statistics of the queue length.  Call it before the number of messages in the queue changes. */
+static void update_depth(Queue *queue)
 {
-    if (!queue->levels) return &queue->only;
-    for (int word = 3; word >= 0; word--)
-        if (queue->used[word]) return &queue->levels[word * 64 + 63 - __builtin_clzll(queue->used[word])];
-    return &queue->levels[0];
+    queue->counts.depth_time += recent_depth_time(queue);
+    queue->depth_since = queues_now(queue->store->all);
 }
 
-static void mark(Queue *queue, const QueueEntry *entry, const GQueue *level)
+void queue_unhide(const QueueEntry *entry)
 {
-    uint8_t priority = entry->message->priority;
-    uint64_t bit = 1ULL << (priority & 63);
-    if (!queue->levels) return;
-    if (level->head) queue->used[priority >> 6] |= bit;
-    else queue->used[priority >> 6] &= ~bit;
+    update_depth(entry->queue);
+    entry->queue->hidden--;
 }
 
-void queue_depth_note(Queue *queue)
+QueueCounts queue_counts(const Queue *queue)
 {
-    SimTime now = queues_now(queue->store->all);
-    if (now == queue->depth_since) return;
-    queue->depth_time += (double)(queue->ready + queue->hidden) * (double)(now - queue->depth_since);
-    queue->depth_since = now;
+    QueueCounts counts = queue->counts;
+    counts.depth = queue->ready;
+    counts.uncommitted = queue->hidden;
+    counts.depth_time += recent_depth_time(queue);
+    return counts;
+}
+
+/* ---- readable messages ---- */
+
+static unsigned level_of(const QueueEntry *entry)
+{
+    return entry->queue->settings.by_priority ? entry->message->priority : 0;
 }
 
 static void unlist(Queue *queue, QueueEntry *entry)
 {
-    GQueue *level = level_of(queue, entry);
-    g_queue_unlink(level, &entry->link);
-    mark(queue, entry, level);
+    g_queue_unlink(&queue->levels[level_of(entry)], &entry->link);
     queue->ready--;
+    if (!queue->ready) queue->top = 0;
+    while (queue->top && !queue->levels[queue->top].head) queue->top--;
 }
 
 static void expire(Queue *queue, QueueEntry *entry)
 {
-    queue_depth_note(queue);
+    update_depth(queue);
     unlist(queue, entry);
     queue->account->expired++;
     queue_tell(queue, "q.expire", entry, "expired");
@@ -98,8 +91,8 @@ static bool is_expired(const Queue *queue, const QueueEntry *entry)
 static QueueEntry *first_unexpired(Queue *queue)
 {
     for (;;) {
-        QueueEntry *entry = g_queue_peek_head(top_level(queue));
-        if (!entry || G_LIKELY(entry->expires < 0) || !is_expired(queue, entry)) return entry;
+        QueueEntry *entry = g_queue_peek_head(&queue->levels[queue->top]);
+        if (!entry || !is_expired(queue, entry)) return entry;
         expire(queue, entry);
     }
 }
@@ -108,7 +101,7 @@ static QueueEntry *first_unexpired(Queue *queue)
  * message is old, so the search for its position starts at the front. */
 static void list(Queue *queue, QueueEntry *entry, bool back)
 {
-    GQueue *level = level_of(queue, entry);
+    GQueue *level = &queue->levels[level_of(entry)];
     GList *at = back ? level->head : level->tail;
     if (back) {
         while (at && ((QueueEntry *)at->data)->order < entry->order) at = at->next;
@@ -117,18 +110,8 @@ static void list(Queue *queue, QueueEntry *entry, bool back)
         while (at && ((QueueEntry *)at->data)->order > entry->order) at = at->prev;
         g_queue_insert_after_link(level, at, &entry->link);
     }
-    mark(queue, entry, level);
+    queue->top = MAX(queue->top, level_of(entry));
     queue->ready++;
-}
-
-static void serve(Queue *queue)
-{
-    while (queue->getters.head && first_unexpired(queue)) {
-        Getter *getter = queue->getters.head->data;
-        UnitOfWork *unit = getter->unit;
-        getter_leave(getter);
-        getter->give(getter, queue_pick(queue, unit));
-    }
 }
 
 /* Makes a message readable.  Notifies the subscribers, unless the store is stopping. */
@@ -137,23 +120,23 @@ static void show(Queue *queue, QueueEntry *entry, bool back)
     list(queue, entry, back);
     if (queue->store->up)
         for (GSList *item = queue->notices; item; item = item->next) ((Notice *)item->data)->call(item->data);
-    if (queue->getters.head) serve(queue);
+    while (queue->getters.head && first_unexpired(queue)) {
+        Getter *getter = queue->getters.head->data;
+        getter_leave(getter);
+        getter->give(getter, queue_pick(queue, getter->unit));
+    }
 }
 
 /* ---- put and get ---- */
 
-typedef void (*EntryCall)(Queue *queue, QueueEntry *entry);
-
 /* Calls `call` for each readable message; `call` may remove this message. */
-static void each(Queue *queue, EntryCall call)
+static void each(Queue *queue, void (*call)(Queue *queue, QueueEntry *entry))
 {
-    for (int level = 0; level < (queue->levels ? LEVELS : 1); level++) {
-        GList *link = queue->levels ? queue->levels[level].head : queue->only.head;
-        for (GList *next; link; link = next) {
+    for (unsigned level = 0; level <= queue->top; level++)
+        for (GList *link = queue->levels[level].head, *next; link; link = next) {
             next = link->next;
             call(queue, link->data);
         }
-    }
 }
 
 static void expire_if_due(Queue *queue, QueueEntry *entry)
@@ -175,28 +158,32 @@ void queue_enter(QueueEntry *entry)
     if (G_UNLIKELY(entry->meant_for != NULL)) entry->meant_for->entered++, entry->meant_for->dead_lettered++;
     queue->account->published++;
     queue->account->entered++;
-    queue->puts++;
+    queue->counts.puts++;
     queue_tell(queue, "q.put", entry, NULL);
     show(queue, entry, false);
 }
 
-int queue_add(Queue *queue, QueueEntry *entry, UnitOfWork *unit)
+int queue_add(QueueEntry *entry, UnitOfWork *unit)
 {
+    Queue *queue = entry->queue;
+    const char *remote_manager = entry->manager;
     if (G_UNLIKELY(!queue_has_room(queue))) {
-        queue->refused++;
+        queue->counts.refused++;
         queue_tell(queue, "q.full", entry, NULL);
+        entry_free(entry);
         return -IPC_ENOBUFS;
     }
-    queue_depth_note(queue);
+    update_depth(queue);
     queue->expires |= entry->expires >= 0;
-    queue->deepest = MAX(queue->deepest, queue->ready + queue->hidden + 1);
+    queue->counts.deepest = MAX(queue->counts.deepest, queue->ready + queue->hidden + 1);
     if (unit) {
         unit_begin(unit, queue->store);
         g_queue_push_tail_link(&unit->puts, &entry->link);
         queue->hidden++;
-        return 0;
+    } else {
+        queue_enter(entry);
     }
-    queue_enter(entry);
+    if (remote_manager) queue_tell(queue, "mq.xmit", NULL, remote_manager);
     return 0;
 }
 
@@ -213,10 +200,9 @@ QueueEntry *queue_pick(Queue *queue, UnitOfWork *unit)
 void queue_return(QueueEntry *entry, bool counts)
 {
     Queue *queue = entry->queue;
-    queue_depth_note(queue);
-    queue->hidden--;
-    if (counts) entry->backouts++, queue->backouts++;
-    if (!queue->store->up && !entry->persistent && !queue->store->settings.keeps_all) {
+    queue_unhide(entry);
+    if (counts) entry->backouts++, queue->counts.backouts++;
+    if (queue->store->purges && !entry->persistent) {
         queue->account->dropped[IPC_DROP_NONPERSISTENT_RESTART]++;
         entry_free(entry);
         return;
@@ -227,10 +213,9 @@ void queue_return(QueueEntry *entry, bool counts)
 void queue_leaves(QueueEntry *entry)
 {
     Queue *queue = entry->queue;
-    queue_depth_note(queue);
-    queue->hidden--;
-    queue->gets++;
-    queue->wait_time += (double)(queues_now(queue->store->all) - entry->since);
+    queue_unhide(entry);
+    queue->counts.gets++;
+    queue->counts.wait_time += (double)(queues_now(queue->store->all) - entry->since);
     queue_tell(queue, "q.get", entry, NULL);
     entry->message = NULL;
     entry_free(entry);
@@ -286,7 +271,7 @@ static void drop_transient(Queue *queue, QueueEntry *entry)
 
 void queue_purge(Queue *queue)
 {
-    queue_depth_note(queue);
+    update_depth(queue);
     each(queue, drop_transient);
 }
 
@@ -296,11 +281,7 @@ static void count(Queue *queue, QueueEntry *entry)
     else queue->account->queued++;
 }
 
-void queue_count(Queue *queue)
-{
-    queue_depth_note(queue);
-    each(queue, count);
-}
+void queue_count(Queue *queue) { each(queue, count); }
 
 static void free_visible(Queue *queue, QueueEntry *entry)
 {

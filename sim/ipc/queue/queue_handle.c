@@ -21,7 +21,7 @@ void handle_notify(QueueHandle *handle)
     handle->notifications++;
     if (!handle->notify_timer)
         handle->notify_timer = ipc_after(session_ipc(handle->session), process_host(handle->session->process), 0,
-                                    call_handler, handle);
+                                         call_handler, handle);
 }
 
 static void noticed(Notice *notice)
@@ -37,6 +37,7 @@ void handle_return(QueueHandle *handle)
 
 void handle_free(QueueHandle *handle)
 {
+    LIST_REMOVE(handle, others);
     ipc_cancel(session_ipc(handle->session), &handle->notify_timer);
     getter_leave(&handle->getter);
     notice_leave(&handle->notice);
@@ -73,11 +74,11 @@ int queue_open(Process *self, QueueStore *store, const char *name, const char *m
         error = destination_find(store, name, manager, &opened.destination);
     }
     if (error) {
-        if (session->error && !session->handles) session_drop(session);
+        session_drop_if_dead(session);
         return error;
     }
-    opened.next = session->handles;
-    *out = session->handles = g_memdup2(&opened, sizeof opened);
+    QueueHandle *handle = *out = g_memdup2(&opened, sizeof opened);
+    LIST_INSERT_HEAD(&session->handles, handle, others);
     return 0;
 }
 
@@ -103,18 +104,16 @@ static int put_remote(QueueHandle *handle, IpcMessage *message, bool unit)
 int queue_put(QueueHandle *handle, IpcMessage *message, int flags)
 {
     QueueSession *session = handle->session;
+    bool unit = flags & QUEUE_UNIT;
     int error = session->error;
-    if (G_LIKELY(!error)) {
-        if (session->connection) return put_remote(handle, message, flags & QUEUE_UNIT);
-        SimTime latency = flags & QUEUE_UNIT ? 0 : destination_latency(&handle->destination, message);
-        if (G_UNLIKELY(latency != 0) && queue_has_room(handle->destination.queue)) {
-            handle->storing = message;
-            error = disk_wait(session, latency);
-            handle->storing = NULL;
-        }
-        if (G_LIKELY(!error))
-            return destination_put(&handle->destination, message, flags & QUEUE_UNIT ? &session->unit : NULL);
+    if (session->connection) return put_remote(handle, message, unit);
+    SimTime latency = error || unit ? 0 : destination_latency(&handle->destination, message);
+    if (latency && queue_has_room(handle->destination.queue)) {
+        handle->storing = message;
+        error = disk_wait(session, latency);
+        handle->storing = NULL;
     }
+    if (!error) return queue_add(entry_new(&handle->destination, message), unit ? &session->unit : NULL);
     ipc_message_drop(message);
     return error;
 }
@@ -217,11 +216,12 @@ static int unit_end(QueueSession *session, bool commits)
  * stores back it out. */
 static int units_end(Process *self, bool commits)
 {
-    QueueSession *own = g_hash_table_lookup(queues_of(process_ipc(self))->by_process, self);
+    QueueSession *session;
+    const OwnSessions *sessions = sessions_of(self);
     int first = 0;
-    for (const QueueSession *session = own; session; session = session->next_own)
+    LIST_FOREACH(session, sessions, own)
         if (session->error && session->in_unit) commits = false;
-    for (QueueSession *session = own; session; session = session->next_own) {
+    LIST_FOREACH(session, sessions, own) {
         int error = unit_end(session, commits);
         if (!first) first = error;
     }
@@ -233,8 +233,8 @@ int queue_backout(Process *self) { return units_end(self, false); }
 
 bool queue_in_unit(Process *self)
 {
-    QueueSession *session = g_hash_table_lookup(queues_of(process_ipc(self))->by_process, self);
-    for (; session; session = session->next_own)
+    const QueueSession *session;
+    LIST_FOREACH(session, sessions_of(self), own)
         if (session->in_unit || session->unit.store) return true;
     return false;
 }
@@ -242,11 +242,8 @@ bool queue_in_unit(Process *self)
 void queue_close(QueueHandle *handle)
 {
     QueueSession *session = handle->session;
-    QueueHandle **at = &session->handles;
-    while (*at != handle) at = &(*at)->next;
-    *at = handle->next;
-    if (session->connection && !session->error)
-        queue_pdu_send(session->connection, request_new(handle, QPDU_CLOSE), &session->store->settings);
+    if (session->connection)
+        queue_pdu_send(session->connection, request_new(handle, QPDU_CLOSE), session->store->settings.header);
     handle_free(handle);
-    if (session->error && !session->handles) session_drop(session);
+    session_drop_if_dead(session);
 }

@@ -5,7 +5,7 @@
 QueuePdu *queue_pdu_new(Queues *all, QueuePduKind kind)
 {
     QueuePdu *pdu = g_slice_new(QueuePdu);
-    *pdu = (QueuePdu){ .all = all, .kind = (uint8_t)kind, .expires = -1, .fate = IPC_DROP_PEER_GONE };
+    *pdu = (QueuePdu){ .all = all, .kind = (uint8_t)kind, .expires = -1 };
     LIST_INSERT_HEAD(&all->pdus, pdu, others);
     return pdu;
 }
@@ -23,9 +23,10 @@ static void lost(void *content)
 {
     QueuePdu *pdu = content;
     if (pdu->account && !pdu->all->stopped) {
-        pdu->account->dropped[pdu->fate]++;
+        IpcDrop reason = pdu->fast ? IPC_DROP_NONPERSISTENT_CHANNEL : IPC_DROP_PEER_GONE;
+        pdu->account->dropped[reason]++;
         ipc_tell(pdu->all->ipc, &(IpcEvent){ .event = "q.drop", .object = pdu->account->object,
-                                             .message = pdu->message->id, .reason = ipc_drop_names[pdu->fate] });
+                                             .message = pdu->message->id, .reason = ipc_drop_names[reason] });
     }
     queue_pdu_free(pdu);
 }
@@ -43,10 +44,10 @@ void queue_pdu_label(const void *content, GString *words)
     if (pdu->message && pdu->backouts) g_string_append(words, " again");
 }
 
-void queue_pdu_send(Connection *connection, QueuePdu *pdu, const QueueStoreSettings *settings)
+void queue_pdu_send(Connection *connection, QueuePdu *pdu, uint32_t header_size)
 {
     enum { BARE = 32 };
-    connection_send(connection, pdu, lost, pdu->message ? pdu->message->size + settings->header : BARE);
+    connection_send(connection, pdu, lost, pdu->message ? pdu->message->size + header_size : BARE);
 }
 
 StreamOptions queue_stream_options(const QueueStoreSettings *settings)

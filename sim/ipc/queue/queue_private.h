@@ -51,19 +51,18 @@ struct Notice { void (*call)(Notice *notice); Queue *queue; };
 
 struct Queue {
     QueueStore *store;
-    char *name;
+    const char *name;           /* interned */
     QueueSettings settings;
     Account *account;
-    GQueue only;                /* list of all messages if `levels` is NULL */
-    GQueue *levels;             /* array with one list of messages per priority; NULL: the priority has no effect */
-    uint64_t used[4];           /* one bit per priority: 1 if there are messages with this priority */
-    uint32_t ready, hidden, deepest;
+    GQueue *levels;             /* one list of readable messages per priority; only one list without `by_priority` */
+    unsigned top;               /* all lists with a higher index are empty */
+    uint32_t ready;             /* number of readable messages */
+    uint32_t hidden;            /* number of messages that wait for a commit or a backout */
     uint64_t last_order;
     bool expires;               /* some messages may have a time to live */
     GQueue getters;             /* elements: Getter, longest waiting first */
     GSList *notices;            /* elements: Notice * */
-    uint64_t puts, gets, refused, backouts;
-    double depth_time, wait_time;
+    QueueCounts counts;
     SimTime depth_since;
 };
 
@@ -78,8 +77,8 @@ struct QueueStore {
     Queues *all;
     Address at;
     QueueStoreSettings settings;
-    char *manager;
     bool stopped, up;
+    bool purges;                /* the store is down, and its nonpersistent messages are lost */
     GPtrArray *queues;          /* elements: Queue *, owned */
     LIST_HEAD(, UnitOfWork) units;
     LIST_HEAD(, StoreClient) clients;
@@ -108,7 +107,7 @@ struct QueuePdu {
     const char *name;           /* name of a queue; interned */
     const char *manager;        /* name of its queue manager; interned */
     const char *reason;
-    uint64_t luwid, last_luwid;
+    uint64_t luwid;             /* id of a batch */
     SimTime wait;               /* QPDU_GET: maximum waiting time (-1: no limit); QPDU_INIT: heartbeat interval */
     SimTime expires;
     uint32_t number;            /* handle number or sequence number */
@@ -116,7 +115,6 @@ struct QueuePdu {
     uint32_t backouts;
     int32_t status;
     uint8_t kind;               /* a value of QueuePduKind */
-    uint8_t fate;               /* if the connection fails: reason for which the message is lost (a value of IpcDrop) */
     bool unit, fast, reset;
 };
 
@@ -124,10 +122,8 @@ struct Queues {
     Ipc *ipc;
     GPtrArray *stores;          /* elements: QueueStore *, owned */
     LIST_HEAD(, QueueSession) sessions;
-    GHashTable *by_process;     /* Process * → its first QueueSession * */
+    GHashTable *by_process;     /* Process * → OwnSessions *, owned */
     LIST_HEAD(, QueuePdu) pdus;
-    GQueue unused_entries;
-    GPtrArray *chunks;
     bool stopped;
 };
 
@@ -135,17 +131,16 @@ Queues *queues_of(Ipc *ipc);
 static inline SimTime queues_now(const Queues *all) { return ipc_now(all->ipc); }
 
 /* ---- stored messages (queue_entry.c) ---- */
-QueueEntry *entry_new(Queue *queue, IpcMessage *message);            /* takes over one reference to the message */
+QueueEntry *entry_new(const Destination *destination, IpcMessage *message);  /* takes over one reference to `message` */
 void entry_free(QueueEntry *entry);
 void queue_tell(const Queue *queue, const char *event, const QueueEntry *entry, const char *reason);
 
 bool queue_has_room(Queue *queue);              /* may remove expired messages to make room */
-/* Puts a message: immediately if `unit` is NULL, otherwise when the transaction is committed.  If the queue is full,
- * returns -IPC_ENOBUFS, and the caller keeps the entry. */
-int queue_add(Queue *queue, QueueEntry *entry, UnitOfWork *unit);
+/* Puts a message on its queue: immediately if `unit` is NULL, otherwise when the transaction is committed.  If the
+ * queue is full, frees the entry and returns -IPC_ENOBUFS. */
+int queue_add(QueueEntry *entry, UnitOfWork *unit);
 void queue_enter(QueueEntry *entry);            /* makes a message readable for all processes */
-/* Updates the statistics of the queue length.  Call it before the number of messages in the queue changes. */
-void queue_depth_note(Queue *queue);
+void queue_unhide(const QueueEntry *entry);     /* subtracts the message from entry->queue->hidden */
 /* Takes the first message and adds it to `unit`.  If `unit` is NULL, the caller must pass the entry to queue_done(),
  * queue_leaves(), queue_return() or unit_adopt().  Returns NULL if the queue is empty. */
 QueueEntry *queue_pick(Queue *queue, UnitOfWork *unit);
@@ -172,20 +167,19 @@ void unit_adopt(UnitOfWork *unit, QueueEntry *entry);         /* adds a message 
 void unit_commit(UnitOfWork *unit);
 void unit_backout(UnitOfWork *unit);
 void unit_purge(UnitOfWork *unit);                            /* drops the nonpersistent messages in unit->gets */
+void unit_free(UnitOfWork *unit);                             /* frees its messages without counting them */
 
 /* ---- connections (queue_pdu.c) ---- */
 QueuePdu *queue_pdu_new(Queues *all, QueuePduKind kind);
 void queue_pdu_free(QueuePdu *pdu);                             /* also releases its message */
 void queue_pdu_label(const void *pdu, GString *words);          /* appends text such as "put orders #3" */
-void queue_pdu_send(Connection *connection, QueuePdu *pdu, const QueueStoreSettings *settings);
+void queue_pdu_send(Connection *connection, QueuePdu *pdu, uint32_t header_size);
 StreamOptions queue_stream_options(const QueueStoreSettings *settings);
 
 /* ---- stores (queue.c) and remote clients (queue_client.c) ---- */
 /* Returns the message counters for the queue `name`, even if there is no such queue. */
 Account *queue_account(const QueueStore *store, const char *name);
 int destination_find(QueueStore *store, const char *name, const char *manager, Destination *destination);
-/* Puts a message on a queue.  Takes over one reference to the message. */
-int destination_put(const Destination *destination, IpcMessage *message, UnitOfWork *unit);
 void clients_listen(QueueStore *store);
 void clients_end(QueueStore *store);
 

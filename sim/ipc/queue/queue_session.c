@@ -3,39 +3,29 @@
  * connection. */
 #include "ipc/queue/queue_session.h"
 
-static void session_free(QueueSession *session)
+OwnSessions *sessions_of(Process *process)
 {
-    Queues *all = session->store->all;
-    process_disowns(&session->resource);
-    LIST_REMOVE(session, others);
-    QueueSession *first = g_hash_table_lookup(all->by_process, session->process);
-    if (first == session) {
-        if (session->next_own) g_hash_table_insert(all->by_process, session->process, session->next_own);
-        else g_hash_table_remove(all->by_process, session->process);
-    } else {
-        while (first->next_own != session) first = first->next_own;
-        first->next_own = session->next_own;
-    }
-    while (session->handles) {
-        QueueHandle *handle = session->handles;
-        session->handles = handle->next;
-        handle_free(handle);
-    }
-    if (session->reply) queue_pdu_free(session->reply);
-    g_free(session);
+    GHashTable *by_process = queues_of(process_ipc(process))->by_process;
+    OwnSessions *sessions = g_hash_table_lookup(by_process, process);
+    if (!sessions) g_hash_table_insert(by_process, process, sessions = g_new0(OwnSessions, 1));
+    return sessions;
 }
 
-/* Counts a message as lost if it is in a reply that the process has not read. */
-static void reply_lose(QueueSession *session)
+static void session_free(QueueSession *session)
 {
-    QueuePdu *reply = session->reply;
-    if (reply && reply->account) reply->account->dropped[IPC_DROP_CRASH]++, reply->account = NULL;
+    process_disowns(&session->resource);
+    LIST_REMOVE(session, others);
+    LIST_REMOVE(session, own);
+    while (!LIST_EMPTY(&session->handles)) handle_free(LIST_FIRST(&session->handles));
+    if (session->reply) queue_pdu_free(session->reply);
+    g_free(session);
 }
 
 static void session_end(Resource *resource, ProcessEnd why)
 {
     QueueSession *session = (QueueSession *)resource;
-    reply_lose(session);
+    Account *unread = session->reply ? session->reply->account : NULL;
+    if (unread) unread->dropped[IPC_DROP_CRASH]++;      /* the reply had the only copy of a message */
     unit_backout(&session->unit);
     if (session->connection) connection_free(session->connection);
     session_free(session);
@@ -44,7 +34,8 @@ static void session_end(Resource *resource, ProcessEnd why)
 void sessions_free(Queues *all)
 {
     for (QueueSession *session; (session = LIST_FIRST(&all->sessions));) {
-        for (QueueHandle *handle = session->handles; handle; handle = handle->next) handle->handed = NULL;
+        QueueHandle *handle;
+        LIST_FOREACH(handle, &session->handles, others) handle->handed = NULL;
         session_free(session);
     }
 }
@@ -52,14 +43,16 @@ void sessions_free(Queues *all)
 static void wake(QueueSession *session)
 {
     wait_list_wake_all(&session->waiting);
-    for (QueueHandle *handle = session->handles; handle; handle = handle->next) wait_list_wake_all(&handle->waiting);
+    QueueHandle *handle;
+    LIST_FOREACH(handle, &session->handles, others) wait_list_wake_all(&handle->waiting);
 }
 
 static void session_break(QueueSession *session, int error)
 {
     session->error = error;
     session->in_unit |= session->unit.store != NULL;
-    for (QueueHandle *handle = session->handles; handle; handle = handle->next) {
+    QueueHandle *handle;
+    LIST_FOREACH(handle, &session->handles, others) {
         getter_leave(&handle->getter);
         notice_leave(&handle->notice);
         handle_return(handle);
@@ -91,25 +84,16 @@ static void failed(void *user, Connection *connection, int error)
     session_break(session, -(session->connected || error == IPC_ECONNREFUSED ? error : IPC_ETIMEDOUT));
 }
 
-static void ended(void *user, Connection *connection)
-{
-    session_break(user, -IPC_ECONNRESET);
-}
-
-static QueueHandle *handle_of(const QueueSession *session, uint32_t number)
-{
-    QueueHandle *handle = session->handles;
-    while (handle && handle->number != number) handle = handle->next;
-    return handle;
-}
+static void ended(void *user, Connection *connection) { session_break(user, -IPC_ECONNRESET); }
 
 static void received(void *user, Connection *connection, void *content, uint32_t size)
 {
     QueueSession *session = user;
     QueuePdu *pdu = content;
     if (pdu->kind == QPDU_NOTICE) {
-        QueueHandle *handle = handle_of(session, pdu->number);
-        if (handle) handle_notify(handle);
+        QueueHandle *handle;
+        LIST_FOREACH(handle, &session->handles, others)
+            if (handle->number == pdu->number) handle_notify(handle);
         queue_pdu_free(pdu);
         return;
     }
@@ -120,30 +104,27 @@ static void received(void *user, Connection *connection, void *content, uint32_t
 
 static QueueSession *session_new(Process *self, QueueStore *store)
 {
-    Queues *all = store->all;
-    QueueSession *session = g_new0(QueueSession, 1);
-    *session = (QueueSession){ .resource.end = session_end, .process = self, .store = store,
-                          .next_own = g_hash_table_lookup(all->by_process, self) };
-    LIST_INSERT_HEAD(&all->sessions, session, others);
-    g_hash_table_insert(all->by_process, self, session);
+    QueueSession *session = g_new(QueueSession, 1);
+    *session = (QueueSession){ .resource.end = session_end, .process = self, .store = store };
+    OwnSessions *sessions = sessions_of(self);
+    LIST_INSERT_HEAD(sessions, session, own);
+    LIST_INSERT_HEAD(&store->all->sessions, session, others);
     process_owns(self, &session->resource);
     return session;
 }
 
-void session_drop(QueueSession *session)
+void session_drop_if_dead(QueueSession *session)
 {
-    process_disowns(&session->resource);
-    session_end(&session->resource, PROCESS_EXITED);
+    if (session->error && LIST_EMPTY(&session->handles)) session_end(&session->resource, PROCESS_EXITED);
 }
 
 QueueSession *session_with(Process *self, QueueStore *store, int *error)
 {
     static const ConnectionUser calls = { .connected = connected, .failed = failed, .received = received,
-                                          .ended = ended,
-                                          .label = queue_pdu_label };
-    QueueSession *session = g_hash_table_lookup(store->all->by_process, self);
-    while (session && (session->store != store || session->error)) session = session->next_own;
-    if (session) return session;
+                                          .ended = ended, .label = queue_pdu_label };
+    QueueSession *session;
+    LIST_FOREACH(session, sessions_of(self), own)
+        if (session->store == store && !session->error) return session;
     bool local = process_host(self) == store->at.host;
     *error = local ? -IPC_ECONNREFUSED : -IPC_EDEADLK;
     if (local ? !store->up : process_running(store->all->ipc) != self) return NULL;
@@ -154,19 +135,19 @@ QueueSession *session_with(Process *self, QueueStore *store, int *error)
     while (!session->connected && !session->error) (void)process_wait(self, &session->waiting, -1);
     if (!session->error) return session;
     *error = session->error;
-    session_drop(session);
+    session_drop_if_dead(session);
     return NULL;
 }
 
 int session_call(QueueSession *session, QueuePdu *request, QueuePdu **out)
 {
-    int error = session->error ? session->error : process_running(session_ipc(session)) != session->process
-        ? -IPC_EDEADLK : 0;
+    int error = session->error;
+    if (!error && process_running(session_ipc(session)) != session->process) error = -IPC_EDEADLK;
     if (error) {
         queue_pdu_free(request);
         return error;
     }
-    queue_pdu_send(session->connection, request, &session->store->settings);
+    queue_pdu_send(session->connection, request, session->store->settings.header);
     while (!session->reply && !session->error) (void)process_wait(session->process, &session->waiting, -1);
     QueuePdu *reply = g_steal_pointer(&session->reply);
     if (!reply) return session->error;

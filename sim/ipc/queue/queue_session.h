@@ -6,7 +6,7 @@
 struct QueueHandle {
     Getter getter;              /* in Queue.getters while the process waits for a message; must be the first member */
     Notice notice;
-    QueueHandle *next;          /* next handle of the same session */
+    LIST_ENTRY(QueueHandle) others;     /* links the handles in session->handles */
     QueueSession *session;
     Destination destination;    /* only for a local store: the opened queue */
     uint32_t number;            /* only for a remote store: number of the handle at that store */
@@ -23,7 +23,7 @@ struct QueueHandle {
 struct QueueSession {
     Resource resource;          /* must be the first member */
     LIST_ENTRY(QueueSession) others;
-    QueueSession *next_own;     /* next session of the same process */
+    LIST_ENTRY(QueueSession) own;       /* links the sessions of the same process */
     Process *process;
     QueueStore *store;          /* store on the same or another host */
     Connection *connection;     /* NULL: the store is on the same host */
@@ -34,15 +34,18 @@ struct QueueSession {
     UnitOfWork unit;
     QueuePdu *reply;
     WaitList waiting;
-    QueueHandle *handles;
+    LIST_HEAD(, QueueHandle) handles;
 };
 
 static inline Ipc *session_ipc(const QueueSession *session) { return session->store->all->ipc; }
 
+typedef LIST_HEAD(, QueueSession) OwnSessions;
+OwnSessions *sessions_of(Process *process);     /* all sessions of the process, newest first */
+
 /* Returns the session of a process with a store.  If there is none, creates it, which may block.  On failure returns
  * NULL and sets *error. */
 QueueSession *session_with(Process *self, QueueStore *store, int *error);
-void session_drop(QueueSession *session);
+void session_drop_if_dead(QueueSession *session);       /* frees a session that has failed and has no open queues */
 
 /* Sends a request and waits for the reply.  Returns its status, or an error if there is no reply.  If the status is 0
  * and `reply` is not NULL, sets *reply, which the caller must free. */

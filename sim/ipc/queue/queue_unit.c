@@ -30,10 +30,8 @@ void unit_commit(UnitOfWork *unit)
     UnitOfWork ended = unit_end(unit);
     for (GList *link; (link = g_queue_pop_head_link(&ended.gets));) ipc_message_drop(queue_done(link->data));
     for (GList *link; (link = g_queue_pop_head_link(&ended.puts));) {
-        QueueEntry *entry = link->data;
-        queue_depth_note(entry->queue);
-        entry->queue->hidden--;
-        queue_enter(entry);
+        queue_unhide(link->data);
+        queue_enter(link->data);
     }
 }
 
@@ -42,10 +40,8 @@ void unit_backout(UnitOfWork *unit)
     if (!unit->store) return;
     UnitOfWork ended = unit_end(unit);
     for (GList *link; (link = g_queue_pop_head_link(&ended.puts));) {
-        QueueEntry *entry = link->data;
-        queue_depth_note(entry->queue);
-        entry->queue->hidden--;
-        entry_free(entry);
+        queue_unhide(link->data);
+        entry_free(link->data);
     }
     for (GList *link; (link = g_queue_pop_head_link(&ended.gets));) queue_return(link->data, true);
 }
@@ -57,11 +53,15 @@ void unit_purge(UnitOfWork *unit)
         next = link->next;
         if (entry->persistent) continue;
         g_queue_unlink(&unit->gets, link);
-        queue_depth_note(entry->queue);
-        entry->queue->hidden--;
-        entry->queue->account->dropped[IPC_DROP_NONPERSISTENT_RESTART]++;
-        entry_free(entry);
+        queue_return(entry, false);             /* drops the message, because the store is down */
     }
+}
+
+void unit_free(UnitOfWork *unit)
+{
+    UnitOfWork ended = unit_end(unit);
+    for (GList *link; (link = g_queue_pop_head_link(&ended.gets));) entry_free(link->data);
+    for (GList *link; (link = g_queue_pop_head_link(&ended.puts));) entry_free(link->data);
 }
 
 SimTime destination_latency(const Destination *destination, const IpcMessage *message)
