@@ -12,7 +12,7 @@ const ZeromqOptions zeromq_defaults = {
     .reconnect_ivl = 100 * SIM_MS,
 };
 
-const Pattern *const zeromq_patterns[] = {
+static const Pattern *const patterns[] = {
     &zeromq_pair, &zeromq_pub, &zeromq_sub, &zeromq_req, &zeromq_rep, &zeromq_dealer, &zeromq_router, &zeromq_pull,
     &zeromq_push, &zeromq_xpub, &zeromq_xsub
 };
@@ -21,23 +21,22 @@ static const Library zeromq_library;
 
 /* ---- opening and closing ---- */
 
-static void endpoint_close(Endpoint *endpoint, bool down)
+static void endpoint_close(Endpoint *endpoint)
 {
     TAILQ_REMOVE(&endpoint->socket->endpoints, endpoint, entry);
     if (endpoint->bound && endpoint->key) g_hash_table_remove(endpoint->socket->all->bound, endpoint->key);
-    if (endpoint->listener && !down) listener_close(endpoint->listener);
-    g_free(endpoint->name);
+    if (endpoint->listener && !endpoint->socket->all->stopped) listener_close(endpoint->listener);
     g_free(endpoint);
 }
 
-static void endpoints_close(ZeromqSocket *socket, bool down)
+static void endpoints_close(ZeromqSocket *socket)
 {
     Pipe *pipe;
     TAILQ_FOREACH(pipe, &socket->pipes, entry)
         if (!pipe->dialed) pipe->endpoint = NULL;
     for (Endpoint *endpoint = TAILQ_FIRST(&socket->endpoints), *next; endpoint; endpoint = next) {
         next = TAILQ_NEXT(endpoint, entry);
-        if (!endpoint->pipe) endpoint_close(endpoint, down);        /* an endpoint with a pipe is still in use */
+        if (!endpoint->pipe) endpoint_close(endpoint);        /* an endpoint with a pipe is still in use */
     }
 }
 
@@ -45,7 +44,7 @@ void zeromq_release(ZeromqSocket *socket)
 {
     Zeromq *all = socket->all;
     if (!socket->closing || !TAILQ_EMPTY(&socket->pipes)) return;
-    endpoints_close(socket, false);
+    endpoints_close(socket);
     TAILQ_REMOVE(&all->sockets, socket, entry);
     for (unsigned i = 0; i < ROTATIONS; i++) g_clear_pointer(&socket->rotations[i].pipes, g_ptr_array_unref);
     g_clear_pointer(&socket->routes, g_hash_table_unref);
@@ -71,7 +70,7 @@ static void clear(ZeromqSocket *socket)
 void zeromq_close(ZeromqSocket *socket)
 {
     process_disowns(&socket->resource);
-    endpoints_close(socket, false);
+    endpoints_close(socket);
     for (Pipe *pipe = TAILQ_FIRST(&socket->pipes), *next; pipe; pipe = next) {
         next = TAILQ_NEXT(pipe, entry);
         pipe_leave(pipe);
@@ -80,14 +79,14 @@ void zeromq_close(ZeromqSocket *socket)
 }
 
 /* Closes the socket without linger time: messages not yet passed to the transport are lost. */
-static void vanish(ZeromqSocket *socket, bool down)
+static void vanish(ZeromqSocket *socket)
 {
     process_disowns(&socket->resource);
     for (Pipe *pipe; (pipe = TAILQ_FIRST(&socket->pipes));) {
-        session_close(pipe, down);
+        session_close(pipe);
         pipe_free(pipe);
     }
-    endpoints_close(socket, down);
+    endpoints_close(socket);
     clear(socket);
 }
 
@@ -95,7 +94,7 @@ static void owner_ended(Resource *resource, ProcessEnd why)
 {
     ZeromqSocket *socket = (ZeromqSocket *)resource;
     if (why == PROCESS_EXITED) zeromq_close(socket);
-    else vanish(socket, why == PROCESS_HOST_DOWN);
+    else vanish(socket);
 }
 
 ZeromqSocket *zeromq_open(Process *owner, ZeromqType type, const char *name, const ZeromqOptions *options)
@@ -105,14 +104,14 @@ ZeromqSocket *zeromq_open(Process *owner, ZeromqType type, const char *name, con
     ZeromqSocket *socket = g_new(ZeromqSocket, 1);
     *socket = (ZeromqSocket){ .resource = { .end = owner_ended }, .all = all, .name = g_intern_string(name),
                               .owner = g_intern_string(process_name(owner)), .host = process_host(owner),
-                              .type = type, .pattern = zeromq_patterns[type],
+                              .type = type, .pattern = patterns[type],
                               .options = options ? *options : zeromq_defaults, .counts = zeromq_counts_of(all, name) };
     if (socket->pattern->send) socket->account = ipc_account(ipc, "zmq", name);
     TAILQ_INIT(&socket->endpoints);
     TAILQ_INIT(&socket->pipes);
     for (unsigned i = 0; i < ROTATIONS; i++) socket->rotations[i].which = i;
     TAILQ_INSERT_TAIL(&all->sockets, socket, entry);
-    if (socket->options.routing_id) socket->options.routing_id = g_intern_string(socket->options.routing_id);
+    socket->options.routing_id = g_intern_string(socket->options.routing_id);
     if (!socket->options.heartbeat_timeout) socket->options.heartbeat_timeout = socket->options.heartbeat_ivl;
     process_owns(owner, &socket->resource);
     return socket;
@@ -137,7 +136,7 @@ static void host_down(void *state, NodeId host)
     Zeromq *all = state;
     for (ZeromqSocket *socket = TAILQ_FIRST(&all->sockets), *next; socket; socket = next) {
         next = TAILQ_NEXT(socket, entry);
-        if (socket->host == host) vanish(socket, true);
+        if (socket->host == host) vanish(socket);
     }
 }
 
@@ -158,7 +157,7 @@ static void stop(void *state)
 {
     Zeromq *all = state;
     all->stopped = true;
-    while (!TAILQ_EMPTY(&all->sockets)) vanish(TAILQ_FIRST(&all->sockets), true);
+    while (!TAILQ_EMPTY(&all->sockets)) vanish(TAILQ_FIRST(&all->sockets));
     g_hash_table_unref(all->bound);
     g_ptr_array_unref(all->waiting);
     g_hash_table_unref(all->counts);
@@ -194,7 +193,7 @@ static bool read_address(const ZeromqSocket *socket, const char *text, Address *
 
 static int endpoint_new(ZeromqSocket *socket, const char *name, bool bound, Endpoint **made)
 {
-    Endpoint endpoint = { .socket = socket, .bound = bound };
+    Endpoint endpoint = { .socket = socket, .name = g_intern_string(name), .bound = bound };
     if (g_str_has_prefix(name, "inproc://")) {
         if (!name[9]) return -IPC_EINVAL;
         g_autofree char *key = g_strdup_printf("%u %s", socket->host, name);
@@ -205,7 +204,6 @@ static int endpoint_new(ZeromqSocket *socket, const char *name, bool bound, Endp
     } else {
         return strstr(name, "://") ? -IPC_EPROTONOSUPPORT : -IPC_EINVAL;
     }
-    endpoint.name = g_strdup(name);
     *made = g_memdup2(&endpoint, sizeof endpoint);
     TAILQ_INSERT_TAIL(&socket->endpoints, *made, entry);
     return 0;
@@ -219,10 +217,9 @@ int zeromq_bind(ZeromqSocket *socket, const char *name)
     error = endpoint->key ? inproc_bind(endpoint) : session_bind(endpoint);
     if (error) {
         endpoint->bound = false;                        /* the address belongs to another endpoint: do not unbind it */
-        endpoint_close(endpoint, false);
-        return error;
+        endpoint_close(endpoint);
     }
-    return 0;
+    return error;
 }
 
 static Endpoint *endpoint_find(const ZeromqSocket *socket, const char *name, bool bound)
@@ -242,8 +239,8 @@ int zeromq_connect(ZeromqSocket *socket, const char *name)
     Endpoint *endpoint;
     int error = endpoint_new(socket, name, false, &endpoint);
     if (error) return error;
-    Pipe *pipe = pipe_new(socket, endpoint, true);
-    if (endpoint->key) inproc_connect(endpoint);
+    Pipe *pipe = pipe_new(endpoint);
+    if (endpoint->key) inproc_connect(pipe);
     else session_connect(pipe);
     return 0;
 }
@@ -254,11 +251,11 @@ int zeromq_unbind(ZeromqSocket *socket, const char *name)
     if (!endpoint) return -IPC_ENOENT;
     for (Pipe *pipe = TAILQ_FIRST(&socket->pipes), *next; pipe; pipe = next) {
         next = TAILQ_NEXT(pipe, entry);
-        if (pipe->endpoint != endpoint || pipe->dialed) continue;
+        if (pipe->endpoint != endpoint) continue;
         if (endpoint->key) pipe->endpoint = NULL;    /* in-process connections stay open */
         else pipe_leave(pipe);
     }
-    endpoint_close(endpoint, false);
+    endpoint_close(endpoint);
     return 0;
 }
 
@@ -268,7 +265,7 @@ int zeromq_disconnect(ZeromqSocket *socket, const char *name)
     if (!endpoint) return -IPC_ENOENT;
     if (endpoint->pipe) pipe_leave(endpoint->pipe);
     if (endpoint->pipe) endpoint->cut = true;
-    else endpoint_close(endpoint, false);
+    else endpoint_close(endpoint);
     return 0;
 }
 

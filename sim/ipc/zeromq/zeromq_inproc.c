@@ -2,21 +2,28 @@
 /* In-process endpoints: two pipes, each of which writes to the input queue of the other. */
 #include "ipc/zeromq/zeromq_private.h"
 
+/* Connects `pipe` to `peer`, which then writes directly to pipe->in.  The options of both sockets apply to this
+ * queue. */
+static void share_queue(Pipe *pipe, Pipe *peer)
+{
+    uint32_t sndhwm = peer->socket->options.sndhwm, rcvhwm = pipe->socket->options.rcvhwm;
+    pipe->peer = peer;
+    pipe->in.limit = sndhwm && rcvhwm ? sndhwm + rcvhwm : 0;
+    pipe->in.conflate |= peer->socket->options.conflate;
+    pipe_meet(pipe, peer->socket);
+}
+
 static void join(Pipe *dialed, Endpoint *bound)
 {
     ZeromqSocket *here = dialed->socket, *there = bound->socket;
-    Pipe *other = pipe_new(there, bound, false);
-    if (!(here->pattern->peers >> there->type & 1) || pipe_is_refused(other)) {
+    Pipe *other = pipe_new(bound);
+    if (pipe_is_refused(other, here)) {
         pipe_free(other);
         pipe_end(dialed);
         return;
     }
-    dialed->peer = other;
-    other->peer = dialed;
-    pipe_meet(dialed, there);
-    pipe_meet(other, here);
-    pipe_marks(dialed);
-    pipe_marks(other);
+    share_queue(dialed, other);
+    share_queue(other, dialed);
     pipe_attach(dialed);
     pipe_attach(other);
     zeromq_attached(here, true);
@@ -26,8 +33,7 @@ static void join(Pipe *dialed, Endpoint *bound)
     dialed->out = (ParcelQueue){ 0 };
     while (parcels_pop(&early, &parcel, NULL)) pipe_write(dialed, parcel);
     if (dialed->leaving) {                              /* the socket was closed, and has now sent its last messages */
-        pipe_free(dialed);
-        zeromq_release(here);
+        pipe_finish(dialed);
         return;
     }
     zeromq_resubscribe(here, dialed);
@@ -52,16 +58,16 @@ int inproc_bind(Endpoint *endpoint)
     return 0;
 }
 
-void inproc_connect(Endpoint *endpoint)
+void inproc_connect(Pipe *pipe)
 {
-    Zeromq *all = endpoint->socket->all;
-    Endpoint *bound = g_hash_table_lookup(all->bound, endpoint->key);
+    const ZeromqSocket *socket = pipe->socket;
+    Endpoint *bound = g_hash_table_lookup(socket->all->bound, pipe->endpoint->key);
     if (bound) {
-        join(endpoint->pipe, bound);
+        join(pipe, bound);
         return;
     }
-    g_ptr_array_add(all->waiting, endpoint->pipe);
-    if (endpoint->socket->type != ZEROMQ_ROUTER && !endpoint->socket->options.immediate) pipe_attach(endpoint->pipe);
+    g_ptr_array_add(socket->all->waiting, pipe);
+    if (socket->type != ZEROMQ_ROUTER && !socket->options.immediate) pipe_attach(pipe);
 }
 
 void inproc_cut(Pipe *pipe)

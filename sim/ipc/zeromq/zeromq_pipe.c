@@ -35,12 +35,12 @@ void rotation_add(Rotation *rotation, Pipe *pipe)
     activate(rotation, pipe);
 }
 
-void rotation_advance(Rotation *rotation)
+static void rotation_advance(Rotation *rotation)
 {
     if (++rotation->current >= rotation->active) rotation->current = 0;
 }
 
-Pipe *rotation_current(const Rotation *rotation)
+static Pipe *rotation_current(const Rotation *rotation)
 {
     return rotation->active ? rotation->pipes->pdata[rotation->current] : NULL;
 }
@@ -57,29 +57,18 @@ static void leave(Rotation *rotation, Pipe *pipe)
 
 /* ---- pipes ---- */
 
-Pipe *pipe_new(ZeromqSocket *socket, Endpoint *endpoint, bool dialed)
+Pipe *pipe_new(Endpoint *endpoint)
 {
-    Pipe *pipe = g_new0(Pipe, 1);
-    *pipe = (Pipe){ .socket = socket, .endpoint = endpoint, .dialed = dialed,
-                    .slot = { NOT_IN_ROTATION, NOT_IN_ROTATION }, .interval = socket->options.reconnect_ivl };
+    ZeromqSocket *socket = endpoint->socket;
+    const ZeromqOptions *options = &socket->options;
+    Pipe *pipe = g_new(Pipe, 1);
+    *pipe = (Pipe){ .socket = socket, .endpoint = endpoint, .dialed = !endpoint->bound,
+                    .in = { .limit = options->rcvhwm, .conflate = options->conflate },
+                    .out = { .limit = options->sndhwm, .conflate = options->conflate },
+                    .slot = { NOT_IN_ROTATION, NOT_IN_ROTATION }, .interval = options->reconnect_ivl };
     TAILQ_INSERT_TAIL(&socket->pipes, pipe, entry);
-    if (dialed) endpoint->pipe = pipe;
-    pipe_marks(pipe);
+    if (pipe->dialed) endpoint->pipe = pipe;
     return pipe;
-}
-
-static uint32_t both(uint32_t sndhwm, uint32_t rcvhwm) { return sndhwm && rcvhwm ? sndhwm + rcvhwm : 0; }
-
-void pipe_marks(Pipe *pipe)
-{
-    const ZeromqOptions *here = &pipe->socket->options;
-    pipe->in.limit = here->rcvhwm;
-    pipe->out.limit = here->sndhwm;
-    pipe->in.conflate = pipe->out.conflate = here->conflate;
-    if (!pipe->peer) return;
-    const ZeromqOptions *there = &pipe->peer->socket->options;
-    pipe->in.limit = both(there->sndhwm, here->rcvhwm);
-    pipe->in.conflate = here->conflate || there->conflate;
 }
 
 void pipe_empty(Pipe *pipe, ParcelQueue *queue, IpcDrop reason)
@@ -93,7 +82,7 @@ void pipe_free(Pipe *pipe)
     ZeromqSocket *socket = pipe->socket;
     pipe_close_out(pipe);
     if (socket->asked_of == pipe) socket->asked_of = NULL;
-    session_close(pipe, false);
+    session_close(pipe);
     inproc_cut(pipe);
     ipc_cancel(socket->all->ipc, &pipe->linger);
     leave(&socket->rotations[ROTATION_READ], pipe);
@@ -102,8 +91,15 @@ void pipe_free(Pipe *pipe)
 
     if (pipe->endpoint && pipe->endpoint->pipe == pipe) pipe->endpoint->pipe = NULL;
     TAILQ_REMOVE(&socket->pipes, pipe, entry);
-    if (pipe->announced) g_bytes_unref(pipe->announced);
+    g_bytes_unref(pipe->identity);
     g_free(pipe);
+}
+
+void pipe_finish(Pipe *pipe)
+{
+    ZeromqSocket *socket = pipe->socket;
+    pipe_free(pipe);
+    zeromq_release(socket);
 }
 
 bool pipe_writable(const Pipe *pipe)
@@ -119,6 +115,12 @@ void pipe_write(Pipe *pipe, Parcel parcel)
     }
     parcels_push(pipe->socket, &pipe->out, parcel);
     if (pipe->shaken) session_flush(pipe);
+}
+
+void pipe_offer(Pipe *pipe, Parcel parcel)
+{
+    if (pipe_writable(pipe)) pipe_write(pipe, parcel);
+    else zeromq_drop(pipe->socket, &parcel, pipe->attached ? IPC_DROP_HWM : IPC_DROP_PEER_GONE);
 }
 
 void pipe_arrived(Pipe *pipe, Parcel parcel)
@@ -149,7 +151,7 @@ void pipe_meet(Pipe *pipe, const ZeromqSocket *peer)
 {
     const char *id = peer->options.routing_id;
     pipe->peer_counts = peer->counts;
-    if (!pipe->announced && id && *id) pipe->announced = g_bytes_new(id, strlen(id));
+    if (!pipe->identity && id && *id) pipe->identity = g_bytes_new(id, strlen(id));
 }
 
 void pipe_attach(Pipe *pipe)
@@ -167,8 +169,9 @@ void pipe_attach(Pipe *pipe)
     zeromq_wake_writers(socket);
 }
 
-bool pipe_is_refused(const Pipe *pipe)
+bool pipe_is_refused(const Pipe *pipe, const ZeromqSocket *peer)
 {
+    if (!(pipe->socket->pattern->peers >> peer->type & 1)) return true;
     if (pipe->socket->type != ZEROMQ_PAIR) return false;
     const Pipe *other;
     TAILQ_FOREACH(other, &pipe->socket->pipes, entry)
@@ -191,22 +194,19 @@ void pipe_end(Pipe *pipe)
 {
     ZeromqSocket *socket = pipe->socket;
     pipe_close_out(pipe);
-    session_close(pipe, false);
+    session_close(pipe);
     pipe_empty(pipe, &pipe->out, IPC_DROP_PEER_GONE);
     if (socket->options.strict_rfc) pipe_empty(pipe, &pipe->in, IPC_DROP_PEER_GONE);
     pipe->gone = true;
     if (pipe->in.parcels.length && pipe->slot[ROTATION_READ] != NOT_IN_ROTATION) return;    /* has unread messages */
-    pipe_free(pipe);
-    zeromq_release(socket);
+    pipe_finish(pipe);
 }
 
 static void linger_ends(void *subject)
 {
     Pipe *pipe = subject;
-    ZeromqSocket *socket = pipe->socket;
     pipe_empty(pipe, &pipe->out, IPC_DROP_LINGER);
-    pipe_free(pipe);
-    zeromq_release(socket);
+    pipe_finish(pipe);
 }
 
 void pipe_leave(Pipe *pipe)
@@ -217,14 +217,10 @@ void pipe_leave(Pipe *pipe)
     leave(&socket->rotations[ROTATION_READ], pipe);
     pipe_empty(pipe, &pipe->in, IPC_DROP_PEER_GONE);
     if (linger == 0) pipe_empty(pipe, &pipe->out, IPC_DROP_LINGER);
-    if (pipe->endpoint && !pipe->dialed) pipe->endpoint = NULL;
+    if (!pipe->dialed) pipe->endpoint = NULL;
     pipe->leaving = true;
-    if (!pipe->out.parcels.length) {
-        pipe_free(pipe);
-        zeromq_release(socket);
-    } else if (linger > 0) {
-        pipe->linger = ipc_after(socket->all->ipc, socket->host, linger, linger_ends, pipe);
-    }
+    if (!pipe->out.parcels.length) pipe_finish(pipe);
+    else if (linger > 0) pipe->linger = ipc_after(socket->all->ipc, socket->host, linger, linger_ends, pipe);
 }
 
 /* ---- reading and writing in turn ---- */
@@ -263,5 +259,13 @@ Pipe *pipe_write_next(ZeromqSocket *socket)
     Rotation *rotation = &socket->rotations[ROTATION_WRITE];
     Pipe *pipe;
     while ((pipe = rotation_current(rotation)) && !pipe_writable(pipe)) deactivate(rotation, rotation->current);
+    return pipe;
+}
+
+Pipe *pipe_write_turn(ZeromqSocket *socket)
+{
+    Rotation *rotation = &socket->rotations[ROTATION_WRITE];
+    Pipe *pipe = socket->reserved ? socket->reserved : pipe_write_next(socket);
+    if (pipe && rotation_current(rotation) == pipe) rotation_advance(rotation);
     return pipe;
 }

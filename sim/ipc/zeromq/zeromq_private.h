@@ -52,8 +52,6 @@ enum { NOT_IN_ROTATION = UINT32_MAX };
 typedef struct { GPtrArray *pipes; uint32_t active, current; unsigned which; } Rotation;
 
 void rotation_add(Rotation *rotation, Pipe *pipe);
-void rotation_advance(Rotation *rotation);                  /* moves on to the next active pipe */
-Pipe *rotation_current(const Rotation *rotation);           /* NULL: no pipe is active */
 
 /* ---- pipes (zeromq_pipe.c) ---- */
 
@@ -71,14 +69,13 @@ struct Pipe {
     bool ignored;               /* new messages are dropped, because another peer took over the routing id */
     uint32_t slot[ROTATIONS];   /* for each rotation, the index of this pipe in it, or NOT_IN_ROTATION */
     uint64_t stamp;             /* PUB: equals socket->stamp if the current message matches this pipe */
-    GPtrArray *topics;          /* PUB: subscriptions of the peer; elements: Topic *; NULL: none */
+    GPtrArray *topics;          /* PUB: subscriptions of the peer; elements: Topic *; NULL: never subscribed */
     ZeromqCounts *peer_counts;  /* counters of the peer's socket; NULL before the handshake */
     bool returning, peer_returning;     /* true if this end (or the peer's end) has connected before */
-    bool subscribed;            /* PUB: the peer has subscribed */
     uint64_t since;             /* PUB: value of socket->published when `matched` was last set to 0 */
     uint64_t matched;           /* PUB: number of recent messages that matched a subscription of the peer */
-    GBytes *identity;           /* ROUTER: identity that the application uses to address this peer; NULL: none */
-    GBytes *announced;          /* routing id of the peer; NULL: none */
+    GBytes *identity;           /* routing id of the peer, or an id that a ROUTER has generated; NULL: none */
+    bool routed;                /* ROUTER: socket->routes contains this pipe */
 
     Pipe *peer;                 /* in-process: pipe of the peer; NULL: no peer has bound the endpoint, or it has left */
 
@@ -89,16 +86,18 @@ struct Pipe {
     IpcTimer flush, retry, limit, ping, silence, ttl, linger;
 };
 
-Pipe *pipe_new(ZeromqSocket *socket, Endpoint *endpoint, bool dialed);
+Pipe *pipe_new(Endpoint *endpoint);
 void pipe_free(Pipe *pipe);                     /* drops its queued messages with the reason IPC_DROP_PEER_GONE */
-void pipe_marks(Pipe *pipe);                    /* sets the high-water marks from the socket options */
+void pipe_finish(Pipe *pipe);                   /* frees the pipe, and a closed socket with its last pipe */
 bool pipe_writable(const Pipe *pipe);
 void pipe_write(Pipe *pipe, Parcel parcel);     /* adds a parcel, even if the queue is full */
+void pipe_offer(Pipe *pipe, Parcel parcel);     /* adds a parcel; drops it if the pipe is full or closed */
 void pipe_arrived(Pipe *pipe, Parcel parcel);   /* handles a parcel from the peer */
 void pipe_credited(Pipe *pipe);                 /* lets the socket write again, after the queue was full */
 void pipe_meet(Pipe *pipe, const ZeromqSocket *peer);       /* stores the routing id and the counters of the peer */
 void pipe_attach(Pipe *pipe);
-bool pipe_is_refused(const Pipe *pipe);         /* true if a PAIR socket already has another peer */
+/* Returns true if the socket types do not fit together, or if a PAIR socket already has another peer. */
+bool pipe_is_refused(const Pipe *pipe, const ZeromqSocket *peer);
 void pipe_close_out(Pipe *pipe);                /* stops the socket from writing to the pipe */
 void pipe_end(Pipe *pipe);                      /* closes the pipe after the peer has left permanently */
 void pipe_leave(Pipe *pipe);                    /* closes the pipe; sends its messages during the linger time */
@@ -106,6 +105,8 @@ void pipe_empty(Pipe *pipe, ParcelQueue *queue, IpcDrop reason);
 Pipe *pipe_read_next(ZeromqSocket *socket, Parcel *parcel);     /* reads from the pipes in turn; NULL: no message */
 bool pipe_waits(ZeromqSocket *socket);                          /* true if a message can be read */
 Pipe *pipe_write_next(ZeromqSocket *socket);                    /* next pipe with room; NULL: all queues are full */
+/* Returns socket->reserved or, if it is NULL, the next pipe with room.  Passes the turn to the following pipe. */
+Pipe *pipe_write_turn(ZeromqSocket *socket);
 
 /* ---- ZMTP over a connection (zeromq_zmtp.c) ---- */
 
@@ -149,25 +150,21 @@ typedef struct {
     bool (*writable)(ZeromqSocket *socket);
 } Pattern;
 
-extern const Pattern *const zeromq_patterns[ZEROMQ_TYPES];
 extern const Pattern zeromq_pair, zeromq_push, zeromq_pull, zeromq_dealer;          /* zeromq_queue.c */
 extern const Pattern zeromq_req, zeromq_rep, zeromq_router;                         /* zeromq_request.c */
 extern const Pattern zeromq_pub, zeromq_sub, zeromq_xpub, zeromq_xsub;              /* zeromq_publish.c */
 void zeromq_resubscribe(ZeromqSocket *socket, Pipe *pipe);      /* SUB, XSUB: send all subscriptions to a new peer */
 void zeromq_count_filtered(Pipe *pipe);         /* PUB: counts the messages that the peer did not subscribe to */
 
-bool zeromq_queue_writable(ZeromqSocket *socket);
 int zeromq_queue_ready(ZeromqSocket *socket, const IpcMessage *message);
 int zeromq_queue_fetch(ZeromqSocket *socket, Parcel *parcel);
-/* Returns the pipe to write to: socket->reserved, or if it is NULL, the next pipe that has room. */
-Pipe *zeromq_queue_turn(ZeromqSocket *socket);
 
 /* ---- sockets (zeromq.c) ---- */
 
 struct Endpoint {
     TAILQ_ENTRY(Endpoint) entry;    /* links the endpoints in socket->endpoints */
     ZeromqSocket *socket;
-    char *name;                 /* owned */
+    const char *name;           /* interned */
     bool bound;
     const char *key;            /* only in-process: host and name, as an interned string; NULL: tcp */
     bool cut;                   /* zeromq_disconnect() was called, but the pipe still sends queued messages */
@@ -246,7 +243,7 @@ void zeromq_lose(Zeromq *all, NodeId host, const char *process, Parcel *parcel, 
 /* ---- transports ---- */
 
 int inproc_bind(Endpoint *endpoint);            /* zeromq_inproc.c */
-void inproc_connect(Endpoint *endpoint);
+void inproc_connect(Pipe *pipe);
 void inproc_cut(Pipe *pipe);                    /* closes this end; the peer is notified */
 
 int session_bind(Endpoint *endpoint);           /* zeromq_session.c */
@@ -254,4 +251,4 @@ void session_connect(Pipe *pipe);
 void session_pump(Pipe *pipe);                  /* sends queued messages while the connection accepts them */
 /* Calls session_pump() after the current event.  The application can add more messages to the queue before that. */
 void session_flush(Pipe *pipe);
-void session_close(Pipe *pipe, bool host_down); /* releases the connection and all timers */
+void session_close(Pipe *pipe);                 /* releases the connection and all timers */

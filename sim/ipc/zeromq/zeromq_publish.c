@@ -93,7 +93,6 @@ static void cancel(ZeromqSocket *socket, Pipe *pipe, Topic *topic)
 static void pub_closed(ZeromqSocket *socket, Pipe *pipe)
 {
     zeromq_count_filtered(pipe);
-    pipe->subscribed = false;
     for (guint i = 0; pipe->topics && i < pipe->topics->len; i++) cancel(socket, pipe, pipe->topics->pdata[i]);
     g_clear_pointer(&pipe->topics, g_ptr_array_unref);
 }
@@ -101,18 +100,17 @@ static void pub_closed(ZeromqSocket *socket, Pipe *pipe)
 void zeromq_count_filtered(Pipe *pipe)
 {
     uint64_t published = pipe->socket->published;
-    if (!pipe->subscribed) return;
-    if (pipe->peer_counts) pipe->peer_counts->filtered += published - pipe->since - pipe->matched;
+    if (!pipe->topics) return;
+    pipe->peer_counts->filtered += published - pipe->since - pipe->matched;
     pipe->since = published;
     pipe->matched = 0;
 }
 
 static void add(ZeromqSocket *socket, Pipe *pipe, Topic *topic)
 {
-    if (!pipe->subscribed) {
-        pipe->subscribed = true;
+    if (!pipe->topics) {
         pipe->since = socket->published;
-        if (pipe->peer_counts && !pipe->peer_returning) pipe->peer_counts->early += socket->published;
+        if (!pipe->peer_returning) pipe->peer_counts->early += socket->published;
         pipe->topics = g_ptr_array_new();
     }
     bool known = g_ptr_array_find(topic->pipes, pipe, NULL);
@@ -153,6 +151,13 @@ static void find_subscribers(ZeromqSocket *socket, const IpcMessage *message)
         }
 }
 
+/* Releases the original of a message.  If no pipe got a copy, counts the message as dropped for this reason. */
+static void release(ZeromqSocket *socket, IpcMessage *message, bool copied, IpcDrop reason)
+{
+    Parcel parcel = copied ? (Parcel){ .message = message } : zeromq_enter(socket, message);
+    zeromq_drop(socket, &parcel, reason);
+}
+
 static int pub_send(ZeromqSocket *socket, IpcMessage *message)
 {
     find_subscribers(socket, message);
@@ -163,19 +168,11 @@ static int pub_send(ZeromqSocket *socket, IpcMessage *message)
     socket->published++;
     for (guint i = 0; i < socket->found->len; i++) {
         Pipe *pipe = socket->found->pdata[i];
-        Parcel parcel = zeromq_enter(socket, ipc_message_hold(message));
-        bool writable = pipe_writable(pipe);
         pipe->matched++;
-        if (!writable && pipe->peer_counts) pipe->peer_counts->overflowed++;
-        if (writable) pipe_write(pipe, parcel);
-        else zeromq_drop(socket, &parcel, IPC_DROP_HWM);
+        if (!pipe_writable(pipe)) pipe->peer_counts->overflowed++;
+        pipe_offer(pipe, zeromq_enter(socket, ipc_message_hold(message)));
     }
-    if (socket->found->len) {
-        ipc_message_drop(message);
-    } else {
-        Parcel parcel = zeromq_enter(socket, message);
-        zeromq_drop(socket, &parcel, IPC_DROP_NO_SUBSCRIBER);
-    }
+    release(socket, message, socket->found->len > 0, IPC_DROP_NO_SUBSCRIBER);
     return 0;
 }
 
@@ -194,14 +191,6 @@ static void tell_up(ZmtpKind kind, const void *topic, uint32_t size, Pipe *pipe)
 {
     bool connected = pipe->attached && (pipe->peer || pipe->shaken);
     if (connected) pipe_write(pipe, (Parcel){ ipc_message_new(topic, size), NULL, kind });
-}
-
-static void tell_all(ZeromqSocket *socket, ZmtpKind kind, const void *topic, uint32_t size)
-{
-    for (Pipe *pipe = TAILQ_FIRST(&socket->pipes), *next; pipe; pipe = next) {
-        next = TAILQ_NEXT(pipe, entry);
-        tell_up(kind, topic, size, pipe);
-    }
 }
 
 static gboolean repeat(gpointer topic, gpointer value, gpointer pipe)
@@ -225,32 +214,30 @@ void zeromq_resubscribe(ZeromqSocket *socket, Pipe *pipe)
     }
 }
 
-static void subscribe(ZeromqSocket *socket, const void *topic, uint32_t size)
+/* Adds (ZMTP_SUBSCRIBE) or removes (ZMTP_CANCEL) one subscription.  Publishers learn of each added subscription,
+ * because an XPUB socket can report repetitions.  They learn of a removal only if it was the last subscription. */
+static void change_subscription(ZeromqSocket *socket, ZmtpKind kind, const void *text, uint32_t size)
 {
-    topic_of(socket, topic, size)->count++;
-    /* Send the subscription even if it is a repetition, because an XPUB socket can report repetitions to its user. */
-    tell_all(socket, ZMTP_SUBSCRIBE, topic, size);
-}
-
-static void unsubscribe(ZeromqSocket *socket, const void *topic, uint32_t size)
-{
-    Topic *known = topic_of(socket, topic, size);
-    if (known->count == 1) tell_all(socket, ZMTP_CANCEL, topic, size);
-    if (known->count <= 1) g_tree_remove(socket->topics, known);
-    else known->count--;
+    Topic *topic = topic_of(socket, text, size);
+    Pipe *pipe;
+    if (kind == ZMTP_SUBSCRIBE || topic->count == 1)
+        TAILQ_FOREACH(pipe, &socket->pipes, entry) tell_up(kind, text, size, pipe);
+    if (kind == ZMTP_SUBSCRIBE) topic->count++;
+    else if (topic->count > 1) topic->count--;
+    else g_tree_remove(socket->topics, topic);
 }
 
 int zeromq_subscribe(ZeromqSocket *socket, const void *topic, uint32_t size)
 {
     if (socket->type != ZEROMQ_SUB) return -IPC_EINVAL;
-    subscribe(socket, topic, size);
+    change_subscription(socket, ZMTP_SUBSCRIBE, topic, size);
     return 0;
 }
 
 int zeromq_unsubscribe(ZeromqSocket *socket, const void *topic, uint32_t size)
 {
     if (socket->type != ZEROMQ_SUB) return -IPC_EINVAL;
-    unsubscribe(socket, topic, size);
+    change_subscription(socket, ZMTP_CANCEL, topic, size);
     return 0;
 }
 
@@ -271,28 +258,19 @@ static int xsub_send(ZeromqSocket *socket, IpcMessage *message)
     const Frame *first = message->frames;
     const uint8_t *bytes = message->frame_count ? first->data : NULL;
     if (bytes && bytes[0] <= 1) {
-        if (bytes[0]) subscribe(socket, bytes + 1, first->size - 1);
-        else unsubscribe(socket, bytes + 1, first->size - 1);
+        change_subscription(socket, bytes[0] ? ZMTP_SUBSCRIBE : ZMTP_CANCEL, bytes + 1, first->size - 1);
         ipc_message_drop(message);
         return 0;
     }
     socket->account->published++;
-    unsigned sent = 0;
-    for (Pipe *pipe = TAILQ_FIRST(&socket->pipes), *next; pipe; pipe = next, sent++) {
-        next = TAILQ_NEXT(pipe, entry);
-        Parcel parcel = zeromq_enter(socket, ipc_message_hold(message));
-        if (pipe_writable(pipe)) pipe_write(pipe, parcel);
-        else zeromq_drop(socket, &parcel, pipe->attached ? IPC_DROP_HWM : IPC_DROP_PEER_GONE);
-    }
-    Parcel parcel = { message, NULL, ZMTP_MESSAGE };
-    if (!sent) parcel = zeromq_enter(socket, message);
-    zeromq_drop(socket, &parcel, IPC_DROP_PEER_GONE);
+    Pipe *pipe;
+    TAILQ_FOREACH(pipe, &socket->pipes, entry) pipe_offer(pipe, zeromq_enter(socket, ipc_message_hold(message)));
+    release(socket, message, !TAILQ_EMPTY(&socket->pipes), IPC_DROP_PEER_GONE);
     return 0;
 }
 
 const Pattern zeromq_pub = {
-    .peers = 1 << ZEROMQ_SUB | 1 << ZEROMQ_XSUB, .closed = pub_closed, .arrived = pub_arrived,
-    .send = pub_send,
+    .peers = 1 << ZEROMQ_SUB | 1 << ZEROMQ_XSUB, .closed = pub_closed, .arrived = pub_arrived, .send = pub_send,
 };
 const Pattern zeromq_xpub = {
     .peers = 1 << ZEROMQ_SUB | 1 << ZEROMQ_XSUB, .closed = pub_closed, .arrived = pub_arrived,

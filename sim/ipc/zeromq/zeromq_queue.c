@@ -2,7 +2,7 @@
 /* PUSH, PULL, DEALER and PAIR: send round robin, receive with fair queueing. */
 #include "ipc/zeromq/zeromq_private.h"
 
-bool zeromq_queue_writable(ZeromqSocket *socket) { return pipe_write_next(socket) != NULL; }
+static bool queue_writable(ZeromqSocket *socket) { return pipe_write_next(socket) != NULL; }
 
 int zeromq_queue_ready(ZeromqSocket *socket, const IpcMessage *message)
 {
@@ -10,17 +10,9 @@ int zeromq_queue_ready(ZeromqSocket *socket, const IpcMessage *message)
     return socket->reserved ? 0 : -IPC_EAGAIN;
 }
 
-Pipe *zeromq_queue_turn(ZeromqSocket *socket)
-{
-    Rotation *rotation = &socket->rotations[ROTATION_WRITE];
-    Pipe *pipe = socket->reserved ? socket->reserved : pipe_write_next(socket);
-    if (pipe && rotation_current(rotation) == pipe) rotation_advance(rotation);
-    return pipe;
-}
-
 static int queue_send(ZeromqSocket *socket, IpcMessage *message)
 {
-    Pipe *pipe = zeromq_queue_turn(socket);
+    Pipe *pipe = pipe_write_turn(socket);
     if (!pipe) return -IPC_EAGAIN;
     socket->account->published++;
     pipe_write(pipe, zeromq_enter(socket, message));
@@ -33,8 +25,7 @@ int zeromq_queue_fetch(ZeromqSocket *socket, Parcel *parcel)
 }
 
 const Pattern zeromq_push = {
-    .peers = 1 << ZEROMQ_PULL, .ready = zeromq_queue_ready, .send = queue_send,
-    .writable = zeromq_queue_writable,
+    .peers = 1 << ZEROMQ_PULL, .ready = zeromq_queue_ready, .send = queue_send, .writable = queue_writable,
 };
 const Pattern zeromq_pull = {
     .peers = 1 << ZEROMQ_PUSH, .fetch = zeromq_queue_fetch, .readable = pipe_waits,
@@ -42,10 +33,10 @@ const Pattern zeromq_pull = {
 const Pattern zeromq_dealer = {
     .peers = 1 << ZEROMQ_REP | 1 << ZEROMQ_DEALER | 1 << ZEROMQ_ROUTER,
     .ready = zeromq_queue_ready, .send = queue_send, .fetch = zeromq_queue_fetch, .readable = pipe_waits,
-    .writable = zeromq_queue_writable,
+    .writable = queue_writable,
 };
 /* A PAIR socket has only one peer; see pipe_is_refused(). */
 const Pattern zeromq_pair = {
     .peers = 1 << ZEROMQ_PAIR, .ready = zeromq_queue_ready, .send = queue_send,
-    .fetch = zeromq_queue_fetch, .readable = pipe_waits, .writable = zeromq_queue_writable,
+    .fetch = zeromq_queue_fetch, .readable = pipe_waits, .writable = queue_writable,
 };

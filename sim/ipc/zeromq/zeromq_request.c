@@ -14,56 +14,33 @@ static GBytes *generated(ZeromqSocket *socket)
     return g_bytes_new(bytes, sizeof bytes);
 }
 
-static void unroute(ZeromqSocket *socket, Pipe *pipe)
-{
-    if (!pipe->identity) return;
-    g_hash_table_remove(socket->routes, pipe->identity);
-    pipe->identity = NULL;
-}
-
-static void route(ZeromqSocket *socket, Pipe *pipe, GBytes *identity)
-{
-    pipe->identity = identity;
-    g_hash_table_insert(socket->routes, identity, pipe);
-}
-
-/* Sets the identity of the peer.  Returns false if another peer uses the same routing id. */
-static bool identify(ZeromqSocket *socket, Pipe *pipe)
-{
-    if (!socket->routes)
-        socket->routes = g_hash_table_new_full(g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref, NULL);
-    if (!pipe->announced) {
-        route(socket, pipe, generated(socket));
-        return true;
-    }
-    Pipe *other = g_hash_table_lookup(socket->routes, pipe->announced);
-    if (other && !socket->options.handover) return false;
-    if (other) unroute(socket, other);
-    route(socket, pipe, g_bytes_ref(pipe->announced));
-    if (other) pipe_close_out(other);
-    if (other) other->ignored = true;                   /* its connection stays open, as in libzmq */
-    return true;
-}
-
+/* Adds a route to the peer.  If another peer has the same routing id, replaces that peer only with `handover`. */
 static void router_attached(ZeromqSocket *socket, Pipe *pipe)
 {
-    if (pipe->identity || identify(socket, pipe)) rotation_add(&socket->rotations[ROTATION_READ], pipe);
+    if (!socket->routes) socket->routes = g_hash_table_new(g_bytes_hash, g_bytes_equal);
+    if (!pipe->identity) pipe->identity = generated(socket);
+    Pipe *other = g_hash_table_lookup(socket->routes, pipe->identity);
+    if (other) {
+        if (!socket->options.handover) return;
+        pipe_close_out(other);
+        other->ignored = true;                          /* its connection stays open, as in libzmq */
+    }
+    g_hash_table_insert(socket->routes, pipe->identity, pipe);
+    pipe->routed = true;
+    rotation_add(&socket->rotations[ROTATION_READ], pipe);
 }
 
 /* A peer has no route while another peer uses its routing id.  Tries again to add the route when a message arrives. */
 static void router_arrived(ZeromqSocket *socket, Pipe *pipe)
 {
-    if (!pipe->identity && pipe->attached) router_attached(socket, pipe);
+    if (!pipe->routed && pipe->attached) router_attached(socket, pipe);
 }
 
 /* Removes the route to the peer, but keeps its identity for messages that are not read yet. */
 static void router_closed(ZeromqSocket *socket, Pipe *pipe)
 {
-    if (!pipe->identity) return;
-    GBytes *kept = g_bytes_ref(pipe->identity);
-    unroute(socket, pipe);
-    if (pipe->announced) g_bytes_unref(pipe->announced);
-    pipe->announced = kept;
+    if (pipe->routed) g_hash_table_remove(socket->routes, pipe->identity);
+    pipe->routed = false;
 }
 
 /* Sets *pipe to the pipe of the peer whose identity is in the first frame.  Returns 0 or an error. */
@@ -105,7 +82,7 @@ static int router_fetch(ZeromqSocket *socket, Parcel *parcel)
     Pipe *pipe = pipe_read_next(socket, parcel);
     if (!pipe) return -IPC_EAGAIN;
     gsize size;
-    const void *data = g_bytes_get_data(pipe->identity ? pipe->identity : pipe->announced, &size);
+    const void *data = g_bytes_get_data(pipe->identity, &size);
     parcel->message = zeromq_own(parcel->message);
     zeromq_prepend(parcel->message, data, (uint32_t)size);
     return 0;
@@ -158,9 +135,8 @@ static int rep_send(ZeromqSocket *socket, IpcMessage *message)
     socket->asked_of = NULL;
     socket->account->published++;
     Parcel parcel = zeromq_enter(socket, message);
-    if (!pipe) zeromq_drop(socket, &parcel, IPC_DROP_PEER_GONE);
-    else if (!pipe_writable(pipe)) zeromq_drop(socket, &parcel, IPC_DROP_HWM);
-    else pipe_write(pipe, parcel);
+    if (pipe) pipe_offer(pipe, parcel);
+    else zeromq_drop(socket, &parcel, IPC_DROP_PEER_GONE);
     return 0;
 }
 
@@ -187,7 +163,7 @@ static int req_send(ZeromqSocket *socket, IpcMessage *message)
     if (socket->asked && !socket->options.relaxed) return -IPC_EFSM;
     if (!socket->reserved && !pipe_write_next(socket)) return -IPC_EAGAIN;
     discard(socket);
-    Pipe *pipe = zeromq_queue_turn(socket);
+    Pipe *pipe = pipe_write_turn(socket);
     message = zeromq_own(message);
     zeromq_prepend(message, NULL, 0);
     if (socket->options.correlate) {

@@ -9,7 +9,6 @@
 
 void session_pump(Pipe *pipe)
 {
-    ZeromqSocket *socket = pipe->socket;
     Parcel parcel;
     bool credit = false, room = false;
     if (!pipe->shaken) return;
@@ -19,9 +18,7 @@ void session_pump(Pipe *pipe)
         room |= credit;
     }
     if (room) pipe_credited(pipe);
-    if (!pipe->leaving || pipe->out.parcels.length) return;
-    pipe_free(pipe);                                    /* the connection still sends the data that it has accepted */
-    zeromq_release(socket);
+    if (pipe->leaving && !pipe->out.parcels.length) pipe_finish(pipe);  /* the connection still sends its buffer */
 }
 
 static void flush(void *subject)
@@ -39,10 +36,9 @@ void session_flush(Pipe *pipe)
 
 /* ---- connecting, losing the connection, heartbeats ---- */
 
-static void dial(Pipe *pipe);
 static void dial_again(void *subject);
 
-void session_close(Pipe *pipe, bool host_is_down)
+void session_close(Pipe *pipe)
 {
     Ipc *ipc = pipe->socket->all->ipc;
     ipc_cancel(ipc, &pipe->flush);
@@ -52,7 +48,7 @@ void session_close(Pipe *pipe, bool host_is_down)
     ipc_cancel(ipc, &pipe->silence);
     ipc_cancel(ipc, &pipe->ttl);
     Connection *connection = g_steal_pointer(&pipe->connection);
-    if (connection && !host_is_down) connection_free(connection);
+    if (connection && !pipe->socket->all->stopped) connection_free(connection);
     if (pipe->shaken) zeromq_attached(pipe->socket, false);
     pipe->shaken = pipe->paused = false;
 }
@@ -64,7 +60,7 @@ static void lost(void *subject)
     ZeromqSocket *socket = pipe->socket;
     const ZeromqOptions *options = &socket->options;
     bool was_connected = pipe->shaken;
-    session_close(pipe, false);
+    session_close(pipe);
     if (!pipe->dialed || options->reconnect_ivl < 0 || (socket->type == ZEROMQ_PAIR && was_connected)) {
         pipe_end(pipe);
         return;
@@ -76,13 +72,6 @@ static void lost(void *subject)
     pipe->retry = ipc_after(socket->all->ipc, socket->host, pipe->interval, dial_again, pipe);
     if (options->reconnect_ivl_max > options->reconnect_ivl)
         pipe->interval = MIN(pipe->interval * 2, options->reconnect_ivl_max);
-}
-
-static void dial_again(void *subject)
-{
-    Pipe *pipe = subject;
-    pipe->socket->counts->retried++;
-    dial(pipe);
 }
 
 static void beat(void *subject)
@@ -110,7 +99,7 @@ static void shaken(Pipe *pipe, const ZmtpRecord *ready)
 {
     ZeromqSocket *socket = pipe->socket;
     ipc_cancel(socket->all->ipc, &pipe->limit);
-    if (!(socket->pattern->peers >> ready->from->type & 1) || pipe_is_refused(pipe)) {
+    if (pipe_is_refused(pipe, ready->from)) {
         pipe_end(pipe);
         return;
     }
@@ -141,6 +130,11 @@ static void heard(Pipe *pipe, const ZmtpRecord *record)
 
 static void parcel_arrived(Pipe *pipe, Parcel parcel, Connection *connection)
 {
+    if (pipe->socket->type == ZEROMQ_REQ && zeromq_reply_delimiter(parcel.message) < 0) {
+        zeromq_drop(pipe->socket, &parcel, IPC_DROP_PROTOCOL);
+        pipe_end(pipe);                                 /* does not reconnect to a peer that breaks the protocol */
+        return;
+    }
     pipe_arrived(pipe, parcel);
     if (pipe->paused || parcels_writable(&pipe->in)) return;
     pipe->paused = true;                                /* the receive buffer will fill up and stop the sender */
@@ -158,12 +152,7 @@ static void received(void *user, Connection *connection, void *content, uint32_t
     } else if (record.parcel.kind == ZMTP_READY) {
         shaken(pipe, &record);
     } else if (record.parcel.message) {
-        if (pipe->socket->type != ZEROMQ_REQ || zeromq_reply_delimiter(record.parcel.message) >= 0) {
-            parcel_arrived(pipe, record.parcel, connection);
-            return;
-        }
-        zeromq_drop(pipe->socket, &record.parcel, IPC_DROP_PROTOCOL);
-        pipe_end(pipe);                                 /* does not reconnect to a peer that breaks the protocol */
+        parcel_arrived(pipe, record.parcel, connection);
     }
 }
 
@@ -198,6 +187,13 @@ static void dial(Pipe *pipe)
                                        pipe);
 }
 
+static void dial_again(void *subject)
+{
+    Pipe *pipe = subject;
+    pipe->socket->counts->retried++;
+    dial(pipe);
+}
+
 void session_connect(Pipe *pipe)
 {
     const ZeromqSocket *socket = pipe->socket;
@@ -207,8 +203,7 @@ void session_connect(Pipe *pipe)
 
 static bool incoming(void *user, Connection *connection)
 {
-    Endpoint *endpoint = user;
-    Pipe *pipe = pipe_new(endpoint->socket, endpoint, false);
+    Pipe *pipe = pipe_new(user);
     pipe->connection = connection;
     connection_use(connection, &calls, pipe);
     shake(pipe);

@@ -77,7 +77,7 @@ static void record_send(Pipe *pipe, Parcel parcel, uint32_t size)
 void zmtp_command(Pipe *pipe, ZmtpKind kind)
 {
     record_send(pipe, (Parcel){ .kind = kind }, command_size(pipe->socket, kind));
-    pipe->returning = pipe->returning || kind == ZMTP_READY;
+    if (kind == ZMTP_READY) pipe->returning = true;
 }
 
 /* Size of a frame: one byte of flags, a length of 1 or 8 bytes, and the body. */
