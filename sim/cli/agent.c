@@ -19,8 +19,8 @@ const Command command_agent = {
     .name = "agent",
     .usage = "ADDRESS:PORT/KEY",
     .summary = "run nodes for the command `verify` of another machine",
-    .details = "`banyan verify --listen` prints address and key.  This machine needs the same program, and the input "
-               "files of the scenario under the same names.  The nodes stop when the connection closes; the agent ends "
+    .details = "`banyan verify --listen` prints the address and the key.  Both machines need the same program and the "
+               "same input files, with the same paths.  The nodes stop when the connection closes.  The agent ends "
                "after the last run.",
     .options = options, .least = 1, .most = 1, .run = run,
 };

@@ -7,8 +7,8 @@
 typedef struct {
     const char *name;
     const char *text;           /* the scenario, without the numbers of nodes and publications */
-    uint32_t publications[5];   /* default numbers for 1,000, 10,000 … 10,000,000 nodes; 0 has the same effect as 1 */
-    uint32_t nodes_most;        /* larger sizes are measured only if --nodes names them; 0: no limit */
+    uint32_t publications[5];   /* default number of publications with 10^3, 10^4 … 10^7 nodes; 0 counts as 1 */
+    uint32_t nodes_most;        /* largest number of nodes that is measured by default; 0: no limit */
     const Protocol *protocol;   /* replaces the protocol of the scenario; may be NULL */
     bool setup;                 /* true if only the set-up is measured */
 } BenchLoad;
@@ -35,7 +35,7 @@ typedef struct {
 typedef struct {
     uint64_t links;             /* number of directed links */
     uint64_t publications, events, received, delivered;
-    double mean_us, max_us;     /* latency of first deliveries */
+    double mean_us, max_us;     /* mean and maximum latency of the deliveries */
     double loop_s;              /* time of the event loop */
     /* The time that is compared between repeated runs: `process_s` if only the set-up is measured, otherwise the time
      * of the event loop.  `bench` shows the run with the median of this time. */

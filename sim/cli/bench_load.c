@@ -7,7 +7,7 @@
 #include "core/suggest.h"
 
 /* A protocol for the workload `timers`: each node sends heartbeats to its neighbors and has a timeout
- * for each of them.  Per heartbeat one timer fires, one is cancelled and two are set. */
+ * for each of them.  With each heartbeat, one timer fires, one timer is cancelled, and two timers are set. */
 enum { WATCHED_MOST = 8, TAG_BEAT = WATCHED_MOST };
 
 #define BEAT (1000 * SIM_MS)

@@ -14,8 +14,8 @@
 #include "world/real/control.h"
 #include "world/world.h"
 
-/* With --edges, the network `rounded` replaces that of the scenario.  Its latencies are whole microseconds, because the
- * simulators that read the file of links use this unit. */
+/* With --edges, `rounded` replaces the network of the scenario.  It rounds latencies to whole microseconds, because
+ * the other simulators, which read the written links, use this unit. */
 static Network rounded;
 static const Network *rounded_from;
 
@@ -123,8 +123,7 @@ typedef struct {
     char message[2048];
 } Answer;
 
-/* Writes the counters for `make pgo`, which count how often each part of the code ran.  Call it before _exit(), which
- * does not write them. */
+/* Writes the profile data for profile-guided optimization (`make pgo`).  _exit() does not write this data itself. */
 static void save_counters(void)
 {
 #ifdef TRAINING

@@ -119,7 +119,7 @@ static void print_effort(const Plan *plan, const Effort *effort)
     const char *except = plan->objects->len ? ", without those of the communication models" : "";
     const char *partly = plan->objects->len ? ", without the communication models" : "";
     if (effort->messages > 0 || !*except) g_print("  messages      about %s per run%s\n", messages, except);
-    else g_print("  messages      only those of the communication models, which are not estimated\n");
+    else g_print("  messages      not estimated, because only communication models send messages\n");
     g_print("  memory        about %s MB for the largest run%s; one run per core at a time\n", memory, partly);
     g_print("  time          %s on %u core%s%s\n", time, cores, cores == 1 ? "" : "s", partly);
 }

@@ -18,7 +18,7 @@ static const GOptionEntry options[] = {
     { "against", 0, 0, G_OPTION_ARG_FILENAME, &against,
       "variant that the others are compared to (default: the first)", "VARIANT" },
     { "metric", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &names,
-      "metric to compare, or `all` for every metric; may be repeated (default: the key metrics)", "NAME" },
+      "metric to compare, or `all` for every metric; may be repeated (default: the main metrics)", "NAME" },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory with the results of a SCENARIO (default: results/<scenario>)",
       "DIR" },
@@ -37,7 +37,7 @@ static bool is_results(const char *path)
     return got == sizeof head && memcmp(head, "SQLite format 3", sizeof head) == 0;
 }
 
-/* Does the runs of a scenario whose results are missing, then reads all results. */
+/* Does the runs that are not yet stored for this scenario, then reads all results. */
 static Samples *run_and_read(const char *path, GError **error)
 {
     if (!plugins_load(plugins, error)) return NULL;
@@ -89,8 +89,7 @@ const Command command_compare = {
                "first.  Prints the differences as sentences and as a table: shares in percentage points, durations "
                "in ms, counts as a ratio.  Replications are compared in pairs, because all variants have the same "
                "failures, network and workload.  The column `variance` shows how much the comparison in pairs changes "
-               "the variance of the difference.  If a metric is compared more than once, the tests are corrected for "
-               "this (Holm).  For a sweep, the command prints at which values another variant becomes "
-               "better.",
+               "the variance of the difference.  If a metric is compared more than once, the p-values are adjusted "
+               "with Holm's method.  For a sweep, the command prints at which values another variant becomes better.",
     .options = options, .least = 1, .most = 1, .run = run,
 };

@@ -44,12 +44,12 @@ const Command command_plot = {
         "RESULTS is the directory that 'banyan run' wrote, or its results.db.\n"
         "\n"
         "A [plot NAME] section of the scenario describes a figure. Its key `x` can have these values:\n"
-        "  KEY                 a swept key: curves\n"
-        "  KEY, KEY            two swept keys: a map with a value in each cell\n"
+        "  KEY                 a key of the sweep: curves\n"
+        "  KEY, KEY            two keys of the sweep: a map with a value in each cell\n"
         "  variant             a row per variant\n"
         "  section             a row per section with this metric, such as a queue or a consumer\n"
-        "  difference          a row per setting: the difference to the first variant\n"
-        "  time                the course of a run, with its failures\n"
+        "  difference          a row per sweep point: the difference to the first variant\n"
+        "  time                a metric over time, with the failures marked\n"
         "  METRIC              y against another metric, such as benefit against cost\n"
         "  cdf(latency)        a distribution; also ccdf, histogram or box of latency, hops, degree or load\n"
         "  overlay             nodes and links, and which nodes one publication reached\n"
@@ -62,6 +62,6 @@ const Command command_plot = {
         "\n"
         "The directory data/ next to the figures has their data and scripts. To draw a figure again after a change:\n"
         "  gnuplot -c sweep.gp NAME.tsv NAME.pdf 2        (2: two columns wide)\n"
-        "A tex figure is NAME-tex.tex for \\input, and the NAME-tex.pdf that it includes.",
+        "A tex figure has two files: NAME-tex.tex, which you load with \\input, and NAME-tex.pdf.",
     .options = options, .least = 1, .most = 1, .run = run,
 };

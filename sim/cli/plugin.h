@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Plug-ins: protocols, overlays and other kinds that are built outside the source tree. */
+/* Plug-ins: shared libraries that add protocols, overlays and other parts to the program. */
 #pragma once
 #include <glib.h>
 #include <stdbool.h>

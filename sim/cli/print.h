@@ -8,7 +8,7 @@ typedef struct {
     const char *results;        /* the directory of the results */
     const char *format;         /* table, json, csv, markdown, latex or none; NULL: table */
     char *const *metrics;       /* arguments of --metric, ended by NULL; `metrics` is NULL without this option */
-    bool all;                   /* print every metric at every setting */
+    bool all;                   /* print every metric for every variant and sweep point */
 } PrintOrder;
 
 /* Returns the indices of the chosen metrics in `samples`, as a GArray of guint.  If a metric is unknown, returns

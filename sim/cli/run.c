@@ -29,9 +29,9 @@ static const GOptionEntry options[] = {
       "directory for the results (default: results/<scenario>)", "DIR" },
     { "format", 0, 0, G_OPTION_ARG_STRING, &format,
       "output format: table (default), json, csv, markdown, latex or none", "FORMAT" },
-    { "all", 0, 0, G_OPTION_ARG_NONE, &all, "print every metric at every setting", NULL },
+    { "all", 0, 0, G_OPTION_ARG_NONE, &all, "print every metric for every variant and sweep point", NULL },
     { "metric", 0, 0, G_OPTION_ARG_STRING_ARRAY, &names,
-      "print this metric at every setting; may be repeated", "NAME" },
+      "print this metric for every variant and sweep point; may be repeated", "NAME" },
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results of this directory first", NULL },
     { "only", 0, 0, G_OPTION_ARG_STRING, &only, "repeat one run; the numbers of points and replications start at 0",
       "VARIANT:POINT:REPLICATION" },
@@ -82,7 +82,7 @@ static void print_effort(const Outcome *outcome, const char *place)
 {
     if (!isatty(STDERR_FILENO)) return;
     g_printerr("%" G_GUINT64_FORMAT " runs", outcome->runs);
-    if (outcome->resumed) g_printerr(", %" G_GUINT64_FORMAT " of them from earlier", outcome->resumed);
+    if (outcome->resumed) g_printerr(", %" G_GUINT64_FORMAT " of them already stored", outcome->resumed);
     g_printerr(" in %s: %.1f s", place, outcome->seconds);
     if (outcome->events) g_printerr(", %.3g M events/s", (double)outcome->events / 1e6 / outcome->seconds);
     g_printerr("\n");
@@ -164,7 +164,7 @@ const Command command_run = {
     .usage = "SCENARIO [--set section.key=value]... [options]",
     .summary = "run a scenario: all variants, points and replications",
     .details = "Writes results.db, summary.csv, summary.json, runs.csv (one line per run) and quantiles.csv, and "
-               "prints the answer: a sentence, one table, and remarks on odd results.  --all and --metric print "
+               "prints the answer: a sentence, one table, and notes on unusual results.  --all and --metric print "
                "complete tables.  `banyan compare` prints the differences between variants.  Runs that are already "
                "stored are not repeated: after Ctrl-C or a crash the same command continues, and with more "
                "replications only the new ones are run.  If the directory has results of other settings, the command "

@@ -82,7 +82,7 @@ static Topology *make(char *const *words, GError **error)
     if (!made) return NULL;
     for (uint32_t i = 0; made->graph && i < made->graph->first[made->nodes]; i++) graph_set_latency(made->graph, i, 0);
     if (scenario->mesh.variant) add_note(made, "all links of the mesh have equal latencies");
-    g_autofree char *removed = g_strdup_printf("%u nodes of smaller components removed", scenario->nodes - made->nodes);
+    g_autofree char *removed = g_strdup_printf("%u nodes outside the largest component removed", scenario->nodes - made->nodes);
     if (scenario->nodes > made->nodes) add_note(made, removed);
     return made;
 }
@@ -140,7 +140,7 @@ static void print_figures(const Topology *topology, const Figures *figures)
     row("links", "%" G_GUINT64_FORMAT, figures->links);
     row("degree", "%u to %u, mean %s", figures->degree_least, figures->degree_most, degree);
     if (figures->components == 1) row("components", "1");
-    else row("components", "%u, the largest of %u nodes", figures->components, figures->largest);
+    else row("components", "%u, the largest has %u nodes", figures->components, figures->largest);
     if (topology->trees) row("trees", "%u, depth %u", topology->trees, depth_of(topology));
     else row("trees", "%s", figures->tree ? "none in the file, but the graph is a tree" : "none");
     print_distances(figures);
@@ -165,7 +165,7 @@ static void print_columns(const Topology *topology)
         else row("column", "%s: text, for example '%s'", column->name, text ? text : "");
     }
     g_autofree char *latency = topology->found.links ? topology_latency_hint(topology) : NULL;
-    const char *unit = latency && strstr(latency, "UNIT") ? "; write ns, us, ms, s or km for UNIT" : "";
+    const char *unit = latency && strstr(latency, "UNIT") ? "; replace UNIT by ns, us, ms, s or km" : "";
     if (latency) row("latency", "latency = %s%s", latency, unit);
 }
 
@@ -199,9 +199,9 @@ const Command command_topology = {
     .summary = "build or read an overlay; show, convert and draw it",
     .details = "KIND is a static overlay from `banyan list overlays`, with the keys of its section: "
                "`banyan topology random-regular nodes=100 degree=4 seed=7`. The format of a FILE is detected; "
-               "format=NAME sets it. To use the latencies of the file, copy the printed row `latency` into section "
+               "format=NAME sets it. To use the latencies of the file, copy the output line `latency` into section "
                "[network] of a scenario.\n\n"
                "Diameter and mean path are in hops, over connected pairs of nodes. For large graphs, the diameter is a "
-               "lower bound, and the mean path is from 64 random nodes.",
+               "lower bound, and the mean path is estimated from 64 random start nodes.",
     .options = options, .least = 1, .most = -1, .run = run,
 };

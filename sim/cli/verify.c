@@ -163,9 +163,9 @@ const Command command_verify = {
                "the messages travel over TCP connections.\n\n"
                "Not supported on sockets: bandwidth and processing times, communication models, coded publications, "
                "warm-up, synchronous rounds.\n\n"
-               "With --listen, the nodes run on other machines, in as many agents as `scenario.agents` says.  Start "
-               "them with the command that is printed, or choose a key (hexadecimal digits) and use a launcher: `srun "
-               "banyan agent ADDRESS:PORT/KEY`.  The agents end after the last run.\n\n"
+               "With --listen, the nodes run in agent processes on other machines.  `scenario.agents` sets the number "
+               "of agents.  Start each with the command that is printed, or choose a key (hexadecimal digits) and use "
+               "a launcher: `srun banyan agent ADDRESS:PORT/KEY`.  The agents end after the last run.\n\n"
                "The command adds a variant with run-on = sockets for each variant of the scenario.  A file can also "
                "have such variants itself; then `run` shows them too.",
     .options = options, .least = 1, .most = 1, .run = run,

@@ -12,7 +12,7 @@ const ValueForm distribution_forms[] = {
     { "uniform", "uniform(LOW, HIGH)", "every value between LOW and HIGH is equally likely" },
     { "normal", "normal(MEAN, DEVIATION)", "normal distribution; negative values are drawn again" },
     { "lognormal", "lognormal(MEDIAN, SIGMA)", "log-normal distribution; SIGMA is the deviation of the logarithm" },
-    { "exponential", "exponential(MEAN)", "exponential distribution, as between independent random events" },
+    { "exponential", "exponential(MEAN)", "exponential distribution: the time between independent random events" },
     { "pareto", "pareto(SCALE, SHAPE)",
       "Pareto distribution; SCALE is the smallest value, a small SHAPE gives many large values" },
     { "weibull", "weibull(SCALE, SHAPE)", "Weibull distribution" },

@@ -13,7 +13,7 @@ static inline void line_fetch(const void *address)
     __asm__ volatile("");       /* without this, gcc removes the calls of functions that only prefetch */
 }
 
-/* Like line_fetch(), for all lines that contain these bytes. */
+/* Like line_fetch(), for all cache lines of the given memory range. */
 static inline void memory_fetch(const void *memory, size_t bytes)
 {
     if (!bytes) return;

@@ -123,8 +123,7 @@ static double normal_quantile(double mean, double deviation, double u)
 {
     if (deviation == 0) return mean;
     double below = gsl_cdf_ugaussian_P(-mean / deviation), left = (1 - below) * (1 - u);
-    /* For u >= 0.5, compute z from the probability of larger values.  This probability is close to 0, where a double is
-     * more precise than close to 1. */
+    /* For u >= 0.5, use the upper tail of the distribution, because a double is more precise near 0 than near 1. */
     double z = u < 0.5 ? gsl_cdf_ugaussian_Pinv(below + u * (1 - below)) : gsl_cdf_ugaussian_Qinv(left);
     return fmax(0, mean + deviation * z);
 }
@@ -170,7 +169,7 @@ G_GNUC_NO_INLINE double distribution_quantile(const Distribution *law, double u)
 double distribution_value(const Distribution *law, uint64_t bits)
 {
     double u = random_open_from(bits);
-    /* The most common distribution needs no call. */
+    /* The uniform distribution is the most common one, so it is computed inline. */
     double value = law->kind == LAW_UNIFORM ? uniform_quantile(law, u) : distribution_quantile(law, u);
     return value < MOST ? value : MOST;
 }
@@ -196,7 +195,7 @@ double distribution_mean(const Distribution *law)
     case LAW_WEIBULL:   return law->a * tgamma(1 + 1 / law->b);
     case LAW_NORMAL: {
         if (law->b == 0) return law->a;
-        double z = law->a / law->b;         /* for the mean of a normal distribution that is cut off below 0 */
+        double z = law->a / law->b;         /* negative values are never drawn, so the mean is above law->a */
         return law->a + law->b * exp(-z * z / 2) / sqrt(2 * G_PI) / gsl_cdf_ugaussian_P(z);
     }
     case LAW_EMPIRICAL:

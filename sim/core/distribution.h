@@ -42,7 +42,7 @@ const char *distribution_name(unsigned i);
  * stream, or none if the distribution is constant. */
 double distribution_draw(const Distribution *law, Random *random);
 
-/* The sample that distribution_draw() makes from a random number.  A higher number never gives a lower sample. */
+/* Converts 64 random bits to a sample, as distribution_draw() does.  The result never decreases as `bits` grows. */
 double distribution_value(const Distribution *law, uint64_t bits);
 
 /* Draws one sample as a duration in whole ns, at most 2^62 (146 years). */

@@ -12,8 +12,8 @@ typedef struct {
     Pending *batch;             /* the current bucket, sorted */
     uint32_t count,             /* number of events in `batch` */
              next;              /* index of the next event */
-    uint32_t plain;             /* engine_step() can return the events before this index without further checks */
-    uint32_t round;             /* round of the last returned event (rounds order the events of one time) */
+    uint32_t plain;             /* engine_step() takes its fast path while `next` is below this index */
+    uint32_t round;             /* round of the last returned event; engine.h explains rounds */
     uint32_t to;                /* node that receives the last returned event */
     SimTime start;              /* start time of the current bucket */
     SimTime now;

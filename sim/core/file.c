@@ -9,8 +9,8 @@
 #include <unistd.h>
 
 /* Compression makes text files 3 to 50 times smaller.  A file that unpacks to much more is an attack or a
- * mistake, so the unpacked size is limited to UNPACKED_FREE bytes plus UNPACKED_RATIO times the packed size. */
-enum { UNPACKED_FREE = 1 << 26, UNPACKED_RATIO = 100, BLOCK = 1 << 16 };
+ * mistake, so the unpacked size is limited to UNPACKED_BASE bytes plus UNPACKED_RATIO times the packed size. */
+enum { UNPACKED_BASE = 1 << 26, UNPACKED_RATIO = 100, BLOCK = 1 << 16 };
 
 /* Common binary files, recognised by their first bytes. */
 static const struct { const char *start; gsize length; const char *what; } binaries[] = {
@@ -88,8 +88,8 @@ static GByteArray *read_file(const char *path, GError **error)
     return bytes;
 }
 
-/* A gzip file consists of one or more members.  Unpacks the member that starts at packed[*at], appends its text to
- * `plain`, and sets *at to the end of the member.  Stops at a NUL byte, which no text contains. */
+/* A gzip file consists of one or more parts, called members.  Unpacks the member that starts at packed[*at],
+ * appends it to `plain`, and sets *at to its end.  Stops early at a NUL byte, because then the file is not a text. */
 static bool unpack_member(const GByteArray *packed, gsize *at, gsize most, GByteArray *plain, GError **error)
 {
     g_autoptr(GZlibDecompressor) gzip = g_zlib_decompressor_new(G_ZLIB_COMPRESSOR_FORMAT_GZIP);
@@ -110,10 +110,10 @@ static bool unpack_member(const GByteArray *packed, gsize *at, gsize most, GByte
 
 static bool is_gzip(const guint8 *data, gsize size) { return size > 2 && data[0] == 0x1f && data[1] == 0x8b; }
 
-/* Unpacks all members of a gzip file and frees `packed`.  Skips the zeroes that some programs append to a member. */
+/* Unpacks a whole gzip file and frees `packed`.  Skips the zero bytes that some programs add as padding. */
 static GByteArray *unpack(GByteArray *packed, const char *path, GError **error)
 {
-    gsize at = 0, most = MIN(FILE_MOST, UNPACKED_FREE + UNPACKED_RATIO * (gsize)packed->len);
+    gsize at = 0, most = MIN(FILE_MOST, UNPACKED_BASE + UNPACKED_RATIO * (gsize)packed->len);
     GByteArray *plain = g_byte_array_new();
     g_autoptr(GError) reason = NULL;
     g_autofree char *what = NULL;

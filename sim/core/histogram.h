@@ -14,7 +14,7 @@
 
 enum { HISTOGRAM_STEPS = 128, HISTOGRAM_OCTAVES = 58 };
 
-/* `count` is the number of values; `above` is the sum of their distances from the smallest value of the bucket. */
+/* `count` is the number of values in the bucket; `above` is the sum of (value - lower limit of the bucket). */
 typedef struct { uint64_t count, above; } HistogramBucket;
 
 /* All fields are zero in an empty histogram.  histogram_clear() frees the octaves. */

@@ -80,7 +80,7 @@ void faults_add(Faults *faults, int line, const char *section, const char *key, 
     va_end(args);
 }
 
-/* True if another error in the section suggests the missing key, so the user probably mistyped it. */
+/* True if `missing` reports a missing key, and another error in its section asks "did you mean" this key. */
 static bool is_mistyped(const Faults *faults, const Fault *missing)
 {
     if (!missing->key || !strstr(missing->text, "' is missing")) return false;

@@ -18,8 +18,8 @@ static bool parse_bursts(const char *text, const char *inner, Loss *out, GError 
     for (guint i = 0; i < count; i++)
         if (!parse_quantity(args[i], UNIT_SHARE, values[i], error)) return false;
     if (loss.turn_bad == 0 || loss.turn_good == 0)
-        return error_set(error, SIM_ERROR_RANGE, "P or R is 0 in '%s', so the state never changes; use more than 0",
-                         text);
+        return error_set(error, SIM_ERROR_RANGE, "the first or second argument of '%s' is 0, so the state never "
+                         "changes; use more than 0", text);
     *out = loss;
     return true;
 }

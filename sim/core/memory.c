@@ -28,8 +28,8 @@ void big_free(void *memory, size_t count, size_t size)
     else (void)munmap(memory, count * size);
 }
 
-/* Extends the heap by RESERVED bytes, and allows huge pages in the new part.  To extend the heap, allocates a little
- * more than the free space at its end.  Then malloc() adds M_TOP_PAD bytes to the heap. */
+/* Extends the heap by RESERVED bytes, and allows huge pages in the new part.  The function requests a little more
+ * memory than the heap has free.  So malloc() must extend the heap, and it adds the padding set with M_TOP_PAD. */
 void heap_use_huge_pages(void)
 {
     enum { RESERVED = 1 << 30, PAD = 1 << 17, MAPPED = 1 << 25 };

@@ -34,8 +34,8 @@
         at_; \
     })
 
-/* Index of the first item whose `member` is not below this value, in a list in ascending order of `member`.  This
- * binary search has no branch that depends on the items, because the processor could not predict it. */
+/* Binary search in a list that is sorted by `member`: returns the index of the first item with `member` >= `value`.
+ * It uses arithmetic instead of `if`, because the processor could not predict such a branch. */
 #define list_place(list, count, member, value) \
     ({ \
         uint32_t low_ = 0, left_ = (count); \

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The declaration of one metric: its names, its unit and its meaning.  All outputs, such
- * as tables, figures and the command `explain`, use it. */
+/* The declaration of one metric: its names, its unit and its meaning.  Tables, figures and the command `explain`
+ * take their texts from this declaration. */
 #pragma once
 
 typedef enum { BETTER_NEITHER, BETTER_HIGHER, BETTER_LOWER } MetricBetter;

@@ -11,8 +11,7 @@ Names *names_new(char *const *names, uint32_t count);
 void names_free(Names *names);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Names, names_free)
 
-/* Replaces names of nodes by their numbers in a set of nodes ("Oslo, Riga", "3, Riga", "Oslo..Riga") or in links
- * ("Oslo-Riga").  Names with a comma need quotes.  A whole number is always a node number.  Everything else is
- * copied.  Returns the new text; free it.  Returns NULL and sets *error (SIM_ERROR_UNKNOWN) for a name that several
- * nodes have, and for an unknown word. */
+/* Returns a copy of `text` in which node names are replaced by node numbers; free it.  `text` is a set of nodes
+ * ("3, Riga", "Oslo..Riga") or of links ("Oslo-Riga").  Names with a comma need quotes.  A whole number is always a
+ * node number.  If a name is unknown or ambiguous, returns NULL and sets *error (SIM_ERROR_UNKNOWN). */
 char *names_replace(const Names *names, const char *text, GError **error);

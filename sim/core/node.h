@@ -38,11 +38,11 @@ static inline Message message_list(uint8_t kind, uint64_t word, uint32_t size, c
 }
 
 /* An event that a node will handle soon.  It is the argument of fetch(), an optional function of protocols and live
- * overlays that makes large runs faster.
- *
- * fetch() loads the memory for the event into the cache with line_fetch(), and changes nothing.  Only the first
- * 64 bytes of the state are already in the cache.  The state can still change before the event.  If the node is down,
- * its state is all zeros or as stop() left it.  So stop() must clear each pointer through which fetch() reads. */
+ * overlays that makes large runs faster.  fetch() calls line_fetch() for the memory that the event will need.
+ * - fetch() must change nothing.  The state can still change before the event is handled.
+ * - Only the first 64 bytes of the state are already in the cache.
+ * - fetch() is also called for nodes that are down.  Their state is all zeros, or as stop() left it.  So stop() must
+ *   clear each pointer that fetch() follows. */
 typedef struct {
     const void *state;          /* state of the protocol or overlay on this node */
     const Message *message;     /* the message that arrives; NULL if a timer expires */
@@ -64,7 +64,7 @@ enum {
 static inline uint32_t node_find(const NodeId *list, uint32_t count, NodeId node)
 {
 #ifdef __SSE2__
-    /* Compare all nodes, four at a time.  A loop that stops at the node is slower: its end cannot be predicted. */
+    /* Compare the whole list, four entries at a time.  Stopping at the first match would cause mispredicted jumps. */
     if (count >= 4 && count <= 64) {
         uint64_t found = 0;
         for (uint32_t i = 0; i < count; i += 4) {

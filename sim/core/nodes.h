@@ -40,7 +40,7 @@ bool nodes_parse(const char *text, Nodes *out, GError **error);
 bool nodes_parse_members(const char *text, Nodes *out, GError **error);
 void nodes_clear(Nodes *nodes);
 
-/* The largest node number in a set of kind NODES_LISTED.  NODE_NONE for all other kinds. */
+/* Returns the largest node number in the set, or NODE_NONE if the kind of the set is not NODES_LISTED. */
 NodeId nodes_largest(const Nodes *nodes);
 
 /* Returns an array of the nodes in the set, in ascending order, and sets *count to their

@@ -102,9 +102,8 @@ static char **choice_names(const Param *param)
     return names;
 }
 
-/* A choice can also set another key of the same table.  For example, if a choice is declared as expiration(quantum),
- * the text `expiration(5 s)` sets the key `quantum` to 5 s.  Returns the value that `text` sets for the key with the
- * name `row`, or NULL if it does not set this key.  Free the value. */
+/* Returns the value that a choice gives to the key named `row`, or NULL; free it.  Example: the choice is declared as
+ * expiration(quantum), `row` is "quantum" and `text` is "expiration(5 s)".  Then the result is "5 s". */
 static char *choice_argument(const Param *choice, const char *row, const char *text)
 {
     size_t length = text ? strlen(text) : 0, name = text ? strcspn(text, "(") : 0;
@@ -115,8 +114,8 @@ static char *choice_argument(const Param *choice, const char *row, const char *t
     return g_strstrip(g_strndup(text + name + 1, length - name - 2));
 }
 
-/* True if `text` selects the choice `name`.  `written` is the declaration of the choice, for example poll(interval),
- * which the text `poll(50 ms)` selects.  The text `20 %` selects the choice 20%. */
+/* True if the user's `text` selects the choice `name`.  `written` is `name` with its argument, if it has one.
+ * Examples: "poll(50 ms)" selects poll(interval), and "20 %" selects 20%. */
 static bool is_choice(const char *name, const char *written, const char *text)
 {
     size_t length = strlen(name);
@@ -246,7 +245,7 @@ static void sort_arguments(const Param *params, char **args, const Keys *keys, c
             keys_fault(keys, key, "argument '%s' is repeated; remove one", params[row].name);
         else if (row < rows) texts[row] = value;
     }
-    if (plain > rows) keys_fault(keys, key, "%u arguments; use at most %u", given, rows);
+    if (plain > rows) keys_fault(keys, key, "%u arguments are too many; use at most %u", given, rows);
 }
 
 void params_fill_call(const Param *params, const char *inner, const Keys *keys, const char *key, void *config)

@@ -45,8 +45,8 @@ typedef struct {
                              * "unlimited": the key has no value by default. */
     double min, max;        /* smallest and largest allowed value, in the base unit; both 0: no limits */
     const char *help;       /* one line: what the key does */
-    const char *choices;    /* only for PARAM_CHOICE: the allowed values, such as "push|pull|push-pull".  A value can
-                             * also set another key: with "ignore|after(wait)", after(5 s) sets the key `wait` to 5 s */
+    const char *choices;    /* only for PARAM_CHOICE: the allowed values, such as "push|pull|push-pull".  If a
+                             * value is declared as after(wait), a user can write after(5 s) to set the key `wait` too */
 } Param;
 
 #define PARAM_END { .type = PARAM_END_TYPE }

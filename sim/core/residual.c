@@ -12,7 +12,7 @@ bool residual_exists(const Distribution *law)
     return mean > 0 && isfinite(mean);
 }
 
-/* Integral of t times the normal density from 0 to x. */
+/* Returns the integral of t * f(t) from t = 0 to x, where f is the density of the normal distribution. */
 static double normal_part(const Distribution *law, double x)
 {
     double from = -law->a / law->b, to = (x - law->a) / law->b;
@@ -42,9 +42,9 @@ static double empirical_by_length(const Distribution *law, double u)
     return law->values[law->count - 1];
 }
 
-/* Periods have random lengths with the distribution `law`.  Returns the quantile `u` of the length of the period that
- * contains a random time.  A random time lies more often in a long period than in a short one, so the density of this
- * length is x f(x) / m, where f is the density of `law` and m is its mean. */
+/* Periods follow each other, and their lengths have the distribution `law`.  A randomly chosen time falls more often
+ * into a long period than into a short one.  So the length of the chosen period has the density x f(x) / m, where f is
+ * the density of `law` and m is its mean.  Returns the quantile `u` of this length-biased distribution. */
 static double by_length(const Distribution *law, double u)
 {
     Distribution other = *law;
@@ -59,9 +59,8 @@ static double by_length(const Distribution *law, double u)
         other.b = law->b - 1;
         return distribution_quantile(&other, u);
     case LAW_GAMMA: case LAW_EXPONENTIAL: case LAW_WEIBULL: {
-        /* For gamma, the result has a gamma distribution whose shape is that of `law` plus 1.  Exponential is gamma
-         * with shape 1, so its result has shape 2.  For weibull with shape k, (result / scale)^k has a gamma
-         * distribution with shape 1 + 1/k. */
+        /* These three cases lead to a gamma distribution.  Its shape is k + 1 for gamma with shape k, and 2 for
+         * exponential.  For weibull with shape k, (length / scale)^k is gamma-distributed with shape 1 + 1/k. */
         double shape = law->kind == LAW_GAMMA ? law->b + 1 : law->kind == LAW_WEIBULL ? 1 + 1 / law->b : 2;
         other = (Distribution){ .kind = LAW_GAMMA, .a = shape, .b = shape };
         double x = distribution_quantile(&other, u);

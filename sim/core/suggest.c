@@ -25,7 +25,7 @@ static char *choose(const char *name, char *const *names, size_t count)
 {
     const char *best = NULL;
     size_t length = strlen(name);
-    /* Smallest distance found so far.  Until a similar name is found, this is the largest allowed distance. */
+    /* Edit distance of the best name so far.  It starts at the largest distance that still counts as similar. */
     int least = length > 5 ? 3 : length > 2 ? 2 : 1;
     GString *list = g_string_new("; use one of: ");
     for (size_t i = 0; i < count; i++) {

@@ -123,7 +123,7 @@ bool table_is_number(const Table *table, const char *field, double *out)
     char point[64];
     const char *comma = strchr(field, ',');
     if (!comma) return text_is_number(field, out);
-    /* Reject a field such as "1,234" if commas separate the fields, because it can also mean 1234. */
+    /* In a comma-separated file, reject a quoted number such as "1,234": it could mean 1.234 or 1234. */
     if (strlen(field) >= sizeof point || (table->separator == ',' && strlen(comma) == 4)) return false;
     g_strlcpy(point, field, sizeof point);
     point[comma - field] = '.';

@@ -26,8 +26,7 @@ void table_clear(Table *table);
  * closing quote is missing. */
 bool table_next(Table *table, GError **error);
 
-/* Returns false and sets *error if the current line does not have `width` fields, which is the number in the first
- * line. */
+/* Checks that the current line has `width` fields.  Pass the number of fields of the first line as `width`. */
 bool table_check_width(const Table *table, guint width, GError **error);
 
 static inline const char *table_field(const Table *table, guint i) { return table->fields->pdata[i]; }

@@ -7,7 +7,7 @@
 /* The data of one timer.  Later timers reuse the slot, but each of them has a new
  * generation number, so the id of an old timer cannot cancel a new one. */
 typedef struct {
-    uint32_t epoch;         /* argument of timers_add(); in a free slot: index of the next free slot + 1 */
+    uint32_t epoch;         /* a free slot uses this field for 1 + the index of the next free slot */
     uint32_t tag;
     uint32_t generation;    /* increases when a timer is added, fires or is cancelled; odd: the timer is pending */
 } Slot;
@@ -17,7 +17,7 @@ static inline bool timer_is_pending(const Slot *slot) { return slot->generation 
 typedef struct {
     Slot *slots;
     uint32_t count, room;
-    uint32_t free;          /* index of the first free slot + 1; 0: none */
+    uint32_t free;          /* 1 + index of the first free slot; 0: no slot is free */
 } Timers;
 
 Timers *timers_new(void);

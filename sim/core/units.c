@@ -145,8 +145,7 @@ char *format_duration(SimTime time)
     static const struct { const char *name; SimTime ns; } scale[] = {
         { "s", SIM_S }, { "ms", SIM_MS }, { "us", SIM_US }, { "ns", 1 }
     };
-    /* The longest time that is written with a fraction.  Longer ones are written without, so that they can be read back
-     * exactly. */
+    /* Times above this limit are written as whole numbers, because a fraction could not be parsed exactly. */
     const SimTime fraction_most = 1ll << 50;
     if (time == 0) return g_strdup("0 s");
     for (size_t i = 0; ; i++) {

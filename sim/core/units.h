@@ -17,7 +17,7 @@ typedef int64_t SimTime;                /* nanoseconds since the start of the ru
 #define SIM_S  ((SimTime)1000000000)
 #define SIM_NEVER INT64_MAX             /* later than every event */
 
-/* Rounds 0 to 2^62 ns to whole ns.  The result is that of llround(), which is slower. */
+/* Rounds to whole ns like llround(), but faster.  `ns` must be between 0 and 2^62. */
 static inline SimTime time_rounded(double ns)
 {
     SimTime whole = (SimTime)ns;

@@ -7,7 +7,7 @@ typedef struct {
     const char *name;           /* value of `kind` in the scenario */
     const char *summary;        /* one line for `list` */
     const char *source;         /* the paper, RFC or file format that the variant follows */
-    const char *omits;          /* (optional) features in the source that the simulator does not have */
+    const char *omits;          /* (optional) features of the original (see `source`) that are not simulated */
     const char *note;           /* (optional) advice: when to use another variant, or which keys to set */
     const Param *params;        /* table of the keys, ended by PARAM_END; NULL if there are no keys */
     size_t config_size;         /* size in bytes of the configuration that `params` fills */
@@ -24,8 +24,9 @@ typedef struct {
  * after its includes, and defines at least one list of what it adds, such as
  *     const Protocol *const banyan_protocols[] = { &my_protocol, NULL };
  * The other lists are banyan_networks, banyan_overlays, banyan_workloads, banyan_failures and
- * banyan_metrics.  The program sees nothing else that the plug-in defines.  BANYAN_CONTRACT is the version of these
- * headers; the program refuses a plug-in that was built with another version. */
+ * banyan_metrics.  All other symbols of the plug-in are hidden.
+ *
+ * BANYAN_CONTRACT is the version of these headers.  A plug-in that was built with another version is refused. */
 #define BANYAN_CONTRACT 7
 #define BANYAN_EXPORT __attribute__((visibility("default")))
 #define BANYAN_PLUGIN \

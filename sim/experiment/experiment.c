@@ -14,7 +14,7 @@
 #include "scenario/metrics.h"
 
 /* This bit of a job number means that the run also records the data for figures. */
-#define DRAWN ((uint64_t)1 << 63)
+#define FOR_FIGURES ((uint64_t)1 << 63)
 
 typedef enum { TO_DO, DONE, RESUMED, FAILED } State;
 
@@ -35,10 +35,10 @@ typedef struct {
     uint64_t group_count;
     uint64_t total;             /* largest possible number of runs */
     uint64_t next, end;         /* the pool does the runs with the numbers from `next` to `end` - 1 */
-    uint64_t details;           /* DRAWN if these runs also record the data for figures; else 0 */
+    uint64_t details;           /* added to each job number: FOR_FIGURES or 0 */
     uint8_t *states;            /* State of each run */
     double *values;             /* value of the metric `precision-metric` in each run; NaN: no value */
-    uint64_t only;              /* number of the only run to do; UINT64_MAX: do all runs */
+    uint64_t only;              /* number of the run that --only selects; UINT64_MAX: do all runs */
     uint64_t events;
     GError **failures;          /* for each run: why it failed; NULL: it has not failed */
     char *one_thread;           /* why a run used one thread although more were requested; else NULL */
@@ -62,10 +62,10 @@ static RunResult *work(void *data, uint64_t job, GError **error)
 {
     const Course *course = data;
     const Experiment *experiment = course->experiment;
-    uint64_t run = job & ~DRAWN;
+    uint64_t run = job & ~FOR_FIGURES;
     const Scenario *scenario = course->plan->scenarios[run % numbering_groups(course->plan)];
     RunKey key = numbering_key(course->plan, run);
-    Recording recording = world_recording(scenario, key.replication, job & DRAWN);
+    Recording recording = world_recording(scenario, key.replication, job & FOR_FIGURES);
     g_autofree char *trace = experiment->trace ? g_strdup(experiment->trace) : trace_file(course, run, recording.trace);
     recording.trace = trace;
     recording.threads = experiment->threads;
@@ -139,11 +139,11 @@ static PoolVerdict judge(Course *course, uint64_t group)
 static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const GError *failure, GError **error)
 {
     Course *course = data;
-    uint64_t run = job & ~DRAWN;
+    uint64_t run = job & ~FOR_FIGURES;
     RunKey key = numbering_key(course->plan, run);
-    /* After the first pool_run(), MPI ranks can still send results of its jobs.  Ignore these results.  If a repeated
-     * run fails, keep its old results. */
-    if ((job & DRAWN) != course->details || (course->repeats && !result)) return POOL_CONTINUE;
+    /* Ignore two kinds of results: a late result that an MPI rank sends for an earlier pool_run(), and the failure of a
+     * run that was repeated only for figures. */
+    if ((job & FOR_FIGURES) != course->details || (course->repeats && !result)) return POOL_CONTINUE;
     bool stored = result ? store_put(course->store, &key, result, error)
                          : store_fail(course->store, &key, failure->message, error);
     if (!stored) return POOL_FAILED;
@@ -211,8 +211,8 @@ static bool prepare(Course *course, const Experiment *experiment, GError **error
                          course->total);
     for (uint64_t i = 0; i < course->total; i++) course->values[i] = NAN;
     if (experiment->only) course->next = course->only, course->end = course->only + 1;
-    /* If there is only one replication, figures show this one, so its runs record the data for figures at once. */
-    if (course->end - course->next <= course->group_count) course->details = DRAWN;
+    /* With only one replication, record the data for figures now, so that no run must be repeated for it. */
+    if (course->end - course->next <= course->group_count) course->details = FOR_FIGURES;
     course->store = store_open(experiment->directory, plan, experiment->overrides, experiment->fresh, error);
     return course->store && store_finished(course->store, plan->precision_metric, add_finished, course, error);
 }
@@ -277,7 +277,7 @@ static bool record_drawn(Course *course, const Pool *pool, GError **error)
     course->end = course->next + course->group_count;
     course->repeats = true;
     bool recorded = course->details != 0;
-    course->details = DRAWN;
+    course->details = FOR_FIGURES;
     return (recorded || pool_run(pool, error)) && store_set_drawn(course->store, drawn, error);
 }
 
@@ -298,8 +298,8 @@ static bool run_all(Course *course, GError **error)
     return ok;
 }
 
-/* Returns an error that lists the failed runs with numbers below `limit`; NULL if there are none.  `runs` is the number
- * of all runs. */
+/* Returns an error that lists the failed runs; NULL if there are none.  Ignores runs with numbers from `limit` on.
+ * `runs` is the total for the message "3 of 10 runs failed". */
 static GError *failures_error(const Course *course, uint64_t limit, uint64_t runs)
 {
     g_autoptr(GString) list = g_string_new(NULL);
@@ -314,7 +314,7 @@ static GError *failures_error(const Course *course, uint64_t limit, uint64_t run
     if (!count) return NULL;
     if (count > FAILURES_LISTED) g_string_append(list, "\n  … (see the view `failed` in results.db)");
     if (course->experiment->adds_variants)
-        g_string_append(list, "\n  repeat: the same command; it does only the failed runs");
+        g_string_append(list, "\n  to repeat only the failed runs, use the same command again");
     return g_error_new(SIM_ERROR, code, "%" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT " runs failed:%s", count, runs,
                        list->str);
 }

@@ -18,7 +18,7 @@ typedef struct {
     unsigned threads;                   /* threads per run; 0: one */
     bool fresh;                         /* delete earlier results */
     const char *only;                   /* repeat one run, "VARIANT:POINT:REPLICATION"; NULL: all runs */
-    bool adds_variants;                 /* the plan can have variants that its scenario file does not have */
+    bool adds_variants;                 /* true for `verify`, which adds variants to those of the scenario file */
     const char *trace;                  /* with `only`: file to which one line per event is written; or NULL */
     bool progress;                      /* show the progress on standard error */
 

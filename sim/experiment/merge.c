@@ -67,8 +67,8 @@ static bool overlaps(sqlite3 *db, const char *file, GError **error)
     return code != SQLITE_DONE;
 }
 
-/* Copies the runs of one source.  Rows that only figures need are copied only from the first source, because figures
- * show a replication of the first source. */
+/* Copies the runs of one source.  Figures show a replication of the first source, so the data for figures is not
+ * copied from the other sources. */
 static bool copy(sqlite3 *db, const char *file, const char *target, bool first, GError **error)
 {
     GString *sql = g_string_new("BEGIN IMMEDIATE; INSERT INTO main.run SELECT * FROM source.run ORDER BY id;");

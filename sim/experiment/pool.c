@@ -23,7 +23,7 @@ typedef struct {
     GByteArray *received;           /* length of the result (8 bytes), then the result; NULL: worker not started */
     uint64_t job;
     bool busy;                      /* `job` is not finished yet */
-    bool again;                     /* a worker crashed during this job, so it is repeated */
+    bool again;                     /* this is the second attempt at `job`, after a crash */
 } Worker;
 
 typedef struct {
@@ -38,8 +38,8 @@ static volatile sig_atomic_t interrupted;
 
 static void store_interrupt(int number) { interrupted = number; }
 
-/* From now on, `interrupted` is set after SIGINT and SIGTERM, and SIGPIPE is ignored.  SIGINT and SIGTERM are blocked,
- * except during a ppoll() that gets before->mask. */
+/* Makes SIGINT and SIGTERM set `interrupted`, and blocks them until ppoll() is called.  Ignores SIGPIPE.  Saves the
+ * previous settings in *before. */
 static void signals_take(Signals *before)
 {
     struct sigaction store = { .sa_handler = store_interrupt }, ignore = { .sa_handler = SIG_IGN };
@@ -130,7 +130,7 @@ static bool hand_out(Crew *crew, GError **error)
         g_autoptr(GError) failure = NULL;
         if (worker->busy ? worker->received != NULL : crew->no_more) continue;
         if (!worker->received && !start(worker, pool, &failure)) {
-            /* Go on without this worker if other workers run, or if no MPI rank waits for jobs now. */
+            /* This is not an error if no MPI rank is ready yet, or if other local workers can do the jobs. */
             if (!failure || (!pool->ranks && busy_count(crew) > worker->busy)) continue;
             g_propagate_error(error, g_steal_pointer(&failure));
             return false;
@@ -143,8 +143,8 @@ static bool hand_out(Crew *crew, GError **error)
     return true;
 }
 
-/* Handles the result of a worker.  If there are several workers, this worker first gets its next job.  A single worker
- * gets its next job later, so that this process and the worker never need two cores at the same time. */
+/* Handles the result of a worker.  With several workers, the next job is sent before the result is stored.  With one
+ * worker, it is sent afterwards, so that the program never uses more than one core. */
 static PoolVerdict took_result(Crew *crew, Worker *worker, GError **error)
 {
     g_autoptr(GError) failure = NULL;

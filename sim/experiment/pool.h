@@ -30,7 +30,7 @@ typedef struct {
     /* (optional) Called in the parent several times per second. */
     void (*tick)(void *data);
 
-    /* (optional) Hash of the plan.  If this is set, the workers are MPI processes and not forks (ranks.h). */
+    /* NULL: the workers are child processes.  Otherwise they are MPI ranks, whose plans must have this hash. */
     const char *ranks;
 } Pool;
 

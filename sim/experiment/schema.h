@@ -15,6 +15,6 @@ bool schema_create(sqlite3 *db, const char *path, GError **error);
 /* Names of the tables, except `run`, in which each row belongs to a run.  The last element is NULL. */
 extern const char *const schema_run_tables[];
 
-/* Names of the tables that only figures and replays need.  The last element is NULL.  If results.db stores these tables
- * only for the replication that the figures show, the key `details` in the table `meta` has the value "figures". */
+/* Names of the tables that only figures and replays need.  The last element is NULL.  If they have rows for only one
+ * replication, the table `meta` has the row details = "figures". */
 extern const char *const schema_detail_tables[];

@@ -27,7 +27,7 @@ double estimate_half_width(const Estimate *estimate)
 
 Estimate estimate_of_share(Estimate estimate, double confidence)
 {
-    double value = estimate.value, spread = value * (1 - value);        /* spread: variance if each value is 0 or 1 */
+    double value = estimate.value, spread = value * (1 - value);        /* spread: the Bernoulli variance p(1 - p) */
     if (!(estimate.variance > 0) || !(spread > 0) || estimate.least < 0 || estimate.most > 1) return estimate;
     double t = statistics_student((1 + confidence) / 2, (double)estimate.count - 1);
     double w = t * t * estimate.variance / (double)estimate.count / spread;
@@ -124,8 +124,8 @@ bool statistics_precise(const double *values, size_t count, bool share, double l
     if (share) mean = estimate_of_share(mean, 0.95);
     double width = estimate_half_width(&mean);
     if (!share) return width == 0 || width < limit * fabs(mean.value);
-    /* If all shares are 0, or all are 1, their variance is 0, but the next run could have another share.  So use an
-     * upper bound for the probability of such a run (confidence 95 %) as the error of the mean. */
+    /* If all values are 0, or all are 1, the interval has the width 0, although the next run could differ.  So use the
+     * 95 % upper bound for the probability that a run differs (about 3 / count). */
     if (mean.least == mean.most && (mean.value == 0 || mean.value == 1)) width = -expm1(log1p(-0.95) / (double)count);
     return width < limit;
 }
@@ -135,8 +135,7 @@ bool statistics_quantile_ranks(size_t count, double share, double confidence, si
 {
     double tail = (1 - confidence) / 2;
     unsigned n = (unsigned)count, l = 0, h = 0;
-    /* gsl_cdf_binomial_P() returns the probability that at most l values are below the quantile.  gsl_cdf_binomial_Q()
-     * returns the probability that more than h values are below the quantile. */
+    /* The number of values below the true quantile has a binomial distribution.  Cut off both of its tails. */
     while (l < n && gsl_cdf_binomial_P(l, share, n) <= tail) l++;
     if (!l) return false;
     while (h < n && gsl_cdf_binomial_Q(h, share, n) > tail) h++;

@@ -93,9 +93,8 @@ static bool lock_directory(Store *store, const char *directory, GError **error)
                   error);
 }
 
-/* Waits for programs that read the database, and then locks it until it is closed.  Write-ahead logging
- * normally needs shared memory, which network file systems do not have.  It works without shared memory
- * if the lock is exclusive from the start. */
+/* Opens the database, waits until no other program reads it, and locks it until it is closed.  With this exclusive
+ * lock, SQLite's write-ahead log needs no shared memory, so it also works on network file systems. */
 static bool lock(Store *store, int64_t *tables, GError **error)
 {
     int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
@@ -249,7 +248,7 @@ static bool put_tables(Store *store, uint64_t run, const RunResult *result)
             if (!put_rows(store, i, run, array->data + r * result_tables[i].row_size, count)) return false;
         }
     }
-    /* Table 0 is `metric`. */
+    /* Add two rows to the table `metric`, which has the index 0. */
     return put_rows(store, 0, run, &(MetricRow){ "wall_s", result->wall_s, NAN, NAN }, 1) &&
            put_rows(store, 0, run, &(MetricRow){ "events_per_s", speed, NAN, NAN }, 1);
 }

@@ -39,7 +39,7 @@ bool store_put(Store *store, const RunKey *key, const RunResult *result, GError 
 /* Stores that a run failed, and the reason (in table `problem`). */
 bool store_fail(Store *store, const RunKey *key, const char *why, GError **error);
 
-/* Deletes the runs with the variant and point of `key` whose replication number is larger than `last`. */
+/* Deletes all replications after number `last`, but only for the variant and the sweep point in `key`. */
 bool store_forget_after(Store *store, const RunKey *key, uint32_t last, GError **error);
 
 /* Calls visit() for each finished run, in the order of the run ids.  `value` is the value of `metric` in this run, or
@@ -47,10 +47,9 @@ bool store_forget_after(Store *store, const RunKey *key, uint32_t last, GError *
 bool store_finished(Store *store, const char *metric, void (*visit)(void *data, uint64_t id, double value), void *data,
                     GError **error);
 
-/* Finds a typical replication: its delivery ratios are closest to the mean ratios of all replications.  Considers only
- * the replications with the numbers `first` to first + replications - 1.  Ignores a replication if it does not have
- * `groups` finished runs, one for each variant at each sweep point.  Sets *found to UINT32_MAX if no replication is
- * left. */
+/* Finds a typical replication: its delivery ratios are closest to the mean ratios of all replications.  The search
+ * covers `replications` replications from number `first` on, but only complete ones.  A complete replication has
+ * `groups` finished runs.  Sets *found to UINT32_MAX if none is complete. */
 bool store_typical(Store *store, uint32_t first, uint64_t replications, uint64_t groups, uint32_t *found,
                    GError **error);
 

@@ -5,9 +5,8 @@
 
 #include "core/error.h"
 
-/* A result that was converted to bytes starts with this struct.  All texts follow, `size` bytes in total, each ended by
- * a NUL.  The rows of all tables come last.  In a row, a number stands for each text: its byte position among the
- * texts, counted from 1, or 0 for NULL. */
+/* A worker sends a result in three parts: this struct, all texts (`size` bytes), and the rows of all tables.  Each
+ * text ends with a NUL.  In the struct and in the rows, a text is replaced by 1 + its offset, and NULL by 0. */
 typedef struct {
     uint64_t size, event_count, one_thread;
     uint64_t domain, code, message;     /* the failure; domain is 0 if there is none */

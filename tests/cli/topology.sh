@@ -95,7 +95,7 @@ prints "several components" "\
 nodes                6
 links                0
 degree               0 to 0, mean 0
-components           6, the largest of 1 nodes
+components           6, the largest has 1 nodes
 trees                none
 diameter             0
 mean path            none
@@ -122,7 +122,7 @@ prints "a file with two components" "\
 nodes                5
 links                3
 degree               1 to 2, mean 1.2
-components           2, the largest of 3 nodes
+components           2, the largest has 3 nodes
 trees                none
 diameter             2
 mean path            1.25
@@ -139,7 +139,7 @@ diameter             2
 mean path            1.33333
 articulation points  1
 clustering           0
-note                 2 nodes of smaller components removed" \
+note                 2 nodes outside the largest component removed" \
     "$scratch/parts.edges" format=edgelist disconnected=largest
 
 printf 'source;target;delay_ms;note\na;b;1,5;x\nb;c;20;\n' > "$scratch/links.csv"

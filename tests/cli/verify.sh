@@ -44,7 +44,7 @@ outcome $? "the time is announced"
 outcome $? "what sockets cannot do is refused"
 
 (ulimit -n 18 && "$program" verify small.ini --replications 1 -o poor) > out 2>&1
-[ $? = 1 ] && grep -q 'repeat: the same command' out && ! grep -q 'banyan run' out
+[ $? = 1 ] && grep -q 'use the same command again' out && ! grep -q 'banyan run' out
 outcome $? "after a failure, the command to repeat is one that works"
 
 # The processes of a session, without those that have ended.

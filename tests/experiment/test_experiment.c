@@ -220,7 +220,7 @@ static void a_crash_is_reported_with_the_command_to_repeat_it(Place *place, gcon
 
     experiment.adds_variants = true;            /* `banyan run` does not know the variants of `banyan verify` */
     outcome = run(&experiment);
-    g_assert_nonnull(strstr(outcome.problem->message, "repeat: the same command"));
+    g_assert_nonnull(strstr(outcome.problem->message, "use the same command again"));
     g_assert_null(strstr(outcome.problem->message, "--only"));
     outcome_clear(&outcome);
 

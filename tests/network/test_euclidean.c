@@ -53,7 +53,7 @@ static void wrong_widths_are_refused(void)
                          "distance of two nodes is "
           "0.52 times this" },
         { "euclidean(100)", "unit missing in '100'; use ns, us, ms, s, min or h" },
-        { "euclidean(1 s, 2 s)", "2 arguments; use at most 1" },
+        { "euclidean(1 s, 2 s)", "2 arguments are too many; use at most 1" },
         { "euclidean(-1 s)", "'-1 s' is out of range; use 0 or more" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
