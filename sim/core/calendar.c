@@ -9,28 +9,7 @@ enum { SLAB_FIRST = 32, SLAB_MOST = 512 };
 
 G_STATIC_ASSERT(sizeof(Chunk) <= CHUNK_BYTES);
 
-typedef struct { Chunk *chunks; uint32_t count; } Slab;
-
-static void slab_add(Calendar *calendar)
-{
-    guint before = calendar->slabs->len;
-    Slab *slab = g_new(Slab, 1);
-    slab->count = before < 5 ? SLAB_FIRST << before : SLAB_MOST;
-    slab->chunks = big_new(slab->count, CHUNK_BYTES);
-    g_ptr_array_add(calendar->slabs, slab);
-    for (uint32_t i = slab->count; i; i--) {
-        Chunk *chunk = (Chunk *)((char *)slab->chunks + (size_t)(i - 1) * CHUNK_BYTES);
-        chunk->next = calendar->free_chunks;
-        calendar->free_chunks = chunk;
-    }
-}
-
-static void slab_free(gpointer data)
-{
-    Slab *slab = data;
-    big_free(slab->chunks, slab->count, CHUNK_BYTES);
-    g_free(slab);
-}
+static size_t slab_chunks(guint slab) { return slab < 5 ? SLAB_FIRST << slab : SLAB_MOST; }
 
 /* Frees a chunk; returns the next one. */
 static inline Chunk *chunk_done(Calendar *calendar, Chunk *chunk)
@@ -39,6 +18,14 @@ static inline Chunk *chunk_done(Calendar *calendar, Chunk *chunk)
     chunk->next = calendar->free_chunks;
     calendar->free_chunks = chunk;
     return next;
+}
+
+static void slab_add(Calendar *calendar)
+{
+    size_t count = slab_chunks(calendar->slabs->len);
+    char *slab = big_new(count, CHUNK_BYTES);
+    g_ptr_array_add(calendar->slabs, slab);
+    while (count--) chunk_done(calendar, (Chunk *)(slab + count * CHUNK_BYTES));
 }
 
 static void list_extend(Calendar *calendar, List *list)
@@ -67,8 +54,6 @@ G_GNUC_NO_INLINE void calendar_extend(Calendar *calendar, uint32_t slot)
 
 static const List empty = { NULL, NULL, NEAR_IN_CHUNK, 0 };
 
-static uint32_t list_count(const List *list) { return list->head ? list->earlier + list->count : 0; }
-
 /* The number of events in a chunk of the list. */
 static inline uint32_t chunk_count(const List *list, const Chunk *chunk)
 {
@@ -91,7 +76,7 @@ static void lists_empty(Calendar *calendar)
     calendar->farthest = empty;
     memset(calendar->near_used, 0, sizeof calendar->near_used);
     memset(calendar->near_wide, 0, sizeof calendar->near_wide);
-    calendar->near_count = calendar->far_count = calendar->farthest_count = 0;
+    calendar->near_count = calendar->far_count = 0;
 }
 
 /* Returns the last time in ns before the start of bucket number `bucket`, at most INT64_MAX. */
@@ -114,33 +99,38 @@ void calendar_init(Calendar *calendar, uint32_t width_bits)
     calendar->width_bits = width_bits;
     calendar->bucket = -1;
     calendar->block_near = calendar->group_far = 1;
-    calendar->slabs = g_ptr_array_new_with_free_func(slab_free);
+    calendar->slabs = g_ptr_array_new();
     lists_empty(calendar);
     limits_set(calendar);
 }
 
 void calendar_clear(Calendar *calendar)
 {
+    for (guint i = 0; i < calendar->slabs->len; i++) big_free(calendar->slabs->pdata[i], slab_chunks(i), CHUNK_BYTES);
     g_ptr_array_unref(calendar->slabs);
 }
 
-static void far_append(Calendar *calendar, List *list, Far event)
+G_GNUC_NO_INLINE void calendar_add_far(Calendar *calendar, Event event)
 {
+    int64_t block = (event.time >> calendar->width_bits) / BUCKETS;
+    bool in_ring = block / BLOCKS <= calendar->group_far;
+    List *list = in_ring ? &calendar->far[block % (2 * BLOCKS)] : &calendar->farthest;
     if (list->count >= FAR_IN_CHUNK) list_extend(calendar, list);
     list->tail->far[list->count++] = event;
+    calendar->far_count += in_ring;
+    calendar->far_added++;
 }
 
-G_GNUC_NO_INLINE void calendar_add_far(Calendar *calendar, Far event)
+static inline void add_event(Calendar *calendar, Event event)
 {
-    calendar->far_added++;
-    int64_t block = (event.time >> calendar->width_bits) / BUCKETS;
-    if (block / BLOCKS <= calendar->group_far) {
-        far_append(calendar, &calendar->far[block % (2 * BLOCKS)], event);
-        calendar->far_count++;
-    } else {
-        far_append(calendar, &calendar->farthest, event);
-        calendar->farthest_count++;
-    }
+    calendar_add(calendar, event.time, event.class, event.to, event.from, event.word);
+}
+
+/* Empties a list of the far ring, or the list `farthest`.  Adds each event to the list to which it now belongs. */
+static void redistribute(Calendar *calendar, List *list)
+{
+    for (Chunk *chunk = list_take(list).head; chunk; chunk = chunk_done(calendar, chunk))
+        for (uint32_t i = 0; i < chunk->count; i++) add_event(calendar, chunk->far[i]);
 }
 
 /* Moves all events before the end of group number `group` from the list `farthest` to the far ring.  A group is a time
@@ -149,10 +139,7 @@ static void groups_move(Calendar *calendar, int64_t group)
 {
     if (group <= calendar->group_far) return;
     calendar->group_far = group;
-    List all = list_take(&calendar->farthest);
-    calendar->farthest_count = 0;
-    for (Chunk *chunk = all.head; chunk; chunk = chunk_done(calendar, chunk))
-        for (uint32_t i = 0; i < chunk->count; i++) calendar_add_far(calendar, chunk->far[i]);
+    redistribute(calendar, &calendar->farthest);
 }
 
 /* Moves all events before the end of block number `block` from the far ring to the near ring.  A block is a time span
@@ -163,14 +150,9 @@ static void blocks_move(Calendar *calendar, int64_t block)
     calendar->block_near = MAX(calendar->block_near, block);
     limits_set(calendar);
     for (int64_t b = from; b <= block && calendar->far_count; b++) {
-        List list = list_take(&calendar->far[b % (2 * BLOCKS)]);
-        for (Chunk *chunk = list.head; chunk; chunk = chunk_done(calendar, chunk)) {
-            calendar->far_count -= chunk->count;
-            for (uint32_t i = 0; i < chunk->count; i++) {
-                const Far *far = &chunk->far[i];
-                calendar_add(calendar, far->time, far->class, far->to, far->from, far->word);
-            }
-        }
+        List *list = &calendar->far[b % (2 * BLOCKS)];
+        calendar->far_count -= list_count(list);
+        redistribute(calendar, list);
     }
 }
 
@@ -209,7 +191,7 @@ static int64_t first_near_bucket(const Calendar *calendar)
 int64_t calendar_next(const Calendar *calendar)
 {
     if (calendar->near_count) return first_near_bucket(calendar);
-    return calendar->far_count || calendar->farthest_count ? first_far_bucket(calendar) : -1;
+    return calendar->far_count || calendar->farthest.head ? first_far_bucket(calendar) : -1;
 }
 
 bool calendar_is_busy(const Calendar *calendar, uint32_t events)
@@ -280,33 +262,9 @@ void calendar_take(Calendar *calendar, int64_t bucket, Pending *out)
     calendar_recycle(calendar, &list);
 }
 
-/* Returns the number of the bucket that is stored at index `slot` of the near ring. */
-static int64_t bucket_of_slot(const Calendar *calendar, uint32_t slot)
-{
-    int64_t next = calendar->bucket + 1;
-    return next + ((slot - next) & (2 * BUCKETS - 1));
-}
-
-static Far far_of(int64_t bucket, uint32_t width_bits, const Pending *p)
-{
-    return (Far){ (bucket << width_bits) + (p->key >> KEY_CLASS_BITS), pending_class(p),
-                  p->to, p->from, p->word };
-}
-
-static void add_again(Calendar *calendar, Far event)
-{
-    calendar_add(calendar, event.time, event.class, event.to, event.from, event.word);
-}
-
-static void far_list_again(Calendar *calendar, List list)
-{
-    for (Chunk *chunk = list.head; chunk; chunk = chunk_done(calendar, chunk))
-        for (uint32_t i = 0; i < chunk_count(&list, chunk); i++) add_again(calendar, chunk->far[i]);
-}
-
 void calendar_resize(Calendar *calendar, uint32_t width_bits)
 {
-    Calendar *old = g_memdup2(calendar, sizeof *calendar);
+    g_autofree Calendar *old = g_memdup2(calendar, sizeof *calendar);
     SimTime next = (old->bucket + 1) << old->width_bits;        /* no pending event is earlier than `next` */
     lists_empty(calendar);
     calendar->width_bits = width_bits;
@@ -314,35 +272,32 @@ void calendar_resize(Calendar *calendar, uint32_t width_bits)
     calendar->block_near = (calendar->bucket + 1) / BUCKETS + 1;
     calendar->group_far = calendar->block_near / BLOCKS + 1;
     limits_set(calendar);
-    for (uint32_t i = 0; i < 2 * BUCKETS; i++) {
-        uint32_t slot = (uint32_t)(old->bucket + 1 + i) & (2 * BUCKETS - 1);
-        int64_t bucket = bucket_of_slot(old, slot);
-        for (Chunk *chunk = old->near[slot].head; chunk; chunk = chunk_done(calendar, chunk))
-            for (uint32_t e = 0; e < chunk_count(&old->near[slot], chunk); e++)
-                add_again(calendar, far_of(bucket, old->width_bits, &chunk->near[e]));
+    for (uint64_t i = 0, bucket = (uint64_t)old->bucket + 1; i < 2 * BUCKETS; i++, bucket++) {
+        List *list = &old->near[bucket % (2 * BUCKETS)];
+        for (Chunk *chunk = list_take(list).head; chunk; chunk = chunk_done(calendar, chunk))
+            for (uint32_t e = 0; e < chunk->count; e++)
+                add_event(calendar, pending_event(&chunk->near[e], (SimTime)(bucket << old->width_bits)));
     }
-    for (uint32_t i = 0; i < 2 * BLOCKS; i++) far_list_again(calendar, old->far[i]);
-    far_list_again(calendar, old->farthest);
-    g_free(old);
-}
-
-static void visit_one(Far far, void (*visit)(void *, const Event *), void *data)
-{
-    visit(data, &(Event){ far.time, (EventClass)far.class, far.to, far.from, far.word });
+    for (uint32_t i = 0; i < 2 * BLOCKS; i++) redistribute(calendar, &old->far[i]);
+    redistribute(calendar, &old->farthest);
 }
 
 static void visit_far(const List *list, void (*visit)(void *, const Event *), void *data)
 {
     for (const Chunk *chunk = list->head; chunk; chunk = chunk->next)
-        for (uint32_t i = 0; i < chunk_count(list, chunk); i++) visit_one(chunk->far[i], visit, data);
+        for (uint32_t i = 0; i < chunk_count(list, chunk); i++) visit(data, &chunk->far[i]);
 }
 
 void calendar_visit(const Calendar *calendar, void (*visit)(void *data, const Event *event), void *data)
 {
-    for (uint32_t slot = 0; slot < 2 * BUCKETS; slot++)
-        for (const Chunk *chunk = calendar->near[slot].head; chunk; chunk = chunk->next)
-            for (uint32_t i = 0; i < chunk_count(&calendar->near[slot], chunk); i++)
-                visit_one(far_of(bucket_of_slot(calendar, slot), calendar->width_bits, &chunk->near[i]), visit, data);
+    for (uint64_t i = 0, bucket = (uint64_t)calendar->bucket + 1; i < 2 * BUCKETS; i++, bucket++) {
+        const List *list = &calendar->near[bucket % (2 * BUCKETS)];
+        for (const Chunk *chunk = list->head; chunk; chunk = chunk->next)
+            for (uint32_t e = 0; e < chunk_count(list, chunk); e++) {
+                Event event = pending_event(&chunk->near[e], (SimTime)(bucket << calendar->width_bits));
+                visit(data, &event);
+            }
+    }
     for (uint32_t i = 0; i < 2 * BLOCKS; i++) visit_far(&calendar->far[i], visit, data);
     visit_far(&calendar->farthest, visit, data);
 }
@@ -350,7 +305,6 @@ void calendar_visit(const Calendar *calendar, void (*visit)(void *data, const Ev
 uint64_t calendar_bytes(const Calendar *calendar)
 {
     uint64_t bytes = sizeof *calendar;
-    for (guint i = 0; i < calendar->slabs->len; i++)
-        bytes += (uint64_t)((const Slab *)calendar->slabs->pdata[i])->count * CHUNK_BYTES;
+    for (guint i = 0; i < calendar->slabs->len; i++) bytes += slab_chunks(i) * CHUNK_BYTES;
     return bytes;
 }

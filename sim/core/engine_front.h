@@ -1,13 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Inline access to the next events, for event loops that take millions of them per second. */
 #pragma once
-#include <glib.h>
-
 #include "core/batch.h"
-#include "core/engine.h"
-#include "core/timers.h"
 
-/* The part of Engine that engine_step() uses.  It is the first member of Engine, so both have the same address. */
+/* The data of one timer.  Later timers reuse the slot, but each of them has a new
+ * generation number, so the id of an old timer cannot cancel a new one. */
+typedef struct {
+    uint32_t epoch;             /* a free slot uses this field for 1 + the index of the next free slot */
+    uint32_t tag;
+    uint32_t generation;        /* increases when a timer is added, fires or is cancelled; odd: the timer is pending */
+} Slot;
+
+static inline bool timer_is_pending(const Slot *slot) { return slot->generation & 1; }
+
+/* The part of Engine that inline functions use.  It is the first member of Engine, so both have the same address. */
 typedef struct {
     Pending *batch;             /* the current bucket, sorted */
     uint32_t count,             /* number of events in `batch` */
@@ -17,7 +23,7 @@ typedef struct {
     uint32_t to;                /* node that receives the last returned event */
     SimTime start;              /* start time of the current bucket */
     SimTime now;
-    Timers *timers;
+    Slot *timers;
 } EngineFront;
 
 /* Like engine_next(), but inline.  `end` must not be lower than in the previous call. */
@@ -25,13 +31,10 @@ static inline bool engine_step(Engine *engine, SimTime end, Event *event)
 {
     EngineFront *front = (EngineFront *)engine;
     if (G_UNLIKELY(front->next >= front->plain)) return engine_next(engine, end, event);
-    const Pending *p = &front->batch[front->next++];
-    front->now = event->time = front->start + (p->key >> KEY_CLASS_BITS);
+    *event = pending_event(&front->batch[front->next++], front->start);
+    front->now = event->time;
     front->round = 0;
-    event->class = pending_class(p);
-    event->to = front->to = p->to;
-    event->from = p->from;
-    event->word = p->word;
+    front->to = event->to;
     return true;
 }
 
@@ -49,5 +52,5 @@ static inline bool engine_bucket_begins(const Engine *engine) { return ((const E
 /* Returns the array of timers.  `word` in an event of the class EVENT_TIMER is an index into this array. */
 static inline const Slot *engine_timer_slots(const Engine *engine)
 {
-    return ((const EngineFront *)engine)->timers->slots;
+    return ((const EngineFront *)engine)->timers;
 }
