@@ -8,39 +8,31 @@
 
 enum { ADDED_MOST = 64 };               /* maximum number of protocols, of overlays, … that plug-ins can add */
 
-/* Makes two tables from a list in registry.h: one with pointers to the kinds, for example to each Protocol, and one
- * with pointers to the member `variant` of each kind. */
+/* Declares the kinds of a list in registry.h, and defines an array of pointers to them with space for plug-ins. */
 #define ONE(name) + 1
-#define TABLE(type, singular, plural, LIST) \
+#define TABLE(type, singular, LIST) \
     LIST(singular##_DECLARE) \
-    const type *plural[0 LIST(ONE) + ADDED_MOST + 1] = { LIST(singular##_ENTRY) }; \
-    static const Variant *plural##_variants[0 LIST(ONE) + ADDED_MOST + 1] = { LIST(singular##_VARIANT) };
+    const type *singular##s[0 LIST(ONE) + ADDED_MOST + 1] = { LIST(singular##_ENTRY) };
 
 #define network_DECLARE(name) extern const Network network_##name;
 #define network_ENTRY(name) &network_##name,
-#define network_VARIANT(name) &network_##name.variant,
 #define overlay_DECLARE(name) extern const Overlay overlay_##name;
 #define overlay_ENTRY(name) &overlay_##name,
-#define overlay_VARIANT(name) &overlay_##name.variant,
 #define protocol_DECLARE(name) extern const Protocol protocol_##name;
 #define protocol_ENTRY(name) &protocol_##name,
-#define protocol_VARIANT(name) &protocol_##name.variant,
 #define workload_DECLARE(name) extern const Workload workload_##name;
 #define workload_ENTRY(name) &workload_##name,
-#define workload_VARIANT(name) &workload_##name.variant,
 #define failure_DECLARE(name) extern const Failure failure_##name;
 #define failure_ENTRY(name) &failure_##name,
-#define failure_VARIANT(name) &failure_##name.variant,
 #define metric_DECLARE(name) extern const Metric metric_##name;
 #define metric_ENTRY(name) &metric_##name,
-#define metric_VARIANT(name) &metric_##name.variant,
 
-TABLE(Network, network, networks, NETWORKS)
-TABLE(Overlay, overlay, overlays, OVERLAYS)
-TABLE(Protocol, protocol, protocols, PROTOCOLS)
-TABLE(Workload, workload, workloads, WORKLOADS)
-TABLE(Failure, failure, failures, FAILURES)
-TABLE(Metric, metric, metrics, METRICS)
+TABLE(Network, network, NETWORKS)
+TABLE(Overlay, overlay, OVERLAYS)
+TABLE(Protocol, protocol, PROTOCOLS)
+TABLE(Workload, workload, WORKLOADS)
+TABLE(Failure, failure, FAILURES)
+TABLE(Metric, metric, METRICS)
 
 #define model_DECLARE(name) extern const Model model_##name;
 #define model_ENTRY(name) &model_##name,
@@ -54,8 +46,9 @@ const Model *const models[] = { MODELS(model_ENTRY) NULL };
 COMMANDS(command_DECLARE)
 const Command *const commands[] = { COMMANDS(command_ENTRY) NULL };
 
+/* The cast works because every Protocol, Overlay, … starts with its Variant. */
 #define CATEGORY(section, summary) \
-    { #section "s", #section, summary, section##s_variants, section##s, G_N_ELEMENTS(section##s) }
+    { #section "s", #section, summary, (const Variant *const *)section##s, G_N_ELEMENTS(section##s) }
 
 const Category categories[] = {
     CATEGORY(network, "latency of messages between nodes"),
@@ -99,17 +92,16 @@ const Variant *category_find(const Category *category, const char *name, GError 
 bool registry_add(const char *section, const Variant *variant, GError **error)
 {
     const Category *category = category_of(section);
-    g_autofree char *wrong = NULL;
-    size_t last = 0;
     if (!category) return error_set(error, SIM_ERROR_UNKNOWN, "unknown category '%s'", section);
-    if (!variant->name || !*variant->name) wrong = g_strdup_printf("a %s has no name", section);
-    for (; !wrong && category->variants[last]; last++)
-        if (strcmp(category->variants[last]->name, variant->name) == 0)
-            wrong = g_strdup_printf("the %s '%s' exists already; use another name", section, variant->name);
-    if (!wrong && last + 1 == category->capacity)
-        wrong = g_strdup_printf("more than %d additional %ss", ADDED_MOST, section);
-    if (wrong) return error_set(error, SIM_ERROR_RANGE, "%s", wrong);
-    ((const Variant **)category->variants)[last] = variant;
-    memcpy((char *)category->contracts + last * sizeof variant, &variant, sizeof variant);
+    if (!variant->name || !*variant->name) return error_set(error, SIM_ERROR_RANGE, "a %s has no name", section);
+    if (category_find(category, variant->name, NULL))
+        return error_set(error, SIM_ERROR_RANGE, "the %s '%s' exists already; use another name", section,
+                         variant->name);
+    size_t last = 0;
+    while (category->variants[last]) last++;
+    if (last + 1 == category->capacity)
+        return error_set(error, SIM_ERROR_RANGE, "more than %d additional %ss", ADDED_MOST, section);
+    /* The array is also read through another pointer type.  With memcpy(), the compiler must allow for that. */
+    memcpy((void *)&category->variants[last], &variant, sizeof variant);
     return true;
 }

@@ -166,9 +166,8 @@ typedef struct {
     const char *name;                   /* for example "overlays", as in `banyan list overlays` */
     const char *section;                /* for example "overlay": the section of a scenario that names the kind */
     const char *summary;                /* description in one line */
-    const Variant *const *variants;     /* the member `variant` of each kind; the last element is NULL */
-    void *contracts;                    /* the array with the kinds themselves, for example `overlays` */
-    size_t capacity;                    /* length of both arrays: largest number of kinds + 1 */
+    const Variant *const *variants;     /* the array of the kinds, such as `overlays`; the last element is NULL */
+    size_t capacity;                    /* length of the array `variants`: largest number of kinds + 1 */
 } Category;
 
 /* All categories, in the order of a scenario.  The last element has the name NULL. */

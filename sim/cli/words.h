@@ -36,11 +36,4 @@ char *help_man(void);
 /* Returns a bash script that completes commands, options and names; free it. */
 char *help_completion(void);
 
-/* One way to write a distribution or a set of nodes in a scenario. */
-typedef struct {
-    const char *name;           /* such as "uniform" */
-    const char *form;           /* such as "uniform(LOW, HIGH)" */
-    const char *help;
-} ValueForm;
-
-extern const ValueForm distribution_forms[], node_set_forms[];         /* the last entry has the name NULL */
+extern const ValueForm node_set_forms[];        /* the last entry has the name NULL */

@@ -13,18 +13,18 @@
 
 #define MOST 0x1p62         /* largest sample: 146 years in ns, or 4.6 exabytes */
 
-/* The type of an argument of a distribution: a quantity with a unit, or a positive number without a unit. */
-typedef enum { ARG_NONE, ARG_QUANTITY, ARG_SHAPE } Arg;
-
-static const struct { const char *name; LawKind kind; Arg args[2]; const char *usage; } laws[] = {
-    { "constant", LAW_CONSTANT, { ARG_QUANTITY, ARG_NONE }, "constant(VALUE)" },
-    { "uniform", LAW_UNIFORM, { ARG_QUANTITY, ARG_QUANTITY }, "uniform(LOW, HIGH)" },
-    { "normal", LAW_NORMAL, { ARG_QUANTITY, ARG_QUANTITY }, "normal(MEAN, DEVIATION)" },
-    { "lognormal", LAW_LOGNORMAL, { ARG_QUANTITY, ARG_SHAPE }, "lognormal(MEDIAN, SIGMA)" },
-    { "exponential", LAW_EXPONENTIAL, { ARG_QUANTITY, ARG_NONE }, "exponential(MEAN)" },
-    { "pareto", LAW_PARETO, { ARG_QUANTITY, ARG_SHAPE }, "pareto(SCALE, SHAPE)" },
-    { "weibull", LAW_WEIBULL, { ARG_QUANTITY, ARG_SHAPE }, "weibull(SCALE, SHAPE)" },
-    { "gamma", LAW_GAMMA, { ARG_QUANTITY, ARG_SHAPE }, "gamma(MEAN, SHAPE)" },
+const ValueForm distribution_forms[] = {
+    { "constant", "constant(VALUE)", "always the same value; the short form is VALUE" },
+    { "uniform", "uniform(LOW, HIGH)", "every value between LOW and HIGH is equally likely" },
+    { "normal", "normal(MEAN, DEVIATION)", "normal distribution; negative values are drawn again" },
+    { "lognormal", "lognormal(MEDIAN, SIGMA)", "log-normal distribution; SIGMA is the deviation of the logarithm" },
+    { "exponential", "exponential(MEAN)", "exponential distribution: the time between independent random events" },
+    { "pareto", "pareto(SCALE, SHAPE)",
+      "Pareto distribution; SCALE is the smallest value, a small SHAPE gives many large values" },
+    { "weibull", "weibull(SCALE, SHAPE)", "Weibull distribution" },
+    { "gamma", "gamma(MEAN, SHAPE)", "gamma distribution" },
+    { "empirical", "empirical(FILE)", "random values from a file with one value per line" },
+    { NULL, NULL, NULL },
 };
 
 static bool empirical_values(Text *text, Unit unit, GArray *values, GError **error)
@@ -53,27 +53,17 @@ static bool empirical_read(const char *name, Unit unit, const char *directory, D
     return true;
 }
 
-static bool argument_read(const char *text, Arg kind, Unit unit, double *out, GError **error)
-{
-    if (kind == ARG_QUANTITY) return parse_quantity(text, unit, out, error);
-    double value;
-    if (!parse_number(text, &value, error)) return false;
-    if (value <= 0) return error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use a number above 0", text);
-    *out = value;
-    return true;
-}
-
 const char *distribution_name(unsigned i)
 {
-    return i < G_N_ELEMENTS(laws) ? laws[i].name : i == G_N_ELEMENTS(laws) ? "empirical" : NULL;
+    return i < G_N_ELEMENTS(distribution_forms) ? distribution_forms[i].name : NULL;
 }
 
-static bool unknown(const char *name, GError **error)
+/* Reads the second argument.  It has a unit for uniform and normal; otherwise it is a positive number. */
+static bool second_read(const char *text, Unit unit, Distribution *law, GError **error)
 {
-    const char *names[G_N_ELEMENTS(laws) + 2];
-    for (unsigned i = 0; i < G_N_ELEMENTS(names); i++) names[i] = distribution_name(i);
-    g_autofree char *hint = suggest(name, names);
-    return error_set(error, SIM_ERROR_UNKNOWN, "unknown distribution '%s'%s", name, hint);
+    if (law->kind == LAW_UNIFORM || law->kind == LAW_NORMAL) return parse_quantity(text, unit, &law->b, error);
+    if (!parse_number(text, &law->b, error)) return false;
+    return law->b > 0 || error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use a number above 0", text);
 }
 
 static bool law_check(const Distribution *law, const char *text, GError **error)
@@ -84,8 +74,7 @@ static bool law_check(const Distribution *law, const char *text, GError **error)
     if (law->kind >= LAW_LOGNORMAL && law->kind <= LAW_GAMMA && law->a <= 0)
         wrong = "the first value is 0; use a larger one";
     if (law->kind == LAW_GAMMA && (law->b < 1e-3 || law->b > 1e4)) wrong = "shape out of range; use 0.001 to 10000";
-    if (!wrong) return true;
-    return error_set(error, SIM_ERROR_RANGE, "'%s': %s", text, wrong);
+    return !wrong || error_set(error, SIM_ERROR_RANGE, "'%s': %s", text, wrong);
 }
 
 bool distribution_parse(const char *text, Unit unit, const char *directory, Distribution *out, GError **error)
@@ -97,16 +86,15 @@ bool distribution_parse(const char *text, Unit unit, const char *directory, Dist
         *out = law;
         return true;
     }
-    if (strcmp(name, "empirical") == 0) return empirical_read(inner, unit, directory, out, error);
-    size_t i = 0;
-    while (i < G_N_ELEMENTS(laws) && strcmp(laws[i].name, name) != 0) i++;
-    if (i == G_N_ELEMENTS(laws)) return unknown(name, error);
+    const ValueForm *form = find_named(distribution_forms, sizeof *form, "distribution", name, error);
+    if (!form) return false;
+    law.kind += form - distribution_forms;
+    if (law.kind == LAW_EMPIRICAL) return empirical_read(inner, unit, directory, out, error);
     g_auto(GStrv) args = parse_list(inner);
-    if (g_strv_length(args) != (laws[i].args[1] == ARG_NONE ? 1u : 2u))
-        return error_set(error, SIM_ERROR_SYNTAX, "wrong arguments in '%s'; write %s", text, laws[i].usage);
-    law.kind = laws[i].kind;
-    if (!argument_read(args[0], laws[i].args[0], unit, &law.a, error)) return false;
-    if (args[1] && !argument_read(args[1], laws[i].args[1], unit, &law.b, error)) return false;
+    if (g_strv_length(args) != (strchr(form->form, ',') ? 2u : 1u))
+        return error_set(error, SIM_ERROR_SYNTAX, "wrong arguments in '%s'; write %s", text, form->form);
+    if (!parse_quantity(args[0], unit, &law.a, error)) return false;
+    if (args[1] && !second_read(args[1], unit, &law, error)) return false;
     if (!law_check(&law, text, error)) return false;
     *out = law;
     return true;

@@ -35,6 +35,16 @@ typedef struct {
 bool distribution_parse(const char *text, Unit unit, const char *directory, Distribution *out, GError **error);
 void distribution_clear(Distribution *law);
 
+/* One way to write a distribution or a set of nodes in a scenario. */
+typedef struct {
+    const char *name;           /* such as "uniform" */
+    const char *form;           /* such as "uniform(LOW, HIGH)" */
+    const char *help;
+} ValueForm;
+
+/* All distributions, in the order of the enum LawKind.  The last entry has the name NULL. */
+extern const ValueForm distribution_forms[];
+
 /* The name of distribution number `i`, for example "pareto"; NULL after the last. */
 const char *distribution_name(unsigned i);
 

@@ -48,28 +48,18 @@ static bool fail(const char *path, GError **error, const char *what)
     return error_set(error, SIM_ERROR_FILE, "%s: %s", shown, what);
 }
 
-static bool check_kind(const char *path, const struct stat *status, GError **error)
-{
-    if (S_ISDIR(status->st_mode)) return fail(path, error, "a directory, not a file");
-    if (!S_ISREG(status->st_mode)) return fail(path, error, "not a regular file; copy its content to a file");
-    if ((guint64)status->st_size > FILE_MOST) return fail(path, error, "larger than 1 GiB; use a smaller file");
-    return true;
-}
-
 /* Reads an open file to its end.  Returns NULL after a read error, or if the file has FILE_MOST or more bytes. */
 static GByteArray *read_bytes(int file, gsize expected)
 {
-    GByteArray *bytes = g_byte_array_sized_new((guint)expected + 1);
+    g_autoptr(GByteArray) bytes = g_byte_array_sized_new((guint)expected + 1);
     while (bytes->len < FILE_MOST) {
         guint had = bytes->len;
         g_byte_array_set_size(bytes, had + (guint)MAX(expected - MIN(had, expected), BLOCK));
         ssize_t got = read(file, bytes->data + had, bytes->len - had);
         g_byte_array_set_size(bytes, had + (guint)MAX(got, 0));
-        if (got > 0 || (got < 0 && errno == EINTR)) continue;
-        if (got == 0) return bytes;
-        break;
+        if (got == 0) return g_steal_pointer(&bytes);
+        if (got < 0 && errno != EINTR) break;
     }
-    g_byte_array_unref(bytes);
     return NULL;
 }
 
@@ -82,7 +72,10 @@ static GByteArray *read_file(const char *path, GError **error)
     int file = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC | O_NOCTTY);
     if (file < 0) return fail(path, error, errno == ENOENT ? "file not found" : g_strerror(errno)), NULL;
     if (fstat(file, &status) != 0) fail(path, error, g_strerror(errno));
-    else if (check_kind(path, &status, error) && !(bytes = read_bytes(file, (gsize)status.st_size)))
+    else if (S_ISDIR(status.st_mode)) fail(path, error, "a directory, not a file");
+    else if (!S_ISREG(status.st_mode)) fail(path, error, "not a regular file; copy its content to a file");
+    else if ((guint64)status.st_size > FILE_MOST) fail(path, error, "larger than 1 GiB; use a smaller file");
+    else if (!(bytes = read_bytes(file, (gsize)status.st_size)))
         fail(path, error, "cannot read the whole file; copy it to another disk");
     close(file);
     return bytes;
@@ -114,7 +107,7 @@ static bool is_gzip(const guint8 *data, gsize size) { return size > 2 && data[0]
 static GByteArray *unpack(GByteArray *packed, const char *path, GError **error)
 {
     gsize at = 0, most = MIN(FILE_MOST, UNPACKED_BASE + UNPACKED_RATIO * (gsize)packed->len);
-    GByteArray *plain = g_byte_array_new();
+    g_autoptr(GByteArray) plain = g_byte_array_new();
     g_autoptr(GError) reason = NULL;
     g_autofree char *what = NULL;
     while (!what && at < packed->len) {
@@ -127,10 +120,8 @@ static GByteArray *unpack(GByteArray *packed, const char *path, GError **error)
         while (at < packed->len && !packed->data[at]) at++;
     }
     g_byte_array_unref(packed);
-    if (!what) return plain;
-    fail(path, error, what);
-    g_byte_array_unref(plain);
-    return NULL;
+    if (what) return fail(path, error, what), NULL;
+    return g_steal_pointer(&plain);
 }
 
 /* Removes a byte order mark and converts UTF-16, which Windows programs call "Unicode text". */

@@ -23,16 +23,17 @@ static inline uint64_t low_of(uint32_t octave, uint32_t step)
     return octave ? (uint64_t)(HISTOGRAM_STEPS + step) << (octave - 1) : step;
 }
 
-static HistogramBucket *octave_new(Histogram *histogram, uint32_t octave)
+/* Returns the buckets of an octave, and allocates them at the first use. */
+static inline HistogramBucket *buckets_of(Histogram *histogram, uint32_t octave)
 {
-    return histogram->octaves[octave] = g_new0(HistogramBucket, HISTOGRAM_STEPS);
+    if (G_UNLIKELY(!histogram->octaves[octave])) histogram->octaves[octave] = g_new0(HistogramBucket, HISTOGRAM_STEPS);
+    return histogram->octaves[octave];
 }
 
 void histogram_add(Histogram *histogram, uint64_t value)
 {
     uint32_t octave = octave_of(value);
-    HistogramBucket *buckets = histogram->octaves[octave];
-    if (G_UNLIKELY(!buckets)) buckets = octave_new(histogram, octave);
+    HistogramBucket *buckets = buckets_of(histogram, octave);
     uint32_t step = step_of(value, octave);
     buckets[step].count++;
     buckets[step].above += value - low_of(octave, step);
@@ -47,8 +48,7 @@ void histogram_merge(Histogram *into, const Histogram *from)
     if (!from->count) return;
     for (uint32_t o = 0; o < HISTOGRAM_OCTAVES; o++) {
         if (!from->octaves[o]) continue;
-        HistogramBucket *buckets = into->octaves[o];
-        if (!buckets) buckets = octave_new(into, o);
+        HistogramBucket *buckets = buckets_of(into, o);
         for (int i = 0; i < HISTOGRAM_STEPS; i++) {
             buckets[i].count += from->octaves[o][i].count;
             buckets[i].above += from->octaves[o][i].above;

@@ -9,25 +9,18 @@ typedef struct { int line; char *text, *section, *key; } Fault;
 
 struct Faults {
     char *file;
-    GPtrArray *list;                /* array of Fault *, sorted by line */
+    GArray *list;                   /* array of Fault, sorted by line */
+    GStringChunk *strings;          /* owns the strings in `list` */
     GHashTable *texts;              /* set of all texts in `list`, to find repeated ones */
     unsigned reports;
 };
-
-static void fault_free(gpointer data)
-{
-    Fault *fault = data;
-    g_free(fault->text);
-    g_free(fault->section);
-    g_free(fault->key);
-    g_free(fault);
-}
 
 Faults *faults_new(const char *file)
 {
     Faults *faults = g_new0(Faults, 1);
     faults->file = g_strdup(file);
-    faults->list = g_ptr_array_new_with_free_func(fault_free);
+    faults->list = g_array_new(FALSE, FALSE, sizeof(Fault));
+    faults->strings = g_string_chunk_new(256);
     faults->texts = g_hash_table_new(g_str_hash, g_str_equal);
     return faults;
 }
@@ -36,7 +29,8 @@ void faults_free(Faults *faults)
 {
     if (!faults) return;
     g_hash_table_unref(faults->texts);
-    g_ptr_array_unref(faults->list);
+    g_array_unref(faults->list);
+    g_string_chunk_free(faults->strings);
     g_free(faults->file);
     g_free(faults);
 }
@@ -54,7 +48,7 @@ unsigned faults_reports(const Faults *faults)
 static void add(Faults *faults, int line, const char *section, const char *key, const char *format, va_list args)
 {
     g_autofree char *what = g_strdup_vprintf(format, args);
-    GString *text = g_string_new(NULL);
+    g_autoptr(GString) text = g_string_new(NULL);
     faults->reports++;
     if (line) g_string_printf(text, "%s:%d: ", faults->file, line);
     else g_string_assign(text, "--set: ");
@@ -62,14 +56,14 @@ static void add(Faults *faults, int line, const char *section, const char *key, 
     if (key) g_string_append_printf(text, "%s: ", key);
     g_string_append(text, what);
     g_autofree char *shown = error_text(text->str);
-    g_string_free(text, TRUE);
     if (g_hash_table_contains(faults->texts, shown)) return;
-    Fault *fault = g_new(Fault, 1);
-    *fault = (Fault){ line, g_steal_pointer(&shown), g_strdup(section), g_strdup(key) };
-    g_hash_table_add(faults->texts, fault->text);
+    Fault fault = { line, g_string_chunk_insert(faults->strings, shown),
+                    section ? g_string_chunk_insert(faults->strings, section) : NULL,
+                    key ? g_string_chunk_insert(faults->strings, key) : NULL };
+    g_hash_table_add(faults->texts, fault.text);
     guint at = faults->list->len;
-    while (at && ((Fault *)faults->list->pdata[at - 1])->line > line) at--;
-    g_ptr_array_insert(faults->list, (gint)at, fault);
+    while (at && g_array_index(faults->list, Fault, at - 1).line > line) at--;
+    g_array_insert_val(faults->list, at, fault);
 }
 
 void faults_add(Faults *faults, int line, const char *section, const char *key, const char *format, ...)
@@ -86,7 +80,7 @@ static bool is_mistyped(const Faults *faults, const Fault *missing)
     if (!missing->key || !strstr(missing->text, "' is missing")) return false;
     g_autofree char *hint = g_strdup_printf("; did you mean '%s'?", missing->key);
     for (guint i = 0; i < faults->list->len; i++) {
-        const Fault *other = faults->list->pdata[i];
+        const Fault *other = &g_array_index(faults->list, Fault, i);
         if (g_strcmp0(other->section, missing->section) == 0 && g_str_has_suffix(other->text, hint)) return true;
     }
     return false;
@@ -96,7 +90,7 @@ char *faults_text(const Faults *faults)
 {
     GString *text = g_string_new(NULL);
     for (guint i = 0; i < faults->list->len; i++) {
-        const Fault *fault = faults->list->pdata[i];
+        const Fault *fault = &g_array_index(faults->list, Fault, i);
         if (!is_mistyped(faults, fault)) g_string_append_printf(text, "%s%s", text->len ? "\n" : "", fault->text);
     }
     return g_string_free(text, FALSE);

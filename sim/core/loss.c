@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/loss.h"
 
-#include <string.h>
-
 #include "core/error.h"
 #include "core/suggest.h"
 
@@ -27,12 +25,9 @@ static bool parse_bursts(const char *text, const char *inner, Loss *out, GError 
 bool loss_parse(const char *text, Loss *out, GError **error)
 {
     g_autofree char *inner = NULL, *name = parse_call(text, &inner);
-    if (name && strcmp(name, "gilbert-elliott") == 0) return parse_bursts(text, inner, out, error);
-    if (name) {
-        static const char *const names[] = { "gilbert-elliott", NULL };
-        g_autofree char *hint = suggest(name, names);
-        return error_set(error, SIM_ERROR_UNKNOWN, "unknown loss model '%s'%s", name, hint);
-    }
+    static const char *const models[] = { "gilbert-elliott", NULL };
+    if (name)
+        return find_named(models, sizeof *models, "loss model", name, error) && parse_bursts(text, inner, out, error);
     double share;
     if (!parse_quantity(text, UNIT_SHARE, &share, error)) return false;
     *out = (Loss){ .good = share };

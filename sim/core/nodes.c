@@ -24,13 +24,8 @@ static bool node_parse(const char *text, NodeId *out, GError **error)
 static bool range_parse(const char *text, NodeRange *out, GError **error)
 {
     const char *dots = strstr(text, "..");
-    if (!dots) {
-        if (!node_parse(text, &out->first, error)) return false;
-        out->last = out->first;
-        return true;
-    }
-    g_autofree char *low = g_strndup(text, (size_t)(dots - text));
-    if (!node_parse(low, &out->first, error) || !node_parse(dots + 2, &out->last, error)) return false;
+    g_autofree char *low = dots ? g_strndup(text, (size_t)(dots - text)) : g_strdup(text);
+    if (!node_parse(low, &out->first, error) || !node_parse(dots ? dots + 2 : text, &out->last, error)) return false;
     if (out->last >= out->first) return true;
     return error_set(error, SIM_ERROR_RANGE, "range '%s' is reversed; write the smaller number first", text);
 }
@@ -55,10 +50,10 @@ bool nodes_parse(const char *text, Nodes *out, GError **error)
     g_autofree char *inner = NULL, *name = parse_call(text, &inner);
     if (name) return call_parse(name, inner, out, error);
     g_auto(GStrv) items = parse_list(text);
-    if (g_strv_length(items) == 1 && strcmp(items[0], "all") == 0) return *out = (Nodes){ .kind = NODES_ALL }, true;
-    if (g_strv_length(items) == 1 && strcmp(items[0], "random") == 0) return *out = (Nodes){ .kind = NODES_EACH }, true;
-    if (g_strv_length(items) == 1 && strcmp(items[0], "random-up") == 0)
-        return *out = (Nodes){ .kind = NODES_EACH, .up = true }, true;
+    const char *word = g_strv_length(items) == 1 ? items[0] : "";
+    if (strcmp(word, "all") == 0) return *out = (Nodes){ .kind = NODES_ALL }, true;
+    if (strcmp(word, "random") == 0) return *out = (Nodes){ .kind = NODES_EACH }, true;
+    if (strcmp(word, "random-up") == 0) return *out = (Nodes){ .kind = NODES_EACH, .up = true }, true;
     g_autoptr(GArray) ranges = g_array_new(FALSE, FALSE, sizeof(NodeRange));
     for (guint i = 0; items[i]; i++) {
         NodeRange range;
@@ -107,10 +102,8 @@ static NodeId *listed(const Nodes *nodes, uint32_t total, uint32_t *count)
 {
     GArray *found = g_array_new(FALSE, FALSE, sizeof(NodeId));
     for (uint32_t i = 0; i < nodes->count; i++)
-        for (uint64_t id = nodes->ranges[i].first; id <= nodes->ranges[i].last && id < total; id++) {
-            NodeId node = (NodeId)id;
+        for (NodeId node = nodes->ranges[i].first; node <= nodes->ranges[i].last && node < total; node++)
             g_array_append_val(found, node);
-        }
     g_array_sort(found, compare_u32);
     NodeId *out = (NodeId *)found->data;
     uint32_t kept = 0;

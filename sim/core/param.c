@@ -173,13 +173,6 @@ bool param_read(const Param *param, const char *text, const char *directory, voi
     g_assert_not_reached();
 }
 
-static void fill_default(const Param *param, const char *directory, void *config)
-{
-    g_autoptr(GError) error = NULL;
-    if (param->fallback && !param_read(param, param->fallback, directory, config, &error))
-        g_error("invalid default of '%s': %s", param->name, error->message);
-}
-
 static void fill(const Param *param, const char *text, const Keys *keys, const char *key, void *config)
 {
     g_autoptr(GError) error = NULL;
@@ -193,7 +186,9 @@ static void fill(const Param *param, const char *text, const Keys *keys, const c
         g_autofree char *values = param->type == PARAM_TEXT ? g_strdup("") : g_strdup_printf(" (%s)", type);
         keys_fault(keys, key, "'%s' is missing; add it%s: %s", param->name, values, param->help);
     }
-    fill_default(param, keys_directory(keys), config);
+    g_clear_error(&error);
+    if (param->fallback && !param_read(param, param->fallback, keys_directory(keys), config, &error))
+        g_error("invalid default of '%s': %s", param->name, error->message);
 }
 
 void params_fill(const Param *params, const Keys *keys, void *config)
@@ -222,39 +217,27 @@ static char *argument_name(const char *arg, const char **value)
     return g_strndup(arg, length);
 }
 
-static void no_argument(const Param *params, unsigned rows, const char *name, const Keys *keys, const char *key)
-{
-    g_autofree const char **names = g_new0(const char *, rows + 1);
-    for (unsigned i = 0; i < rows; i++) names[i] = params[i].name;
-    g_autofree char *hint = suggest(name, names);
-    keys_fault(keys, key, "unknown argument '%s'%s", name, hint);
-}
-
-/* Sets texts[i] to the argument for row i of the table `params`.  Reports arguments that belong to no row. */
-static void sort_arguments(const Param *params, char **args, const Keys *keys, const char *key, const char **texts)
-{
-    unsigned rows = 0, plain = 0, given = g_strv_length(args);
-    while (params && params[rows].type) rows++;
-    for (unsigned i = 0; i < given; i++) {
-        const char *value = args[i];
-        g_autofree char *name = argument_name(args[i], &value);
-        const Param *named = name ? params_find(params, name) : NULL;
-        unsigned row = named ? (unsigned)(named - params) : name ? rows : plain++;
-        if (name && !named) no_argument(params, rows, name, keys, key);
-        else if (row < rows && texts[row])
-            keys_fault(keys, key, "argument '%s' is repeated; remove one", params[row].name);
-        else if (row < rows) texts[row] = value;
-    }
-    if (plain > rows) keys_fault(keys, key, "%u arguments are too many; use at most %u", given, rows);
-}
-
 void params_fill_call(const Param *params, const char *inner, const Keys *keys, const char *key, void *config)
 {
     g_auto(GStrv) args = parse_list(inner);
-    unsigned rows = 0;
-    while (params && params[rows].type) rows++;
-    g_autofree const char **texts = g_new0(const char *, rows + 1);
-    sort_arguments(params, args, keys, key, texts);
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    for (const Param *p = params; p && p->type; p++) g_ptr_array_add(names, (gpointer)p->name);
+    unsigned rows = names->len, unnamed = 0;
+    g_autofree const char **texts = g_new0(const char *, rows + 1);     /* the argument for each parameter */
+    for (char **arg = args; *arg; arg++) {
+        const char *value = *arg;
+        g_autofree char *name = argument_name(*arg, &value);
+        const Param *named = name ? params_find(params, name) : NULL;
+        if (name && !named) {
+            g_autofree char *hint = suggest_from(name, names);
+            keys_fault(keys, key, "unknown argument '%s'%s", name, hint);
+            continue;
+        }
+        unsigned row = named ? (unsigned)(named - params) : unnamed++;
+        if (row < rows && texts[row]) keys_fault(keys, key, "argument '%s' is repeated; remove one", params[row].name);
+        else if (row < rows) texts[row] = value;
+    }
+    if (unnamed > rows) keys_fault(keys, key, "%u arguments are too many; use at most %u", g_strv_length(args), rows);
     for (unsigned i = 0; i < rows; i++) fill(&params[i], texts[i], keys, key, config);
 }
 

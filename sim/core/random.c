@@ -177,10 +177,7 @@ static void sample_few(Random *random, uint32_t count, uint32_t take, uint32_t *
 void random_sample(Random *random, uint32_t count, uint32_t take, uint32_t *out)
 {
     g_assert(take <= count);
-    if (take > count / 8) {
-        sample_dense(random, count, take, out);
-        return;
-    }
-    if (take <= 64) sample_few(random, count, take, out);
+    if (take > count / 8) sample_dense(random, count, take, out);
+    else if (take <= 64) sample_few(random, count, take, out);
     else sample_sparse(random, count, take, out);
 }

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "core/error.h"
+
 enum { LONGEST = 40, LISTED = 24 };
 
 /* Edit distance (optimal string alignment) of two words of at most LONGEST letters. */
@@ -27,7 +29,7 @@ static char *choose(const char *name, char *const *names, size_t count)
     size_t length = strlen(name);
     /* Edit distance of the best name so far.  It starts at the largest distance that still counts as similar. */
     int least = length > 5 ? 3 : length > 2 ? 2 : 1;
-    GString *list = g_string_new("; use one of: ");
+    g_autoptr(GString) list = g_string_new("; use one of: ");
     for (size_t i = 0; i < count; i++) {
         if (i < LISTED) g_string_append_printf(list, "%s%s", i ? ", " : "", names[i]);
         else if (i == LISTED) g_string_append(list, ", …");
@@ -35,9 +37,7 @@ static char *choose(const char *name, char *const *names, size_t count)
         int far = distance(name, names[i]);
         if (far < least || (far == least && !best)) least = far, best = names[i];
     }
-    if (!best) return count ? g_string_free(list, FALSE) : (g_string_free(list, TRUE), g_strdup(""));
-    g_string_free(list, TRUE);
-    return g_strdup_printf("; did you mean '%s'?", best);
+    return best ? g_strdup_printf("; did you mean '%s'?", best) : g_strdup(count ? list->str : "");
 }
 
 char *suggest(const char *name, const char *const *names)
@@ -48,4 +48,15 @@ char *suggest(const char *name, const char *const *names)
 char *suggest_from(const char *name, const GPtrArray *names)
 {
     return choose(name, (char *const *)names->pdata, names->len);
+}
+
+const void *find_named(const void *table, size_t row_size, const char *what, const char *name, GError **error)
+{
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    for (const char *row = table; *(char *const *)row; row += row_size) {
+        if (strcmp(*(char *const *)row, name) == 0) return row;
+        g_ptr_array_add(names, *(char *const *)row);
+    }
+    g_autofree char *hint = suggest_from(name, names);
+    return error_set(error, SIM_ERROR_UNKNOWN, "unknown %s '%s'%s", what, name, hint), NULL;
 }

@@ -137,10 +137,9 @@ bool table_number(Table *table, const char *field, const char *what, double *out
         return text_fault(table->text, SIM_ERROR_SYNTAX, error, "%s '%s' is not a finite number", what, field);
     if (seen && !*seen) *seen = table->text->line;
     if (!table->commas || !table->points) return true;
+    bool comma = seen == &table->commas;
     return text_fault(table->text, SIM_ERROR_SYNTAX, error,
                       "this number has a decimal %s, but line %u has a decimal %s; use the same character in the whole "
-                      "file",
-                      seen == &table->commas ? "comma" : "point",
-                      seen == &table->commas ? table->points : table->commas,
-                      seen == &table->commas ? "point" : "comma");
+                      "file", comma ? "comma" : "point", comma ? table->points : table->commas,
+                      comma ? "point" : "comma");
 }

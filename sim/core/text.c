@@ -8,10 +8,8 @@
 
 static bool check_bytes(Text *text, GError **error)
 {
-    if (strspn(text->data, " \t\r\n") == text->size) {
-        g_set_error(error, SIM_ERROR, SIM_ERROR_FILE, "%s: the file is empty", text->file);
-        return false;
-    }
+    if (strspn(text->data, " \t\r\n") == text->size)
+        return error_set(error, SIM_ERROR_FILE, "%s: the file is empty", text->file);
     const char *nul = memchr(text->data, '\0', text->size);
     if (!nul) return true;
     for (const char *p = text->data; p < nul; p++) text->line += *p == '\n';
@@ -97,8 +95,7 @@ bool text_fault(const Text *text, SimError code, GError **error, const char *for
     va_end(args);
     g_autofree char *message = g_strdup_printf("%s:%u: %s", text->file, text->line, what);
     g_autofree char *shown = error_text(message);
-    g_set_error_literal(error, SIM_ERROR, (int)code, shown);
-    return false;
+    return error_set(error, code, "%s", shown);
 }
 
 bool text_count(const Text *text, const char *field, const char *what, uint64_t most, uint64_t *out, GError **error)

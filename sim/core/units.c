@@ -42,26 +42,6 @@ static size_t number_length(const char *text)
     return (size_t)(end - text);
 }
 
-/* Splits `text` into the number at its start and the unit after it. */
-static bool split(const char *text, const char *what, char **digits, char **rest, GError **error)
-{
-    while (g_ascii_isspace(*text)) text++;
-    size_t length = number_length(text);
-    if (!length) return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a %s", text, what);
-    *digits = g_strndup(text, length);
-    *rest = g_strstrip(g_strdup(text + length));
-    return true;
-}
-
-static bool evaluate(const char *digits, double factor, double *out, GError **error)
-{
-    double value = g_ascii_strtod(digits, NULL) * factor;
-    if (!isfinite(value))
-        return error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use a smaller number", digits);
-    *out = value;
-    return true;
-}
-
 /* Converts a percentage to a share.  Appends the exponent e-2 to the digits, so that "0.7 %"
  * is exactly equal to 0.007.  A division by 100 could round. */
 static double percent(const char *digits)
@@ -71,29 +51,37 @@ static double percent(const char *digits)
     return g_ascii_strtod(moved, NULL);
 }
 
-static bool unit_missing(const char *text, const char *rest, Unit unit, GError **error)
+static bool wrong_unit(const char *text, const char *rest, Unit unit, GError **error)
 {
-    const char *what = kinds[unit].what;
-    if (unit == UNIT_NONE)
-        error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a %s without a unit", text, what);
-    else if (*rest)
-        error_set(error, SIM_ERROR_SYNTAX, "unknown unit '%s' in a %s; use %s", rest, what, kinds[unit].names);
-    else
-        error_set(error, SIM_ERROR_SYNTAX, "unit missing in '%s'; use %s", text, kinds[unit].names);
-    return false;
+    if (unit == UNIT_NONE) return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a number without a unit", text);
+    if (!*rest) return error_set(error, SIM_ERROR_SYNTAX, "unit missing in '%s'; use %s", text, kinds[unit].names);
+    return error_set(error, SIM_ERROR_SYNTAX, "unknown unit '%s' in a %s; use %s", rest, kinds[unit].what,
+                     kinds[unit].names);
+}
+
+/* Like parse_quantity(), but also accepts negative values, and shares above 1. */
+static bool parse_signed(const char *text, Unit unit, double *out, GError **error)
+{
+    const char *start = text;
+    while (g_ascii_isspace(*start)) start++;
+    size_t length = number_length(start);
+    if (!length) return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a %s", start, kinds[unit].what);
+    g_autofree char *digits = g_strndup(start, length), *rest = g_strstrip(g_strdup(start + length));
+    const UnitName *u = kinds[unit].units;
+    while (u->name && strcmp(u->name, rest) != 0) u++;
+    if (!u->name) return wrong_unit(text, rest, unit, error);
+    double value = g_ascii_strtod(digits, NULL) * u->factor;
+    if (!isfinite(value))
+        return error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use a smaller number", digits);
+    *out = unit == UNIT_SHARE && *rest ? percent(digits) : value;
+    return true;
 }
 
 bool parse_quantity(const char *text, Unit unit, double *out, GError **error)
 {
     double value = 0;
-    g_autofree char *digits = NULL, *rest = NULL;
-    if (!split(text, kinds[unit].what, &digits, &rest, error)) return false;
-    const UnitName *u = kinds[unit].units;
-    while (u->name && strcmp(u->name, rest) != 0) u++;
-    if (!u->name) return unit_missing(text, rest, unit, error);
-    if (!evaluate(digits, u->factor, &value, error)) return false;
-    if (unit == UNIT_SHARE && *rest) value = percent(digits);
-    if (value < 0 || signbit(value))
+    if (!parse_signed(text, unit, &value, error)) return false;
+    if (signbit(value))
         return error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use 0 or more", text);
     if (unit == UNIT_SHARE && value > 1)
         return error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use 0 %% to 100 %%", text);
@@ -113,21 +101,15 @@ bool parse_duration(const char *text, SimTime *out, GError **error)
 bool parse_count(const char *text, uint64_t *out, GError **error)
 {
     g_autofree char *digits = g_strstrip(g_strdup(text));
-    guint64 value;
     if (!g_ascii_isdigit(*digits) || strspn(digits, "0123456789") != strlen(digits))
         return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a whole number", text);
-    if (!g_ascii_string_to_unsigned(digits, 10, 0, G_MAXUINT64, &value, NULL))
-        return error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use a smaller number", text);
-    *out = value;
-    return true;
+    return g_ascii_string_to_unsigned(digits, 10, 0, G_MAXUINT64, out, NULL) ||
+           error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use a smaller number", text);
 }
 
 bool parse_number(const char *text, double *out, GError **error)
 {
-    g_autofree char *digits = NULL, *rest = NULL;
-    if (!split(text, "number", &digits, &rest, error)) return false;
-    if (*rest) return unit_missing(text, rest, UNIT_NONE, error);
-    return evaluate(digits, 1, out, error);
+    return parse_signed(text, UNIT_NONE, out, error);
 }
 
 bool parse_bool(const char *text, bool *out, GError **error)

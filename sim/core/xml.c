@@ -40,7 +40,6 @@ static Open *innermost(const Parser *parser)
 static void start(GMarkupParseContext *context, const char *name, const char **names, const char **values,
                   gpointer data, GError **error)
 {
-    (void)context;
     Parser *parser = data;
     Xml *xml = parser->xml;
     guint count = g_strv_length((char **)names);
@@ -67,9 +66,6 @@ static void start(GMarkupParseContext *context, const char *name, const char **n
 
 static void end(GMarkupParseContext *context, const char *name, gpointer data, GError **error)
 {
-    (void)context;
-    (void)name;
-    (void)error;
     const Parser *parser = data;
     const Open *open = innermost(parser);
     open->element->text = g_string_chunk_insert_const(parser->xml->strings, g_strstrip(open->text->str));
@@ -78,15 +74,12 @@ static void end(GMarkupParseContext *context, const char *name, gpointer data, G
 
 static void text_part(GMarkupParseContext *context, const char *part, gsize length, gpointer data, GError **error)
 {
-    (void)context;
-    (void)error;
     const Open *open = innermost(data);
     if (open) g_string_append_len(open->text, part, (gssize)length);
 }
 
 static void passthrough(GMarkupParseContext *context, const char *part, gsize length, gpointer data, GError **error)
 {
-    (void)context;
     const Parser *parser = data;
     bool doctype = length > 9 && strncmp(part, "<!DOCTYPE", 9) == 0;
     if (doctype && g_strstr_len(part, (gssize)length, "<!ENTITY"))
