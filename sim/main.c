@@ -13,12 +13,12 @@
 
 enum { EASY_TO_READ = 100 };            /* maximum characters per line of a help text */
 
-/* Prints an error and returns `status`.  Errors of a scenario start with FILE:LINE instead of "banyan:". */
-static int fail(const GError *error, int status)
+/* Prints an error and returns its exit status.  Errors of a scenario start with FILE:LINE instead of "banyan:". */
+static int fail(const GError *error)
 {
     bool listed = g_error_matches(error, SIM_ERROR, SIM_ERROR_SCENARIO);
     g_printerr("%s%s\n", listed ? "" : "banyan: ", error->message);
-    return status;
+    return sim_error_status(error);
 }
 
 static void explain_option(const Command *command, GError **error)
@@ -31,9 +31,8 @@ static void explain_option(const Command *command, GError **error)
     g_ptr_array_add(names, g_strdup("--help"));
     g_autofree char *name = g_strndup(dashes, strcspn(dashes, "="));
     g_autofree char *hint = suggest_from(name, names);
-    g_autofree char *text = g_strdup_printf("unknown option '%s'%s", name, hint);
     g_clear_error(error);
-    g_set_error_literal(error, G_OPTION_ERROR, G_OPTION_ERROR_UNKNOWN_OPTION, text);
+    error_set(error, SIM_ERROR_UNKNOWN, "unknown option '%s'%s", name, hint);
 }
 
 /* Splits words such as -j4, because GOption requires a space between a short option and its value. */
@@ -73,7 +72,7 @@ static int run(const Command *command, char **argv)
     g_autoptr(GError) error = NULL;
     g_auto(GStrv) arguments = split_short(command, g_strdupv(argv));
     gboolean help = FALSE;
-    if (!parse_options(command, &arguments, &help, &error)) return fail(error, 2);
+    if (!parse_options(command, &arguments, &help, &error)) return fail(error);
     char **rest = arguments + 1;
     if (*rest && strcmp(*rest, "--") == 0) rest++;
     int count = (int)g_strv_length(rest);
@@ -84,7 +83,7 @@ static int run(const Command *command, char **argv)
                   missing ? "argument missing" : "too many arguments", usage);
     else if (help) words_command("help", NULL)->run((char *[]){ (char *)command->name, NULL }, &error);
     else command->run(rest, &error);
-    if (error) return fail(error, sim_error_status(error));
+    if (error) return fail(error);
     if (fflush(stdout) == 0 && !ferror(stdout)) return 0;
     g_printerr("banyan: cannot write to standard output\n");
     return 1;
@@ -110,5 +109,5 @@ int main(int argc, char **argv)
     }
     if (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0) return run(words_command("help", NULL), none);
     const Command *command = words_command(argv[1], &error);
-    return command ? run(command, argv + 1) : fail(error, 2);
+    return command ? run(command, argv + 1) : fail(error);
 }

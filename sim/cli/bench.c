@@ -9,6 +9,7 @@
 #include "cli/bench.h"
 #include "core/compare.h"
 #include "core/error.h"
+#include "core/suggest.h"
 #include "experiment/machine.h"
 #include "experiment/version.h"
 #include "world/world.h"
@@ -35,8 +36,6 @@ static const GOptionEntry options[] = {
       "write the links for other simulators, with latencies rounded to microseconds", "FILE" },
     { 0 }
 };
-
-typedef enum { FORMAT_TABLE, FORMAT_LINES, FORMAT_NONE } Format;
 
 static const uint32_t standard_sizes[] = { 1000, 10000, 100000, 1000000, 10000000 };
 
@@ -130,14 +129,20 @@ static void add_json(JsonArray *results, const BenchTask *task, const BenchResul
     json_array_add_object_element(results, json);
 }
 
-static gint by_time(gconstpointer a, gconstpointer b)
+static bool has_format(const char *name) { return strcmp(format ? format : "table", name) == 0; }
+
+static gint by_loop_time(gconstpointer a, gconstpointer b)
 {
-    return compare_doubles(&((const BenchResult *)a)->judged_s, &((const BenchResult *)b)->judged_s);
+    return compare_doubles(&(double){ loop_time(a) }, &(double){ loop_time(b) });
 }
 
-/* Runs the task several times, and shows the run with the median time.  The time of a run is the time of its event
- * loop.  If the workload measures only the set-up, it is the time of the whole process. */
-static bool measure(const BenchTask *task, Format shown, JsonArray *results, GError **error)
+static gint by_process_time(gconstpointer a, gconstpointer b)
+{
+    return compare_doubles(&((const BenchResult *)a)->process_s, &((const BenchResult *)b)->process_s);
+}
+
+/* Runs the task several times, and shows the run with the median time. */
+static bool measure(const BenchTask *task, JsonArray *results, GError **error)
 {
     int runs = task->nodes < LARGE ? repeats : 1;
     g_autofree BenchResult *all = g_new0(BenchResult, (size_t)runs);
@@ -147,20 +152,18 @@ static bool measure(const BenchTask *task, Format shown, JsonArray *results, GEr
                    task->load->name, task->nodes, (double)needed / 1e9);
         return true;
     }
-    for (int i = 0; i < runs; i++) {
+    for (int i = 0; i < runs; i++)
         if (!bench_measure(task, &all[i], error)) return false;
-        all[i].judged_s = task->load->setup ? all[i].process_s : loop_time(&all[i]);
-    }
-    qsort(all, (size_t)runs, sizeof *all, by_time);
+    qsort(all, (size_t)runs, sizeof *all, task->load->setup ? by_process_time : by_loop_time);
     const BenchResult *result = &all[(runs - 1) / 2];
-    if (shown == FORMAT_TABLE) print_row(task, result);
-    if (shown == FORMAT_LINES) print_line(task, result);
+    if (has_format("table")) print_row(task, result);
+    if (has_format("lines")) print_line(task, result);
     (void)fflush(stdout);
     add_json(results, task, result);
     return true;
 }
 
-static bool measure_load(const BenchLoad *load, const GArray *asked, Format shown, JsonArray *results, GError **error)
+static bool measure_load(const BenchLoad *load, const GArray *asked, JsonArray *results, GError **error)
 {
     BenchTask task = { .load = load, .publications = (uint32_t)publications, .threads = (uint32_t)threads,
                        .edges = edges };
@@ -169,7 +172,7 @@ static bool measure_load(const BenchLoad *load, const GArray *asked, Format show
         task.nodes = all[i];
         bool small = load->setup && task.nodes < SETUP_LEAST, large = load->nodes_most && task.nodes > load->nodes_most;
         if (!asked->len && (small || large)) continue;
-        if (!measure(&task, shown, results, error)) return false;
+        if (!measure(&task, results, error)) return false;
     }
     return true;
 }
@@ -179,7 +182,7 @@ static bool refuse(GError **error, const char *what)
     return error_set(error, SIM_ERROR_RANGE, "bench: %s", what);
 }
 
-static bool read_options(GArray *asked, Format *shown, GError **error)
+static bool read_options(GArray *asked, GError **error)
 {
     for (char **size = sizes; size && *size; size++) {
         uint64_t nodes;
@@ -192,12 +195,8 @@ static bool read_options(GArray *asked, Format *shown, GError **error)
     if (threads < 1 || threads > THREADS_MOST)
         return refuse(error, "--threads is out of range; use 1 to " G_STRINGIFY(THREADS_MOST));
     if (publications < 0) return refuse(error, "--publications is out of range; use 1 or more");
-    if (edges && asked->len != 1) return refuse(error, "--edges writes one graph; use one --nodes and one workload");
-    if (format && strcmp(format, "lines") == 0) *shown = FORMAT_LINES;
-    else if (format && strcmp(format, "none") == 0) *shown = FORMAT_NONE;
-    else if (format && strcmp(format, "table") != 0)
-        return refuse(error, "--format: unknown format; use table, lines or none");
-    return true;
+    if (has_format("table") || has_format("lines") || has_format("none")) return true;
+    return refuse(error, "--format: unknown format; use table, lines or none");
 }
 
 static bool write_json(JsonArray *results, GError **error)
@@ -217,28 +216,25 @@ static bool write_json(JsonArray *results, GError **error)
     return false;
 }
 
-static bool measure_all(char **names, const GArray *asked, Format shown, JsonArray *results, GError **error)
-{
-    for (char **name = names; *name; name++) {
-        const BenchLoad *load = bench_load_find(*name, error);
-        if (!load || !measure_load(load, asked, shown, results, error)) return false;
-    }
-    for (const BenchLoad *load = bench_loads; !*names && load->name; load++)
-        if (strcmp(load->name, "stream") != 0 && !measure_load(load, asked, shown, results, error)) return false;
-    return true;
-}
-
 static bool run(char **arguments, GError **error)
 {
-    Format shown = FORMAT_TABLE;
     g_autoptr(GArray) asked = g_array_new(FALSE, FALSE, sizeof(uint32_t));
-    if (!read_options(asked, &shown, error)) return false;
-    if (edges && g_strv_length(arguments) != 1) return refuse(error, "--edges writes one graph; use one workload");
-    for (char **name = arguments; *name; name++)
-        if (!bench_load_find(*name, error)) return false;
+    if (!read_options(asked, error)) return false;
+    if (edges && (asked->len != 1 || g_strv_length(arguments) != 1))
+        return refuse(error, "--edges writes one graph; use one workload and one --nodes");
+    g_autoptr(GPtrArray) loads = g_ptr_array_new();
+    for (char **name = arguments; *name; name++) {
+        const BenchLoad *load = find_named(bench_loads, sizeof *load, "workload", *name, error);
+        if (!load) return g_prefix_error(error, "bench: "), false;
+        g_ptr_array_add(loads, (gpointer)load);
+    }
+    for (const BenchLoad *load = bench_loads; !*arguments && load->name; load++)
+        if (strcmp(load->name, "stream") != 0) g_ptr_array_add(loads, (gpointer)load);
     g_autoptr(JsonArray) results = json_array_new();
-    if (shown == FORMAT_TABLE) print_head();
-    return measure_all(arguments, asked, shown, results, error) && (!output || write_json(results, error));
+    if (has_format("table")) print_head();
+    for (guint i = 0; i < loads->len; i++)
+        if (!measure_load(loads->pdata[i], asked, results, error)) return false;
+    return !output || write_json(results, error);
 }
 
 const Command command_bench = {

@@ -15,10 +15,6 @@ typedef struct {
 
 extern const BenchLoad bench_loads[];   /* the last entry has the name NULL */
 
-/* Returns the workload with this name.  If there is none, returns NULL and sets *error (SIM_ERROR_UNKNOWN, with a
- * suggestion). */
-const BenchLoad *bench_load_find(const char *name, GError **error);
-
 /* Returns the text of the scenario; free it.  If `publications` is 0, the scenario has the default number.  If
  * load->protocol is set, `publications` is the length of the run in seconds instead. */
 char *bench_load_text(const BenchLoad *load, uint32_t nodes, uint32_t publications);
@@ -37,9 +33,6 @@ typedef struct {
     uint64_t publications, events, received, delivered;
     double mean_us, max_us;     /* mean and maximum latency of the deliveries */
     double loop_s;              /* time of the event loop */
-    /* The time that is compared between repeated runs: `process_s` if only the set-up is measured, otherwise the time
-     * of the event loop.  `bench` shows the run with the median of this time. */
-    double judged_s;
     double process_s;           /* time of the whole run, from reading the scenario to the results */
     RunCost cost;
     uint64_t peak_bytes;        /* peak memory of the process minus its memory before the run */

@@ -1,11 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "cli/bench.h"
 
-#include <string.h>
-
-#include "core/error.h"
-#include "core/suggest.h"
-
 /* A protocol for the workload `timers`: each node sends heartbeats to its neighbors and has a timeout
  * for each of them.  With each heartbeat, one timer fires, one timer is cancelled, and two timers are set. */
 enum { WATCHED_MOST = 8, TAG_BEAT = WATCHED_MOST };
@@ -106,17 +101,6 @@ const BenchLoad bench_loads[] = {
     { "grid", SETUP("kind = grid\nwidth = 1000\nheight = HEIGHT") },
     { .name = NULL }
 };
-
-const BenchLoad *bench_load_find(const char *name, GError **error)
-{
-    g_autoptr(GPtrArray) names = g_ptr_array_new();
-    for (const BenchLoad *load = bench_loads; load->name; load++) {
-        if (strcmp(load->name, name) == 0) return load;
-        g_ptr_array_add(names, (gpointer)load->name);
-    }
-    g_autofree char *hint = suggest_from(name, names);
-    return error_set(error, SIM_ERROR_UNKNOWN, "bench: unknown workload '%s'%s", name, hint), NULL;
-}
 
 char *bench_load_text(const BenchLoad *load, uint32_t nodes, uint32_t publications)
 {

@@ -42,16 +42,13 @@ uint64_t bench_estimate(const BenchTask *task)
 
 static bool edges_write(FILE *file, const Graph *graph)
 {
-    int32_t head[2] = { (int32_t)graph->nodes, (int32_t)graph_links(graph) };
-    bool good = fwrite(head, sizeof *head, 2, file) == 2;
-    for (NodeId v = 0; good && v < graph->nodes; v++)
-        for (uint32_t i = graph->first[v]; good && i < graph->first[v + 1]; i++) {
-            NodeId u = graph->links[i].to;
-            if (u < v) continue;
-            int32_t row[3] = { (int32_t)v, (int32_t)u, (int32_t)(graph_latency(graph, i) / SIM_US) };
-            good = fwrite(row, sizeof *row, 3, file) == 3;
+    fwrite((int32_t[]){ (int32_t)graph->nodes, (int32_t)graph_links(graph) }, sizeof(int32_t), 2, file);
+    for (NodeId v = 0; v < graph->nodes; v++)
+        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
+            int32_t row[] = { (int32_t)v, (int32_t)graph->links[i].to, (int32_t)(graph_latency(graph, i) / SIM_US) };
+            if (graph->links[i].to >= v) fwrite(row, sizeof row, 1, file);
         }
-    return good;
+    return !ferror(file);
 }
 
 /* Builds the overlay of a run with this seed again and writes it as int32 numbers: the number of nodes, the number of
@@ -119,30 +116,25 @@ static bool measure_here(const BenchTask *task, BenchResult *out, GError **error
 /* The message from the child process to its parent: a result or an error. */
 typedef struct {
     BenchResult result;
-    int failed, code;
+    bool failed;
+    SimError code;
     char message[2048];
 } Answer;
 
-/* Writes the profile data for profile-guided optimization (`make pgo`).  _exit() does not write this data itself. */
-static void save_counters(void)
-{
-#ifdef TRAINING
-    extern void __gcov_dump(void);
-    __gcov_dump();
-#endif
-}
-
 static void answer(const BenchTask *task)
 {
-    Answer *all = g_new0(Answer, 1);
+    Answer all = { 0 };
     g_autoptr(GError) error = NULL;
-    all->failed = !measure_here(task, &all->result, &error);
+    all.failed = !measure_here(task, &all.result, &error);
     if (error) {
-        all->code = error->domain == SIM_ERROR ? error->code : SIM_ERROR_MACHINE;
-        g_strlcpy(all->message, error->message, sizeof all->message);
+        all.code = error->domain == SIM_ERROR ? error->code : SIM_ERROR_MACHINE;
+        g_strlcpy(all.message, error->message, sizeof all.message);
     }
-    if (!control_write(CONTROL_PARENT, all, sizeof *all)) _exit(1);
-    save_counters();
+    if (!control_write(CONTROL_PARENT, &all, sizeof all)) _exit(1);
+#ifdef TRAINING
+    extern void __gcov_dump(void);
+    __gcov_dump();              /* writes the profile data for `make pgo`, which _exit() does not do */
+#endif
     _exit(0);
 }
 
@@ -152,15 +144,15 @@ bool bench_measure(const BenchTask *task, BenchResult *out, GError **error)
     pid_t child = control_fork(&connection);
     if (child < 0) return error_set(error, SIM_ERROR_MACHINE, "bench: cannot start a process: %s", g_strerror(errno));
     if (child == 0) answer(task);
-    g_autofree Answer *all = g_new0(Answer, 1);
-    bool received = control_read(connection, all, sizeof *all);
+    Answer all;
+    bool received = control_read(connection, &all, sizeof all);
     (void)close(connection);
     (void)waitpid(child, &status, 0);
     if (!received)
-        error_set(error, SIM_ERROR_MACHINE, "bench: %s with %u nodes ended with %s %d", task->load->name, task->nodes,
-                  WIFSIGNALED(status) ? "signal" : "status",
-                  WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status));
-    else if (all->failed) error_set(error, all->code, "%s", all->message);
-    else *out = all->result;
-    return received && !all->failed;
+        return error_set(error, SIM_ERROR_MACHINE, "bench: %s with %u nodes ended with %s %d", task->load->name,
+                         task->nodes, WIFSIGNALED(status) ? "signal" : "status",
+                         WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status));
+    if (all.failed) return error_set(error, all.code, "%s", all.message);
+    *out = all.result;
+    return true;
 }

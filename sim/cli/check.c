@@ -109,16 +109,15 @@ static void print_end(const Plan *plan)
 
 static void print_effort(const Plan *plan, const Effort *effort)
 {
-    uint32_t cores = effort->sockets ? 1 : machine_cores();
+    uint32_t cores = effort->sockets ? 1 : g_get_num_processors();
     double runs = (double)plan->variant_count * plan->point_count;
     g_autofree char *least = grouped(effort->least_nodes), *most = grouped(effort->most_nodes);
     g_autofree char *messages = about(effort->messages / runs), *memory = about((double)effort->bytes / 1e6 + 1);
     g_autofree char *time = time_text(effort->seconds / MIN(cores, runs * plan->replications));
     bool same = effort->least_nodes == effort->most_nodes;
     g_print("  nodes         %s%s%s\n", least, same ? "" : " to ", same ? "" : most);
-    const char *except = plan->objects->len ? ", without those of the communication models" : "";
     const char *partly = plan->objects->len ? ", without the communication models" : "";
-    if (effort->messages > 0 || !*except) g_print("  messages      about %s per run%s\n", messages, except);
+    if (effort->messages > 0 || !*partly) g_print("  messages      about %s per run%s\n", messages, partly);
     else g_print("  messages      not estimated, because only communication models send messages\n");
     g_print("  memory        about %s MB for the largest run%s; one run per core at a time\n", memory, partly);
     g_print("  time          %s on %u core%s%s\n", time, cores, cores == 1 ? "" : "s", partly);

@@ -9,7 +9,6 @@
 #include "cli/print.h"
 #include "core/error.h"
 #include "core/suggest.h"
-#include "experiment/experiment.h"
 #include "report/comparison.h"
 
 static char *against, *directory, **names, **plugins;
@@ -46,23 +45,7 @@ static Samples *run_and_read(const char *path, GError **error)
     g_autofree char *place = directory ? g_strdup(directory) : g_build_filename("results", plan->stem, NULL);
     Experiment experiment = { .plan = plan, .directory = place, .progress = isatty(STDERR_FILENO),
                               .plugins = (const char *const *)plugins };
-    Outcome outcome = { 0 };
-    if (!experiment_run(&experiment, &outcome, error)) return NULL;
-    if (outcome.problem) {
-        g_propagate_error(error, g_steal_pointer(&outcome.problem));
-        return NULL;
-    }
-    return samples_read(place, (SampleRange){ .first = outcome.first, .last = outcome.last }, error);
-}
-
-/* Returns the index of `name` in `known`.  If it is missing there, returns -1 and sets *error. */
-static int find(const GPtrArray *known, const char *name, const char *what, GError **error)
-{
-    int place = samples_find(known, name);
-    if (place >= 0) return place;
-    g_autofree char *hint = suggest_from(name, known);
-    error_set(error, SIM_ERROR_UNKNOWN, "unknown %s '%s'%s", what, name, hint);
-    return -1;
+    return run_to_samples(&experiment, error);
 }
 
 static bool run(char **arguments, GError **error)
@@ -73,8 +56,12 @@ static bool run(char **arguments, GError **error)
     if (samples->variants->len < 2)
         return error_set(error, SIM_ERROR_RESULT, "%s: nothing to compare: %s", arguments[0],
                          samples->variants->len ? "only one variant; add [variant NAME] sections" : "no runs");
-    int base = against ? find(samples->variants, against, "variant", error) : 0;
-    g_autoptr(GArray) chosen = base < 0 ? NULL : print_metrics(samples, &(PrintOrder){ .metrics = names }, error);
+    int base = against ? samples_find(samples->variants, against) : 0;
+    if (base < 0) {
+        g_autofree char *hint = suggest_from(against, samples->variants);
+        return error_set(error, SIM_ERROR_UNKNOWN, "unknown variant '%s'%s", against, hint);
+    }
+    g_autoptr(GArray) chosen = print_metrics(samples, &(PrintOrder){ .metrics = names }, error);
     if (!chosen) return false;
     g_autofree char *text = comparison_text(samples, (guint)base, chosen);
     fputs(text, stdout);

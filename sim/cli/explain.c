@@ -178,28 +178,17 @@ static void search_commands(Search *search)
     }
 }
 
-/* Splits a name such as `overlay.degree` or `failure.NAME.at` into section and key.  A name without a dot, such as
- * `degree`, is a key of any section. */
-static void split(Search *search, char *name)
-{
-    char *last = strrchr(name, '.');
-    search->key = last ? last + 1 : name;
-    if (!last) return;
-    name[strcspn(name, ".")] = '\0';
-    search->section = name;
-}
-
 static bool run(char **arguments, GError **error)
 {
     if (!plugins_load(plugins, error)) return false;
-    g_autofree char *name = g_strdup(arguments[0]), *parts = NULL;
-    if (*name == '[') memmove(name, name + 1, strlen(name));
-    name[strcspn(name, "]")] = '\0';
-    name[strcspn(name, "[(")] = '\0';                    /* rpc_executions[NAME] becomes rpc_executions */
+    g_autofree char *name = g_strdup(arguments[0] + (*arguments[0] == '['));
+    name[strcspn(name, "[](")] = '\0';                   /* rpc_executions[NAME] becomes rpc_executions */
     g_strchomp(name);
-    parts = g_strdup(name);
-    Search search = { .name = name, .names = g_ptr_array_new() };
-    split(&search, parts);
+    /* In a name such as `overlay.degree` or `failure.NAME.at`, the first part is the section, the last is the key. */
+    const char *dot = strrchr(name, '.');
+    g_autofree char *section = dot ? g_strndup(name, strcspn(name, ".")) : NULL;
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    Search search = { .name = name, .section = section, .key = dot ? dot + 1 : name, .names = names };
     search_sections(&search);
     for (const Category *category = categories; category->name; category++) search_category(&search, category);
     search_metrics(&search);
@@ -207,9 +196,8 @@ static bool run(char **arguments, GError **error)
     search_values(&search, distribution_forms, "distribution", strcmp(name, "distribution") == 0);
     search_values(&search, node_set_forms, "set of nodes", strcmp(name, "nodes") == 0);
     search_commands(&search);
-    g_autofree char *hint = suggest_from(search.key, search.names);
-    g_ptr_array_unref(search.names);
     if (search.found) return true;
+    g_autofree char *hint = suggest_from(search.key, names);
     bool near = g_str_has_prefix(hint, "; did");
     return error_set(error, SIM_ERROR_UNKNOWN, "explain: unknown name '%s'%s", name,
                      near ? hint : "; `banyan list` prints all names");

@@ -46,14 +46,6 @@ static void item(GString *out, const char *term, const char *text)
     g_string_append(out, "\n");
 }
 
-static void put_options(GString *out, const Command *command)
-{
-    for (const GOptionEntry *o = command->options; o && o->long_name; o++) {
-        g_autofree char *option = words_option(o);
-        item(out, option, o->description ? o->description : "");
-    }
-}
-
 /* Appends paragraphs, one per line.  Indented lines are examples: they are printed as they are. */
 static void put_details(GString *out, const char *details)
 {
@@ -78,7 +70,10 @@ static void put_commands(GString *out)
         heading(out, ".SS", usage);
         put_sentence(out, commands[i]->summary);
         if (commands[i]->details) put_details(out, commands[i]->details);
-        put_options(out, commands[i]);
+        for (const GOptionEntry *o = commands[i]->options; o && o->long_name; o++) {
+            g_autofree char *option = words_option(o);
+            item(out, option, o->description ? o->description : "");
+        }
     }
 }
 
@@ -149,10 +144,9 @@ char *help_man(void)
     heading(out, ".SH", "SYNOPSIS");
     g_string_append(out, "\\fBbanyan\\fR \\fICOMMAND\\fR [\\fIarguments\\fR]\n");
     heading(out, ".SH", "DESCRIPTION");
-    g_string_append(out, "Banyan simulates multicast over overlay networks: which nodes receive each message, how late "
-                         "and\n"
-                         "at what cost, when nodes fail.  From one scenario file it makes a table with confidence\n"
-                         "intervals, a results database and figures.\n");
+    g_string_append(out, "Banyan simulates multicast over overlay networks: which nodes receive each message,\n"
+                         "how late and at what cost, when nodes fail.  From one scenario file it makes a table with\n"
+                         "confidence intervals, a results database and figures.\n");
     put_commands(out);
     put_sections(out);
     for (const Category *category = categories; category->name; category++)

@@ -77,19 +77,6 @@ static void list_all(void)
     list_commands();
 }
 
-static bool unknown(const char *name, GError **error)
-{
-    const char *names[16];
-    size_t n = 0;
-    for (const Category *category = categories; category->name; category++) names[n++] = category->name;
-    names[n++] = "sections";
-    names[n++] = "commands";
-    names[n++] = "distributions";
-    names[n] = NULL;
-    g_autofree char *hint = suggest(name, names);
-    return error_set(error, SIM_ERROR_UNKNOWN, "list: unknown list '%s'%s", name, hint);
-}
-
 static bool run(char **arguments, GError **error)
 {
     if (!plugins_load(plugins, error)) return false;
@@ -98,10 +85,17 @@ static bool run(char **arguments, GError **error)
     if (strcmp(name, "commands") == 0) return list_commands(), true;
     if (strcmp(name, "sections") == 0) return list_sections(), true;
     if (strcmp(name, "distributions") == 0 || strcmp(name, "nodes") == 0) return list_values(), true;
-    for (const Category *category = categories; category->name; category++)
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    for (const Category *category = categories; category->name; category++) {
         if (strcmp(category->name, name) == 0 || strcmp(category->section, name) == 0)
             return list_category(category), true;
-    return unknown(name, error);
+        g_ptr_array_add(names, (gpointer)category->name);
+    }
+    g_ptr_array_add(names, "sections");
+    g_ptr_array_add(names, "commands");
+    g_ptr_array_add(names, "distributions");
+    g_autofree char *hint = suggest_from(name, names);
+    return error_set(error, SIM_ERROR_UNKNOWN, "list: unknown list '%s'%s", name, hint);
 }
 
 const Command command_list = {

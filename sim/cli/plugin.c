@@ -7,11 +7,6 @@
 #include "registry.h"
 #include "scenario/inputs.h"
 
-static const struct { const char *symbol, *section; } exports[] = {
-    { "banyan_networks", "network" },   { "banyan_overlays", "overlay" }, { "banyan_protocols", "protocol" },
-    { "banyan_workloads", "workload" }, { "banyan_failures", "failure" }, { "banyan_metrics", "metric" },
-};
-
 /* With this flag, a plug-in uses its own functions even if the program has functions of the same names.  The address
  * sanitizer does not support this flag. */
 #if defined RTLD_DEEPBIND && !defined __SANITIZE_ADDRESS__
@@ -35,11 +30,12 @@ static bool load(const char *path, GError **error)
     const unsigned *contract = dlsym(plugin, "banyan_contract");
     if (!contract) return refuse(path, "not a plug-in; add the line BANYAN_PLUGIN (core/variant.h)", error);
     if (*contract != BANYAN_CONTRACT) return refuse(path, "built for another version of banyan; build it again", error);
-    for (size_t i = 0; i < G_N_ELEMENTS(exports); i++) {
+    for (const Category *category = categories; category->name; category++) {
+        g_autofree char *symbol = g_strconcat("banyan_", category->name, NULL);
         /* Each Protocol starts with its Variant, so a list of pointers to Protocols is also a list of pointers to
          * Variants.  The same is true for the other kinds. */
-        for (const Variant *const *list = dlsym(plugin, exports[i].symbol); list && *list; list++, count++)
-            if (!registry_add(exports[i].section, *list, error))
+        for (const Variant *const *list = dlsym(plugin, symbol); list && *list; list++, count++)
+            if (!registry_add(category->section, *list, error))
                 return g_prefix_error(error, "--plugin %s: ", path), false;
     }
     return count || refuse(path, "contains nothing to load; add a list such as banyan_protocols", error);

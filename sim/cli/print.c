@@ -11,6 +11,14 @@
 #include "report/answer/answer.h"
 #include "report/export.h"
 
+Samples *run_to_samples(const Experiment *experiment, GError **error)
+{
+    g_auto(Outcome) outcome = { 0 };
+    if (!experiment_run(experiment, &outcome, error)) return NULL;
+    if (outcome.problem) return g_propagate_error(error, g_steal_pointer(&outcome.problem)), NULL;
+    return samples_read(experiment->directory, (SampleRange){ .first = outcome.first, .last = outcome.last }, error);
+}
+
 GArray *print_metrics(const Samples *samples, const PrintOrder *order, GError **error)
 {
     bool all = order->all || (order->metrics && g_strv_contains((const char *const *)order->metrics, "all"));

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Prints results on standard output, in the format and with the metrics that the user chose. */
 #pragma once
+#include "experiment/experiment.h"
 #include "report/expectation.h"
 #include "report/samples.h"
 
@@ -10,6 +11,9 @@ typedef struct {
     char *const *metrics;       /* arguments of --metric, ended by NULL; `metrics` is NULL without this option */
     bool all;                   /* print every metric for every variant and sweep point */
 } PrintOrder;
+
+/* Does the missing runs of an experiment and reads its results.  If any run fails, returns NULL and sets *error. */
+Samples *run_to_samples(const Experiment *experiment, GError **error);
 
 /* Returns the indices of the chosen metrics in `samples`, as a GArray of guint.  If a metric is unknown, returns
  * NULL and sets *error (SIM_ERROR_UNKNOWN). */

@@ -55,10 +55,8 @@ static bool read_count(const char *option, const char *text, unsigned most, unsi
 
 static bool check_options(Experiment *experiment, GError **error)
 {
-    if (format && !g_strv_contains(formats, format)) {
-        g_autofree char *hint = suggest(format, formats);
-        return error_set(error, SIM_ERROR_UNKNOWN, "--format: unknown format '%s'%s", format, hint);
-    }
+    if (format && !find_named(formats, sizeof *formats, "format", format, error))
+        return g_prefix_error(error, "--format: "), false;
     if (trace && !only)
         return error_set(error, SIM_ERROR_SYNTAX, "--trace: no run selected; add --only VARIANT:POINT:REPLICATION");
     return read_count("-j", jobs, 4096, &experiment->workers, error) &&
@@ -152,11 +150,8 @@ static bool run(char **arguments, GError **error)
         return false;
     }
     for (guint i = 0; i < plan->notes->len; i++) g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
-    Outcome outcome = { 0 };
-    if (!experiment_run(&experiment, &outcome, error)) return false;
-    bool done = conclude(plan, place, &outcome, error);
-    outcome_clear(&outcome);
-    return done;
+    g_auto(Outcome) outcome = { 0 };
+    return experiment_run(&experiment, &outcome, error) && conclude(plan, place, &outcome, error);
 }
 
 const Command command_run = {

@@ -8,7 +8,6 @@
 #include "cli/plugin.h"
 #include "cli/print.h"
 #include "core/file.h"
-#include "experiment/experiment.h"
 #include "report/layout.h"
 #include "report/measure.h"
 #include "report/table.h"
@@ -134,16 +133,9 @@ static bool run(char **arguments, GError **error)
     Experiment experiment = { .plan = plan, .directory = place, .overrides = (const char *const *)overrides,
                               .plugins = (const char *const *)plugins, .fresh = fresh,
                               .progress = isatty(STDERR_FILENO), .adds_variants = true };
-    Outcome outcome = { 0 };
     announce(plan);
     if (address) invite(plan, &meeting, (const char *const *)overrides);
-    if (!experiment_run(&experiment, &outcome, error)) return false;
-    if (outcome.problem) {
-        g_propagate_error(error, g_steal_pointer(&outcome.problem));
-        return false;
-    }
-    SampleRange range = { .first = outcome.first, .last = outcome.last };
-    g_autoptr(Samples) samples = samples_read(place, range, error);
+    g_autoptr(Samples) samples = run_to_samples(&experiment, error);
     if (!samples) return false;
     g_autoptr(GArray) pairs = pairs_of(plan);
     g_autofree char *text = verification_text(samples, pairs, print_width());

@@ -5,37 +5,23 @@
 
 bool database_fail(sqlite3 *db, const char *path, GError **error)
 {
-    int code = db ? sqlite3_errcode(db) & 0xff : SQLITE_NOMEM;
-    const char *reason = db ? sqlite3_errmsg(db) : "out of memory";
-    int kind = SIM_ERROR_RESULT;
-    const char *remedy = "";
-    switch (code) {
-    case SQLITE_BUSY:
-    case SQLITE_LOCKED:
-        reason = "in use by another program";
-        remedy = "; wait until it ends, or choose another directory with -o";
-        break;
-    case SQLITE_NOTADB:
-    case SQLITE_CORRUPT:
-        remedy = "; move it away, or choose another directory with -o";
-        break;
-    case SQLITE_FULL:
-    case SQLITE_IOERR:
-        remedy = "; finished runs are stored; free some space and repeat the command to continue";
-        kind = SIM_ERROR_MACHINE;
-        break;
-    case SQLITE_NOMEM:
-        kind = SIM_ERROR_MACHINE;
-        break;
-    case SQLITE_READONLY:
-    case SQLITE_CANTOPEN:
-    case SQLITE_PERM:
-    case SQLITE_AUTH:
-        remedy = "; choose another directory with -o";
-        kind = SIM_ERROR_FILE;
-        break;
+    const char *reason = sqlite3_errmsg(db);
+    switch (sqlite3_errcode(db) & 0xff) {
+    case SQLITE_BUSY: case SQLITE_LOCKED:
+        return error_set(error, SIM_ERROR_RESULT, "%s: in use by another program; wait until it ends, or choose "
+                         "another directory with -o", path);
+    case SQLITE_NOTADB: case SQLITE_CORRUPT:
+        return error_set(error, SIM_ERROR_RESULT, "%s: %s; move it away, or choose another directory with -o", path,
+                         reason);
+    case SQLITE_FULL: case SQLITE_IOERR:
+        return error_set(error, SIM_ERROR_MACHINE,
+                         "%s: %s; finished runs are stored; free some space and repeat the command to continue", path,
+                         reason);
+    case SQLITE_READONLY: case SQLITE_CANTOPEN: case SQLITE_PERM: case SQLITE_AUTH:
+        return error_set(error, SIM_ERROR_FILE, "%s: %s; choose another directory with -o", path, reason);
+    case SQLITE_NOMEM: return error_set(error, SIM_ERROR_MACHINE, "%s: %s", path, reason);
+    default: return error_set(error, SIM_ERROR_RESULT, "%s: %s", path, reason);
     }
-    return error_set(error, kind, "%s: %s%s", path, reason, remedy);
 }
 
 bool database_exec(sqlite3 *db, const char *path, const char *sql, GError **error)
@@ -45,26 +31,19 @@ bool database_exec(sqlite3 *db, const char *path, const char *sql, GError **erro
 
 bool database_number(sqlite3 *db, const char *path, const char *sql, int64_t *out, GError **error)
 {
-    sqlite3_stmt *statement = NULL;
-    bool ok = sqlite3_prepare_v2(db, sql, -1, &statement, NULL) == SQLITE_OK &&
-              sqlite3_step(statement) == SQLITE_ROW;
-    if (ok) *out = sqlite3_column_int64(statement, 0);
-    else database_fail(db, path, error);
-    sqlite3_finalize(statement);
-    return ok;
+    g_autoptr(sqlite3_stmt) row = NULL;
+    if (sqlite3_prepare_v2(db, sql, -1, &row, NULL) != SQLITE_OK || sqlite3_step(row) != SQLITE_ROW)
+        return database_fail(db, path, error);
+    *out = sqlite3_column_int64(row, 0);
+    return true;
 }
 
 char *database_meta(sqlite3 *db, const char *key)
 {
-    sqlite3_stmt *statement = NULL;
-    char *value = NULL;
-    if (sqlite3_prepare_v2(db, "SELECT value FROM meta WHERE key = ?", -1, &statement, NULL) == SQLITE_OK) {
-        sqlite3_bind_text(statement, 1, key, -1, SQLITE_STATIC);
-        if (sqlite3_step(statement) == SQLITE_ROW)
-            value = g_strdup((const char *)sqlite3_column_text(statement, 0));
-    }
-    sqlite3_finalize(statement);
-    return value;
+    g_autoptr(sqlite3_stmt) row = NULL;
+    if (sqlite3_prepare_v2(db, "SELECT value FROM meta WHERE key = ?", -1, &row, NULL) != SQLITE_OK) return NULL;
+    sqlite3_bind_text(row, 1, key, -1, SQLITE_STATIC);
+    return sqlite3_step(row) == SQLITE_ROW ? g_strdup((const char *)sqlite3_column_text(row, 0)) : NULL;
 }
 
 char *database_path(const char *path)

@@ -7,6 +7,8 @@
 
 #include "experiment/version.h"
 
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(sqlite3_stmt, sqlite3_finalize)
+
 /* This number in a database file marks it as results of banyan.  Its bytes are the letters "BANY". */
 #define DATABASE_APPLICATION 0x42414e59
 

@@ -18,6 +18,12 @@
 
 typedef enum { TO_DO, DONE, RESUMED, FAILED } State;
 
+typedef struct {
+    State state;
+    double value;               /* value of the metric `precision-metric` in a finished run; NaN: no value */
+    GError *failure;            /* why the run failed; NULL: it has not failed */
+} Run;
+
 enum { FAILURES_LISTED = 10 };
 
 /* All replications of one variant at one point of the sweep. */
@@ -30,18 +36,15 @@ typedef struct {
     const Experiment *experiment;
     const Plan *plan;
     Store *store;
-    Progress *progress;
+    Outcome *outcome;
+    Progress progress;
     Replications *groups;
     uint64_t group_count;
     uint64_t total;             /* largest possible number of runs */
     uint64_t next, end;         /* the pool does the runs with the numbers from `next` to `end` - 1 */
     uint64_t details;           /* added to each job number: FOR_FIGURES or 0 */
-    uint8_t *states;            /* State of each run */
-    double *values;             /* value of the metric `precision-metric` in each run; NaN: no value */
+    Run *runs;
     uint64_t only;              /* number of the run that --only selects; UINT64_MAX: do all runs */
-    uint64_t events;
-    GError **failures;          /* for each run: why it failed; NULL: it has not failed */
-    char *one_thread;           /* why a run used one thread although more were requested; else NULL */
     bool repeats;               /* true if the runs are repeated, only to record the data for figures */
 } Course;
 
@@ -85,7 +88,7 @@ static bool is_needed(const Course *course, uint64_t run)
     uint64_t group = run % course->group_count;
     if (course->repeats)
         return lacks_details(course->plan->scenarios[group], numbering_key(course->plan, run).replication);
-    return run == course->only || (course->states[run] == TO_DO && !course->groups[group].enough);
+    return run == course->only || (course->runs[run].state == TO_DO && !course->groups[group].enough);
 }
 
 static bool next(void *data, uint64_t *job)
@@ -103,7 +106,7 @@ static bool reached(const Course *course, uint64_t group, uint32_t count)
     g_autofree double *values = g_new(double, count);
     size_t known = 0;
     for (uint32_t r = 0; r < count; r++) {
-        double value = course->values[r * course->group_count + group];
+        double value = course->runs[r * course->group_count + group].value;
         if (!isnan(value)) values[known++] = value;
     }
     return statistics_precise(values, known, strcmp(metric->unit, "%") == 0, course->plan->precision);
@@ -115,7 +118,8 @@ static void judge_group(Course *course, uint64_t g)
 {
     Replications *group = &course->groups[g];
     uint32_t most = (uint32_t)(course->total / course->group_count);
-    while (!group->enough && group->judged < most && course->states[group->judged * course->group_count + g] != TO_DO) {
+    while (!group->enough && group->judged < most) {
+        if (course->runs[group->judged * course->group_count + g].state == TO_DO) return;
         group->judged++;
         group->enough = group->judged >= course->plan->replications && reached(course, g, group->judged);
     }
@@ -132,7 +136,7 @@ static PoolVerdict judge(Course *course, uint64_t group)
         expected += course->groups[g].enough ? course->groups[g].judged
                                              : MAX(course->plan->replications, course->groups[g].judged + 1);
     }
-    progress_set_total(course->progress, MIN(expected, course->total));
+    course->progress.total = MIN(expected, course->total);
     return enough ? POOL_ENOUGH : POOL_CONTINUE;
 }
 
@@ -148,33 +152,31 @@ static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const
                          : store_fail(course->store, &key, failure->message, error);
     if (!stored) return POOL_FAILED;
     if (course->repeats) return POOL_CONTINUE;
-    course->states[run] = result ? DONE : FAILED;
     if (result) {
-        course->values[run] = result_metric(result, course->plan->precision_metric);
-        course->events += result->event_count;
-        if (!course->one_thread) course->one_thread = g_strdup(result->one_thread);
+        course->runs[run] = (Run){ DONE, result_metric(result, course->plan->precision_metric), NULL };
+        course->progress.events += result->event_count;
+        if (!course->outcome->one_thread) course->outcome->one_thread = g_strdup(result->one_thread);
     } else {
-        course->failures[run] = g_error_copy(failure);
+        course->runs[run] = (Run){ FAILED, NAN, g_error_copy(failure) };
     }
-    progress_add(course->progress, result ? result->event_count : 0);
+    course->progress.finished++;
     return judge(course, run % course->group_count);
 }
 
-static void tick(void *data) { progress_draw(((Course *)data)->progress); }
+static void tick(void *data) { progress_draw(&((Course *)data)->progress); }
 
 static void add_finished(void *data, uint64_t id, double value)
 {
     Course *course = data;
     uint64_t run;
-    if (!numbering_run(course->plan, id, &run)) return;
-    course->states[run] = RESUMED;
-    course->values[run] = value;
+    if (numbering_run(course->plan, id, &run)) course->runs[run] = (Run){ RESUMED, value, NULL };
 }
 
 /* Chooses the number of workers so that their runs fit into the free memory. */
 static bool choose_workers(const Experiment *experiment, unsigned *workers, GError **error)
 {
-    *workers = experiment->workers ? experiment->workers : MAX(machine_cores() / MAX(experiment->threads, 1), 1);
+    unsigned by_cores = MAX(g_get_num_processors() / MAX(experiment->threads, 1), 1);
+    *workers = experiment->workers ? experiment->workers : by_cores;
     if (experiment->work) return true;
     const Plan *plan = experiment->plan;
     uint64_t most = 1, available = machine_free_memory();
@@ -183,33 +185,33 @@ static bool choose_workers(const Experiment *experiment, unsigned *workers, GErr
         double messages;
         world_estimate(plan->scenarios[i], &bytes, &messages);
         most = MAX(most, bytes);
+        /* A run on sockets needs the whole machine. */
+        if (plan->scenarios[i]->settings.run_on == RUN_ON_SOCKETS) *workers = 1;
     }
     if (most > available)
         return error_set(error, SIM_ERROR_MACHINE, "one run needs about %.1f GiB of memory, but only %.1f GiB are "
                          "free; use fewer nodes or deliveries = no", (double)most / 0x1p30, (double)available / 0x1p30);
     *workers = (unsigned)MIN(*workers, MAX(1, available / most));
-    /* If a run uses sockets, it needs the whole machine, so use only one worker. */
-    for (uint64_t i = 0; i < numbering_groups(plan); i++)
-        if (plan->scenarios[i]->settings.run_on == RUN_ON_SOCKETS) *workers = 1;
     return true;
+}
+
+static Course course_of(const Experiment *experiment)
+{
+    const Plan *plan = experiment->plan;
+    uint64_t groups = numbering_groups(plan), total = groups * numbering_replications(plan);
+    return (Course){ .experiment = experiment, .plan = plan, .group_count = groups, .total = total, .end = total,
+                     .only = UINT64_MAX };
 }
 
 static bool prepare(Course *course, const Experiment *experiment, GError **error)
 {
     const Plan *plan = experiment->plan;
-    *course = (Course){ .experiment = experiment, .plan = plan, .only = UINT64_MAX };
-    course->group_count = numbering_groups(plan);
-    course->total = course->group_count * numbering_replications(plan);
-    course->end = course->total;
     if (experiment->only && !numbering_find(plan, experiment->only, &course->only, error)) return false;
     course->groups = g_new0(Replications, course->group_count);
-    course->states = g_try_malloc0_n(course->total, sizeof *course->states);
-    course->values = g_try_malloc0_n(course->total, sizeof *course->values);
-    course->failures = g_try_malloc0_n(course->total, sizeof *course->failures);
-    if (!course->states || !course->values || !course->failures)
+    course->runs = g_try_new0(Run, course->total);
+    if (!course->runs)
         return error_set(error, SIM_ERROR_MACHINE, "not enough memory to plan %" G_GUINT64_FORMAT " runs",
                          course->total);
-    for (uint64_t i = 0; i < course->total; i++) course->values[i] = NAN;
     if (experiment->only) course->next = course->only, course->end = course->only + 1;
     /* With only one replication, record the data for figures now, so that no run must be repeated for it. */
     if (course->end - course->next <= course->group_count) course->details = FOR_FIGURES;
@@ -223,7 +225,7 @@ static uint64_t count_states(const Course *course, State state)
     for (uint64_t i = 0; i < course->total; i++) {
         const Replications *group = &course->groups[i % course->group_count];
         bool counts = !group->enough || i / course->group_count < group->judged;
-        count += counts && course->states[i] == state;
+        count += counts && course->runs[i].state == state;
     }
     return count;
 }
@@ -286,16 +288,14 @@ static bool run_all(Course *course, GError **error)
     unsigned workers;
     if (!choose_workers(course->experiment, &workers, error)) return false;
     bool all = course->only == UINT64_MAX;
-    course->progress = progress_new(all ? course->total : 1, all ? count_states(course, RESUMED) : 0,
-                                    course->experiment->progress);
+    course->progress = progress_start(all ? course->total : 1, all ? count_states(course, RESUMED) : 0,
+                                      course->experiment->progress);
     Pool pool = { workers, course, work, next, done, tick, NULL };
     if (ranks_count() > 1) pool.workers = (unsigned)ranks_count() - 1, pool.ranks = course->plan->hash;
     PoolVerdict verdict = POOL_CONTINUE;
     for (uint64_t g = 0; g < course->group_count; g++) verdict = judge(course, g);
-    bool ok = (verdict == POOL_ENOUGH || pool_run(&pool, error)) && trim(course, error) &&
-              record_drawn(course, &pool, error);
-    if (!ok) progress_wipe(course->progress);
-    return ok;
+    if (verdict != POOL_ENOUGH && !pool_run(&pool, error)) return false;
+    return trim(course, error) && record_drawn(course, &pool, error);
 }
 
 /* Returns an error that lists the failed runs; NULL if there are none.  Ignores runs with numbers from `limit` on.
@@ -306,7 +306,7 @@ static GError *failures_error(const Course *course, uint64_t limit, uint64_t run
     uint64_t count = 0;
     int code = SIM_ERROR_TOPOLOGY;
     for (uint64_t run = 0; run < MIN(limit, course->total); run++) {
-        const GError *why = course->failures[run];
+        const GError *why = course->runs[run].failure;
         if (!why) continue;
         if (why->domain != SIM_ERROR || why->code == SIM_ERROR_MACHINE) code = SIM_ERROR_MACHINE;
         if (++count <= FAILURES_LISTED) numbering_explain(course->experiment, run, why->message, list);
@@ -334,21 +334,17 @@ static void sum_up(const Course *course, Outcome *outcome)
     outcome->last = outcome->first + (all ? last : replications) - 1;
     outcome->runs = all ? runs : 1;
     outcome->resumed = all ? count_states(course, RESUMED) : 0;
-    outcome->events = course->events;
-    outcome->one_thread = g_strdup(course->one_thread);
+    outcome->events = course->progress.events;
     outcome->problem = failures_error(course, all ? last * course->group_count : UINT64_MAX, outcome->runs);
 }
 
 static void clear(Course *course)
 {
-    progress_free(course->progress);
+    progress_wipe(&course->progress);
     store_free(course->store);
     g_free(course->groups);
-    g_free(course->states);
-    g_free(course->values);
-    for (uint64_t i = 0; course->failures && i < course->total; i++) g_clear_error(&course->failures[i]);
-    g_free(course->failures);
-    g_free(course->one_thread);
+    for (uint64_t i = 0; course->runs && i < course->total; i++) g_clear_error(&course->runs[i].failure);
+    g_free(course->runs);
 }
 
 void outcome_clear(Outcome *outcome)
@@ -359,26 +355,26 @@ void outcome_clear(Outcome *outcome)
 
 bool experiment_run(const Experiment *experiment, Outcome *outcome, GError **error)
 {
-    Course course;
+    Course course = course_of(experiment);
     gint64 start = g_get_monotonic_time();
     g_autoptr(GError) failure = NULL;
+    *outcome = (Outcome){ 0 };
+    course.outcome = outcome;
     bool ok = prepare(&course, experiment, &failure) && run_all(&course, &failure);
-    if (!ok && course.store) explain_interrupt(&course, &failure);
-    *outcome = (Outcome){ .seconds = (double)(g_get_monotonic_time() - start) / 1e6 };
-    if (ok) sum_up(&course, outcome);
+    outcome->seconds = (double)(g_get_monotonic_time() - start) / 1e6;
+    if (ok) {
+        sum_up(&course, outcome);
+    } else {
+        explain_interrupt(&course, &failure);
+        outcome_clear(outcome);
+        g_propagate_error(error, g_steal_pointer(&failure));
+    }
     clear(&course);
-    if (!ok) g_propagate_error(error, g_steal_pointer(&failure));
     return ok;
 }
 
 void experiment_serve(const Experiment *experiment, const GError *failure)
 {
-    Course course = { .experiment = experiment };
-    if (failure) {
-        ranks_serve(NULL, NULL, failure);
-        return;
-    }
-    course.plan = experiment->plan;
-    course.total = numbering_groups(course.plan) * numbering_replications(course.plan);
-    ranks_serve(&(Pool){ .data = &course, .work = work }, course.plan->hash, NULL);
+    Course course = failure ? (Course){ 0 } : course_of(experiment);
+    ranks_serve(&(Pool){ .data = &course, .work = work }, failure ? NULL : course.plan->hash, failure);
 }

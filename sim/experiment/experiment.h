@@ -38,6 +38,7 @@ typedef struct {
 } Outcome;
 
 void outcome_clear(Outcome *outcome);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Outcome, outcome_clear)
 
 /* Does all runs and sets *outcome.  Returns true even if some runs failed.  Returns false and sets *error in
  * these cases: store_open() fails; `only` is not a run of the plan (SIM_ERROR_UNKNOWN, RANGE or SYNTAX); there

@@ -6,11 +6,6 @@
 
 #include "core/units.h"
 
-unsigned machine_cores(void)
-{
-    return MAX(1, g_get_num_processors());
-}
-
 /* Returns the number in a file.  If the file contains another text, such as "max", returns UINT64_MAX. */
 static uint64_t number_in(const char *path)
 {

@@ -53,7 +53,7 @@ static bool attach(sqlite3 *db, const char *file, GError **error)
 /* Returns true and sets *error if at least one run is in both databases, or if the check fails. */
 static bool overlaps(sqlite3 *db, const char *file, GError **error)
 {
-    sqlite3_stmt *row = NULL;
+    g_autoptr(sqlite3_stmt) row = NULL;
     sqlite3_prepare_v2(db, "SELECT variant, point, replication, count(*) OVER () FROM source.run "
                        "WHERE id IN (SELECT id FROM main.run) ORDER BY id LIMIT 1", -1, &row, NULL);
     int code = sqlite3_step(row);
@@ -63,7 +63,6 @@ static bool overlaps(sqlite3 *db, const char *file, GError **error)
                   (const char *)sqlite3_column_text(row, 0), (const char *)sqlite3_column_text(row, 1),
                   sqlite3_column_int(row, 2));
     else if (code != SQLITE_DONE) database_fail(db, file, error);
-    sqlite3_finalize(row);
     return code != SQLITE_DONE;
 }
 
@@ -71,7 +70,7 @@ static bool overlaps(sqlite3 *db, const char *file, GError **error)
  * copied from the other sources. */
 static bool copy(sqlite3 *db, const char *file, const char *target, bool first, GError **error)
 {
-    GString *sql = g_string_new("BEGIN IMMEDIATE; INSERT INTO main.run SELECT * FROM source.run ORDER BY id;");
+    g_autoptr(GString) sql = g_string_new("BEGIN IMMEDIATE; INSERT INTO main.run SELECT * FROM source.run ORDER BY id;");
     if (first) g_string_append(sql, "INSERT INTO main.meta SELECT * FROM source.meta WHERE key <> 'expectations';");
     for (guint i = 0; schema_run_tables[i]; i++) {
         const char *table = schema_run_tables[i];
@@ -81,8 +80,7 @@ static bool copy(sqlite3 *db, const char *file, const char *target, bool first, 
                                " WHERE (SELECT value FROM meta WHERE key = 'details') <> 'figures'" : "");
     }
     g_string_append(sql, "COMMIT; DETACH source");
-    g_autofree char *text = g_string_free(sql, FALSE);
-    return attach(db, file, error) && !overlaps(db, file, error) && database_exec(db, target, text, error);
+    return attach(db, file, error) && !overlaps(db, file, error) && database_exec(db, target, sql->str, error);
 }
 
 static bool fill(sqlite3 *db, const char *const *sources, const char *target, GError **error)
@@ -109,10 +107,8 @@ static bool make(const char *const *sources, const char *path, GError **error)
     bool ok = sqlite3_open_v2(unfinished, &db, flags, NULL) == SQLITE_OK ? fill(db, sources, unfinished, error)
                                                                          : database_fail(db, unfinished, error);
     sqlite3_close(db);
-    if (ok && g_rename(unfinished, path) < 0) {
-        error_set(error, SIM_ERROR_MACHINE, "%s: cannot write: %s", path, g_strerror(errno));
-        ok = false;
-    }
+    if (ok && g_rename(unfinished, path) < 0)
+        ok = error_set(error, SIM_ERROR_MACHINE, "%s: cannot write: %s", path, g_strerror(errno));
     if (!ok) g_unlink(unfinished);
     return ok;
 }

@@ -7,40 +7,11 @@
 
 enum { BAR = 24, DRAW_US = 100000 };
 
-struct Progress {
-    uint64_t total, before, finished, events;
-    gint64 started;                 /* time at which the experiment started, us */
-    gint64 drawn;                   /* time at which the progress line was last drawn, us */
-    size_t width;                   /* number of characters of the progress line; 0: no line is on the terminal */
-    bool shown, colored;
-};
-
-Progress *progress_new(uint64_t total, uint64_t finished, bool shown)
+Progress progress_start(uint64_t total, uint64_t finished, bool shown)
 {
-    Progress *progress = g_new0(Progress, 1);
     const char *no_color = g_getenv("NO_COLOR"), *terminal = g_getenv("TERM");
-    *progress = (Progress){ .total = total, .before = finished, .finished = finished, .shown = shown };
-    progress->colored = !(no_color && *no_color) && terminal && strcmp(terminal, "dumb") != 0;
-    progress->started = g_get_monotonic_time();
-    return progress;
-}
-
-void progress_free(Progress *progress)
-{
-    if (!progress) return;
-    progress_wipe(progress);
-    g_free(progress);
-}
-
-void progress_add(Progress *progress, uint64_t events)
-{
-    progress->finished++;
-    progress->events += events;
-}
-
-void progress_set_total(Progress *progress, uint64_t total)
-{
-    progress->total = total;
+    return (Progress){ .total = total, .finished = finished, .before = finished, .started = g_get_monotonic_time(),
+                       .shown = shown, .colored = !(no_color && *no_color) && terminal && strcmp(terminal, "dumb") };
 }
 
 /* Appends the speed, for example "4.1 M events/s". */
@@ -83,7 +54,7 @@ char *progress_text(const Progress *progress, double elapsed_s)
 void progress_wipe(Progress *progress)
 {
     if (!progress->width) return;
-    fprintf(stderr, "\r%*s\r", (int)progress->width, "");
+    fprintf(stderr, "\r%*s\r", progress->width, "");
     fflush(stderr);
     progress->width = 0;
 }
@@ -93,9 +64,8 @@ void progress_draw(Progress *progress)
     gint64 now = g_get_monotonic_time();
     if (!progress->shown || now - progress->drawn < DRAW_US) return;
     g_autofree char *text = progress_text(progress, (double)(now - progress->started) / 1e6);
-    size_t width = strlen(text), bar = BAR + 2;
-    int rest = (int)(MAX(width, progress->width) - bar);
-    fprintf(stderr, "\r%s%.*s%s%-*s", progress->colored ? "\033[32m" : "", (int)bar, text,
+    int width = (int)strlen(text), bar = BAR + 2, rest = MAX(width, progress->width) - bar;
+    fprintf(stderr, "\r%s%.*s%s%-*s", progress->colored ? "\033[32m" : "", bar, text,
             progress->colored ? "\033[0m" : "", rest, text + bar);
     fflush(stderr);
     progress->width = width;

@@ -4,19 +4,23 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-typedef struct Progress Progress;
+/* The caller updates `total`, `finished` and `events`. */
+typedef struct {
+    uint64_t total, finished;       /* numbers of runs */
+    uint64_t before;                /* number of runs that were already stored at the start */
+    uint64_t events;                /* number of events in the runs since the start */
+    int64_t started;                /* time at which the experiment started, us */
+    int64_t drawn;                  /* time at which the progress line was last drawn, us */
+    int width;                      /* number of characters of the progress line; 0: no line is on the terminal */
+    bool shown, colored;
+} Progress;
 
-/* Creates the progress of `total` runs, of which `finished` were already stored.  The line is drawn only if `shown`
+/* Returns the progress of `total` runs, of which `finished` were already stored.  The line is drawn only if `shown`
  * is true.  It has no colors if the environment variable NO_COLOR is set. */
-Progress *progress_new(uint64_t total, uint64_t finished, bool shown);
+Progress progress_start(uint64_t total, uint64_t finished, bool shown);
 
-/* Removes the progress line from the terminal, and frees `progress` (may be NULL). */
-void progress_free(Progress *progress);
-
-void progress_add(Progress *progress, uint64_t events);         /* counts a finished run and its events */
-void progress_set_total(Progress *progress, uint64_t total);    /* changes the number of runs */
-void progress_draw(Progress *progress);                         /* draws the progress line, at most 10 times a second */
-void progress_wipe(Progress *progress);                         /* removes the progress line before other output */
+void progress_draw(Progress *progress);         /* draws the progress line, at most 10 times per second */
+void progress_wipe(Progress *progress);         /* removes the progress line from the terminal */
 
 /* Returns the text of the progress line after `elapsed_s` seconds, without colors.  Free it. */
 char *progress_text(const Progress *progress, double elapsed_s);

@@ -35,13 +35,11 @@ bool ranks_begin(GError **error)
 
 void ranks_serve(const Pool *work, const char *hash, const GError *failure)
 {
-    (void)work, (void)hash, (void)failure;
     g_assert_not_reached();
 }
 
 int ranks_accept(const char *hash, GError **error)
 {
-    (void)hash, (void)error;
     return -1;
 }
 
@@ -71,7 +69,6 @@ static Meeting meeting;         /* the address of rank 0, and a secret key */
 /* Ends MPI.  When rank 0 stops listening, the other ranks end, too. */
 static void leave(int status, void *unused)
 {
-    (void)status, (void)unused;
     if (listener >= 0) close(listener);
     MPI_Finalize();
 }
@@ -129,13 +126,16 @@ void ranks_serve(const Pool *work, const char *hash, const GError *failure)
     signal(SIGTERM, SIG_IGN);
     for (int connection; (connection = meeting_connect(&meeting, 1)) >= 0; close(connection)) {
         if (!control_write(connection, &greeting, sizeof greeting)) continue;
-        pid_t process = failure ? 0 : fork();
-        if (process == 0 && !failure) {
+        if (failure) {
+            (void)poll(&(struct pollfd){ connection, POLLRDHUP, 0 }, 1, -1);
+            continue;
+        }
+        pid_t process = fork();
+        if (process == 0) {
             (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
             pool_serve(work, connection);
         }
-        if (failure) (void)poll(&(struct pollfd){ connection, POLLRDHUP, 0 }, 1, -1);
-        else wait_for_worker(process, connection);
+        wait_for_worker(process, connection);
     }
 }
 

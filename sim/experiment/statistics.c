@@ -5,20 +5,7 @@
 #include <gsl/gsl_cdf.h>
 #include <math.h>
 
-/* Returns the mean.  Adds up the differences to the first value, so that the mean of equal values is exact. */
-static double mean_of(const double *values, size_t count)
-{
-    double sum = 0;
-    for (size_t i = 0; i < count; i++) sum += values[i] - values[0];
-    return values[0] + sum / (double)count;
-}
-
-static double squares_about(const double *values, size_t count, double centre)
-{
-    double sum = 0;
-    for (size_t i = 0; i < count; i++) sum += (values[i] - centre) * (values[i] - centre);
-    return sum;
-}
+#include "core/compare.h"
 
 double estimate_half_width(const Estimate *estimate)
 {
@@ -52,8 +39,9 @@ double statistics_student(double share, double freedom)
     return gsl_cdf_tdist_Pinv(share, freedom);
 }
 
-static void set_interval(Estimate *estimate, double standard_error, double confidence)
+static void set_interval(Estimate *estimate, double confidence)
 {
+    double standard_error = sqrt(estimate->variance / (double)estimate->count);
     double reach = statistics_student((1 + confidence) / 2, (double)estimate->count - 1) * standard_error;
     estimate->low = estimate->value - reach;
     estimate->high = estimate->value + reach;
@@ -63,15 +51,18 @@ Estimate statistics_mean(const double *values, size_t count, double confidence)
 {
     Estimate estimate = { count, NAN, NAN, NAN, NAN, NAN, NAN, false };
     if (!count) return estimate;
-    estimate.value = mean_of(values, count);
+    double sum = 0, squares = 0;
     estimate.least = estimate.most = values[0];
-    for (size_t i = 1; i < count; i++) {
+    for (size_t i = 0; i < count; i++) {
+        sum += values[i] - values[0];           /* summing differences keeps the mean of equal values exact */
         estimate.least = MIN(estimate.least, values[i]);
         estimate.most = MAX(estimate.most, values[i]);
     }
+    estimate.value = values[0] + sum / (double)count;
     if (count < 2) return estimate;
-    estimate.variance = squares_about(values, count, estimate.value) / (double)(count - 1);
-    set_interval(&estimate, sqrt(estimate.variance / (double)count), confidence);
+    for (size_t i = 0; i < count; i++) squares += (values[i] - estimate.value) * (values[i] - estimate.value);
+    estimate.variance = squares / (double)(count - 1);
+    set_interval(&estimate, confidence);
     return estimate;
 }
 
@@ -114,7 +105,7 @@ Estimate statistics_ratio(const double *numerators, const double *denominators, 
         squares += rest * rest;
     }
     estimate.variance = squares / (double)(count - 1) / (mean_below * mean_below);
-    set_interval(&estimate, sqrt(estimate.variance / (double)count), confidence);
+    set_interval(&estimate, confidence);
     return estimate;
 }
 
@@ -145,14 +136,7 @@ bool statistics_quantile_ranks(size_t count, double share, double confidence, si
     return true;
 }
 
-typedef struct { double p; size_t place; } Ranked;
-
-static int by_p(const void *a, const void *b)
-{
-    const Ranked *x = a, *y = b;
-    if (x->p != y->p) return x->p < y->p ? -1 : 1;
-    return x->place < y->place ? -1 : x->place > y->place;
-}
+typedef struct { double p; size_t place; } Ranked;     /* `p` is first, so compare_doubles() can sort these */
 
 void statistics_holm(double *p, size_t count)
 {
@@ -160,7 +144,7 @@ void statistics_holm(double *p, size_t count)
     size_t known = 0;
     for (size_t i = 0; i < count; i++)
         if (!isnan(p[i])) ranked[known++] = (Ranked){ p[i], i };
-    qsort(ranked, known, sizeof *ranked, by_p);
+    qsort(ranked, known, sizeof *ranked, compare_doubles);
     double most = 0;
     for (size_t i = 0; i < known; i++) {
         most = MAX(most, MIN(1, ranked[i].p * (double)(known - i)));

@@ -302,19 +302,17 @@ bool store_forget_details(Store *store, uint64_t id, GError **error)
 bool store_finished(Store *store, const char *metric, void (*visit)(void *data, uint64_t id, double value), void *data,
                     GError **error)
 {
-    sqlite3_stmt *statement = NULL;
-    int code = sqlite3_prepare_v2(store->db, "SELECT id, value FROM run LEFT JOIN metric ON metric.run = run.id AND "
-                                  "metric.name = ? WHERE status = 'done' ORDER BY id", -1, &statement, NULL);
-    if (code == SQLITE_OK) code = sqlite3_bind_text(statement, 1, metric, -1, SQLITE_STATIC);
-    while (code == SQLITE_OK || code == SQLITE_ROW) {
-        code = sqlite3_step(statement);
-        if (code != SQLITE_ROW) break;
-        bool known = sqlite3_column_type(statement, 1) != SQLITE_NULL;
-        visit(data, (uint64_t)sqlite3_column_int64(statement, 0), known ? sqlite3_column_double(statement, 1) : NAN);
+    static const char sql[] = "SELECT id, value FROM run LEFT JOIN metric ON metric.run = run.id AND metric.name = ? "
+                              "WHERE status = 'done' ORDER BY id";
+    g_autoptr(sqlite3_stmt) row = NULL;
+    if (sqlite3_prepare_v2(store->db, sql, -1, &row, NULL) != SQLITE_OK) return fail(store, error);
+    sqlite3_bind_text(row, 1, metric, -1, SQLITE_STATIC);
+    int code;
+    while ((code = sqlite3_step(row)) == SQLITE_ROW) {
+        bool known = sqlite3_column_type(row, 1) != SQLITE_NULL;
+        visit(data, (uint64_t)sqlite3_column_int64(row, 0), known ? sqlite3_column_double(row, 1) : NAN);
     }
-    bool ok = code == SQLITE_DONE || fail(store, error);
-    sqlite3_finalize(statement);
-    return ok;
+    return code == SQLITE_DONE || fail(store, error);
 }
 
 bool store_typical(Store *store, uint32_t first, uint64_t replications, uint64_t groups, uint32_t *found,

@@ -6,9 +6,8 @@
 #pragma once
 #include "core/error.h"
 #include "core/units.h"
+#include "experiment/database.h"
 #include "report/samples.h"
-
-G_DEFINE_AUTOPTR_CLEANUP_FUNC(sqlite3_stmt, sqlite3_finalize)
 
 /* Starts a query.  Each letter of `kinds` gives the type of one parameter: i (gint64), d (double), s (const char *,
  * which must remain valid). */

@@ -445,13 +445,13 @@ static void a_kill_leaves_a_valid_database(Place *place, gconstpointer unused)
 
 static void progress_shows_runs_speed_and_time_left(void)
 {
-    Progress *progress = progress_new(400, 100, false);
-    for (int i = 0; i < 100; i++) progress_add(progress, 500000);
-    g_autofree char *text = progress_text(progress, 10);
+    Progress progress = progress_start(400, 100, false);
+    progress.finished += 100;
+    progress.events += 100 * 500000;
+    g_autofree char *text = progress_text(&progress, 10);
     g_assert_cmpstr(text, ==, "[############............]  50 %  200/400 runs  5.0 M events/s  20 s left");
-    g_autofree char *slow_text = progress_text(progress, 3600);
+    g_autofree char *slow_text = progress_text(&progress, 3600);
     g_assert_cmpstr(slow_text, ==, "[############............]  50 %  200/400 runs  14 k events/s  2 h 00 min left");
-    progress_free(progress);
 }
 
 #define CASE(name) g_test_add("/experiment/" #name, Place, "swept", set_up, name, tear_down)
