@@ -82,7 +82,8 @@ static Topology *make(char *const *words, GError **error)
     if (!made) return NULL;
     for (uint32_t i = 0; made->graph && i < made->graph->first[made->nodes]; i++) graph_set_latency(made->graph, i, 0);
     if (scenario->mesh.variant) add_note(made, "all links of the mesh have equal latencies");
-    g_autofree char *removed = g_strdup_printf("%u nodes outside the largest component removed", scenario->nodes - made->nodes);
+    g_autofree char *removed = g_strdup_printf("%u nodes outside the largest component removed",
+                                               scenario->nodes - made->nodes);
     if (scenario->nodes > made->nodes) add_note(made, removed);
     return made;
 }

@@ -46,7 +46,7 @@ typedef struct {
     double min, max;        /* smallest and largest allowed value, in the base unit; both 0: no limits */
     const char *help;       /* one line: what the key does */
     const char *choices;    /* only for PARAM_CHOICE: the allowed values, such as "push|pull|push-pull".  If a
-                             * value is declared as after(wait), a user can write after(5 s) to set the key `wait` too */
+                             * value is declared as after(wait), then after(5 s) also sets the key `wait` to 5 s */
 } Param;
 
 #define PARAM_END { .type = PARAM_END_TYPE }

@@ -70,7 +70,7 @@ static bool overlaps(sqlite3 *db, const char *file, GError **error)
  * copied from the other sources. */
 static bool copy(sqlite3 *db, const char *file, const char *target, bool first, GError **error)
 {
-    g_autoptr(GString) sql = g_string_new("BEGIN IMMEDIATE; INSERT INTO main.run SELECT * FROM source.run ORDER BY id;");
+    g_autoptr(GString) sql = g_string_new("BEGIN IMMEDIATE;INSERT INTO main.run SELECT * FROM source.run ORDER BY id;");
     if (first) g_string_append(sql, "INSERT INTO main.meta SELECT * FROM source.meta WHERE key <> 'expectations';");
     for (guint i = 0; schema_run_tables[i]; i++) {
         const char *table = schema_run_tables[i];
