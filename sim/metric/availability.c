@@ -20,7 +20,7 @@ static void report(const Observation *seen, Report *out)
 }
 
 const Metric metric_availability = {
-    .variant = { .name = "availability", .summary = "share of the nodes up, components of the overlay",
+    .variant = { .name = "availability", .summary = "share of the nodes that are up; connected components",
                  .source = "time average" },
     .names = names, .report = report,
 };

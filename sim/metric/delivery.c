@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Delivery ratios: the share of the expected members that a publication reaches. */
+/* Delivery ratios: the share of the members that a publication reaches. */
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -7,13 +7,13 @@ static const MetricName names[] = {
       "of the nodes that should receive a message and are up, the share that receives it" },
     { "delivery_ratio_at_send", "%", "nodes reached", BETTER_HIGHER, 0, "another name of delivery_ratio" },
     { "delivery_ratio_stayed", "%", "nodes reached that stayed up", BETTER_HIGHER, 0,
-      "of the members that stayed up until the deadline or the end, the share that received the publication" },
+      "like delivery_ratio, but counts only members that stayed up until the deadline or the end of the run" },
     { "delivery_ratio_all", "%", "all members reached", BETTER_HIGHER, 0,
       "share of all members that received the publication; includes members that are down, but not the source" },
     { "atomic_ratio", "%", "publications that reached every node", BETTER_HIGHER, 6,
-      "share of the publications that reached every member that stayed up until the deadline or the end" },
+      "share of the publications that reached all members; members that went down do not count" },
     { "deliveries", "deliveries", "deliveries", BETTER_NEITHER, 0,
-      "members that received a publication in time, counted once per publication, without the source" },
+      "number of times that a member received a new publication in time; the source does not count" },
     { "publications", "publications", "publications", BETTER_NEITHER, 0, "publications made" },
     { "publications_skipped", "publications", "publications not made, source down", BETTER_NEITHER, 0,
       "publications that were not made because their source was down; they count in no other metric" },

@@ -17,7 +17,7 @@ static const MetricName names[] = {
     { "dropped_queue_full", "messages", "messages dropped at full queues", BETTER_LOWER, 0,
       "messages dropped because the queue of an access link was full" },
     { "dropped_carrier", "messages", "messages lost by the communication model", BETTER_LOWER, 0,
-      "messages lost by the communication model that the key `over` of [protocol] selects" },
+      "messages lost by the communication model that carries them (set with [protocol] over)" },
     { "arrived", "messages", "messages that arrived", BETTER_NEITHER, 0,
       "messages that reached a node that was up, since the start of the run" },
     { "in_flight", "messages", "messages in flight at the end", BETTER_NEITHER, 0,
@@ -36,6 +36,6 @@ static void report(const Observation *seen, Report *out)
 
 const Metric metric_drops = {
     .variant = { .name = "drops", .summary = "messages that did not arrive, by reason",
-                 .source = "conservation: sent = arrived + dropped + in flight" },
+                 .source = "each run checks that sent = arrived + dropped + in flight" },
     .names = names, .report = report,
 };

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Hops: overlay links between the source and the nodes that it reaches. */
+/* Hops: the number of overlay links on the path from the source to a receiver. */
 #include "metric/metric.h"
 
 static const MetricName names[] = {

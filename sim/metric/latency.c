@@ -6,13 +6,12 @@ static const MetricName names[] = {
     { "latency_mean_ms", "ms", "mean latency", BETTER_LOWER, 0, "mean time from publication to delivery" },
     { "latency_p50_ms", "ms", "latency p50", BETTER_LOWER, 4, "median time from publication to delivery" },
     { "latency_p90_ms", "ms", "latency p90", BETTER_LOWER, 0,
-      "time from publication within which 90 % of the deliveries happen" },
+      "time from publication to delivery, 90th percentile" },
     { "latency_p99_ms", "ms", "latency p99", BETTER_LOWER, 2,
-      "time from publication within which 99 % of the deliveries happen" },
+      "time from publication to delivery, 99th percentile" },
     { "latency_max_ms", "ms", "longest latency", BETTER_LOWER, 0, "longest time from publication to delivery" },
     { "caught_up", "deliveries", "late deliveries after a restart", BETTER_NEITHER, 0,
-      "deliveries to members that were down at some time between publication and delivery; no other latency includes "
-      "them" },
+      "deliveries to members that were down between publication and delivery; the latency metrics leave them out" },
     { "catch_up_mean_ms", "ms", "mean latency after a restart", BETTER_LOWER, 0,
       "mean time from publication to delivery for members that were down in between" },
     METRIC_END

@@ -4,9 +4,9 @@
 
 static const MetricName names[] = {
     { "hop_delay_ms", "ms", "delay per hop", BETTER_LOWER, 0,
-      "mean delay of a message on real sockets, in addition to the latency of the scenario" },
+      "on real sockets: mean time by which a message arrives later than the scenario specifies" },
     { "hop_delay_p99_ms", "ms", "delay per hop p99", BETTER_LOWER, 0,
-      "99 % of the messages on real sockets had at most this delay in addition to the latency of the scenario" },
+      "on real sockets: time by which a message arrives later than the scenario specifies, 99th percentile" },
     { "datagrams", "datagrams", "datagrams", BETTER_NEITHER, 0, "datagrams that the nodes sent on real sockets" },
     { "datagrams_lost", "datagrams", "datagrams lost by the machine", BETTER_LOWER, 0,
       "datagrams on real sockets that the machine lost, because a buffer was full or a node had just gone down" },
@@ -15,7 +15,7 @@ static const MetricName names[] = {
     { "processor_waits", "%", "time without a processor", BETTER_LOWER, 0,
       "on real sockets: share of the time in which a process had work, but other programs used the processors" },
     { "clock_error_ms", "ms", "error of the clocks", BETTER_LOWER, 0,
-      "on real sockets: largest possible error of the differences between the clocks of the processes" },
+      "on real sockets: largest possible error when the clocks of two processes are compared" },
     METRIC_END
 };
 
@@ -33,7 +33,7 @@ static void report(const Observation *seen, Report *out)
 }
 
 const Metric metric_measurement = {
-    .variant = { .name = "measurement", .summary = "delays and losses of the machine, in a run on sockets",
-                 .source = "the time of sending, stored in each datagram; /proc/self/schedstat" },
+    .variant = { .name = "measurement", .summary = "delays and losses that the machine causes on real sockets",
+                 .source = "time stamps in the datagrams, and the Linux file /proc/self/schedstat" },
     .names = names, .report = report,
 };

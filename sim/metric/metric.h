@@ -22,7 +22,7 @@ typedef struct {
     uint64_t arrived[2];                /* messages that arrived at a node that was up */
     uint64_t duplicates;                /* payload messages that arrived at a node that already had their content */
     uint64_t dropped[DROP_REASONS];     /* for each reason: number of messages that did not arrive */
-    uint64_t reached;                   /* messages that reached a node, up or down */
+    uint64_t reached;                   /* messages that arrived, even if the receiver was down */
     uint64_t timers;                    /* number of expired timers */
     uint64_t publications;
     unsigned __int128 up_time;          /* time that nodes were up, sum over all nodes, ns */
@@ -34,13 +34,13 @@ typedef struct { uint64_t sent, bytes, arrived, dropped; } PacketCounts;
 /* All messages since time 0: sent = arrived + dropped + in_flight. */
 typedef struct { uint64_t sent, arrived, dropped, in_flight; } Ledger;
 
-/* Messages that one node has sent since the end of the warm-up.  payload: messages with a publication. */
+/* What one node has sent since the end of the warm-up.  `payload` counts the messages that carry a publication. */
 typedef struct { uint32_t messages, payload; uint64_t bytes; } NodeLoad;
 
 enum { REACH_50, REACH_90, REACH_99, REACHES };
 
-/* Deliveries and costs of publications.  One struct is for all publications, for those of one group or one workload, or
- * for the nodes of one class.  Publications before the end of the warm-up do not count.
+/* Deliveries and costs of publications.  A run has one such struct for its totals, and one for each group, workload
+ * and class of nodes.  Publications before the end of the warm-up do not count.
  *
  * The source does not count as a member.  "In time" means within [scenario] deadline, if there is one. */
 typedef struct {
@@ -64,7 +64,7 @@ typedef struct {
     uint64_t useful;                    /* bytes of the delivered publications */
     Histogram latency;                  /* latencies of deliveries to members that stayed up until the delivery, ns */
     Histogram hops;                     /* number of hops of each delivery */
-    Histogram stretch;                  /* of each delivery: latency divided by direct latency, times 1e9 */
+    Histogram stretch;                  /* latency of each delivery divided by the latency of the direct path, × 1e9 */
 
     /* Number of messages and their size in bytes: [0] control messages, [1] payload messages.  For a group or workload,
      * only messages about its publications count.  For a class, only messages that its nodes sent count. */
@@ -100,7 +100,7 @@ typedef struct {
     uint64_t foreign;                   /* number of datagrams from other programs */
     double late_mean;                   /* mean time by which messages arrived later than planned, ns */
     double late_p99;                    /* 99 % of the messages were at most this late, ns */
-    double waited;                      /* share of the time in which agents were ready, but had no processor */
+    double waited;                      /* share of the time in which processes had to wait for a processor */
     SimTime clock_error;                /* largest error between the clocks of two machines, ns */
 } Measurement;
 
@@ -112,15 +112,15 @@ typedef struct {
     bool warmup_found;                  /* the run detected its warm-up (warmup = auto) */
     Counters counters;
     Ledger ledger;
-    Deliveries all;                     /* deliveries and costs of all publications */
+    Deliveries all;                     /* totals of the deliveries and their costs */
     const NodeLoad *load;               /* one element per node */
     uint64_t beyond_end;                /* publications that were planned for a time after the end of the run */
-    uint64_t stressed;                  /* sum of the numbers of physical links that carried each publication */
-    uint64_t stress;                    /* total number of copies of publications on all physical links */
+    uint64_t stressed;                  /* physical links that a publication used; sum over all publications */
+    uint64_t stress;                    /* copies of a publication on all physical links; sum over all publications */
     uint64_t stress_most;               /* largest number of copies of one publication on one link */
     uint64_t failures;                  /* number of [failure] sections */
     uint64_t recovered;                 /* number of failures after which publications reached 99 % of the members */
-    double recovery_time, outage_time;  /* sums over the failures, ns, for the metrics recovery_ms and outage_ms */
+    double recovery_time, outage_time;  /* like recovery_ms and outage_ms, but sums over all failures, ns */
     /* The connected share is the number of nodes in the largest component of the overlay, divided by the number of
      * nodes that are up.  The run measures this share several times. */
     uint64_t connected_samples;         /* number of measurements of the connected share */
@@ -144,13 +144,13 @@ void report_ratio(Report *report, const char *name, double numerator, double den
 
 typedef struct {
     Variant variant;
-    const MetricName *names;            /* ended by METRIC_END */
+    const MetricName *names;            /* array; the last element is METRIC_END */
 
     /* (optional) Reports metrics of the whole run. */
     void (*report)(const Observation *seen, Report *report);
 
-    /* (optional) Reports metrics of the whole run that also exist per group, workload and class of nodes, as
-     * in delivery_ratio[group.NAME].  It is called once for each of these. */
+    /* (optional) Reports metrics that also exist for parts of a run, such as delivery_ratio[group.NAME]. It is called
+     * once for the totals, and once for each group, workload and class of nodes. */
     void (*deliveries)(const Deliveries *part, Report *report);
 } Metric;
 

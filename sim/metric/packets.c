@@ -21,6 +21,6 @@ static void report(const Observation *seen, Report *out)
 
 const Metric metric_packets = {
     .variant = { .name = "packets", .summary = "packets sent by the communication models",
-                 .source = "counted at each send" },
+                 .source = "a counter of all packets" },
     .names = names, .report = report,
 };

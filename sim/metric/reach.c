@@ -1,23 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Reach: time until a publication has reached a share of its expected members. */
+/* Reach: time until a publication has reached 50, 90 or 99 % of the members that were up when it was published. */
 #include "metric/metric.h"
 
 static const MetricName names[] = {
     { "reach_50_ms", "ms", "time to reach 50 % of the nodes", BETTER_LOWER, 0,
-      "mean time until a publication has reached 50 % of the expected members; publications that never reach so many "
-      "members do not count" },
+      "mean time until a publication has reached 50 % of the members; publications that reach fewer do not count" },
     { "reach_90_ms", "ms", "time to reach 90 % of the nodes", BETTER_LOWER, 0,
-      "mean time until a publication has reached 90 % of the expected members; publications that never reach so many "
-      "members do not count" },
+      "mean time until a publication has reached 90 % of the members; publications that reach fewer do not count" },
     { "reach_99_ms", "ms", "time to reach 99 % of the nodes", BETTER_LOWER, 0,
-      "mean time until a publication has reached 99 % of the expected members; publications that never reach so many "
-      "members do not count" },
+      "mean time until a publication has reached 99 % of the members; publications that reach fewer do not count" },
     { "reach_50_share", "%", "publications that reached 50 % of the nodes", BETTER_HIGHER, 0,
-      "share of the publications that reached 50 % of the expected members" },
+      "share of the publications that reached 50 % of the members that were up" },
     { "reach_90_share", "%", "publications that reached 90 % of the nodes", BETTER_HIGHER, 0,
-      "share of the publications that reached 90 % of the expected members" },
+      "share of the publications that reached 90 % of the members that were up" },
     { "reach_99_share", "%", "publications that reached 99 % of the nodes", BETTER_HIGHER, 0,
-      "share of the publications that reached 99 % of the expected members" },
+      "share of the publications that reached 99 % of the members that were up" },
     METRIC_END
 };
 

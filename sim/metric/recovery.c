@@ -5,16 +5,16 @@
 
 static const MetricName names[] = {
     { "recovery_ms", "ms", "time to recover", BETTER_LOWER, 3,
-      "mean time from a first failure until new publications reach 99 % of their members again, permanently" },
+      "mean time from the start of a failure until all later publications reach 99 % of their members" },
     { "recovered_share", "%", "failures recovered from", BETTER_HIGHER, 0,
       "share of the [failure] sections after which new publications again reached 99 % of their members" },
     { "outage_ms", "ms", "length of the outage", BETTER_LOWER, 0,
-      "mean time from the first publication that reached less than 99 % of its members to the recovery, or to the end "
-      "of the run" },
+      "mean length of an outage, which begins when a publication reaches less than 99 % of its members, and ends with "
+      "the recovery or the run" },
     { "connected_mean", "%", "nodes in the largest connected part", BETTER_HIGHER, 0,
-      "of the nodes that are up, the share in the largest connected part of the overlay; mean over time" },
+      "nodes in the largest connected part of the overlay, divided by the nodes that are up; mean over time" },
     { "connected_least", "%", "fewest nodes in the largest connected part", BETTER_HIGHER, 0,
-      "of the nodes that are up, the share in the largest connected part of the overlay; minimum over time" },
+      "nodes in the largest connected part of the overlay, divided by the nodes that are up; minimum over time" },
     METRIC_END
 };
 

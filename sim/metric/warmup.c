@@ -15,7 +15,7 @@ static void report(const Observation *seen, Report *out)
 
 const Metric metric_warmup = {
     .variant = { .name = "warmup", .summary = "warm-up detected by `warmup = auto`",
-                 .source = "MSER-5: White, Cobb, Spratt, WSC 2000; applied to latency and to delivery ratio; the later "
-                           "of the two results counts" },
+                 .source = "MSER-5: White, Cobb, Spratt, WSC 2000; the method finds one warm-up for the latency and "
+                           "one for the delivery ratio, and the longer one is used" },
     .names = names, .report = report,
 };

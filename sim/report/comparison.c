@@ -28,8 +28,8 @@ Finding comparison_finding(const Samples *samples, guint variant, guint against,
     };
 }
 
-/* Compares all variants with `against` by one metric, at all sweep points.  Corrects the p-values for the number of
- * comparisons.  In the returned array, a finding has the index variant * number of points + point.  Free the array. */
+/* Compares all variants with `against` by one metric at all sweep points, and corrects the p-values with Holm's method.
+ * The index in the returned array is variant × number of points + point.  Free the array. */
 static Finding *findings_of(const Samples *samples, guint against, guint metric)
 {
     guint points = samples->points->len, count = samples->variants->len * points;
@@ -50,8 +50,7 @@ static const Finding *finding_at(const Comparison *comparison, guint i, guint po
     return &findings[comparison->variant * comparison->samples->points->len + point];
 }
 
-/* The variance of the difference between two variants changes if replications are compared in pairs, and not as
- * independent runs.  Returns this change as text, such as "−98 %". */
+/* Says how much smaller or larger the variance of the difference is because the runs are compared in pairs: "−98 %". */
 static char *variance_text(const Paired *paired)
 {
     if (isnan(paired->variance_ratio)) return g_strdup("–");
@@ -115,8 +114,7 @@ static void write_tables(const Comparison *comparison)
     }
 }
 
-/* Describes one metric in the summary of a sweep point.  *subject is the name of the variant.  Once a text has used
- * this name, *subject becomes "it". */
+/* Describes one metric in the summary of a sweep point.  After a text has named the variant, sets *subject to "it". */
 static char *summary_clause(const Finding *finding, const char **subject)
 {
     if (finding_kind(finding) == FINDING_DIFFERENT) {
@@ -168,11 +166,11 @@ static void write_foot(const Samples *samples, GString *out)
         g_string_append(out, "With one replication a difference may be chance; add replications.\n");
         return;
     }
-    g_string_append(out, "Difference: mean of the paired differences, ± 95 % confidence interval.  A point is\n"
-                         "a percentage point.  Variance: how much the comparison in pairs changes the\n"
-                         "variance of the difference.\n");
+    g_string_append(out, "Difference: mean of the paired differences, ± 95 % confidence interval.\n"
+                         "\"Points\" are percentage points.\n"
+                         "Variance: change in the variance of the difference because runs are paired.\n");
     if (comparisons > 1)
-        g_string_append_printf(out, "Significant: corrected for the %u comparisons per metric (Holm, 5 %% in total).\n",
+        g_string_append_printf(out, "Significant: at the 5 %% level, with Holm's correction for %u comparisons.\n",
                                comparisons);
 }
 

@@ -39,8 +39,8 @@ Finding comparison_finding(const Samples *samples, guint variant, guint against,
 
 FindingKind finding_kind(const Finding *finding);
 
-/* Describes a significant difference: "mesh reaches 28.6 ± 2.1 points more of the nodes", "latency p99 is 61.0 ± 4.2 ms
- * lower", or "it has 6.1 times the messages".  `subject` is the name of the variant, or "it".  Free the text. */
+/* Describes a significant difference, such as "latency p99 is 61.0 ± 4.2 ms lower" or "mesh has 6.1 times the
+ * messages".  `subject` is the name of the variant, or "it".  Free the text. */
 char *finding_clause(const Finding *finding, const char *subject);
 
 /* Returns the half-width of the confidence interval as text: "± 0.40 points".  Free it. */
@@ -75,7 +75,7 @@ char *crossover_text(const Samples *samples, const Crossover *crossover);
 
 /* ---- `banyan verify`: compares a simulation with a measurement on real sockets (verification.c) ---- */
 
-/* The indices of two equal variants: one was simulated, the other one was measured on sockets. */
+/* The indices of two variants with the same settings: one was simulated, the other one ran on real sockets. */
 typedef struct { guint simulated, measured; } VerificationPair;
 
 /* Compares simulation and measurement for each pair (`pairs` is a GArray of VerificationPair) and each sweep point.  If

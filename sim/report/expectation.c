@@ -144,8 +144,7 @@ GArray *expectation_judge(const Plan *plan, const Samples *samples)
     return verdicts;
 }
 
-/* Returns " (95 % confidence interval -0.1 to 0.2)" if the expectation is about a difference between variants; else
- * "". */
+/* Returns the confidence interval of a difference between variants as text; "" for other expectations. */
 static char *interval_text(const Verdict *verdict)
 {
     if (!verdict->expect->against) return g_strdup("");

@@ -8,7 +8,7 @@ typedef struct {
     const Expect *expect;
     bool holds;
     double low, high;           /* 95 % confidence interval if `observed` is a difference between variants; else NaN */
-    double observed;            /* the first value that fails, or the first of all values if none fails; NaN: no data */
+    double observed;            /* the first value that violates the expectation, else the first value; NaN: no data */
     const char *variant;        /* variant with the value `observed`; NULL if the expectation matches no variant */
     const char *point;          /* sweep point with the value `observed`, as JSON; NULL if `variant` is NULL */
 } Verdict;

@@ -20,8 +20,7 @@ char *export_json(const Samples *samples, const GArray *verdicts);
 char *export_runs(const Samples *samples);
 
 /* The text of quantiles.csv: the quantiles 0.1, 0.5 and 0.9 of each metric over the runs, for each variant and sweep
- * point.  Each quantile has a confidence interval.  Its limits are values of single runs; they are empty if there are
- * too few runs.  Free the text. */
+ * point.  Their confidence intervals are empty if there are too few runs.  Free the text. */
 char *export_quantiles(const Samples *samples);
 
 /* Writes summary.csv, summary.json, runs.csv and quantiles.csv into the directory, and the verdicts into results.db.

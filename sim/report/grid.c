@@ -51,8 +51,7 @@ void grid_cell(Grid *grid, const char *text, const char *half)
     g_ptr_array_add(grid->texts, g_strdup(half));
 }
 
-/* Returns the first text of a cell: the number.  Row 0 has the headings; there, the first text is the `group` and the
- * second text is the `name`. */
+/* Returns the number or text in a cell.  In row 0, it is the upper heading of the column. */
 static const char *text_at(const Grid *grid, guint row, guint c)
 {
     return grid->texts->pdata[2 * (row * grid->columns + c)];

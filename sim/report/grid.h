@@ -16,12 +16,11 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Grid, grid_free)
  * share this heading.  A heading may be "".  The text in the first column is aligned left, in the others right. */
 void grid_column(Grid *grid, const char *group, const char *name);
 
-/* Adds a cell.  The cells of the first row come first, then those of the second row.  `text` is a text or a number, and
- * `half` is the half-width of its confidence interval, such as "± 6" ("" if there is none). */
+/* Adds the next cell, row by row.  `half` is the confidence interval of the number in `text`, such as "± 6", or "". */
 void grid_cell(Grid *grid, const char *text, const char *half);
 
-/* Returns the table as text; free it.  If it is wider than `width`, leaves out columns at the end, but never those
- * below the first two headings. */
+/* Returns the table as text; free it.  If it is wider than `width`, leaves out groups of columns at the right, but
+ * keeps at least two groups. */
 char *grid_text(const Grid *grid, guint width);
 
 /* Converts the grid to a Table, which can be written as HTML, Markdown or LaTeX. */

@@ -3,9 +3,9 @@
 #pragma once
 #include <json-glib/json-glib.h>
 
-/* Adds what `format` describes: json_add(json, "{ name: %s, at: [%d, %d]", name, x, y) begins an object with two
- * members.  A word before a colon is the name of a member.  The values are %d (int or guint), %t (gint64, such as a
- * time), %f (double) and %s (const char *; NULL becomes null).  Spaces and commas have no meaning. */
+/* Adds JSON to the builder.  For example, json_add(json, "{ name: %s, at: [%d, %d]", name, x, y) opens an object and
+ * adds two members.  The placeholders are %d (int or guint), %t (gint64), %f (double) and %s (const char *; NULL
+ * becomes null).  Spaces and commas are ignored. */
 void json_add(JsonBuilder *json, const char *format, ...);
 
 /* Frees `json` and returns its text.  Free the text. */

@@ -15,8 +15,7 @@ guint layout_width(const char *text);
 /* Returns the number of line feeds in the text. */
 guint layout_lines(const char *text);
 
-/* Appends the text, and fills it with spaces to `width` columns.  If `left` is true, the spaces follow the text; else
- * they precede it. */
+/* Appends the text, padded with spaces to `width` columns.  It is aligned left if `left` is true, else right. */
 void layout_pad(GString *out, const char *text, guint width, bool left);
 
 /* Removes the spaces at the end. */

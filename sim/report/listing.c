@@ -104,8 +104,8 @@ static void write_line(const char *text, TableStyle style, GString *out)
     g_string_append_printf(out, "%s\n\n", safe);
 }
 
-/* The beginning of a LaTeX text that can be compiled alone or included in another document.  LaTeX sets \@nodocument to
- * \relax when a document begins.  If it is \relax here, the text is inside another document, and does not begin one. */
+/* The beginning of the LaTeX text.  It begins a document only if the text is not included in another document.  Inside
+ * a document, \@nodocument equals \relax. */
 static const char latex_head[] =
     "% Compile this file, or include it with \\input.\n"
     "\\expandafter\\ifx\\csname @nodocument\\endcsname\\relax\\let\\banyanend\\relax\\else\n"

@@ -88,8 +88,7 @@ static const char *unit_of(const char *metric)
 
 bool measure_is_share(const char *metric) { return strcmp(unit_of(metric), "%") == 0; }
 
-/* The unit for values of at least `from`, and the factor that converts values to this unit.  In an array of steps, the
- * largest `from` comes first. */
+/* Values of at least `from` are multiplied by `factor` and shown in `unit`.  Arrays begin with the largest `from`. */
 typedef struct { double from, factor; const char *unit; } Step;
 
 static Scale step_for(const Step *steps, double largest)
@@ -148,8 +147,7 @@ static char *percent(double value)
     return fixed(value, extreme ? 1 : 0);
 }
 
-/* Returns the number of decimal places for a value.  `half` is the half-width of its confidence interval: if it is
- * large, fewer decimal places make sense. */
+/* Returns how many decimal places to show: fewer if the confidence interval (value ± half) is wide. */
 static int places_of(double value, double half, Scale scale)
 {
     int places = 1;
@@ -233,7 +231,7 @@ char *measure_value(const char *metric, double value)
     return measure_text(metric, &(Estimate){ .count = 1, .value = value, .low = NAN, .high = NAN });
 }
 
-/* ---- numbers with only as many digits as their confidence interval justifies ---- */
+/* ---- plain numbers, rounded to suit their confidence interval ---- */
 
 enum { DIGITS_MOST = 6 };           /* maximum number of significant digits of a mean */
 

@@ -18,8 +18,7 @@ typedef struct {
  * the metric is unknown. */
 const MetricName *measure_find(const char *metric);
 
-/* Returns the name of a metric for users, without its unit: "latency p99" for "latency_p99_ms", "received, reader" for
- * "consumer_taken[reader]".  Free the result. */
+/* Returns the name of a metric for users, without its unit: "latency p99" for "latency_p99_ms".  Free the result. */
 char *measure_label(const char *metric);
 
 /* Like measure_label(), but always returns a noun: "messages received" instead of "received".  Free the result. */
@@ -28,8 +27,8 @@ char *measure_noun(const char *metric);
 /* True if the label is plural, such as "successful calls" or "nodes up". */
 bool measure_is_plural(const char *label);
 
-/* Returns the section in the name of a metric: "reader" for "consumer_taken[reader]".  NULL if there is none.  Free
- * the result. */
+/* Returns the text in the brackets of a name: "reader" for "consumer_taken[reader]"; NULL if there is none.  Free
+ * it. */
 char *measure_object(const char *metric);
 
 /* True if the values of the metric are shares, from 0 to 1. */
@@ -45,9 +44,8 @@ char *measure_heading(const char *metric, Scale scale);
  * the result. */
 char *measure_number(double value, Scale scale);
 
-/* Formats the mean like measure_number(), and sets *half to the half-width of its confidence interval: "± 6".  *half is
- * "" if the half-width is unknown or less than 5 % of the mean.  If "±" would include impossible values, *half is
- * the whole interval, such as "(0–100)".  `half` may be NULL.  Free both texts. */
+/* Formats the mean like measure_number().  Unless `half` is NULL, sets *half to a text for the confidence interval: "±
+ * 6", or "(0–100)" if "±" would be wrong, or "" if it is unknown or within 5 % of the mean.  Free both texts. */
 char *measure_estimate(const Estimate *estimate, Scale scale, char **half);
 
 /* Formats a value with its unit for a sentence: "45 ± 6 %", "212 ms", "10 min 13 s".  Free the result. */
@@ -59,7 +57,7 @@ char *measure_value(const char *metric, double value);
 /* Formats a duration: "212 ms", "3.13 s", "10 min 13 s".  Free the result. */
 char *measure_duration(double seconds);
 
-/* ---- numbers with only as many digits as their confidence interval justifies ---- */
+/* ---- plain numbers, rounded to suit their confidence interval ---- */
 
 /* Formats a number like printf(), but independent of the locale.  `format` is one conversion, such as "%.3g".  Free the
  * text. */

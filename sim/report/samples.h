@@ -35,7 +35,7 @@ typedef struct {
     uint64_t seed;
     uint32_t replications;              /* number of replications, including unfinished ones */
     GPtrArray *variants, *points, *metrics;     /* names (char *); the name of a sweep point is a JSON object */
-    GHashTable *cells;                  /* the values: maps cell_key() to a GArray of Sample */
+    GHashTable *cells;                  /* a GArray of Sample for each combination of variant, point and metric */
     GPtrArray *keys;                    /* the swept keys: array of SweepKey * (report/sweep.h) */
     guint *order;                       /* indices of the sweep points, sorted by the values of their keys */
 } Samples;
@@ -87,9 +87,8 @@ Estimate samples_pooled(const Samples *samples, guint variant, guint point, guin
 /* Returns the value of a metric in one replication; NaN if it is not known. */
 double samples_at(const Samples *samples, guint variant, guint point, guint metric, uint32_t replication);
 
-/* Returns the mean difference between two results (`cell` - `against`) and its confidence interval.  `cell` and
- * `against` each contain the index of a variant and the index of a sweep point.  Uses only replications that both
- * results have. */
+/* Returns the mean difference `cell` - `against` with its confidence interval.  Both arguments have the form { variant,
+ * sweep point }. Uses only replications that have both values. */
 Paired samples_paired(const Samples *samples, guint metric, const guint cell[2], const guint against[2]);
 
 /* Like samples_paired(), but compares two variants at the same sweep point. */

@@ -9,8 +9,7 @@
 #include "report/measure.h"
 #include "report/query.h"
 
-/* Words for swept keys whose name alone is not clear.  `of` is the kind of section to which the key must belong; NULL:
- * any kind. */
+/* Words that describe common swept keys.  A row applies only to sections of the kind `of`; NULL: to all sections. */
 static const struct { const char *key, *of, *heading, *phrase; } words[] = {
     { "fraction", "crash", "nodes crashed", "%s of the nodes crashed" },
     { "fraction", "link-cut", "links cut", "%s of the links cut" },
@@ -99,7 +98,8 @@ int sweep_find(const Samples *samples, const char *key)
 
 /* ---- the axis of a figure ---- */
 
-/* Units of a quantity, the largest first.  A unit with `whole` is used only if every value is a multiple of it. */
+/* The units for an axis, the largest first.  If `whole` is true, the unit is only used for whole numbers: 2 min, but
+ * not 1.5 min. */
 typedef struct { const char *name; double factor; bool whole; } Shown;
 static const Shown scales[][7] = {
     [UNIT_NONE] = { { NULL, 1, false } },
@@ -155,7 +155,8 @@ static const char *scale(SweepKey *key, Unit unit)
     return shown->name;
 }
 
-/* True if [sweep] writes the values of this key as percentages; the database stores 20 % as 0.2. */
+/* True if the scenario gives the values of this key in percent.  The database does not show this: it has 0.2 for
+ * 20 %. */
 static bool in_percent(const Samples *samples, const char *key)
 {
     g_autofree char *values = g_key_file_get_value(samples->scenario, "sweep", key, NULL);
@@ -219,8 +220,8 @@ static guint place_of(SweepKey *key, JsonObject *object, guint point)
     return key->count++;
 }
 
-/* Makes the texts for the values of a key.  Numbers without a unit become percentages if all are from 0 to 1 and at
- * least one is a fraction.  Otherwise, whole numbers get a comma between thousands. */
+/* Sets the text of each value of a key.  Numbers without a unit are written as percentages if all are from 0 to 1, and
+ * not all are whole numbers. */
 static void write_texts(SweepKey *key)
 {
     bool shares = true, whole = true;
@@ -300,7 +301,7 @@ bool sweep_read(Samples *samples)
         const char *json = samples_point(samples, p);
         g_autoptr(JsonNode) root = json_from_string(*json ? json : "{}", NULL);
         if (!root || !JSON_NODE_HOLDS_OBJECT(root))
-            return query_fail(samples, SIM_ERROR_RESULT, "%s: a point is no JSON object: '%s'",
+            return query_fail(samples, SIM_ERROR_RESULT, "%s: a sweep point is not a JSON object: '%s'",
                               sqlite3_db_filename(samples->db, "main"), json);
         g_ptr_array_add(objects, json_node_dup_object(root));
         samples->order[p] = p;

@@ -8,12 +8,12 @@
 
 /* One value of a swept key. */
 typedef struct {
-    char *raw;                  /* as in the database: "0.2", "10 ms" or "1000" */
-    char *text;                 /* the same in tables and sentences: "20 %", "10 ms" or "1,000" */
-    char *mark;                 /* the same in figures: "20 %", "10 ms" or "1000" */
+    char *raw;                  /* the value as the database stores it: "0.2", "10 ms" or "1000" */
+    char *text;                 /* the value in tables and sentences: "20 %", "10 ms" or "1,000" */
+    char *mark;                 /* the value in figures: "20 %", "10 ms" or "1000" */
     double value;               /* the value as a number, in the unit of core/units.h; NaN if it is not a number */
     Unit unit;
-    double at;                  /* its position on the axis of a figure, in the unit of the axis */
+    double at;                  /* position of the value on the axis of a figure, in the unit of the axis */
     guint first;                /* the first sweep point with this value */
 } SweepValue;
 
@@ -55,6 +55,6 @@ char *sweep_phrase(const Samples *samples, guint point);
 /* Like sweep_phrase(), but only describes the value of one key. */
 char *sweep_phrase_of(const Samples *samples, guint point, guint key);
 
-/* Describes a sweep point for a figure: "nodes crashed: 20 %, neighbors: 4".  Leaves out the keys with
- * the indexes `a` and `b`; G_MAXUINT: no key.  Free the text. */
+/* Describes a sweep point for a figure: "nodes crashed: 20 %, neighbors: 4".  `a` and `b` are the indices of keys to
+ * leave out, or G_MAXUINT. Free the text. */
 char *sweep_label(const Samples *samples, guint point, guint a, guint b);

@@ -24,8 +24,7 @@ void table_row(Table *table, ...) G_GNUC_NULL_TERMINATED;
 /* Appends the table to `out`, and frees it. */
 void table_end(Table *table, TableStyle style, GString *out);
 
-/* Returns a copy of `text` that a document in this style shows unchanged, because all special characters are escaped.
- * Free the result. */
+/* Returns a copy of `text` in which the special characters of HTML, Markdown or LaTeX are escaped.  Free it. */
 char *table_escape(const char *text, TableStyle style);
 
 /* Returns a copy of `text` that cannot send commands to the terminal: "?" replaces control characters and invalid

@@ -17,10 +17,9 @@ enum { METRICS = G_N_ELEMENTS(compared) };
  * than 0.1 % of the datagrams. */
 static const double late_most = 0.05, lost_most = 0.001;
 
-/* The text mentions the error of the clocks only if it is at least this large.  Within one machine there is no error,
- * because all processes use the same clock. */
+/* The clocks of two machines can differ.  The text mentions this error only if it is at least this large. */
 #define CLOCK_SHOWN_MS 0.1
-#define WAITS_SHOWN 0.05        /* waiting for a processor is mentioned if it takes at least this share of the time */
+#define WAITS_SHOWN 0.05        /* the text mentions waits for a processor if they take this share of the time */
 
 /* The comparison of two variants at one sweep point. */
 typedef struct {
@@ -77,8 +76,8 @@ static GArray *blocks_of(const Samples *samples, const GArray *pairs)
     return blocks;
 }
 
-/* Lists the metrics without a significant difference: "nodes reached, messages and latency p50".  If `different` is
- * true, describes the significant differences instead. */
+/* If `different` is true, describes the significant differences.  Otherwise lists the metrics that have none: "nodes
+ * reached, messages and latency p50". */
 static char *labels(const Block *block, bool different)
 {
     g_autoptr(GPtrArray) list = g_ptr_array_new_with_free_func(g_free);
@@ -156,14 +155,13 @@ static void write_delays(const Samples *samples, const Block *block, guint width
     g_autofree char *most = measure_duration(mean_of(samples, variant, point, "hop_delay_p99_ms") / 1e3);
     g_autofree char *number = measure_number(lost, (Scale){ 1, "", false }), *error = measure_duration(clocks / 1e3);
     g_autoptr(GString) text = g_string_new("");
-    g_string_printf(text, "The machine delayed each message by %s on average, and 99" NO_BREAK "%% of them by at "
-                                                                                               "most %s.",
-                    mean, most);
+    g_string_printf(text, "The machine delayed a message by %s on average.  99" NO_BREAK "%% of the delays were at "
+                    "most %s.", mean, most);
     if (lost > 0) g_string_append_printf(text, "  It lost %s datagrams per run.", number);
     if (waits >= WAITS_SHOWN)
         g_string_append_printf(text, "  For %.0f" NO_BREAK "%% of the time, the nodes waited for a processor.",
                                100 * waits);
-    if (clocks >= CLOCK_SHOWN_MS) g_string_append_printf(text, "  The clocks agree to ± %s.", error);
+    if (clocks >= CLOCK_SHOWN_MS) g_string_append_printf(text, "  The machines' clocks differ by at most %s.", error);
     layout_paragraph(out, text->str, width);
 }
 
@@ -191,7 +189,7 @@ char *verification_text(const Samples *samples, const GArray *pairs, guint width
         write_delays(samples, block, width, out);
         g_string_append_c(out, '\n');
     }
-    g_autofree char *foot = g_strdup_printf("Mean of %u runs each; difference between runs with equal seeds, "
+    g_autofree char *foot = g_strdup_printf("Mean of %u runs each.  A difference compares runs with the same seed, "
                                             "± 95" NO_BREAK "%% confidence interval.", samples->replications);
     layout_paragraph(out, foot, width);
     return g_string_free(g_steal_pointer(&out), FALSE);

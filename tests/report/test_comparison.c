@@ -50,7 +50,7 @@ static void many_comparisons_are_judged_together(Results *results, gconstpointer
     g_autoptr(GArray) all = all_metrics(samples);
     g_autofree char *text = comparison_text(samples, 0, all);
     g_test_message("%s", text);
-    g_assert_nonnull(strstr(text, "corrected for the 2 comparisons per metric (Holm"));
+    g_assert_nonnull(strstr(text, "with Holm's correction for 2 comparisons"));
     /* p = 0.0385 and 0.0742, so 0.0770 and 0.0770 together. */
     g_assert_nonnull(strstr(text, "+4.0 ± 3.5    −100 %  no\n"));
     g_assert_nonnull(strstr(text, "\nWith 10 % of the nodes affected, shifted is 1 higher; no significant difference\n"

@@ -6,9 +6,8 @@
 
 #include "report/layout.h"
 
-/* Describes a sweep over two keys: "With 2 trees, at least 90 % of the nodes are reached with up to 10 % of the
- * messages lost; with 4 trees, with up to 30 %."  Returns NULL if some value of the first key (here: 2 or 4 trees)
- * never reaches 90 %. */
+/* Describes a sweep over two keys.  For each value of the first key, names the highest value of the second key with
+ * which 90 % of the nodes are reached.  Returns NULL if there is not always such a value. */
 static char *threshold_text(const Question *question)
 {
     const Samples *samples = question->samples;
@@ -32,9 +31,9 @@ static char *threshold_text(const Question *question)
     return g_strdup(out->str);
 }
 
-/* Finds the two sweep points with the smallest and the largest value of the metric.  *from is the one that comes first
- * in the sweep, *to the other one.  Prefers the first and the last point of the sweep if they differ almost as much.
- * Returns false if the metric is equal at all points. */
+/* Sets *from and *to to the sweep points with the smallest and the largest value of the metric, in the order of the
+ * sweep.  Prefers the first and the last point if they differ almost as much.  Returns false if all values are
+ * equal. */
 static bool extreme_settings(const Question *question, guint *from, guint *to)
 {
     const Samples *samples = question->samples;

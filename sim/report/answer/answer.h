@@ -21,10 +21,8 @@ char *overview_text(const Samples *samples, const GArray *verdicts, const Overvi
  * differ, this is the first metric.  Returns its index in `samples->metrics`. */
 guint answer_subject(const Samples *samples, const GArray *chosen);
 
-/* Returns the answer, such as "With 20 % of the nodes crashed, mesh reaches all the others, for 7.0 messages per node
- * reached; tree reaches 45 ± 6 %, for 1.2."  `chosen` holds the indices of the metrics, the most important first (a
- * GArray of guint, not empty).  Invisible characters mark the colours of the variants (report/layout.h).  Free the
- * text. */
+/* Returns one or two sentences that sum up the results.  `chosen` holds the indices of the metrics, the most important
+ * first (a GArray of guint, not empty).  The text contains colour marks (report/layout.h).  Free it. */
 char *answer_text(const Samples *samples, const GArray *chosen);
 
 /* Like answer_text(), but only describes the results at the sweep point with the index `point`. */
@@ -32,15 +30,15 @@ char *answer_at(const Samples *samples, const GArray *chosen, guint point);
 
 /* ---- which metrics and which sweep point are the most important (choice.c) ---- */
 
-/* Selects the metrics to report, the most important first.  Their order depends on their ranks (core/metric_name.h) and
- * on the metrics that the scenario names in its [plot] and [expect] sections.  Leaves out metrics that are equal in all
- * results, but always keeps the first one.  Returns indices in `samples->metrics` (a GArray of guint); free it. */
+/* Selects the metrics to report, the most important first.  A metric is important if it has a rank
+ * (core/metric_name.h), or if a [plot] or [expect] section names it.  Metrics that are equal in all results are left
+ * out, except the first.  Returns a GArray of guint with indices in `samples->metrics`; free it. */
 GArray *choice_key_metrics(const Samples *samples);
 
 /* True if the metric is not 0 in at least one run. */
 bool choice_any_value(const Samples *samples, guint metric);
 
-/* True if the metrics come from communication models, such as sockets or queues, and the overlay published nothing. */
+/* True if the scenario only uses communication models, such as sockets or queues, and has no publications. */
 bool choice_of_models(const Samples *samples);
 
 /* True if any two variants differ significantly in this metric.  If there is only one variant, compares its sweep
@@ -51,9 +49,8 @@ bool choice_differs(const Samples *samples, guint metric);
  * is a share, else by at least 2 %. */
 bool choice_varies(const Samples *samples, guint metric);
 
-/* Selects the sweep point to show: the first one at which the variants differ clearly in this metric.  With only one
- * variant, this is the first point that differs clearly from the first point of the sweep.  "Clearly" means by more
- * than half of the largest difference. */
+/* Selects the sweep point to show: the first one at which the variants differ by more than half of their largest
+ * difference.  If there is only one variant, compares each point with the first point instead. */
 guint choice_point(const Samples *samples, guint metric);
 
 /* ---- communication models, such as sockets and queues (exchange.c) ---- */
@@ -72,9 +69,9 @@ GPtrArray *exchange_grids(const Samples *samples);
 #define PHASE_DURING "delivery_ratio[during]"
 #define PHASE_AFTER  "delivery_ratio[after]"
 
-/* Adds these metrics if nodes, links or the network fail in the middle of a run.  Adds nothing if there is a sweep, or
- * if the values of these metrics differ by less than 1 percentage point.  If the failure is never repaired, PHASE_AFTER
- * covers the time from the failure to the end. */
+/* Adds the delivery ratio before, during and after a failure as three metrics.  If the failure is never repaired, all
+ * time after its start counts as "after".  Adds nothing if there is a sweep, if nothing fails in the middle of the run,
+ * or if the ratios differ by less than 1 percentage point. */
 void phases_add(Samples *samples);
 
 /* ---- remarks about results that are easily misunderstood, and advice what to do (remark.c) ---- */

@@ -4,7 +4,7 @@
 #include "model/model.h"
 #include "report/answer/answer.h"
 
-/* ---- sentences that compare all variants by one metric at one sweep point, and parts of such sentences ---- */
+/* ---- parts of the answer (answer_variants.c) ---- */
 
 typedef struct {
     const Samples *samples;
@@ -14,28 +14,28 @@ typedef struct {
 /* Compares all variants in one or more sentences.  Free the text. */
 char *answer_variants(const Question *question);
 
-/* If the metric in `question` describes the time during a failure, returns a sentence about the time after it, such as
- * " Those sent after it reach all nodes again."  Otherwise returns "".  Free the text. */
+/* If the answer describes the time during a failure, returns a second sentence, such as " After the failure,
+ * publications reach all nodes again."  Otherwise returns "".  Free the text. */
 char *answer_recovery(const Question *question);
 
 /* Returns the beginning of a sentence, which names the sweep point or the time: "with 20 % of the nodes crashed, " or
  * "with publications sent during the failure, ".  Returns "" if there is neither.  Free the text. */
 char *answer_condition(const Question *question);
 
-/* Returns how many messages a variant needs: ", for 7.0 messages per node reached", or ", for 7.0" if `full` is false.
- * Returns "" if this was not measured.  Free the text. */
+/* Returns the message cost of a variant as the end of a sentence: ", for 7.0 messages per node reached".  If `full` is
+ * false, the text ends after the number.  Returns "" if the cost was not measured.  Free the text. */
 char *answer_price(const Question *question, guint variant, bool full);
 
 /* Returns the name of a metric as the subject of a sentence: "latency p99", "messages received", or "reader: latency"
  * for the section "reader" of the scenario.  Free it. */
 char *answer_label(const Samples *samples, guint metric);
 
-/* Returns the word between the name of a metric and its value: "latency is 5 ms", "nodes up are 7", "last message
- * received after 3 s". */
+/* Returns the word between the label of a metric and its value: "is" (latency is 5 ms), "are", or "after" (last message
+ * received after 3 s). */
 const char *answer_verb(const char *label);
 
-/* Joins both texts and makes the first letter a capital.  But if the text begins with the name of a variant or section
- * ("reader: "), the first letter stays as it is.  Free the text. */
+/* Joins the two texts to a sentence that begins with a capital letter.  A name from the scenario, as in "reader:
+ * latency", keeps its small letter.  Free the text. */
 char *answer_sentence(const char *first, const char *rest);
 
 /* Returns a noun for the receivers in a delivery ratio: "members" if the scenario has groups, "other nodes" if some
@@ -66,8 +66,8 @@ char *exchange_answer(const Samples *samples);
  * table.  If sections are left out, sets *omitted to a sentence with their number, else to "".  Free both texts. */
 char *exchange_tables(const Samples *samples, TableRoom room, char **omitted);
 
-/* Number of dropped or missed messages: `total` for all reasons, `most` for the most frequent reason.  `several` is
- * true if there is more than one reason. */
+/* Counts of the messages that were dropped or missed.  `reason` is the most frequent reason, and `most` is its count.
+ * `several` is true if there are other reasons, too. */
 typedef struct { double total, most; const char *reason; bool several; } Losses;
 
 /* Counts the messages that a section missed or dropped.  `kind` is the kind of the section, such as "consumer". */

@@ -7,7 +7,7 @@
 #include "report/grid.h"
 #include "report/layout.h"
 
-enum { MOST_ACROSS = 3 };       /* with more variants than this, each variant is a row and not a column */
+enum { MOST_ACROSS = 3 };       /* maximum number of variants as columns; more variants become rows */
 
 typedef struct {
     const Samples *samples;
@@ -30,7 +30,7 @@ static char *heading_of(const Sheet *sheet, guint metric)
     return measure_heading(samples_metric(sheet->samples, metric), samples_scale(sheet->samples, metric));
 }
 
-/* True if the table also has a part of this metric, such as "delivery_ratio[before]" for "delivery_ratio". */
+/* True if the table also shows this metric with brackets, such as "delivery_ratio[before]" for "delivery_ratio". */
 static bool has_parts(const Sheet *sheet, const char *metric)
 {
     size_t length = strlen(metric);
@@ -106,8 +106,7 @@ static char *variant_rows(const Sheet *sheet, guint rows)
     return grid_text(grid, sheet->room.width);
 }
 
-/* Returns the sweep point for row `i`.  If the table has fewer rows than the sweep has points, it shows points at equal
- * distances, from the first to the last. */
+/* Returns the sweep point for row `i`.  If there are more points than rows, selects evenly spaced points. */
 static guint spread(const Sheet *sheet, guint i, guint rows)
 {
     guint count = sheet->samples->points->len;
@@ -156,12 +155,12 @@ static char *setting_rows(const Sheet *sheet, guint rows)
     return grid_text(grid, sheet->room.width);
 }
 
-/* Makes a table of one metric for a sweep over two keys.  Each row is a value of one key, and each column is a value of
- * the other key, which has fewer values. */
+/* Makes a table of one metric for a sweep over two keys.  The key with more values gives the rows, the other one the
+ * columns. */
 static char *two_keys(const Sheet *sheet, guint rows)
 {
     const SweepKey *first = sweep_key(sheet->samples, 0), *second = sweep_key(sheet->samples, 1);
-    bool turned = first->count > second->count;             /* the first key has more values, so they become the rows */
+    bool turned = first->count > second->count;
     const SweepKey *down = turned ? first : second, *across = turned ? second : first;
     guint points = sheet->samples->points->len;
     g_autofree char *metric = heading_of(sheet, sheet->subject);
@@ -194,16 +193,15 @@ static char *fit(const Sheet *sheet, Form *form, guint *rows)
     }
 }
 
-/* Returns true if the table shows at least two metrics, or if there is only one metric.  In a table with two metrics,
- * the name of the first variant occurs twice. */
+/* True if the table `text` had room for a second metric, or needs none.  Each metric has a column for the first
+ * variant, so the function looks for the name of this variant twice. */
 static bool shows_two_metrics(const Sheet *sheet, const char *text)
 {
     const char *name = samples_variant(sheet->samples, 0), *second = strstr(text, name);
     return sheet->chosen->len < 2 || (second && strstr(second + strlen(name), name));
 }
 
-/* Says what the table leaves out: "3 more settings; 1 more variant: add --all."  Returns "" if it leaves out
- * nothing. */
+/* Returns a note on what the table leaves out, such as "3 more settings: add --all."; "" if it is complete. */
 static char *omission(const Sheet *sheet, guint variants, guint points)
 {
     const Samples *samples = sheet->samples;

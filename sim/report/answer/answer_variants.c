@@ -72,7 +72,7 @@ static char *names_of(const Question *question, const Group *group)
 char *answer_label(const Samples *samples, guint metric)
 {
     const char *name = samples_metric(samples, metric);
-    /* The label does not say "during" or "after", because answer_condition() says it. */
+    /* Leave out "[during]" and "[after]", because the beginning of the sentence already names the time. */
     bool phase = strcmp(name, PHASE_DURING) == 0 || strcmp(name, PHASE_AFTER) == 0;
     g_autofree char *plain = g_strndup(name, strcspn(name, "[")), *noun = measure_noun(plain);
     g_autofree char *object = phase ? NULL : measure_object(name);
@@ -94,8 +94,7 @@ char *answer_condition(const Question *question)
     return *phrase ? g_strdup_printf("with %s, ", phrase) : g_strdup("");
 }
 
-/* Returns the text before group `i` in a list: nothing, a comma or "and", as in "5 ms for mesh, 7 ms for tree and 9 ms
- * for flood".  If a group has several variants, a comma precedes "and". */
+/* Returns the separator before element `i` of a list such as "5 ms for mesh, 7 ms for tree and 9 ms for flood". */
 static const char *separator(const GArray *groups, guint i)
 {
     bool lists = false;
@@ -103,8 +102,8 @@ static const char *separator(const GArray *groups, guint i)
     return i == 0 ? "" : i + 1 < groups->len ? ", " : lists ? ", and " : " and ";
 }
 
-/* Returns the number of messages that each variant sent.  Returns 0 if the variants sent different numbers, or if a
- * message had several receivers. */
+/* If all variants sent the same number of messages, and each message had at most one receiver, returns this number.
+ * Otherwise returns 0. */
 static double sent_by_all(const Question *question)
 {
     const Samples *samples = question->samples;
@@ -206,9 +205,8 @@ char *answer_price(const Question *question, guint variant, bool full)
     return g_strdup_printf(", for %s%s%s", text, full ? " " : "", full ? label : "");
 }
 
-/* Says how many nodes each variant reaches.  With two variants, the better one comes first, and the text also says how
- * many messages they need.  With more variants, the best ones come last, because the next sentence may begin with "Of
- * these". */
+/* Says how many nodes each variant reaches.  Of two variants, the better one comes first, and each has its message
+ * cost.  Of more variants, the best ones come last, because the next sentence refers to them. */
 static char *reach_clause(const Question *question, const GArray *groups)
 {
     GString *out = g_string_new("");
@@ -295,11 +293,12 @@ char *answer_recovery(const Question *question)
     g_autoptr(GArray) groups = variant_groups(&then);
     double least = 1;
     for (guint i = 0; i < groups->len; i++) least = fmin(least, g_array_index(groups, Group, i).value);
-    if (least > 0.99) return g_strdup(" Those sent after it reach all nodes again.");
+    if (least > 0.99) return g_strdup(" After the failure, publications reach all nodes again.");
     if (question->samples->variants->len == 1)
-        return g_strdup_printf(" With those sent after it, %s.", g_array_index(groups, Group, 0).text);
+        return g_strdup_printf(" After the failure, %s of the nodes are reached.",
+                               g_array_index(groups, Group, 0).text);
     g_autofree char *clause = groups->len <= MOST_GROUPS ? reach_clause(&then, groups) : general_clause(&then, groups);
-    return g_strdup_printf(" With those sent after it, %s.", clause);
+    return g_strdup_printf(" After the failure, %s.", clause);
 }
 
 bool answer_contains(const GArray *indices, guint index)
@@ -309,8 +308,8 @@ bool answer_contains(const GArray *indices, guint index)
     return false;
 }
 
-/* Warns about late messages: " With gossip, they arrive up to 20 s late."  A variant that sends messages again after a
- * failure reaches more nodes, but much later.  Returns "" if its latency is not much longer than that of the others. */
+/* Returns a warning such as " With gossip, publications arrive up to 20 s late." if the variants that reach the most
+ * nodes during a failure are much slower than the others.  Otherwise returns "". */
 static char *late_text(const Question *question, const GArray *groups)
 {
     enum { MUCH = 10 };         /* messages are late if they take more than 10 times as long as with other variants */
@@ -326,7 +325,7 @@ static char *late_text(const Question *question, const GArray *groups)
     if (!during || groups->len < 2 || !longest || least <= MUCH * others) return g_strdup("");
     g_autofree char *names = names_of(question, &g_array_index(groups, Group, 0));
     g_autofree char *time = measure_duration(longest / 1e3);
-    return g_strdup_printf(" With %s, they arrive up to %s late.", names, time);
+    return g_strdup_printf(" With %s, publications arrive up to %s late.", names, time);
 }
 
 char *answer_variants(const Question *question)

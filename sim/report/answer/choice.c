@@ -25,9 +25,8 @@ bool choice_of_models(const Samples *samples)
     return false;
 }
 
-/* Reads the name of a metric from the key `key` of a section, and appends the index of this metric to `named`.  If the
- * section also has the key "of", as in "metric = consumer_taken" with "of = reader", the name of the metric is
- * "consumer_taken[reader]". */
+/* Appends the index of the metric that `key` names in a section to `named`.  "metric = consumer_taken" together with
+ * "of = reader" names the metric "consumer_taken[reader]". */
 static void add_named(const Samples *samples, const char *section, const char *key, GArray *named)
 {
     g_autofree char *metric = g_key_file_get_value(samples->scenario, section, key, NULL);
@@ -76,8 +75,8 @@ static bool equal_values(const Samples *samples, guint a, guint b)
     return true;
 }
 
-/* True if one of two metrics only repeats the other: both have the same label, or they have equal values and the same
- * name before the bracket, such as "consumer_taken" and "consumer_taken[reader]". */
+/* True if two metrics give the same information: they have the same label, or they have equal values and their names
+ * differ only in the brackets, as in "consumer_taken" and "consumer_taken[reader]". */
 static bool is_repetition(const Samples *samples, guint a, guint b)
 {
     const char *x = samples_metric(samples, a), *y = samples_metric(samples, b);

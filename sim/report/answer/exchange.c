@@ -17,8 +17,7 @@ typedef struct {
     const Samples *samples;
     const Model *model;
     const char *kind;
-    GPtrArray *names;           /* names (char *) of the sections in which something happened, in the order of the
-                                 * scenario file */
+    GPtrArray *names;           /* names (char *) of the active sections, in the order of the scenario file */
 } Part;
 
 /* True if the metric belongs to this kind of section.  For example, "producer_sent" does not belong to consumers. */
@@ -39,8 +38,8 @@ static int metric_of(const Part *part, const char *metric, guint section)
     return samples_find(part->samples->metrics, name);
 }
 
-/* True if the table has a column for this metric: it is important (rank > 0) or named by the scenario, and it is not 0
- * in at least one section. */
+/* True if the metric gets a column.  It must have a rank or be in `chosen`, and some section must have a value other
+ * than 0. */
 static bool is_column(const Part *part, const MetricName *metric, const GArray *chosen)
 {
     if (!describes(part, metric->name)) return false;
@@ -143,9 +142,8 @@ static Part *part_new(const Samples *samples, const Model *model, const char *ki
     return NULL;
 }
 
-/* Returns the tables to show, one for each kind of section.  Producers and consumers come first, clients come before
- * their servers, and queues before their brokers.  The array `models` has the reverse order, so the loop starts at its
- * end. */
+/* Returns one table for each kind of section.  The order is mostly the reverse of `models`: producers and consumers
+ * come first, clients before their servers, and queues before their brokers. */
 static GPtrArray *parts_of(const Samples *samples)
 {
     GPtrArray *parts = g_ptr_array_new_with_free_func(part_free);

@@ -40,8 +40,7 @@ static void add_dropped(const Samples *samples, const char *books, const char *o
     }
 }
 
-/* Adds the messages that a consumer missed.  The metrics of the ZeroMQ section from which the consumer reads count
- * these messages. */
+/* Adds the messages that a consumer missed.  They are counted at the ZeroMQ socket from which the consumer reads. */
 static void add_missed(const Samples *samples, const char *consumer, Losses *losses)
 {
     static const char *const metrics_of[] = { "zmq_missed_early", "zmq_missed_filtered", "zmq_missed_full" };
@@ -92,9 +91,8 @@ static char *calls_text(const Samples *samples)
     return g_string_free(out, FALSE);
 }
 
-/* Says how many subscribers received all messages, and which one received the fewest.  If one section of the scenario
- * stands for several processes, it receives several copies of each message.  Then the text only gives the total number
- * of copies. */
+/* Says how many subscribers received all messages, and which one received the fewest.  If a section has several
+ * subscribers, their own counts are unknown, so the text only gives the total. */
 static char *subscribers_text(const Samples *samples)
 {
     double published = mean_of(samples, "producer_sent"), fewest = INFINITY, most = 0;

@@ -8,8 +8,7 @@
 #include "report/expectation.h"
 #include "report/table.h"
 
-/* Describes one metric in all runs: the number of runs, the number of runs in which the metric is above its usual
- * value, and the sum of the metric. */
+/* Totals of one metric over all runs.  `affected` counts the runs in which the metric is above its usual value. */
 typedef struct { guint runs, affected; double sum; } Tally;
 
 static Tally tally(const Samples *samples, const char *metric, double usual)
@@ -28,8 +27,8 @@ static Tally tally(const Samples *samples, const char *metric, double usual)
     return tally;
 }
 
-/* Finds a value that is far from all others: its distance to the nearest one is more than `least`, and more than twice
- * the range of the others.  Returns NaN if there is none. */
+/* Returns the lowest or the highest value if it is an outlier; otherwise NaN. The gap between an outlier and the other
+ * values is larger than `least`, and more than twice as large as the range of the other values. */
 static double outlier(const Sample *list, guint count, double least)
 {
     enum { FEWEST = 8 };
@@ -51,7 +50,7 @@ static char *outlier_text(const Samples *samples, guint variant, guint point, gu
     const char *name = samples_metric(samples, metric);
     g_autofree char *text = measure_value(name, odd), *label = measure_label(name);
     g_autofree char *clean = table_clean(samples_variant(samples, variant));
-    return g_strdup_printf("One of %u runs differs much from the others (%s: %s).  "
+    return g_strdup_printf("One of %u runs is very different from the others (%s: %s).  "
                            "To repeat this run: --only %s:%u:%u.",
                            count, label, text, clean, point, list[run].replication);
 }
@@ -93,8 +92,8 @@ GPtrArray *remark_list(const Samples *samples, guint subject)
         add(remarks, "No run has a publication, so nothing was measured.");
     if (skipped.affected)
         add(remarks, "In %u of %u runs a source was down: %s publication%s not made and do%s not count.  "
-            "Set spare = source in the failure to keep the sources up.", skipped.affected, skipped.runs, skips,
-            skipped.sum == 1 ? " was" : "s were", skipped.sum == 1 ? "es" : "");
+            "Set spare = source in the [failure] section to keep the sources up.", skipped.affected, skipped.runs,
+            skips, skipped.sum == 1 ? " was" : "s were", skipped.sum == 1 ? "es" : "");
     add_outlier(samples, subject, remarks);
     if (split.affected)
         add(remarks, "In %u of %u runs the overlay was not connected when the run started.", split.affected,
@@ -102,7 +101,7 @@ GPtrArray *remark_list(const Samples *samples, guint subject)
     if (unmade.affected)
         add(remarks, "%s publications were due after the end of a run and were not made.  Set a longer duration.",
             late);
-    if (warmup.runs) add(remarks, "On average, the first %s of a run were not measured: warmup = auto.", start);
+    if (warmup.runs) add(remarks, "The warm-up took %s on average (warmup = auto); it is not measured.", start);
     return remarks;
 }
 

@@ -19,8 +19,7 @@ static const char *usual_value(const char *key)
     return NULL;
 }
 
-/* True if viewers can choose this kind of overlay or protocol: every key that it needs has a default or a usual
- * value. */
+/* True if viewers can choose this kind of overlay or protocol: each of its keys has a default, or is in `usual`. */
 static bool is_ready(const Variant *variant)
 {
     for (const Param *p = variant->params; p && p->type; p++)
@@ -50,7 +49,7 @@ GArray *live_choice_set(Text *text, const GArray *entries, const char *section, 
 {
     GArray *made = g_array_new(FALSE, FALSE, sizeof(Entry));
     const Variant *kind = strcmp(key, "kind") == 0 ? kind_of(section, value) : NULL;
-    /* If the kind changes, all keys that begin with `own` are replaced, for example "overlay.degree". */
+    /* A new kind of overlay replaces all keys that begin with "overlay."; the same holds for a protocol. */
     g_autofree char *own = kind ? g_strconcat(section, ".", NULL) : g_strdup("");
     g_autofree char *path = g_strconcat(own, key, NULL);
     for (guint i = 0; i < entries->len; i++) {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Declarations that the files of the live world share. */
+/* Internal declarations of the files in report/live/. */
 #pragma once
 #include "core/error.h"
 #include "report/json.h"
@@ -8,7 +8,7 @@
 #include "scenario/text.h"
 #include "world/world.h"
 
-/* Crash time of nodes that are already down when the publication starts, ms since the publication. */
+/* Crash time for nodes that are down before the publication starts: 1000 ms before it. */
 #define LIVE_BEFORE (-1000.0)
 
 /* A node, or a link, that is down for some time. */
@@ -22,15 +22,16 @@ struct LiveWorld {
     Text *text;                 /* the scenario, without the sections and keys that the page sets itself */
     char *path, *title;
     uint32_t nodes;
-    /* True if the scenario is about communication models.  If so, the members below are not used. */
+    /* True if the scenario uses communication models instead of publications.  Then the following members are
+     * unused. */
     bool talks;
     uint64_t seed;
     SimTime start;              /* time of the publication in the run */
     GArray *failures;           /* array of LiveFailure */
     NodeId source;
-    NodeId *order;              /* the order in which nodes crash if a viewer sets the share of crashed nodes */
+    NodeId *order;              /* all nodes in random order; "crash 20 %" takes the nodes from the beginning */
     uint64_t shuffles;          /* how many times `order` was shuffled so far */
-    uint64_t repeats;           /* number of runs by the button "Publish 50 times"; also the seed of the latest run */
+    uint64_t repeats;           /* number of runs that "Publish 50 times" has made; each run uses it as its seed */
 };
 
 uint32_t live_down(const LiveWorld *world);     /* number of nodes that are down now */
@@ -38,8 +39,8 @@ uint32_t live_down(const LiveWorld *world);     /* number of nodes that are down
 /* ---- what viewers can choose (live_choice.c) ---- */
 
 bool live_choice_is_offered(const char *section, const char *key, const char *value);
-/* Returns a copy of `entries` in which `key` is set to `value`.  If `key` is "kind", `entries` are the lines of a
- * section [variant NAME], with keys such as "overlay.kind".  Otherwise, they are the lines of the section `section`. */
+/* Returns a copy of the lines of a section (`entries`) with one value changed.  A new kind of overlay or protocol is
+ * set in the lines of a [variant] section, where keys have the form "overlay.kind". */
 GArray *live_choice_set(Text *text, const GArray *entries, const char *section, const char *key, const char *value);
 void live_choices_write(JsonBuilder *json);     /* writes a JSON object with everything that viewers can choose */
 
@@ -55,14 +56,14 @@ char *live_answer_dots(const GPtrArray *results, double share);
 
 #define LIVE_TEXT_HEAD "# Saved from the live page of Banyan.\n"
 
-/* Removes the sections and keys that the live page sets itself, or that are only for experiments with many runs. */
+/* Removes the sections and keys that the live page does not use, such as [sweep], or that it sets itself. */
 void live_text_reduce(Text *text, bool talks);
 void live_text_add(Text *text, GArray *entries, const char *key, const char *value);    /* adds a key to a section */
 /* Writes a section of the scenario, including the additional lines in `more`. */
 void live_text_write(GString *out, const Section *section, const char *more);
 
-/* Returns the complete text of the scenario, with this seed and with a failure: the share `share` of the nodes, chosen
- * at random, crashes.  If `share` is NaN, the text has the failures in world->failures instead.  Free the text. */
+/* Returns the text of the scenario with this seed.  `share` is the share of the nodes that crash, chosen at random.  If
+ * it is NaN, the scenario has the failures in world->failures instead.  Free the text. */
 char *live_text(const LiveWorld *world, uint64_t seed, double share);
 
 /* ---- communication models, for which the page shows a sequence chart (live_talk.c) ---- */

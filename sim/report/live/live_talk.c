@@ -38,7 +38,7 @@ bool live_talk_fail(LiveWorld *world, const char *kind, const char *target, doub
     guint number = 1;
     for (guint i = 0; i < sections->len; i++) number += is_failure(sections->pdata[i]);
     if (!plain || number > MOST_FAILURES)
-        return error_set(error, SIM_ERROR_UNKNOWN, "choose what fails, and when");
+        return error_set(error, SIM_ERROR_UNKNOWN, "cannot add this failure; choose a process, host or link");
     g_autofree char *name = g_strdup_printf("live-%u", number), *time = g_strdup_printf("%.0f ms", at);
     const Section described = text_describe(world->text, "failure", name, 0);
     GArray *entries = text_add(world->text, &described)->entries;

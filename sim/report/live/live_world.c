@@ -9,7 +9,7 @@
 #include "report/live/live_private.h"
 
 enum { MOST_NODES = 5000, MOST_FAILURES = 20000, MOST_REPEATS = 100 };
-static const double MOST_MESSAGES = 5e6;                /* maximum for one run, which then takes a few seconds */
+static const double MOST_MESSAGES = 5e6;                /* limit per run, so that a run takes only a few seconds */
 static const double LONGEST_TIME = 1e7;                 /* latest time that a viewer can choose, ms */
 
 static const char tree_and_mesh[] =
@@ -103,8 +103,7 @@ static void set_share(LiveWorld *world, double share, double at)
             fail(world, world->order[i], NODE_NONE, at), down++;
 }
 
-/* Prepares the next publication.  Nodes and links that are down now will be down from its start.  Failures that have
- * ended are removed. */
+/* Prepares the next publication.  Removes failures that have ended; all others now begin before the publication. */
 static void begin_again(LiveWorld *world)
 {
     for (guint i = world->failures->len; i-- > 0;) {
@@ -119,7 +118,7 @@ static void begin_again(LiveWorld *world)
 static char *describe(LiveWorld *world)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(Plan) plan = plan_of(world, 0, world->seed, &error);      /* share 0: no failures */
+    g_autoptr(Plan) plan = plan_of(world, 0, world->seed, &error);      /* no node crashes */
     g_autoptr(GPtrArray) results = plan ? run_all(plan, true, &error) : NULL;
     return results ? live_answer_world(world, plan, results) : live_answer_text("problem", error->message);
 }
@@ -171,7 +170,7 @@ static bool change(const Request *request, void (*work)(LiveWorld *, NodeId, Nod
     return spread(request);
 }
 
-/* If the time `at` of a change is 0, prepares the next publication, because the change applies to it. */
+/* A change at time 0 applies to the next publication, so this publication is prepared first. */
 static void prepare(const Request *request)
 {
     if (number(request, "at", 0, LONGEST_TIME, 0) == 0) begin_again(request->world);
@@ -228,7 +227,8 @@ static bool do_save(const Request *request)
     return true;
 }
 
-/* Returns a section; NULL if there is none.  If the scenario has no variants, adds the section [variant default]. */
+/* Finds a section; NULL if it does not exist. [variant default] is created on request if the scenario has no
+ * variants. */
 static Section *section_of(Text *text, const char *kind, const char *name)
 {
     bool any = false;

@@ -1,11 +1,11 @@
 /* Draws one metric: as curves against the settings of a sweep, or as one row per variant.
  *
- * A line is { name, color, points }, where a point is [mean, low, high, text] or null.  spec has lines, unit, title
- * and big (true for the large figure).  spec.runs(line, place) returns the values of the single runs at a setting, and
- * the index of the run that the overlays show. */
+ * The argument `spec` has the members lines, unit, title and big (true for the large figure).  A line is
+ * { name, color, points }, and a point is [mean, low, high, text] or null.  spec.runs(line, place) returns the values
+ * of the single runs at a setting, and the index of the run that the overlays show. */
 "use strict";
 
-/* The end of the axis that shows the values: 100 % for shares, else the greatest value. */
+/* Returns the upper end of the value axis: 100 % for shares, else a little more than the greatest value. */
 function topOf(spec) {
     const most = Math.max(0, ...spec.lines.flatMap((line) => line.points).filter(Boolean).map((p) => Math.max(p[0],
         Math.min(p[2], p[0] * 2))));

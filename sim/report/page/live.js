@@ -8,7 +8,7 @@ const labels = [0, .1, .2, .3, .4, .5, .6].map((v) => [v, el($("#axis"), "span",
 const timeline = new Timeline($("#time"), $("#play"), { seconds: 8, go: moment });
 const now = () => timeline.playing ? timeline.time : 0;
 
-/* ---- what the program says ---- */
+/* ---- messages from the server ---- */
 
 const said = {
     world(message) {
@@ -60,7 +60,7 @@ const said = {
 socket.addEventListener("message", (event) => { const message = JSON.parse(event.data); if (said[message.say]) said[message.say](message); });
 socket.addEventListener("close", () => { $("#answer").textContent = "The program has ended. Start it again with: banyan live"; });
 
-/* ---- the address keeps the state: #down=3,17&cut=0-2&mesh.protocol=gossip&loss=5 % ---- */
+/* ---- the URL stores the state, as in #down=3,17&cut=0-2&mesh.protocol=gossip&loss=5 % ---- */
 
 const given = new URLSearchParams(location.hash.slice(1)), chosen = new URLSearchParams();
 function keep() {
@@ -74,8 +74,7 @@ function choose(message) {
     chosen.set(message.variant ? `${message.variant}.${message.section}` : message.key, message.value);
     change({ do: "set", ...message });
 }
-/* Restores the state that the address of the page describes.  Does so only once, when this viewer controls the
- * simulation. */
+/* Restores the state from the URL. This happens only once, and only for the viewer that controls the simulation. */
 function restore() {
     for (const [name, value] of [...given]) {
         const dot = name.lastIndexOf(".");
@@ -149,8 +148,7 @@ function strike(overlay, event) {
     const cut = openFailures().some((f) => f[0] === best[0] && f[1] === best[1]);
     change({ do: cut ? "revive" : "fail", link: best, at: now() });
 }
-/* Sends a change.  During the replay, it takes effect at the current time of the replay; otherwise it is for the next
- * publication. */
+/* Sends a change to the server.  During a replay, it applies at the time shown; otherwise to the next publication. */
 function change(message) {
     if (!timeline.playing) live.published = false;
     send(message);

@@ -12,7 +12,7 @@
 
 enum {
     MOST_REMARKS = 3,
-    LONG_ANSWER = 200,          /* if the answer in the title has more characters, it has a smaller font */
+    LONG_ANSWER = 200,          /* an answer with more characters gets a smaller font */
 };
 
 /* ---- the frame of an HTML page ---- */
@@ -21,7 +21,7 @@ enum {
 static const char *const common[] = { "core.js", "charts.js", "overlay.js", "timeline.js", "sequence_rows.js",
                                       "sequence.js", "base.css", "stage.css", "sequence.css" };
 
-/* Joins the texts of the files in `common` whose names end with `ending`, and of the file `own`. */
+/* Returns the scripts (`ending` is ".js") or the style sheets (".css") of a page: the common files, then `own`. */
 static char *join(const char *ending, const char *own)
 {
     GString *text = g_string_new(NULL);
@@ -31,8 +31,8 @@ static char *join(const char *ending, const char *own)
     return g_string_free(text, FALSE);
 }
 
-/* Writes the page up to and including the tag <body>.  The security policy of the page lets the browser run only
- * `script`.  `connections` is the part of the policy that allows connections; "": none. */
+/* Writes the page up to and including <body>. Its content security policy lets the browser run only `script`.
+ * `connections` is an additional rule that allows network connections, or "". */
 static void write_head(GString *out, const char *title, const char *script, const char *style, const char *connections)
 {
     g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
@@ -108,8 +108,8 @@ static bool write_document(Page *page, const char *results, const char *question
     return true;
 }
 
-/* Writes the answer that `banyan run` prints, and a hidden sentence for each setting, which the script can show
- * instead. */
+/* Writes the answer, and one hidden sentence per sweep point.  The script shows this sentence when the reader selects
+ * the point. */
 static void write_sentences(Page *page, const char *answer)
 {
     g_autofree char *html = layout_html(answer);
@@ -122,7 +122,7 @@ static void write_sentences(Page *page, const char *answer)
     g_string_append(page->out, "</h1>\n");
 }
 
-/* Writes the sequence chart as a still picture for readers without JavaScript.  Others see an interactive chart. */
+/* Writes the sequence chart as a static image, for browsers without JavaScript. */
 static void write_still(const Page *page)
 {
     const PlotAsk ask = { .from = -1, .until = -1 };
@@ -157,7 +157,7 @@ static void write_html(Page *page, const char *question, const char *answer)
         script);
 }
 
-/* Selects a metric with answer_subject(), and moves it to the front of `chosen`. */
+/* Moves the metric that the answer describes to the front of `chosen`. */
 static void move_subject(const Samples *samples, GArray *chosen)
 {
     guint subject = answer_subject(samples, chosen), i = 0;

@@ -17,7 +17,7 @@
 
 enum { BAD = 1, SETUP = 2, TRANSPORT = 4 };         /* bits that describe a row of a chart */
 
-/* All charts together have about MOST_ALL rows, so that the page stays below 1.5 MB; each has at least LEAST_ROWS. */
+/* The charts share about MOST_ALL rows, so that the page stays below 1.5 MB. Each chart may use at least LEAST_ROWS. */
 enum { MOST_ALL = 6000, LEAST_ROWS = 200 };
 
 static void add_columns(JsonBuilder *json, const Chart *chart)

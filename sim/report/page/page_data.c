@@ -6,7 +6,7 @@
  *   "combos": [{ "name", "points": [point or -1, …] }],     one per combination of the other swept keys
  *   "start": point,                                         the setting that is shown first
  *   "metrics": [{ "label", "unit", "cells": [cell, …] }],   the metric of the answer first
- *   "runs": N, "dots": [[value, …], …], "drawn": [index, …] values of the runs, and which run is drawn
+ *   "runs": N, "dots": [[value, …], …], "drawn": [index, …] the value of each run, and which run the overlays show
  *   "series": [[[time, ratio], …], …],                      for each variant, the mean of its runs
  *   "failure": [from, until],                               until is -1 if nothing was repaired
  *   "worlds", "spreads": see page_spread.c, "charts": see page_chart.c }
@@ -55,7 +55,7 @@ const char *page_summary(const char *section, const char *kind)
     return variant ? variant->summary : "";
 }
 
-/* True if the variants have different kinds in this section. */
+/* True if the variants use different kinds of overlay, or of protocol; `section` says which. */
 static bool differs(const Samples *samples, const char *section)
 {
     g_autofree char *first = kind_of(samples, 0, section);
@@ -66,8 +66,8 @@ static bool differs(const Samples *samples, const char *section)
     return false;
 }
 
-/* Returns the comment above the section of a variant.  If there is no comment, returns a description of the protocol or
- * overlay that the variant has in `section`.  Free the text. */
+/* Describes a variant by the comment above its section.  Without a comment, describes its overlay or its protocol;
+ * `section` says which, or is NULL for no description.  Free the text. */
 static char *about_variant(const Samples *samples, guint variant, const char *section)
 {
     g_autofree char *group = g_strconcat("variant ", samples_variant(samples, variant), NULL);
@@ -90,8 +90,8 @@ static void add_variants(JsonBuilder *json, const Samples *samples)
 
 /* ---- settings ---- */
 
-/* Describes the values of a sweep point for all keys except `main`: "4 neighbors per node".  Returns "" if the other
- * keys change together with `main`.  Free the text. */
+/* Describes a sweep point without the key `main`, which is the x axis: "4 neighbors per node".  Returns "" if each
+ * value of `main` has only one sweep point.  Free the text. */
 static char *combo_of(const Samples *samples, guint point, guint main)
 {
     GString *name = g_string_new("");

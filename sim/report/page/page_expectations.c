@@ -30,8 +30,7 @@ static const char verdicts[] =
     " WHERE type = 'object'";
 enum { NAME, HOLDS, METRIC, EXPECTED, OBSERVED, VARIANT, POINT };           /* columns of the result of `verdicts` */
 
-/* Returns the variant and the setting that decided whether the expectation holds, such as "tree, with 20 % of the nodes
- * crashed".  Free the text. */
+/* Says where the value of an expectation was measured: "tree, with 20 % of the nodes crashed".  Free the text. */
 static char *where_of(const Samples *samples, sqlite3_stmt *verdict)
 {
     int point = samples_find(samples->points, query_text(verdict, POINT));
@@ -53,8 +52,8 @@ static void add_verdict(Table *table, const Samples *samples, sqlite3_stmt *verd
     table_add(table, sqlite3_column_int(verdict, HOLDS) ? "✓ holds" : "✗ fails");
 }
 
-/* Returns a text such as "1 of 10 expectations fails, first: mesh holds"; NULL if all hold.  Sets *count to the number
- * of expectations.  Free the text. */
+/* Says how many expectations fail, and names the first of them; NULL if all hold.  Sets *count to the number of all
+ * expectations.  Free the text. */
 static char *failed_text(Samples *samples, guint *count)
 {
     g_autoptr(sqlite3_stmt) verdict = query_new(samples, verdicts, "");

@@ -81,7 +81,7 @@ void page_numbers(Page *page)
                         runs) :
         g_strdup("One run, so there is no confidence interval.");
     page_paragraph(page, how);
-    if (points > MOST_ROWS) page_paragraph(page, "These tables have the first 60 settings; summary.csv has all.");
+    if (points > MOST_ROWS) page_paragraph(page, "These tables show only the first 60 settings; see summary.csv.");
 }
 
 void page_differences(Page *page)
@@ -98,43 +98,42 @@ void page_differences(Page *page)
             table_take(table, page_label(samples_metric(samples, metric_at(page, i))));
             table_take(table, comparison_verdict(samples, v, 0, page->start, metric_at(page, i)));
         }
-    page_section(page, title, *phrase ? where : "and which differences are significant");
+    page_section(page, title, *phrase ? where : "their size and significance");
     page_table(page, table);
     page_paragraph(page,
-                   "The runs are compared in pairs, because both variants have the same failures, network and "
-                   "publications.  "
-                   "The tests of each metric are corrected for the number of comparisons (Holm, 5 % in total).");
+                   "The runs are compared in pairs with the same failures, network and publications.  For each metric, "
+                   "Holm's method limits the risk of any false significant difference to 5 %.");
 }
 
-/* ---- how to read it ---- */
+/* ---- help for readers of the page ---- */
 
 void page_reading(Page *page)
 {
     const Samples *samples = page->samples;
     bool repeated = samples->replications > 1, models = choice_of_models(samples);
     bool reach = samples_find(samples->metrics, "delivery_ratio") >= 0;
-    g_autofree char *mean = g_strdup_printf("A value is the mean of %u runs, each with another overlay, other "
-                                            "latencies and other failures.  The band is its 95 %% confidence interval.",
+    g_autofree char *mean = g_strdup_printf("A value is the mean of %u runs with different overlays, latencies and "
+                                            "failures.  The shaded band is its 95 %% confidence interval.",
                                             samples->replications);
     const struct { bool applies; const char *text; } notes[] = {
         { repeated, mean },
-        { repeated, "Small dots are single runs.  A ring marks the run that the overlays show." },
+        { repeated, "Small dots are single runs.  A ring marks the run that the pictures of the overlays show." },
         { samples->variants->len > 1, "In each run all variants have the same failures and the same network." },
-        { reach, "Nodes reached: of the nodes that were up at the time of the publication, the share that received "
-                 "it.  The source does not count." },
+        { reach, "Nodes reached: the share of the nodes that received a publication.  The source does not count, nor "
+                 "do nodes that were down when it was published." },
         { reach, "Latency counts only nodes that were reached.  So a tree that loses its far branches looks faster "
                  "than it is." },
-        { models, "In the sequence chart time runs downwards, and a double stroke is time without events.  A dark bar "
-                  "shows that a process works, a white bar that it waits." },
+        { models, "In the sequence chart, time runs downwards.  Two short strokes mark idle time that is left out.  "
+                  "A process works during a dark bar, and waits during a white bar." },
         { models, "A red band is a failure, and red arrows are lost messages.  A box replaces repeated messages; click "
                   "on it to see each of them." },
-        { true, "Keys: ← and → choose a setting, ↑ and ↓ a variant, or on an overlay the next node.  Space plays and "
-                "pauses." },
+        { true, "Keys: ← and → choose a setting.  ↑ and ↓ choose a variant, or a node if an overlay has the focus.  "
+                "Space starts and stops the replay." },
     };
     g_autoptr(GPtrArray) texts = g_ptr_array_new();
     if (page->format != TABLE_HTML) return;
     for (size_t i = 0; i < G_N_ELEMENTS(notes); i++)
         if (notes[i].applies) g_ptr_array_add(texts, (gpointer)notes[i].text);
-    page_section(page, "How to read this", "values, runs, what counts");
+    page_section(page, "How to read this", "what the numbers and symbols mean");
     page_list(page, texts);
 }

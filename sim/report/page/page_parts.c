@@ -59,7 +59,7 @@ void page_failures(Page *page)
     }
     if (!count && page->format == TABLE_HTML) return;
     page_section(page, "Failures", "when they began and ended");
-    g_autofree char *which = g_strdup_printf("In the run that the figures show%s%s.", *where ? ", " : "", where);
+    g_autofree char *which = g_strdup_printf("Failures in the run that the figures show%s%s.", *where ? ", " : "", where);
     page_paragraph(page, count ? which : "No failures in these runs.");
     if (count) page_table(page, g_steal_pointer(&table));
     if (count <= MOST_FAILURES) return;

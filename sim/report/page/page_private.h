@@ -29,16 +29,16 @@ void page_figure(Page *page, const char *file);                     /* an image 
 /* ---- sections of the report, in the order of the page ---- */
 
 void page_failed(Page *page);           /* a sentence about expectations that fail, if there are any */
-void page_sections(Page *page);         /* tables of communication models, if exchange_applies() is true */
+void page_sections(Page *page);         /* one table for each kind of section of the communication models */
 void page_numbers(Page *page);          /* the values of all metrics that are shown */
 void page_differences(Page *page);      /* differences to the first variant */
 void page_expectations(Page *page);     /* the comment of the scenario, and the results of [expect] */
 void page_reading(Page *page);          /* HTML only: how to read the figures */
 void page_setting(Page *page);          /* the scenario, section by section */
-void page_failures(Page *page);         /* the failures in the run that figures show */
+void page_failures(Page *page);         /* a table of the failures in the run that the figures show */
 void page_repeat(Page *page);           /* how to repeat the experiment */
 
-/* ---- the data of the figures, as JSON for report.js; the sources describe their members ---- */
+/* ---- the data of the figures, as JSON for report.js; page_data.c describes the format ---- */
 
 /* Returns the data of all figures.  The text contains no "<", so that it can be part of an HTML script element.  Free
  * it. */
@@ -47,7 +47,7 @@ char *page_data(const Page *page);
  * of a JSON object. */
 void page_spreads(JsonBuilder *json, const Page *page);
 
-/* What a kind of overlay, protocol or failure does, in the words of `banyan list`; "" if it is unknown. */
+/* Returns the description that `banyan list` shows for a kind of overlay, protocol or failure; "" if it is unknown. */
 const char *page_summary(const char *section, const char *kind);
 
 /* The label of a metric, such as "nodes reached during the failure"; free it. */

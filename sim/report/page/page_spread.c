@@ -7,16 +7,16 @@
  * "drawn":   [index of the drawn run among the replications, …]
  *
  * Nodes are indices from 0.  `at` (time of the delivery) and `by` (sender) are -1 for a node that was not reached.
- * The publication was not meant for the nodes in `aside`.  `of` is the number of nodes in the run; of a large
- * overlay only the nodes nearest to the source are shown.
+ * `aside` lists the nodes that are not members.  A large overlay shows only the `nodes` nodes nearest to the source;
+ * `of` is its full size.
  */
 #include <math.h>
 
 #include "report/figure/plot_picture.h"
 #include "report/page/page_private.h"
 
-/* Limits that keep the page below 1.5 MB.  All overlays together show about MOST_ALL nodes and at most MOST_LINKS
- * links.  The limit for the nodes of one overlay is between LEAST_NODES and MOST_NODES. */
+/* Limits that keep the page below 1.5 MB. MOST_ALL (nodes) and MOST_LINKS are totals for all overlays.  Each overlay
+ * may show an equal part of MOST_ALL, but at least LEAST_NODES and at most MOST_NODES. */
 enum { MOST_ALL = 36000, LEAST_NODES = 300, MOST_NODES = 4000, MOST_LINKS = 50000 };
 
 typedef struct {
@@ -25,10 +25,10 @@ typedef struct {
     guint links;                /* number of links in all elements of `worlds` */
     GPtrArray *worlds;          /* nodes and links of the overlays, as JSON texts (char *) */
     int *drawn;
-    Picture **first;            /* for each point the picture of the first variant, or NULL */
+    Picture **first;            /* for each sweep point: the picture of the first variant, or NULL */
 } Spreads;
 
-/* ---- worlds ---- */
+/* ---- the nodes and links of an overlay ("world" in the JSON data) ---- */
 
 static char *world_text(const Picture *picture, guint all)
 {
@@ -51,8 +51,8 @@ static char *world_text(const Picture *picture, guint all)
     return json_end(json);
 }
 
-/* Adds the world (nodes and links) of a picture and returns its index.  Equal worlds are stored only once.  If all
- * worlds together would have too many links, this one is stored without links. */
+/* Stores the nodes and links of a picture in spreads->worlds, unless an equal overlay is already there.  Returns the
+ * index.  Leaves out the links if the page would have too many. */
 static guint world_of(Spreads *spreads, Picture *picture, guint all)
 {
     g_autofree char *text = world_text(picture, all);
@@ -100,7 +100,8 @@ static void add_spread(JsonBuilder *json, const Picture *picture, guint world)
     json_add(json, "]}");
 }
 
-/* Returns the index of `run`, which the page draws, among the runs of this variant and point; -1 if it is not found. */
+/* Returns the position of the run with the id `run` among the runs of a variant at a sweep point; -1 if it is
+ * missing. */
 static int place_of_run(const Page *page, gint64 run, guint variant, guint point)
 {
     g_autoptr(sqlite3_stmt) row = query_new(page->samples, "SELECT replication FROM run WHERE id = ?", "i", run);

@@ -50,8 +50,7 @@ void page_paragraph(Page *page, const char *text)
     put(page, marks[page->format].paragraph, text);
 }
 
-/* Escapes each line separately, so that no text can end the code block.  Markdown does not need this, because each
- * indented line is code. */
+/* HTML and LaTeX lines are escaped, so that the text cannot end the code block.  Markdown lines are only indented. */
 void page_code(Page *page, const char *text)
 {
     g_auto(GStrv) lines = g_strsplit(text, "\n", -1);

@@ -5,7 +5,7 @@ if (axis && axis.values[0] > 0 && axis.values.at(-1) > 20 * axis.values[0]) axis
 const runs = data.runs > 1 ? `Mean of ${data.runs} runs with 95\u00a0% confidence interval. Dots are single runs.` : "One run.";
 for (const spread of data.spreads) if (spread) spread.at = spread.at.map((t) => t < 0 ? -1 : t / 1000);
 
-/* ---- lines of the figures: one per variant, or, for a single variant, one per value of a second swept key ---- */
+/* ---- curves: one per variant; with only one variant, one per value of the second swept key ---- */
 
 const byCombo = variants.length === 1 && combos.length > 1 && combos.length <= MOST_COMBOS;
 const linesOf = (combo) => byCombo ? combos.map((c, i) => ({ name: c.name, about: "", variant: 0, color: i, points: c.points }))
@@ -133,8 +133,8 @@ const panels = [];
 const timeline = data.spreads.some(Boolean) ? new Timeline($("#time"), $("#play"), { seconds: 8, go: moment }) : null;
 let pinned = null;
 
-/* Returns the senders that determine the positions of the nodes: those of the publication that reached the most
- * nodes. */
+/* The layout follows the publication that reached the most nodes.  Returns the sender of each node in this
+ * publication. */
 function layoutBy(world) {
     const reached = (spread) => spread.at.reduce((sum, t) => sum + (t >= 0), 0);
     return data.spreads.filter((s) => s && s.world === world).reduce((best, s) => reached(s) > reached(best) ? s : best).by;
@@ -260,7 +260,7 @@ function showTalk() {
     sequence.show(chart);
 }
 
-/* ---- one choice for everything ---- */
+/* ---- updating the page when the user chooses a setting or variant ---- */
 
 /* Writes the values of the variants that the overlays show, and a verdict if there are only two variants. */
 function compare({ metric, values, verdict }) {
@@ -318,7 +318,7 @@ function firstPick(place) {
     return timeline ? Math.min(1, lines.length - 1) : lost.indexOf(Math.max(...lost));
 }
 
-/* The setting or variant that the address names, as in report.html#20%20%25. */
+/* Returns the setting or variant that the URL names after "#", as in report.html#tree. */
 function addressed() {
     try { return decodeURIComponent(location.hash.slice(1)); } catch { return ""; }
 }

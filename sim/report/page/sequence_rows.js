@@ -5,7 +5,7 @@
 "use strict";
 const ROW_BAD = 1, ROW_SETUP = 2, ROW_TRANSPORT = 4, LOST = 1;
 
-/* Turns the lists of the program into objects with times in ms. */
+/* Converts the arrays in the JSON data to objects, and the times to ms. */
 function readChart(chart) {
     const ms = (ns) => ns < 0 ? Infinity : ns / 1e6;
     return {
@@ -19,7 +19,7 @@ function readChart(chart) {
     };
 }
 
-/* How fast rows are repeated: "every 200 ms", "every 200 ms to 1.6 s" if the gaps grow, or "in 2.4 s". */
+/* Describes the time between repetitions: "every 200 ms", "every 200 ms to 1.6 s" (growing), or "in 2.4 s" (total). */
 function pace(times) {
     const gaps = times.slice(1).map((t, i) => t - times[i]);
     const least = duration(Math.min(...gaps));
@@ -28,8 +28,8 @@ function pace(times) {
     return gaps.every((gap, i) => !i || gap >= gaps[i - 1]) ? `every ${least} to ${most}` : `in ${duration(times.at(-1) - times[0])}`;
 }
 
-/* True if something else happens between the lifelines of a message while it is in transit.  If its arrow were drawn to
- * scale, it would cross other arrows and texts. */
+/* True if the arrow of a message would cross other arrows or texts, because other events happen while it is in
+ * transit. */
 function isOvertaken(row, { rows, lines, outages }) {
     const ends = (r) => [Math.min(r.from, r.to), r.from === r.to ? r.to + 1 : Math.max(r.from, r.to)];
     const [left, right] = ends(row), during = (t) => t >= row.t0 && t < row.t1;
@@ -38,9 +38,9 @@ function isOvertaken(row, { rows, lines, outages }) {
         || outages.some((o) => o.column >= left && o.column <= right && during(o.t0)));
 }
 
-/* Folds repeated rows: if a sequence of up to six rows occurs at least three times one after the other, a box replaces
- * the repetitions.  The set-up of a connection becomes a box, too.  No box continues after one of the times `breaks`,
- * when failures begin or end.  `open` is a Set with the ids of the boxes that the user has unfolded. */
+/* If a sequence of up to six rows occurs at least three times in succession, replaces the repetitions by a box.  The
+ * set-up of a connection becomes a box, too.  A box ends at each time in `breaks`, when a failure begins or ends.
+ * `open` is a Set with the ids of the boxes that the user has opened. */
 function foldRows(rows, breaks, open) {
     const signs = rows.map((r) => [r.from, r.to, r.plain, r.lost, r.packets > 1, ...r.notes].join("|")), out = [];
     const broken = (a, b) => breaks.some((t) => t > a.t0 && t <= b.t1);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Reads the messages between the processes of a run, and arranges them as rows of a message-sequence chart.
  *
- * The chart is about the first failure: it shows what happened shortly before, what followed, and the recovery.
- * Repeated exchanges become one row, and packets that only serve the transport are left out.
+ * The chart shows the first failure, the messages shortly before and after it, and the recovery.  Repeated messages
+ * become one row.  Packets without data, such as acknowledgements, are left out.
  */
 #pragma once
 #include "core/units.h"
@@ -22,28 +22,28 @@ typedef struct {
     enum { CHART_ARRIVED, CHART_LOST, CHART_IN_FLIGHT } fate;
     char *text;                 /* for example "deliver #506" */
     char *plain;                /* `text` without the number, for example "deliver" */
-    char *tail;                 /* second line of a box; NULL: not a box */
+    char *tail;                 /* if the row is a box: its second line of text; otherwise NULL */
     guint packets;
-    guint cycle;                /* for a box that replaces repetitions: number of rows in one repetition */
+    guint cycle;                /* if the row is a box for a repeated sequence: length of the sequence, in rows */
     bool setup;                 /* true if the packet is part of the set-up of a connection */
     bool transport;             /* true for a packet without data, such as a SYN */
-    GPtrArray *notes;           /* array of char *: texts next to the lifeline `to`: what happened there at `end` */
+    GPtrArray *notes;           /* array of char *: notes on what happened at the receiver when the message arrived */
     bool bad;                   /* true if something was lost, dropped or failed */
 } ChartRow;
 
-/* A bar on a lifeline, an outage of a node, or a line across the chart. */
+/* A mark is a bar on a lifeline (a process waits or works), an outage of a node, or a line across the chart. */
 typedef struct {
-    enum { CHART_WAITS, CHART_WORKS, CHART_OUTAGE, CHART_LINE } kind;    /* first two: bars on a lifeline */
-    guint column;               /* lifeline of the bar or outage; G_MAXUINT for a line */
+    enum { CHART_WAITS, CHART_WORKS, CHART_OUTAGE, CHART_LINE } kind;
+    guint column;               /* index of the lifeline; G_MAXUINT if `kind` is CHART_LINE */
     SimTime begin, end;         /* `end` is -1 if the bar or outage does not end */
-    /* For an outage or a line: a text such as "host down".  For a bar: the event that begins it, such as "rpc.send". */
+    /* The label of an outage or a line, such as "host down".  A bar stores the name of its first event here. */
     const char *text;
     guint lost;                 /* for an outage: number of messages that were lost at this node */
-    /* For an outage: the queue or socket that lost the messages; NULL if there are several.  For a bar: the object
-     * of the event that begins the bar, such as the name of a socket. */
+    /* Name of a queue or socket: the one that a bar belongs to, or the one that lost messages during an outage.  NULL
+     * if several lost messages. */
     const char *of;
-    gint64 message;             /* for a bar: number of the message in the event that begins the bar */
-    bool elsewhere;             /* true for a line about a node that has no lifeline */
+    gint64 message;             /* for a bar: id of the message that the process handles or waits for */
+    bool elsewhere;             /* true if the mark shows the failure or restart of a node that has no lifeline */
 } ChartMark;
 
 typedef struct {
@@ -54,7 +54,7 @@ typedef struct {
 } Chart;
 
 typedef struct {
-    SimTime from, until;        /* both -1: the time around the first failure */
+    SimTime from, until;        /* time span to show; if both are -1, the time around the first failure */
     bool transport;             /* include packets without data, such as a SYN */
 } ChartPart;
 
@@ -84,7 +84,7 @@ void chart_read_steps(Chart *chart, Samples *samples, gint64 run, SimTime from, 
 /* Keeps only the lifelines of the nodes that fail first, and of the nodes that exchange the most packets with them. */
 void chart_focus(Chart *chart);
 
-/* Removes lifelines without a row. */
+/* Removes the lifelines that have no messages. */
 void chart_remove_idle(Chart *chart);
 
 /* Replaces repeated rows by one box. */

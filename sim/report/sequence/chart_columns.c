@@ -5,8 +5,8 @@
 
 enum {
     MOST_COLUMNS = 4,           /* maximum number of lifelines in a chart */
-    FAILS = 1 << 24,            /* weight of a node that fails first */
-    LOSES = 1 << 8              /* weight of a lost packet */
+    FAILS = 1 << 24,            /* importance of the node that fails first */
+    LOSES = 1 << 8              /* importance that a node gains from each lost packet; other packets add 1 */
 };
 
 /* The time when the first outage begins; -1 if there is none.  Nodes that are down from the start do not count. */
@@ -64,8 +64,8 @@ static void remove_column(Chart *chart, guint column)
     g_ptr_array_remove_index(chart->columns, column);
 }
 
-/* Removes the least important columns until at most `most` are left.  Also removes all columns with the importance 0.
- * But two columns always remain. */
+/* Removes the least important columns, until at most `most` are left and none has the importance 0.  Keeps at least two
+ * columns. */
 static void remove_lightest(Chart *chart, guint most)
 {
     SimTime first = first_outage(chart);

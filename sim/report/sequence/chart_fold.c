@@ -43,7 +43,8 @@ static bool interrupted(const Chart *chart, const ChartRow *first, const ChartRo
     return false;
 }
 
-/* Returns how many times the `period` rows from `start` occur one after the other, including the first time. */
+/* Counts how often a sequence of rows occurs in succession.  The sequence begins at row `start` and has `period`
+ * rows. */
 static guint repeats(const Chart *chart, guint start, guint period)
 {
     guint times = 1;
@@ -75,8 +76,8 @@ static void replace(Chart *chart, guint first, guint last, char *head, char *tai
     g_array_insert_val(chart->rows, first, box);
 }
 
-/* How fast rows are repeated: "every 200 ms", or "every 200 ms to 1.6 s" if the time between them grows.  If this time
- * changes in another way: "in 2.4 s", the time from the first to the last repetition. */
+/* Describes the time between repetitions: "every 200 ms", or "every 200 ms to 1.6 s" if it grows.  If it is irregular,
+ * gives the total time: "in 2.4 s". */
 static char *pace_of(const Chart *chart, guint first, guint period, guint times)
 {
     SimTime least = INT64_MAX, most = 0, before = 0;
@@ -96,8 +97,7 @@ static char *pace_of(const Chart *chart, guint first, guint period, guint times)
     return g_strdup_printf("in %s", all);
 }
 
-/* Returns the text for repeated rows.  If a lost message was retransmitted, this is for example "sent again 9 times,
- * all lost".  Otherwise it is for example "data, 9 more". */
+/* Returns the text of the box for repeated rows, such as "sent again 9 times, all lost" or "data, 9 more". */
 static char *repeated_words(const ChartRow *row, guint period, bool lost, guint times)
 {
     if (row->from == row->to) return g_strdup_printf("%u more", times);
@@ -108,8 +108,8 @@ static char *repeated_words(const ChartRow *row, guint period, bool lost, guint 
                  : g_strdup_printf("%s, %u more%s", row->plain, times, lost ? ", all lost" : "");
 }
 
-/* If a sequence of up to six rows from `start` occurs at least three times one after the other, keeps it once and
- * replaces the repetitions by a box.  Returns how many rows the caller must skip. */
+/* Looks for a short sequence of rows that begins at `start` and occurs at least three times in succession.  Replaces
+ * its repetitions by a box.  Returns the number of rows that the caller must skip. */
 static guint fold_repeats(Chart *chart, guint start)
 {
     guint best = 0, period = 0;
@@ -202,8 +202,7 @@ static void skip(Chart *chart, guint first, guint last)
     else g_array_remove_range(chart->rows, first, last - first + 1);
 }
 
-/* Removes the marks of failures and repairs that are earlier or later than the remaining rows.  Keeps the mark of the
- * first failure, even if no message follows it. */
+/* Removes the marks that lie outside the time of the remaining rows.  The first failure always keeps its mark. */
 static void trim(Chart *chart, SimTime failure, SimTime recovery)
 {
     SimTime first = chart_row(chart, 0)->begin, last = MAX(failure, recovery);
@@ -227,7 +226,7 @@ void chart_select(Chart *chart, bool whole)
         if (rows > recovery + AFTER) skip(chart, recovery + AFTER, rows - 1);
         if (recovery > failure + AFTER + 1) skip(chart, failure + AFTER, recovery - 2);
         guint first = failure > BEFORE ? failure - BEFORE : 0;
-        /* A box can stand for repetitions of the rows above it.  If such a box is kept, also keep these rows. */
+        /* If a box for repetitions remains, also keep the rows above it, which show what is repeated. */
         for (guint i = first; i <= MIN(failure, chart->rows->len - 1); i++)
             first = MIN(first, i - chart_row(chart, i)->cycle);
         if (first) skip(chart, 0, first - 1);

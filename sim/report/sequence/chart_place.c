@@ -14,22 +14,21 @@
 
 enum {
     MOST_MOVES = 2000,          /* maximum number of steps that move overlapping texts apart */
-    MOST_EQUAL = 100            /* if two arrows start within a shorter time, they count as starting together, ns */
+    MOST_EQUAL = 100            /* arrows that start less than this many ns apart count as simultaneous */
 };
 
 static const char ink[] = "#14181d", soft[] = "#59626d", line_ink[] = "#23528f", down_ink[] = "#bf230a";
 
-/* ---- instants ---- */
+/* ---- vertical positions of the events ---- */
 
-/* Returns the rightmost lifeline that a row touches.  A row without an arrow has a note, which reaches to the next
- * lifeline. */
+/* Returns the rightmost lifeline that a row needs.  A note without an arrow needs the space up to the next lifeline. */
 static guint right_of(const ChartRow *row)
 {
     return row->from == row->to ? row->to + 1 : MAX(row->from, row->to);
 }
 
-/* Moves arrows apart that start at the same time between the same lifelines, because they would cover each other.  Each
- * arrow starts a nanosecond later than the one before, and its reply is moved by the same time. */
+/* Separates arrows that would cover each other, because they start at the same time between the same lifelines.  Delays
+ * each such arrow, and its reply, by 1 ns more than the previous one. */
 static void part_equal(Chart *chart)
 {
     g_autofree SimTime *shift = g_new0(SimTime, chart->rows->len);
@@ -67,8 +66,8 @@ static bool inside_box(const Chart *chart, SimTime time)
     return false;
 }
 
-/* True if another event happens between the lifelines of a message while the message is in transit.  An arrow
- * drawn to scale would then cross other arrows and texts. */
+/* True if the arrow of a message would cross other arrows or texts, because other events happen while it is in
+ * transit. */
 static bool is_overtaken(const Chart *chart, const ChartRow *row)
 {
     guint left = MIN(row->from, row->to), right = MAX(row->from, row->to);
@@ -268,7 +267,7 @@ static void add_notes(ChartPlan *plan, const ChartRow *row, bool flat, double en
 {
     guint columns = plan->chart->columns->len;
     double x = plan->x[row->to], room = row->to + 1 == columns ? plan->width - x - 13 : (plan->x[row->to + 1] - x) - 28;
-    /* Notes are to the right of the lifeline.  If the arrow also comes from the right, the notes are below it. */
+    /* Notes are to the right of the lifeline.  If the arrow comes from the right, move them below the arrow. */
     double y = end + (row->from > row->to ? 11 : 3.5);
     CanvasFont font = { .size = CHART_SMALL, .colour = soft, .halo = true, .anchor = CANVAS_LEFT };
     for (guint i = 0; row->notes && i < row->notes->len; i++) {
@@ -324,7 +323,7 @@ static void add_texts(ChartPlan *plan)
     }
 }
 
-/* ---- apart ---- */
+/* ---- moving events until no texts overlap ---- */
 
 static int by_base(const void *a, const void *b)
 {
@@ -352,8 +351,8 @@ static bool move_apart(const ChartPlan *plan, double *gaps)
     return false;
 }
 
-/* Finds an arrow that crosses the text of an event at another time.  Moves the later event down, with all events after
- * it.  Moves no event farther than about FARTHEST pixels in total.  Returns false if nothing was moved. */
+/* If an arrow crosses the text of another event, moves the later of the two events down, with all events after it.
+ * `moved` sums these moves for each event, to limit them.  Returns false if nothing was moved. */
 static bool move_off_arrows(const ChartPlan *plan, double *gaps, double *moved)
 {
     enum { STEP = 3, FARTHEST = 30 };

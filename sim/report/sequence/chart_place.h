@@ -16,7 +16,7 @@ typedef struct {
     SimTime time;               /* time of the event that the text describes */
     double left, right, base;   /* base: y of the baseline */
     double height;
-    char *text;                 /* NULL: not a text, but a box or mark that texts must not cover */
+    char *text;                 /* NULL: the rectangle only reserves space for a box, a line or a cross */
     CanvasFont font;
 } ChartText;
 
@@ -29,9 +29,9 @@ typedef struct {
     double *x;                  /* x position of each lifeline */
     GArray *stops;              /* array of SimTime: all times at which something is drawn, ascending */
     double *y;                  /* y position of each element of `stops` */
-    bool *cut;                  /* for each element of `stops`: idle time above it was cut out */
+    bool *cut;                  /* cut[i] is true if the chart leaves out idle time before stops[i] */
     ChartArrow *arrows;         /* the arrow of each row; if the message was lost, it ends between the lifelines */
-    /* For each row: true if the arrow does not end at the arrival time, because it would then cross other arrows. */
+    /* flat[i] is true if the arrow of row i is drawn almost horizontally, so that it does not cross other arrows. */
     bool *flat;
     GArray *texts;              /* array of ChartText */
     double depth;               /* height of the whole drawing */

@@ -76,7 +76,7 @@ static char *plain_text(const char *text)
     return g_regex_replace_literal(numbers, text, -1, 0, "", 0, NULL);
 }
 
-/* Removes the name of a consumer, which readers do not know: "deliver ctag1 #506" becomes "deliver #506". */
+/* Removes the AMQP consumer tag from a label: "deliver ctag1 #506" becomes "deliver #506". */
 static char *short_label(const char *label)
 {
     const char *space = strchr(label, ' ');
@@ -87,8 +87,8 @@ static char *short_label(const char *label)
 
 static const char payload[] = "data";           /* text of a stream packet without a label */
 
-/* Adds a packet.  Packets of one kind with equal times share one arrow, whose label shows their number.  If a message
- * has several packets, only one of them has a label; the others are not counted. */
+/* Adds the row of a packet.  Packets with the same label, times and lifelines share one arrow, such as "deliver ×3".
+ * Packets without a label continue a long message, so they do not count if the arrow has a label. */
 static void add_packet(Chart *chart, ChartRow *row)
 {
     for (guint i = chart->rows->len; i-- > 0;) {
@@ -115,7 +115,7 @@ static void add_packet(Chart *chart, ChartRow *row)
     g_array_append_val(chart->rows, *row);
 }
 
-/* True for the reply to a message that set up a connection. */
+/* True if `reply` answers a message that is part of the set-up of a connection. */
 static bool answers_setup(const Chart *chart, const ChartRow *reply)
 {
     for (guint i = chart->rows->len; i-- > 0 && strcmp(reply->plain, "reply") == 0;) {
@@ -163,7 +163,7 @@ static void read_packets(Chart *chart, Samples *samples, gint64 run, const Chart
     for (; query_next(samples, rows); chart->packets++) read_packet(chart, rows, part->transport);
 }
 
-/* ---- which part ---- */
+/* ---- the time span to read ---- */
 
 /* Selects the time of the first failure of the run, or else of its first lost packet. */
 static const char first_failure[] =
@@ -171,7 +171,7 @@ static const char first_failure[] =
     "SELECT time_s FROM step WHERE run = ?1 AND event IN ('proc.crash', 'amqp.killed', 'amqp.stopped'))), "
     "(SELECT min(sent_s) FROM packet WHERE run = ?1 AND fate = 'lost'), 0)";
 
-/* Returns the start time of the chart.  The chart then shows the last BEFORE packets from before the first failure. */
+/* Returns the start time of the chart, which is BEFORE packets earlier than the first failure. */
 static SimTime start_of(Samples *samples, gint64 run)
 {
     g_autoptr(sqlite3_stmt) failure = query_new(samples, first_failure, "i", run);

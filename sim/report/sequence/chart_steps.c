@@ -9,8 +9,8 @@
 typedef struct {
     GHashTable *actors;         /* names of all processes and brokers of the lifeline */
     GHashTable *down;           /* names of the processes and brokers that do not run now */
-    int held;                   /* number of current failures that keep its host down */
-    int outage;                 /* index of its current outage in chart->marks; -1: none */
+    int held;                   /* number of failures that currently keep the host down */
+    int outage;                 /* index of the current outage in chart->marks; -1: none */
 } Host;
 
 typedef struct {
@@ -113,8 +113,7 @@ static const struct { const char *event, *words; bool with_reason; } notes[] = {
     { "zmq.drop", "dropped", true },
 };
 
-/* Returns the note for an event: the status of a failed call, or the text from the table `notes`.  NULL if the event
- * has no note. */
+/* Returns the text that the chart shows for an event, such as "queue full"; NULL if it shows none. */
 static char *note_of(const char *event, const char *reason)
 {
     if (strcmp(event, "rpc.status") == 0)
@@ -161,9 +160,10 @@ static void add_note(Chart *chart, SimTime time, guint column, const char *text)
     g_ptr_array_add(row->notes, g_strdup(text));
 }
 
-/* ---- rows of the tables ---- */
+/* ---- reading the database ---- */
 
-/* Names a node without processes after its queues or its broker: "rabbit" for "rabbit.news". */
+/* Uses the name of a queue or a broker as the name of a lifeline.  For the AMQP queue "rabbit.news", this is the name
+ * of the broker, "rabbit". */
 static void name_by_object(ChartColumn *column, const char *event, const char *object)
 {
     bool broker = g_str_has_prefix(event, "amqp."), queue = g_str_has_prefix(event, "q.");
@@ -186,7 +186,7 @@ static void take_step(Course *course, SimTime time, guint column, sqlite3_stmt *
     g_autofree char *reason = query_copy(row, 7);
     static const char *const of_brokers[] = { "amqp.started", "amqp.stopped", "amqp.killed", NULL };
     if (!event) return;
-    /* True if the event is about a whole process.  The names of threads contain a slash. */
+    /* Ignore the events of threads; their names contain a slash. */
     bool whole = g_str_has_prefix(event, "proc.") && process && !strchr(process, '/');
     if (whole) actor_turn(course, time, column, process, event);
     else if (g_strv_contains(of_brokers, event) && object) actor_turn(course, time, column, object, event);
@@ -241,15 +241,15 @@ static void take_event(Course *course, SimTime time, sqlite3_stmt *row)
         if (strcmp(line_words[i].kind, kind) == 0) add_line(course->chart, time, line_words[i].words, false);
 }
 
-/* Selects the rows of the tables `step` and `event` in the order of time.  Starts at the beginning of the run, because
- * a failure may begin before the first row of the chart.  Of rows with the same time, failures are first. */
+/* Selects the rows of the tables `event` (failures) and `step`, sorted by time; at equal times, failures come first.
+ * Reads the whole run, because a failure may begin before the first row of the chart. */
 static const char both[] =
     "SELECT time_s, event, node, NULL, process, object, message, reason, 1 AS place, rowid FROM step WHERE run = ?1 "
     "UNION ALL SELECT time_s, kind, node, other, NULL, NULL, NULL, NULL, 0, rowid FROM event WHERE run = ?1 "
     "ORDER BY 1, place, 10";
 
-/* Returns true if the run has so few socket calls that the chart can show them: at most 40, and at most 8 for each
- * socket.  The results contain only the first 9 calls of each socket. */
+/* True if the run has so few socket calls that the chart can show all of them.  The database stores only the first 9
+ * calls of a socket, so a socket with 9 calls may have had more. */
 static bool shows_calls(Samples *samples, gint64 run)
 {
     enum { MOST = 40, MOST_OF_ONE = 8 };
