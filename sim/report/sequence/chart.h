@@ -41,7 +41,7 @@ typedef struct {
     guint lost;                 /* for an outage: number of messages that were lost at this node */
     /* Name of a queue or socket: the one that a bar belongs to, or the one that lost messages during an outage.  NULL
      * if several lost messages. */
-    const char *of;
+    const char *object;
     gint64 message;             /* for a bar: id of the message that the process handles or waits for */
     bool elsewhere;             /* true if the mark shows the failure or restart of a node that has no lifeline */
 } ChartMark;
@@ -80,6 +80,9 @@ static inline ChartRow *chart_row(const Chart *chart, guint i) { return &g_array
 
 /* Adds to each lifeline: the names of its processes, brokers or queues, its marks, and its notes. */
 void chart_read_steps(Chart *chart, Samples *samples, gint64 run, SimTime from, SimTime until);
+
+/* Returns the outage that begins first; NULL if there is none.  Nodes that are down from the start do not count. */
+const ChartMark *chart_first_outage(const Chart *chart);
 
 /* Keeps only the lifelines of the nodes that fail first, and of the nodes that exchange the most packets with them. */
 void chart_focus(Chart *chart);

@@ -5,18 +5,16 @@
 
 enum {
     MOST_COLUMNS = 4,           /* maximum number of lifelines in a chart */
-    FAILS = 1 << 24,            /* importance of the node that fails first */
-    LOSES = 1 << 8              /* importance that a node gains from each lost packet; other packets add 1 */
+    FIRST_FAILURE = 1 << 24,    /* importance of the node that fails first */
+    LOST_PACKET = 1 << 8        /* importance that a node gains from each lost packet; other packets add 1 */
 };
 
-/* The time when the first outage begins; -1 if there is none.  Nodes that are down from the start do not count. */
-static SimTime first_outage(const Chart *chart)
+const ChartMark *chart_first_outage(const Chart *chart)
 {
-    SimTime first = -1;
+    const ChartMark *first = NULL;
     for (guint i = 0; i < chart->marks->len; i++) {
         const ChartMark *mark = chart_mark(chart, i);
-        bool outage = mark->kind == CHART_OUTAGE && mark->begin > 0;
-        if (outage && (first < 0 || mark->begin < first)) first = mark->begin;
+        if (mark->kind == CHART_OUTAGE && mark->begin > 0 && (!first || mark->begin < first->begin)) first = mark;
     }
     return first;
 }
@@ -32,17 +30,17 @@ static bool fails_first(const Chart *chart, guint column, SimTime first)
 
 /* Returns the importance of a node.  Nodes that fail first are the most important.  Then come the nodes with the most
  * lost packets, then the nodes that exchange the most packets with a node that fails first. */
-static guint64 weight_of(const Chart *chart, guint column, SimTime first)
+static guint64 importance_of(const Chart *chart, guint column, SimTime first)
 {
-    guint64 weight = fails_first(chart, column, first) ? FAILS : 0;
+    guint64 importance = fails_first(chart, column, first) ? FIRST_FAILURE : 0;
     for (guint i = 0; i < chart->rows->len; i++) {
         const ChartRow *row = chart_row(chart, i);
         if (row->tail || (row->from != column && row->to != column)) continue;
         guint peer = row->from == column ? row->to : row->from;
         bool counts = first < 0 || fails_first(chart, peer, first);
-        weight += row->fate == CHART_LOST ? LOSES : counts && !row->setup ? row->packets : 0;
+        importance += row->fate == CHART_LOST ? LOST_PACKET : counts && !row->setup ? row->packets : 0;
     }
-    return weight;
+    return importance;
 }
 
 static void remove_column(Chart *chart, guint column)
@@ -66,35 +64,32 @@ static void remove_column(Chart *chart, guint column)
 
 /* Removes the least important columns, until at most `most` are left and none has the importance 0.  Keeps at least two
  * columns. */
-static void remove_lightest(Chart *chart, guint most)
+static void remove_unimportant(Chart *chart, guint most)
 {
-    SimTime first = first_outage(chart);
+    const ChartMark *outage = chart_first_outage(chart);
+    SimTime first = outage ? outage->begin : -1;
     while (chart->columns->len > 2) {
-        guint lightest = 0;
+        guint last = 0;
         guint64 least = G_MAXUINT64;
         for (guint i = 0; i < chart->columns->len; i++) {
-            guint64 weight = weight_of(chart, i, first);
-            if (weight <= least) least = weight, lightest = i;
+            guint64 importance = importance_of(chart, i, first);
+            if (importance <= least) least = importance, last = i;
         }
         if (least && chart->columns->len <= most) return;
-        remove_column(chart, lightest);
+        remove_column(chart, last);
     }
-}
-
-/* Removes the marks for failures of nodes that have no lifeline.  Call it only if a node with a lifeline fails, too. */
-static void remove_lines_elsewhere(Chart *chart)
-{
-    for (guint i = chart->marks->len; i-- > 0;)
-        if (chart_mark(chart, i)->elsewhere) g_array_remove_index(chart->marks, i);
 }
 
 void chart_focus(Chart *chart)
 {
-    if (first_outage(chart) >= 0) remove_lines_elsewhere(chart);
-    remove_lightest(chart, MOST_COLUMNS);
+    /* If a node with a lifeline fails, do not show the failures of nodes without a lifeline. */
+    if (chart_first_outage(chart))
+        for (guint i = chart->marks->len; i-- > 0;)
+            if (chart_mark(chart, i)->elsewhere) g_array_remove_index(chart->marks, i);
+    remove_unimportant(chart, MOST_COLUMNS);
 }
 
 void chart_remove_idle(Chart *chart)
 {
-    remove_lightest(chart, G_MAXUINT);
+    remove_unimportant(chart, G_MAXUINT);
 }

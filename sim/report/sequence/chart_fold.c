@@ -60,17 +60,15 @@ static guint repeats(const Chart *chart, guint start, guint period)
 static void replace(Chart *chart, guint first, guint last, char *head, char *tail)
 {
     ChartRow box = { .begin = chart_row(chart, first)->begin, .from = G_MAXUINT, .text = head, .plain = g_strdup(head),
-                     .tail = tail };
-    bool all_lost = true;
+                     .tail = tail, .bad = true };
     for (guint i = first; i <= last; i++) {
         const ChartRow *row = chart_row(chart, i);
         box.end = MAX(box.end, row->end);
         box.from = MIN(box.from, MIN(row->from, row->to));
         box.to = MAX(box.to, MAX(row->from, row->to));
         box.packets += row->packets;
-        all_lost = all_lost && (row->tail ? row->bad : row->fate == CHART_LOST);
+        box.bad = box.bad && (row->tail ? row->bad : row->fate == CHART_LOST);
     }
-    box.bad = all_lost;
     if (last + 1 < chart->rows->len) box.end = MAX(MIN(box.end, chart_row(chart, last + 1)->begin), box.begin);
     g_array_remove_range(chart->rows, first, last - first + 1);
     g_array_insert_val(chart->rows, first, box);
@@ -80,12 +78,11 @@ static void replace(Chart *chart, guint first, guint last, char *head, char *tai
  * gives the total time: "in 2.4 s". */
 static char *pace_of(const Chart *chart, guint first, guint period, guint times)
 {
-    SimTime least = INT64_MAX, most = 0, before = 0;
+    SimTime least = INT64_MAX, most = 0;
     bool grows = true;
     for (guint i = 1; i < times; i++) {
         SimTime gap = chart_row(chart, first + i * period)->begin - chart_row(chart, first + (i - 1) * period)->begin;
-        grows = grows && gap >= before;
-        before = gap;
+        grows = grows && gap >= most;
         least = MIN(least, gap);
         most = MAX(most, gap);
     }
@@ -140,7 +137,7 @@ static void fold_lost(Chart *chart, guint start)
     guint end = start, packets = 0;
     while (end < chart->rows->len && is_lost(chart_row(chart, end), chart_row(chart, start)) &&
            !interrupted(chart, chart_row(chart, start), chart_row(chart, end)))
-            packets += chart_row(chart, end++)->packets;
+        packets += chart_row(chart, end++)->packets;
     if (end < start + 4 || chart_row(chart, start)->tail) return;
     packets -= chart_row(chart, start)->packets;
     replace(chart, start + 1, end - 1, g_strdup_printf("%u more messages", packets), g_strdup("all lost"));
@@ -166,12 +163,9 @@ void chart_fold(Chart *chart)
 /* Finds the begin and the end of the first failure.  *begin is -1 if there is none; *end is -1 if it does not end. */
 static void find_failure(const Chart *chart, SimTime *begin, SimTime *end)
 {
-    *begin = *end = -1;
-    for (guint i = 0; i < chart->marks->len; i++) {
-        const ChartMark *mark = chart_mark(chart, i);
-        if (mark->kind != CHART_OUTAGE || mark->begin <= 0) continue;
-        if (*begin < 0 || mark->begin < *begin) *begin = mark->begin, *end = mark->end;
-    }
+    const ChartMark *outage = chart_first_outage(chart);
+    *begin = outage ? outage->begin : -1;
+    *end = outage ? outage->end : -1;
     for (guint i = 0; i < chart->marks->len; i++) {
         const ChartMark *mark = chart_mark(chart, i);
         if (mark->kind != CHART_LINE) continue;

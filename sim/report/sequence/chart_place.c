@@ -3,10 +3,8 @@
 
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "core/compare.h"
-#include "report/figure/font.h"
 
 #define TOP 44.0                /* distance from the names of the lifelines to the first event, px */
 #define ASIDE 96.0              /* space to the right of the last lifeline if texts are placed there, px */
@@ -14,10 +12,8 @@
 
 enum {
     MOST_MOVES = 2000,          /* maximum number of steps that move overlapping texts apart */
-    MOST_EQUAL = 100            /* arrows that start less than this many ns apart count as simultaneous */
+    SIMULTANEOUS = 100          /* arrows that start less than this many ns apart count as simultaneous */
 };
-
-static const char ink[] = "#14181d", soft[] = "#59626d", line_ink[] = "#23528f", down_ink[] = "#bf230a";
 
 /* ---- vertical positions of the events ---- */
 
@@ -29,7 +25,7 @@ static guint right_of(const ChartRow *row)
 
 /* Separates arrows that would cover each other, because they start at the same time between the same lifelines.  Delays
  * each such arrow, and its reply, by 1 ns more than the previous one. */
-static void part_equal(Chart *chart)
+static void separate_arrows(Chart *chart)
 {
     g_autofree SimTime *shift = g_new0(SimTime, chart->rows->len);
     for (guint i = 0; i < chart->rows->len; i++) {
@@ -51,11 +47,6 @@ static void part_equal(Chart *chart)
         chart_row(chart, i)->begin += shift[i];
         chart_row(chart, i)->end += shift[i];
     }
-}
-
-static void add_stop(GArray *stops, SimTime time)
-{
-    if (time >= 0) g_array_append_val(stops, time);
 }
 
 static bool inside_box(const Chart *chart, SimTime time)
@@ -89,14 +80,14 @@ static GArray *stops_of(const Chart *chart, const bool *flat)
 {
     GArray *stops = g_array_new(FALSE, FALSE, sizeof(SimTime));
     for (guint i = 0; i < chart->rows->len; i++) {
-        add_stop(stops, chart_row(chart, i)->begin);
-        if (!flat[i]) add_stop(stops, chart_row(chart, i)->end);
+        g_array_append_val(stops, chart_row(chart, i)->begin);
+        if (!flat[i]) g_array_append_val(stops, chart_row(chart, i)->end);
     }
     for (guint i = 0; i < chart->marks->len; i++) {
         const ChartMark *mark = chart_mark(chart, i);
         if (mark->kind < CHART_OUTAGE) continue;
-        add_stop(stops, mark->begin);
-        add_stop(stops, mark->end);
+        g_array_append_val(stops, mark->begin);
+        if (mark->end >= 0) g_array_append_val(stops, mark->end);
     }
     g_array_sort(stops, compare_u64);
     guint kept = 0;
@@ -161,174 +152,18 @@ static double *first_gaps(ChartPlan *plan)
         }
         plan->cut[i] = !box && (double)(end - begin) > 2.5 * usual;
         /* Arrows that start together need a larger distance, so that there is room for their labels. */
-        bool equal = end - begin < MOST_EQUAL;
+        bool equal = end - begin < SIMULTANEOUS;
         gaps[i] = box ? CHART_BOX + 9 : plan->cut[i] ? 24
                   : CLAMP(15 * (double)(end - begin) / usual, equal ? 13 : 8, 20);
     }
     return gaps;
 }
 
-/* ---- texts ---- */
-
-static ChartText *add_text(ChartPlan *plan, SimTime time, double at, double base, const char *text,
-                           const CanvasFont *font)
-{
-    double width = font_width(text, font->size, font->bold);
-    double left = at - (font->anchor == CANVAS_CENTER ? width / 2 : 0);
-    ChartText place = { time, left, left + width, base, 0.76 * font->size, g_strdup(text), *font };
-    g_array_append_val(plan->texts, place);
-    return &g_array_index(plan->texts, ChartText, plan->texts->len - 1);
-}
-
-void chart_plan_box(const ChartPlan *plan, const ChartRow *row, double *left, double *right)
-{
-    bool last = row->to + 1 == plan->chart->columns->len;
-    *left = plan->x[row->from] + 9;
-    *right = row->to > row->from ? plan->x[row->to] - 9 : last ? plan->width - 2 : plan->x[row->to + 1] - 9;
-    for (guint i = 0; i < plan->chart->marks->len; i++) {
-        const ChartMark *outage = chart_mark(plan->chart, i);
-        bool now = outage->kind == CHART_OUTAGE && outage->begin <= row->begin &&
-                   (outage->end < 0 || row->begin < outage->end);
-        if (now && outage->column == row->from) *left = plan->x[row->from] + 22;
-        if (now && outage->column == row->to && row->to > row->from) *right = plan->x[row->to] - 22;
-    }
-}
-
-static void add_box(ChartPlan *plan, const ChartRow *row)
-{
-    double left, right, y = chart_plan_y(plan, row->begin);
-    chart_plan_box(plan, row, &left, &right);
-    ChartText frame = { .time = row->begin, .left = left, .right = right, .base = y + 5 + CHART_BOX,
-                        .height = CHART_BOX };
-    g_array_append_val(plan->texts, frame);
-    CanvasFont head = { .size = CHART_SMALL, .colour = row->bad ? down_ink : ink, .bold = true,
-                        .anchor = CANVAS_CENTER };
-    CanvasFont tail = { .size = CHART_SMALL, .colour = soft, .anchor = CANVAS_CENTER };
-    double room = right - left - 4;
-    const char *comma = font_width(row->text, CHART_SMALL, true) > room ? strstr(row->text, ", ") : NULL;
-    /* If the text is too wide and ends with "all lost", split it into two lines. */
-    bool lost = comma && strcmp(comma, ", all lost") == 0;
-    g_autofree char *text = lost ? g_strndup(row->text, (gsize)(comma - row->text))
-                            : g_strdup(comma ? comma + 2 : row->text);
-    g_autofree char *first = font_shorten(text, room, CHART_SMALL, true);
-    g_autofree char *second = font_shorten(lost ? comma + 2 : row->tail, room, CHART_SMALL, false);
-    add_text(plan, row->begin, (left + right) / 2, y + 16, first, &head);
-    add_text(plan, row->begin, (left + right) / 2, y + 16 + CHART_LEAD, second, &tail);
-}
-
-/* True if the arrow passes through the text, with a margin of 1 px. */
-static bool crosses(const ChartArrow *arrow, const ChartText *text)
-{
-    double slope = (arrow->y1 - arrow->y0) / (arrow->x1 - arrow->x0);
-    double left = fmax(text->left - 1, fmin(arrow->x0, arrow->x1));
-    double right = fmin(text->right + 1, fmax(arrow->x0, arrow->x1));
-    double a = arrow->y0 + slope * (left - arrow->x0), b = arrow->y0 + slope * (right - arrow->x0);
-    return left < right && fmax(a, b) > text->base - text->height - 1 && fmin(a, b) < text->base + 1;
-}
-
-/* The index of a row other than `own` whose arrow passes through the text; -1 if there is none. */
-static int crossing(const ChartPlan *plan, const ChartText *text, const ChartRow *own)
-{
-    for (guint i = 0; text->text && i < plan->chart->rows->len; i++) {
-        const ChartRow *row = chart_row(plan->chart, i);
-        if (row == own || row->tail || row->from == row->to) continue;
-        if (crosses(&plan->arrows[i], text)) return (int)i;
-    }
-    return -1;
-}
-
-/* Places the label above its arrow, between the lifeline of the sender and the next one.  Tries several positions to
- * find one that no other arrow crosses. */
-static void add_label(ChartPlan *plan, const ChartRow *row, ChartArrow arrow)
-{
-    static const double shares[] = { 0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.5 };
-    double a = plan->x[row->from], side = row->to > row->from ? 1 : -1;
-    guint next = side > 0 ? row->from + 1 : row->from - 1;
-    double gap = fabs(plan->x[next] - a);
-    CanvasFont font = { .size = CHART_SMALL, .colour = row->fate == CHART_LOST ? down_ink : line_ink, .bold = true,
-                        .halo = true, .anchor = CANVAS_CENTER };
-    g_autofree char *text = font_shorten(row->text, gap - 12, CHART_SMALL, true);
-    double width = font_width(text, CHART_SMALL, true);
-    double slope = (arrow.y1 - arrow.y0) / fabs(arrow.x1 - arrow.x0);
-    for (size_t i = 0; i < G_N_ELEMENTS(shares); i++) {
-        double share = row->fate == CHART_LOST ? 0.45 : shares[i];
-        double middle = CLAMP(share * gap, width / 2 + 6, fmax(gap - width / 2 - 6, width / 2 + 6));
-        double rise = slope * fmax(middle - width / 2 - 5, 0);
-        const ChartText *label = add_text(plan, row->begin, a + side * middle, arrow.y0 + rise - 2.8, text, &font);
-        if (crossing(plan, label, row) < 0 || i + 1 == G_N_ELEMENTS(shares)) break;
-        g_array_set_size(plan->texts, plan->texts->len - 1);
-    }
-    ChartText cross = { .time = row->begin, .left = arrow.x1 - 5, .right = arrow.x1 + 5, .base = arrow.y1 + 4,
-                        .height = 8 };
-    if (row->fate == CHART_LOST) g_array_append_val(plan->texts, cross);
-}
-
-static void add_notes(ChartPlan *plan, const ChartRow *row, bool flat, double end)
-{
-    guint columns = plan->chart->columns->len;
-    double x = plan->x[row->to], room = row->to + 1 == columns ? plan->width - x - 13 : (plan->x[row->to + 1] - x) - 28;
-    /* Notes are to the right of the lifeline.  If the arrow comes from the right, move them below the arrow. */
-    double y = end + (row->from > row->to ? 11 : 3.5);
-    CanvasFont font = { .size = CHART_SMALL, .colour = soft, .halo = true, .anchor = CANVAS_LEFT };
-    for (guint i = 0; row->notes && i < row->notes->len; i++) {
-        g_auto(GStrv) lines = font_wrap(row->notes->pdata[i], room, CHART_SMALL, false);
-        for (guint k = 0; lines[k]; k++, y += CHART_LEAD) {
-            g_autofree char *text = font_shorten(lines[k], room, CHART_SMALL, false);
-            add_text(plan, flat ? row->begin : row->end, x + 11, y, text, &font);
-        }
-    }
-}
-
-static void add_outage(ChartPlan *plan, const ChartMark *outage)
-{
-    double y = chart_plan_y(plan, outage->begin) + 9, x = plan->x[outage->column] + 24;
-    CanvasFont bold = { .size = CHART_SMALL, .colour = down_ink, .bold = true, .halo = true, .anchor = CANVAS_LEFT };
-    CanvasFont plain = { .size = CHART_SMALL, .colour = soft, .halo = true, .anchor = CANVAS_LEFT };
-    g_autofree char *time = chart_duration(outage->end - outage->begin);
-    g_autofree char *length = outage->end < 0 ? g_strdup("until the end") : g_strconcat("for ", time, NULL);
-    add_text(plan, outage->begin, x, y, outage->text, &bold);
-    add_text(plan, outage->begin, x, y + CHART_LEAD, length, &plain);
-    if (!outage->lost) return;
-    g_autofree char *lost = g_strdup_printf("%s: %u lost", outage->of ? outage->of : "messages", outage->lost);
-    add_text(plan, outage->begin, x, y + 2 * CHART_LEAD, lost, &bold);
-}
-
-static void clear_text(gpointer data)
-{
-    g_free(((ChartText *)data)->text);
-}
-
-static void add_texts(ChartPlan *plan)
-{
-    const Chart *chart = plan->chart;
-    g_array_set_size(plan->texts, 0);
-    for (guint i = 0; i < chart->marks->len; i++)
-        if (chart_mark(chart, i)->kind == CHART_OUTAGE) add_outage(plan, chart_mark(chart, i));
-    for (guint i = 0; i < chart->marks->len; i++) {
-        const ChartMark *line = chart_mark(chart, i);
-        if (line->kind != CHART_LINE) continue;
-        CanvasFont font = { .size = CHART_SMALL, .colour = down_ink, .bold = true, .halo = true,
-                            .anchor = CANVAS_LEFT };
-        double width = font_width(line->text, CHART_SMALL, true), y = chart_plan_y(plan, line->begin);
-        add_text(plan, line->begin, plan->width - width - 2, y - 3, line->text, &font);
-        ChartText stroke = { .time = line->begin, .left = plan->gutter, .right = plan->width, .base = y + 1,
-                             .height = 2 };
-        g_array_append_val(plan->texts, stroke);
-    }
-    for (guint i = 0; i < chart->rows->len; i++) {
-        const ChartRow *row = chart_row(chart, i);
-        if (row->tail) add_box(plan, row);
-        else if (row->from != row->to) add_label(plan, row, plan->arrows[i]);
-        add_notes(plan, row, plan->flat[i], plan->flat[i] ? plan->arrows[i].y1 : chart_plan_y(plan, row->end));
-    }
-}
-
 /* ---- moving events until no texts overlap ---- */
 
 static int by_base(const void *a, const void *b)
 {
-    double x = (*(const ChartText *const *)a)->base, y = (*(const ChartText *const *)b)->base;
-    return (x > y) - (x < y);
+    return compare_doubles(&(*(const ChartText *const *)a)->base, &(*(const ChartText *const *)b)->base);
 }
 
 /* Finds two texts that touch and belong to events at different times.  Moves the later event down, with all events
@@ -358,7 +193,7 @@ static bool move_off_arrows(const ChartPlan *plan, double *gaps, double *moved)
     enum { STEP = 3, FARTHEST = 30 };
     for (guint i = 0; i < plan->texts->len; i++) {
         const ChartText *text = &g_array_index(plan->texts, ChartText, i);
-        int row = crossing(plan, text, NULL);
+        int row = chart_plan_crossing(plan, text, NULL);
         if (row < 0) continue;
         guint later = stop_at(plan, MAX(text->time, chart_row(plan->chart, (guint)row)->begin));
         if (text->time == chart_row(plan->chart, (guint)row)->begin || moved[later] >= FARTHEST) continue;
@@ -391,15 +226,14 @@ static bool has_notes(const Chart *chart, guint column)
     return false;
 }
 
+static void clear_text(gpointer text) { g_free(((ChartText *)text)->text); }
+
 ChartPlan *chart_plan_new(Chart *chart, double width, double top, double widest_time)
 {
-    ChartPlan *plan = g_new0(ChartPlan, 1);
+    ChartPlan *plan = g_new(ChartPlan, 1);
+    *plan = (ChartPlan){ .chart = chart, .width = width, .top = top, .gutter = widest_time + 8 };
     guint columns = chart->columns->len;
-    part_equal(chart);
-    plan->chart = chart;
-    plan->width = width;
-    plan->top = top;
-    plan->gutter = widest_time + 8;
+    separate_arrows(chart);
     plan->x = g_new(double, columns);
     double aside = has_notes(chart, columns - 1) ? ASIDE : MARGIN, first = plan->gutter + 22;
     for (guint i = 0; i < columns; i++) plan->x[i] = first + (width - first - aside) * i / MAX(columns - 1, 1);
@@ -414,7 +248,7 @@ ChartPlan *chart_plan_new(Chart *chart, double width, double top, double widest_
     g_autofree double *gaps = first_gaps(plan), *moved = g_new0(double, plan->stops->len);
     for (int i = 0; i < MOST_MOVES; i++) {
         set_places(plan, gaps);
-        add_texts(plan);
+        chart_plan_texts(plan);
         if (!move_apart(plan, gaps) && !move_off_arrows(plan, gaps, moved)) break;
     }
     for (guint i = 0; i < plan->texts->len; i++)

@@ -48,3 +48,9 @@ double chart_plan_y(const ChartPlan *plan, SimTime time);
 
 /* Sets *left and *right to the x positions of the sides of a box.  `row` is a box that replaces repeated rows. */
 void chart_plan_box(const ChartPlan *plan, const ChartRow *row, double *left, double *right);
+
+/* Fills plan->texts for the current positions of the events. */
+void chart_plan_texts(ChartPlan *plan);
+
+/* Returns the index of a row other than `own` whose arrow passes through the text; -1 if there is none. */
+int chart_plan_crossing(const ChartPlan *plan, const ChartText *text, const ChartRow *own);

@@ -23,16 +23,6 @@ static void row_clear(gpointer data)
     if (row->notes) g_ptr_array_unref(row->notes);
 }
 
-static Chart *chart_new(void)
-{
-    Chart *chart = g_new0(Chart, 1);
-    chart->columns = g_ptr_array_new_with_free_func(column_free);
-    chart->rows = g_array_new(FALSE, TRUE, sizeof(ChartRow));
-    chart->marks = g_array_new(FALSE, TRUE, sizeof(ChartMark));
-    g_array_set_clear_func(chart->rows, row_clear);
-    return chart;
-}
-
 void chart_free(Chart *chart)
 {
     g_ptr_array_unref(chart->columns);
@@ -46,9 +36,8 @@ guint chart_column(Chart *chart, guint node, bool add)
     for (guint i = 0; i < chart->columns->len; i++)
         if (chart_column_at(chart, i)->node == node) return i;
     if (!add) return G_MAXUINT;
-    ChartColumn *column = g_new0(ChartColumn, 1);
-    column->node = node;
-    column->names = g_ptr_array_new_with_free_func(g_free);
+    ChartColumn *column = g_new(ChartColumn, 1);
+    *column = (ChartColumn){ node, g_ptr_array_new_with_free_func(g_free) };
     g_ptr_array_add(chart->columns, column);
     return chart->columns->len - 1;
 }
@@ -187,7 +176,11 @@ static Chart *read_rows(Samples *samples, gint64 run, const ChartPart *part)
 {
     ChartPart read = *part;
     if (part->from < 0 && part->until < 0) read.from = start_of(samples, run);
-    g_autoptr(Chart) chart = chart_new();
+    g_autoptr(Chart) chart = g_new0(Chart, 1);
+    chart->columns = g_ptr_array_new_with_free_func(column_free);
+    chart->rows = g_array_new(FALSE, TRUE, sizeof(ChartRow));
+    chart->marks = g_array_new(FALSE, TRUE, sizeof(ChartMark));
+    g_array_set_clear_func(chart->rows, row_clear);
     read_packets(chart, samples, run, &read);
     if (!chart->rows->len) return NULL;
     /* If there were too many packets, also leave out the events after the last packet. */

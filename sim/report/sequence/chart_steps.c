@@ -16,33 +16,33 @@ typedef struct {
 typedef struct {
     Chart *chart;
     SimTime from;
-    GArray *open;               /* array of guint: indexes in chart->marks of the bars whose end is not known yet */
+    GArray *open;               /* array of guint: indices in chart->marks of the bars whose end is not known yet */
     Host *hosts;                /* array with one element for each lifeline (column) of the chart */
     bool calls;                 /* true if the chart shows socket calls */
-} Course;
+} Reader;
 
 /* ---- outages ---- */
 
-static void outage_begin(Course *course, SimTime time, guint column, const char *what)
+static void outage_begin(Reader *reader, SimTime time, guint column, const char *what)
 {
-    if (course->hosts[column].outage >= 0) return;
+    if (reader->hosts[column].outage >= 0) return;
     ChartMark outage = { .kind = CHART_OUTAGE, .column = column, .begin = time, .end = -1, .text = what };
-    course->hosts[column].outage = (int)course->chart->marks->len;
-    g_array_append_val(course->chart->marks, outage);
+    reader->hosts[column].outage = (int)reader->chart->marks->len;
+    g_array_append_val(reader->chart->marks, outage);
     /* End all bars of this lifeline, because a failed process neither works nor waits. */
-    for (guint i = course->open->len; i-- > 0;) {
-        ChartMark *bar = chart_mark(course->chart, g_array_index(course->open, guint, i));
+    for (guint i = reader->open->len; i-- > 0;) {
+        ChartMark *bar = chart_mark(reader->chart, g_array_index(reader->open, guint, i));
         if (bar->column != column) continue;
         bar->end = time;
-        g_array_remove_index(course->open, i);
+        g_array_remove_index(reader->open, i);
     }
 }
 
-static void outage_end(Course *course, SimTime time, guint column)
+static void outage_end(Reader *reader, SimTime time, guint column)
 {
-    if (course->hosts[column].outage < 0) return;
-    chart_mark(course->chart, (guint)course->hosts[column].outage)->end = time;
-    course->hosts[column].outage = -1;
+    if (reader->hosts[column].outage < 0) return;
+    chart_mark(reader->chart, (guint)reader->hosts[column].outage)->end = time;
+    reader->hosts[column].outage = -1;
 }
 
 static void add_name(ChartColumn *column, const char *name)
@@ -51,19 +51,19 @@ static void add_name(ChartColumn *column, const char *name)
         g_ptr_array_add(column->names, g_strdup(name));
 }
 
-static void actor_turn(Course *course, SimTime time, guint column, const char *name, const char *event)
+static void actor_turn(Reader *reader, SimTime time, guint column, const char *name, const char *event)
 {
-    Host *host = &course->hosts[column];
+    Host *host = &reader->hosts[column];
     bool up = g_str_has_suffix(event, "start") || g_str_has_suffix(event, "started");
     bool crash = g_str_has_suffix(event, "crash") || g_str_has_suffix(event, "killed") ||
                  g_str_has_suffix(event, "stopped");
     gpointer known = (gpointer)g_intern_string(name);
-    if (g_hash_table_add(host->actors, known)) add_name(chart_column_at(course->chart, column), name);
+    if (g_hash_table_add(host->actors, known)) add_name(chart_column_at(reader->chart, column), name);
     if (up) g_hash_table_remove(host->down, known);
     else if (crash) g_hash_table_add(host->down, known);
     if (crash && g_hash_table_size(host->down) == g_hash_table_size(host->actors))
-        outage_begin(course, time, column, g_str_has_prefix(event, "amqp.") ? "broker down" : "process down");
-    if (up && !host->held) outage_end(course, time, column);
+        outage_begin(reader, time, column, g_str_has_prefix(event, "amqp.") ? "broker down" : "process down");
+    if (up && !host->held) outage_end(reader, time, column);
 }
 
 /* ---- bars ---- */
@@ -77,22 +77,22 @@ static const BarRule bar_rules[] = {
     { "sock.blocked", { "sock.writable", NULL }, CHART_WAITS },
 };
 
-static void turn_bars(Course *course, SimTime time, guint column, const char *event, const char *object, gint64 message)
+static void turn_bars(Reader *reader, SimTime time, guint column, const char *event, const char *object, gint64 message)
 {
     for (size_t r = 0; r < G_N_ELEMENTS(bar_rules); r++) {
         const BarRule *rule = &bar_rules[r];
         if (strcmp(rule->begin, event) == 0) {
             ChartMark bar = { .kind = rule->kind, .column = column, .begin = time, .end = -1, .text = rule->begin,
-                              .of = g_intern_string(object), .message = message };
-            g_array_append_val(course->open, course->chart->marks->len);
-            g_array_append_val(course->chart->marks, bar);
+                              .object = g_intern_string(object), .message = message };
+            g_array_append_val(reader->open, reader->chart->marks->len);
+            g_array_append_val(reader->chart->marks, bar);
         }
-        for (guint i = course->open->len; i-- > 0 && g_strv_contains(rule->ends, event);) {
-            ChartMark *bar = chart_mark(course->chart, g_array_index(course->open, guint, i));
-            if (bar->column != column || bar->text != rule->begin || strcmp(bar->of, object) != 0 ||
+        for (guint i = reader->open->len; i-- > 0 && g_strv_contains(rule->ends, event);) {
+            ChartMark *bar = chart_mark(reader->chart, g_array_index(reader->open, guint, i));
+            if (bar->column != column || bar->text != rule->begin || strcmp(bar->object, object) != 0 ||
                 (message && bar->message != message)) continue;
             bar->end = time;
-            g_array_remove_index(course->open, i);
+            g_array_remove_index(reader->open, i);
         }
     }
 }
@@ -122,8 +122,7 @@ static char *note_of(const char *event, const char *reason)
         if (strcmp(reason, ipc_drop_names[i]) == 0) reason = ipc_drop_words[i];
     for (size_t i = 0; i < G_N_ELEMENTS(notes); i++) {
         if (strcmp(notes[i].event, event) != 0) continue;
-        return notes[i].with_reason &&
-               *reason ? g_strdup_printf("%s: %s", notes[i].words, reason) : g_strdup(notes[i].words);
+        return g_strjoin(": ", notes[i].words, notes[i].with_reason && *reason ? reason : NULL, NULL);
     }
     return NULL;
 }
@@ -172,14 +171,7 @@ static void name_by_object(ChartColumn *column, const char *event, const char *o
     add_name(column, name);
 }
 
-static void count_lost(ChartMark *outage, const char *object)
-{
-    const char *of = g_intern_string(object);
-    outage->of = !outage->lost || outage->of == of ? of : NULL;
-    outage->lost++;
-}
-
-static void take_step(Course *course, SimTime time, guint column, sqlite3_stmt *row)
+static void take_step(Reader *reader, SimTime time, guint column, sqlite3_stmt *row)
 {
     g_autofree char *event = query_copy(row, 1), *process = query_copy(row, 4);
     g_autofree char *object = query_copy(row, 5);
@@ -188,17 +180,20 @@ static void take_step(Course *course, SimTime time, guint column, sqlite3_stmt *
     if (!event) return;
     /* Ignore the events of threads; their names contain a slash. */
     bool whole = g_str_has_prefix(event, "proc.") && process && !strchr(process, '/');
-    if (whole) actor_turn(course, time, column, process, event);
-    else if (g_strv_contains(of_brokers, event) && object) actor_turn(course, time, column, object, event);
-    turn_bars(course, time, column, event, object ? object : "", sqlite3_column_int64(row, 6));
-    if (!g_hash_table_size(course->hosts[column].actors))
-        name_by_object(chart_column_at(course->chart, column), event, object ? object : "");
-    bool call = course->calls && strcmp(event, "sock.call") == 0;
+    if (whole) actor_turn(reader, time, column, process, event);
+    else if (g_strv_contains(of_brokers, event) && object) actor_turn(reader, time, column, object, event);
+    turn_bars(reader, time, column, event, object ? object : "", sqlite3_column_int64(row, 6));
+    if (!g_hash_table_size(reader->hosts[column].actors))
+        name_by_object(chart_column_at(reader->chart, column), event, object ? object : "");
+    bool call = reader->calls && strcmp(event, "sock.call") == 0;
     g_autofree char *note = call ? g_strdup_printf("%s()", reason) : note_of(event, reason ? reason : "");
-    int outage = course->hosts[column].outage;
-    if (outage >= 0 && g_str_has_suffix(event, ".drop"))
-        count_lost(chart_mark(course->chart, (guint)outage), object);
-    if (note && time >= course->from && outage < 0) add_note(course->chart, time, column, note);
+    int outage = reader->hosts[column].outage;
+    if (outage >= 0 && g_str_has_suffix(event, ".drop")) {
+        ChartMark *mark = chart_mark(reader->chart, (guint)outage);
+        mark->object = !mark->lost || g_strcmp0(mark->object, object) == 0 ? g_intern_string(object) : NULL;
+        mark->lost++;
+    }
+    if (note && time >= reader->from && outage < 0) add_note(reader->chart, time, column, note);
 }
 
 /* Texts for failures of links and of the whole network. */
@@ -220,25 +215,25 @@ static void add_line(Chart *chart, SimTime time, const char *text, bool elsewher
     g_array_append_val(chart->marks, line);
 }
 
-static void take_event(Course *course, SimTime time, sqlite3_stmt *row)
+static void take_event(Reader *reader, SimTime time, sqlite3_stmt *row)
 {
-    static const char *const begins[] = { "down", "leave", "absent", NULL },
-                                        *const ends[] = { "up", "restart", "join", NULL };
+    static const char *const begins[] = { "down", "leave", "absent", NULL };
+    static const char *const ends[] = { "up", "restart", "join", NULL };
     const char *kind = query_text(row, 1);
     guint node;
     bool of_node = query_index(row, 2, G_MAXINT32, &node);
-    guint column = of_node ? chart_column(course->chart, node, false) : G_MAXUINT;
+    guint column = of_node ? chart_column(reader->chart, node, false) : G_MAXUINT;
     bool begin = g_strv_contains(begins, kind), end = g_strv_contains(ends, kind);
     if ((begin || end) && column != G_MAXUINT) {
-        course->hosts[column].held = MAX(course->hosts[column].held + (begin ? 1 : -1), 0);
-        if (begin) outage_begin(course, time, column, "host down");
-        else if (!course->hosts[column].held) outage_end(course, time, column);
+        reader->hosts[column].held = MAX(reader->hosts[column].held + (begin ? 1 : -1), 0);
+        if (begin) outage_begin(reader, time, column, "host down");
+        else if (!reader->hosts[column].held) outage_end(reader, time, column);
     }
-    if (time < course->from) return;
+    if (time < reader->from) return;
     g_autofree char *text = of_node ? g_strdup_printf("node %u %s", node, begin ? "down" : "up") : NULL;
-    if ((begin || end) && of_node && column == G_MAXUINT && time > 0) add_line(course->chart, time, text, true);
+    if ((begin || end) && of_node && column == G_MAXUINT && time > 0) add_line(reader->chart, time, text, true);
     for (size_t i = 0; i < G_N_ELEMENTS(line_words); i++)
-        if (strcmp(line_words[i].kind, kind) == 0) add_line(course->chart, time, line_words[i].words, false);
+        if (strcmp(line_words[i].kind, kind) == 0) add_line(reader->chart, time, line_words[i].words, false);
 }
 
 /* Selects the rows of the tables `event` (failures) and `step`, sorted by time; at equal times, failures come first.
@@ -263,7 +258,7 @@ void chart_read_steps(Chart *chart, Samples *samples, gint64 run, SimTime from, 
     g_autoptr(sqlite3_stmt) rows = query_new(samples, both, "i", run);
     g_autoptr(GArray) open = g_array_new(FALSE, FALSE, sizeof(guint));
     g_autofree Host *hosts = g_new(Host, chart->columns->len);
-    Course course = { chart, from, open, hosts, shows_calls(samples, run) };
+    Reader reader = { chart, from, open, hosts, shows_calls(samples, run) };
     for (guint i = 0; i < chart->columns->len; i++)
         hosts[i] = (Host){ g_hash_table_new(NULL, NULL), g_hash_table_new(NULL, NULL), 0, -1 };
     while (query_next(samples, rows)) {
@@ -271,10 +266,10 @@ void chart_read_steps(Chart *chart, Samples *samples, gint64 run, SimTime from, 
         guint node, column;
         if (time > until) break;
         if (time < 0) continue;
-        if (!sqlite3_column_int(rows, 8)) take_event(&course, time, rows);
+        if (!sqlite3_column_int(rows, 8)) take_event(&reader, time, rows);
         else if (query_index(rows, 2, G_MAXINT32, &node) &&
                  (column = chart_column(chart, node, false)) != G_MAXUINT)
-            take_step(&course, time, column, rows);
+            take_step(&reader, time, column, rows);
     }
     for (guint i = 0; i < chart->columns->len; i++) {
         g_hash_table_unref(hosts[i].actors);
