@@ -2,6 +2,7 @@
 /* Load: what each node sends. */
 #include <stdlib.h>
 
+#include "core/compare.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -23,19 +24,14 @@ static const MetricName names[] = {
     METRIC_END
 };
 
-static int ascending(const void *a, const void *b)
-{
-    uint32_t x = ((const NodeLoad *)a)->messages, y = ((const NodeLoad *)b)->messages;
-    return (x > y) - (x < y);
-}
-
-/* The Gini coefficient: G = sum_i (2i - n - 1) x_i / (n sum x), x ascending, i from 1. */
+/* The Gini coefficient: sum((2i - n - 1) x[i]) / (n sum(x)), where x[1] … x[n] are the loads in ascending order. */
 static double gini(const NodeLoad *load, uint32_t nodes, double total)
 {
-    g_autofree NodeLoad *sorted = g_memdup2(load, nodes * sizeof *load);
-    qsort(sorted, nodes, sizeof *sorted, ascending);
+    g_autofree uint32_t *sorted = g_new(uint32_t, nodes);
+    for (uint32_t i = 0; i < nodes; i++) sorted[i] = load[i].messages;
+    qsort(sorted, nodes, sizeof *sorted, compare_u32);
     double sum = 0;
-    for (uint32_t i = 0; i < nodes; i++) sum += (2.0 * i + 1 - nodes) * sorted[i].messages;
+    for (uint32_t i = 0; i < nodes; i++) sum += (2.0 * i + 1 - nodes) * sorted[i];
     return sum / (nodes * total);
 }
 
