@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The messages that the program sends to the viewers, as JSON. */
 #include <math.h>
-#include <string.h>
 
 #include "report/live/live_private.h"
 
@@ -47,18 +46,6 @@ char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArra
     live_choices_write(json);
     json_add(json, "}");
     return json_end(json);
-}
-
-/* ---- a publication ---- */
-
-uint32_t live_down(const LiveWorld *world)
-{
-    uint32_t down = 0;
-    for (guint i = 0; i < world->failures->len; i++) {
-        const LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
-        down += failure->other == NODE_NONE && isinf(failure->until);
-    }
-    return down;
 }
 
 char *live_answer_spread(const LiveWorld *world, const RunResult *result, guint variant)

@@ -24,7 +24,7 @@ struct LiveWorld {
     uint32_t nodes;
     /* True if the scenario uses communication models instead of publications.  Then the following members are
      * unused. */
-    bool talks;
+    bool has_models;
     uint64_t seed;
     SimTime start;              /* time of the publication in the run */
     GArray *failures;           /* array of LiveFailure */
@@ -33,8 +33,6 @@ struct LiveWorld {
     uint64_t shuffles;          /* how many times `order` was shuffled so far */
     uint64_t repeats;           /* number of runs that "Publish 50 times" has made; each run uses it as its seed */
 };
-
-uint32_t live_down(const LiveWorld *world);     /* number of nodes that are down now */
 
 /* ---- what viewers can choose (live_choice.c) ---- */
 
@@ -57,7 +55,7 @@ char *live_answer_dots(const GPtrArray *results, double share);
 #define LIVE_TEXT_HEAD "# Saved from the live page of Banyan.\n"
 
 /* Removes the sections and keys that the live page does not use, such as [sweep], or that it sets itself. */
-void live_text_reduce(Text *text, bool talks);
+void live_text_reduce(Text *text, bool has_models);
 void live_text_add(Text *text, GArray *entries, const char *key, const char *value);    /* adds a key to a section */
 /* Writes a section of the scenario, including the additional lines in `more`. */
 void live_text_write(GString *out, const Section *section, const char *more);

@@ -29,18 +29,18 @@ typedef struct {
     SoupServer *server;
     GMainLoop *loop;
     GPtrArray *viewers;         /* array of SoupWebsocketConnection *; the first one controls the simulation */
-    char *token, *path;
-    char *hosts[3];             /* accepted values of the HTTP header `Host`; NULL: unused */
+    char *path;                 /* path of the page: "/TOKEN/", with a random token */
+    char *hosts[4];             /* accepted values of the HTTP header `Host`, followed by NULL */
 } Live;
 
-static char *new_token(void)
+static char *random_path(void)
 {
-    GString *token = g_string_new(NULL);
+    GString *path = g_string_new("/");
     for (int i = 0; i < TOKEN_BYTES / 4; i++) {
         g_autofree char *uuid = g_uuid_string_random();         /* from the random source of the system */
-        g_string_append_len(token, uuid, 8);
+        g_string_append_len(path, uuid, 8);
     }
-    return g_string_free(token, FALSE);
+    return g_string_free(g_string_append_c(path, '/'), FALSE);
 }
 
 /* True if the request comes from the live page itself.  Other web pages in the browser must not reach this server, not
@@ -50,9 +50,7 @@ static bool is_trusted(const Live *live, SoupServerMessage *message)
     SoupMessageHeaders *headers = soup_server_message_get_request_headers(message);
     const char *host = soup_message_headers_get_one(headers, "Host"),
                *origin = soup_message_headers_get_one(headers, "Origin");
-    bool known = false;
-    for (size_t i = 0; host && i < G_N_ELEMENTS(live->hosts) && live->hosts[i]; i++)
-        known |= strcmp(host, live->hosts[i]) == 0;
+    bool known = host && g_strv_contains((const char *const *)live->hosts, host);
     g_autofree char *own = g_strconcat("http://", host, NULL);
     return known && (!origin || strcmp(origin, own) == 0);
 }
@@ -147,18 +145,12 @@ static gboolean stop(gpointer loop) { g_main_loop_quit(loop); return G_SOURCE_CO
 static bool listens(Live *live, const char *address, guint port, GError **error)
 {
     g_autoptr(GError) why = NULL;
-    bool good;
-    if (address) {
-        g_autoptr(GSocketAddress) at = g_inet_socket_address_new_from_string(address, port);
-        if (!at)
-            return error_set(error, SIM_ERROR_SYNTAX,
-                             "--listen: '%s' is not an address; use for example 192.0.2.7 or 0.0.0.0", address);
-        good = soup_server_listen(live->server, at, 0, &why);
-    } else {
-        good = soup_server_listen_local(live->server, port, SOUP_SERVER_LISTEN_IPV4_ONLY, &why);
-    }
-    if (!good) error_set(error, SIM_ERROR_MACHINE, "live: %s", why->message);
-    return good;
+    g_autoptr(GSocketAddress) at = g_inet_socket_address_new_from_string(address ? address : "127.0.0.1", port);
+    if (!at)
+        return error_set(error, SIM_ERROR_SYNTAX,
+                         "--listen: '%s' is not an address; use for example 192.0.2.7 or 0.0.0.0", address);
+    if (soup_server_listen(live->server, at, 0, &why)) return true;
+    return error_set(error, SIM_ERROR_MACHINE, "live: %s", why->message);
 }
 
 /* Returns the address of the page; free it.  Also sets live->hosts, the host names that a request may contain. */
@@ -182,15 +174,13 @@ static void live_clear(Live *live)
     g_object_unref(live->server);
     g_main_loop_unref(live->loop);
     for (size_t i = 0; i < G_N_ELEMENTS(live->hosts); i++) g_free(live->hosts[i]);
-    g_free(live->token);
     g_free(live->path);
 }
 
 bool live_server_run(LiveWorld *world, const char *address, guint port, void (*ready)(const char *url), GError **error)
 {
-    Live live = { .world = world, .server = soup_server_new("server-header", "banyan", NULL), .token = new_token(),
+    Live live = { .world = world, .server = soup_server_new("server-header", "banyan", NULL), .path = random_path(),
                   .loop = g_main_loop_new(NULL, FALSE), .viewers = g_ptr_array_new_with_free_func(g_object_unref) };
-    live.path = g_strdup_printf("/%s/", live.token);
     g_autofree char *socket = g_strconcat(live.path, "live", NULL);
     soup_server_add_handler(live.server, NULL, serve_page, &live, NULL);
     soup_server_add_websocket_handler(live.server, socket, NULL, NULL, joined, &live, NULL);

@@ -4,10 +4,11 @@
 #include <math.h>
 #include <string.h>
 
-void live_text_reduce(Text *text, bool talks)
+#include "report/measure.h"
+
+void live_text_reduce(Text *text, bool has_models)
 {
-    /* The sections and keys to remove.  If the scenario has communication models (`talks` is true), the first two
-     * sections and the first four keys are not removed. */
+    /* A scenario with communication models keeps the first two of these sections and the first four of these keys. */
     static const char *const sections[] = { "workload", "failure", "sweep", "expect", "plot", "record", NULL };
     static const char *const keys[] = { "title", "seed", "duration", "warmup", "replications", "replications-max",
                                         "first-replication", "precision", "precision-metric", NULL };
@@ -17,10 +18,11 @@ void live_text_reduce(Text *text, bool talks)
         for (guint k = section->entries->len; k-- > 0;) {
             const char *key = g_array_index(section->entries, Entry, k).key, *dot = strchr(key, '.');
             g_autofree char *of = g_strndup(key, dot ? (gsize)(dot - key) : 0);     /* "overlay" in "overlay.kind" */
-            if (g_strv_contains(sections, of) || (is_scenario && g_strv_contains(keys + (talks ? 4 : 0), key)))
+            if (g_strv_contains(sections, of) || (is_scenario && g_strv_contains(keys + (has_models ? 4 : 0), key)))
                 g_array_remove_index(section->entries, k);
         }
-        if (g_strv_contains(sections + (talks ? 2 : 0), section->kind)) g_ptr_array_remove_index(text->sections, i);
+        if (g_strv_contains(sections + (has_models ? 2 : 0), section->kind))
+            g_ptr_array_remove_index(text->sections, i);
     }
 }
 
@@ -46,11 +48,10 @@ void live_text_write(GString *out, const Section *section, const char *more)
     g_string_append_printf(out, "%s\n", more);
 }
 
-/* Converts ms since the publication to a time since the start of the run, such as "2050 ms". */
+/* Converts ms since the publication to ms since the start of the run, as text. */
 static char *time_text(const LiveWorld *world, double ms)
 {
-    char text[G_ASCII_DTOSTR_BUF_SIZE];
-    return g_strdup_printf("%s ms", g_ascii_formatd(text, sizeof text, "%.10g", (double)world->start / SIM_MS + ms));
+    return digits_format("%.10g", (double)world->start / SIM_MS + ms);
 }
 
 static void write_failure(const LiveWorld *world, const LiveFailure *failure, const char *nodes, guint number,
@@ -58,16 +59,13 @@ static void write_failure(const LiveWorld *world, const LiveFailure *failure, co
 {
     g_autofree char *from = time_text(world, failure->from), *until = time_text(world, failure->until);
     if (failure->other != NODE_NONE) {
-        g_string_append_printf(out, "[failure link-%u]\nkind = link-down\ntarget = %u-%u\nat = %s\n", number,
+        g_string_append_printf(out, "[failure link-%u]\nkind = link-down\ntarget = %u-%u\nat = %s ms\n", number,
                                failure->node, failure->other, from);
-        if (isfinite(failure->until)) g_string_append_printf(out, "until = %s\n", until);
+        if (isfinite(failure->until)) g_string_append_printf(out, "until = %s ms\n", until);
     } else {
-        g_string_append_printf(out, "[failure crash-%u]\nkind = crash\nnodes = %s\nat = %s\n", number, nodes, from);
-        if (isfinite(failure->until)) {
-            char text[G_ASCII_DTOSTR_BUF_SIZE];
-            g_ascii_formatd(text, sizeof text, "%.10g", failure->until - failure->from);
-            g_string_append_printf(out, "recover-after = %s ms\n", text);
-        }
+        g_string_append_printf(out, "[failure crash-%u]\nkind = crash\nnodes = %s\nat = %s ms\n", number, nodes, from);
+        g_autofree char *length = digits_format("%.10g", failure->until - failure->from);
+        if (isfinite(failure->until)) g_string_append_printf(out, "recover-after = %s ms\n", length);
     }
     g_string_append_c(out, '\n');
 }
@@ -83,9 +81,8 @@ static void write_failures(const LiveWorld *world, GString *out)
         g_autoptr(GString) nodes = g_string_new(NULL);
         for (guint k = i; k < all->len; k++) {
             const LiveFailure *same = &g_array_index(all, LiveFailure, k);
-            if (written[k] || same->other != first->other || same->from != first->from || same->until != first->until)
-                continue;
-            if (first->other != NODE_NONE && k > i) continue;
+            bool both_nodes = first->other == NODE_NONE && same->other == NODE_NONE;
+            if (!both_nodes || same->from != first->from || same->until != first->until) continue;
             written[k] = true;
             g_string_append_printf(nodes, "%s%u", nodes->len ? ", " : "", same->node);
         }
@@ -110,13 +107,10 @@ char *live_text(const LiveWorld *world, uint64_t seed, double share)
         if (strcmp(section->kind, "scenario") != 0)
             live_text_write(out, section, keeps && !section_entry(section, "seed") ? "seed = 1\n" : "");
     }
-    g_string_append_printf(out, "[workload news]\nkind = publish\npublications = 1\nstart = %s\n\n", start);
-    if (isnan(share)) {
-        write_failures(world, out);
-    } else if (share > 0) {
-        char text[G_ASCII_DTOSTR_BUF_SIZE];
-        g_string_append_printf(out, "[failure crashes]\nkind = crash\nfraction = %s\nspare = source\n",
-                               g_ascii_formatd(text, sizeof text, "%.4f", share));
-    }
+    g_string_append_printf(out, "[workload news]\nkind = publish\npublications = 1\nstart = %s ms\n\n", start);
+    g_autofree char *fraction = digits_format("%.4f", share);
+    if (isnan(share)) write_failures(world, out);
+    if (share > 0)
+        g_string_append_printf(out, "[failure crashes]\nkind = crash\nfraction = %s\nspare = source\n", fraction);
     return g_string_free(out, FALSE);
 }

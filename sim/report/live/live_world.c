@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/live/live_world.h"
 
-#include <json-glib/json-glib.h>
 #include <math.h>
 #include <string.h>
 
-#include "core/error.h"
 #include "report/live/live_private.h"
 
 enum { MOST_NODES = 5000, MOST_FAILURES = 20000, MOST_REPEATS = 100 };
@@ -90,12 +88,20 @@ static void revive(LiveWorld *world, NodeId node, NodeId other, double at)
     else g_array_remove_index(world->failures, (guint)(failure - (LiveFailure *)(void *)world->failures->data));
 }
 
+static uint32_t nodes_down(const LiveWorld *world)
+{
+    uint32_t down = 0;
+    for (guint i = 0; i < world->failures->len; i++) {
+        const LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);
+        down += failure->other == NODE_NONE && isinf(failure->until);
+    }
+    return down;
+}
+
 /* Crashes or revives nodes, in a fixed random order, until `share` of them are down. */
 static void set_share(LiveWorld *world, double share, double at)
 {
-    uint32_t wanted = (uint32_t)lround(share * world->nodes), down = 0;
-    for (uint32_t i = 0; i < world->nodes; i++)
-        down += is_node(world, world->order[i]) && find_open(world, world->order[i], NODE_NONE);
+    uint32_t wanted = (uint32_t)lround(share * world->nodes), down = nodes_down(world);
     for (uint32_t i = world->nodes; i-- > 0 && down > wanted;)
         if (find_open(world, world->order[i], NODE_NONE)) revive(world, world->order[i], NODE_NONE, at), down--;
     for (uint32_t i = 0; i < world->nodes && down < wanted; i++)
@@ -123,6 +129,7 @@ static char *describe(LiveWorld *world)
     return results ? live_answer_world(world, plan, results) : live_answer_text("problem", error->message);
 }
 
+/* A message from a viewer, and where to put the answers. */
 typedef struct { LiveWorld *world; JsonObject *said; GPtrArray *answers; GError **error; } Request;
 
 static double number(const Request *request, const char *name, double low, double high, double fallback)
@@ -149,11 +156,19 @@ static bool spread(const Request *request)
     return true;
 }
 
+/* Returns the time of a change, ms.  A change at time 0 applies to the next publication, which is prepared here. */
+static double prepare_change(const Request *request)
+{
+    double at = number(request, "at", 0, LONGEST_TIME, 0);
+    if (at == 0) begin_again(request->world);
+    return at;
+}
+
 /* Calls `work` for each node or link in a message, such as {"nodes":[17],"at":120} or {"link":[3,17],"at":0}. */
 static bool change(const Request *request, void (*work)(LiveWorld *, NodeId, NodeId, double))
 {
     LiveWorld *world = request->world;
-    double at = number(request, "at", 0, LONGEST_TIME, 0);
+    double at = prepare_change(request);
     bool is_link = json_object_has_member(request->said, "link");
     JsonNode *node = json_object_get_member(request->said, is_link ? "link" : "nodes");
     JsonArray *list = node && JSON_NODE_HOLDS_ARRAY(node) ? json_node_get_array(node) : NULL;
@@ -170,25 +185,18 @@ static bool change(const Request *request, void (*work)(LiveWorld *, NodeId, Nod
     return spread(request);
 }
 
-/* A change at time 0 applies to the next publication, so this publication is prepared first. */
-static void prepare(const Request *request)
-{
-    if (number(request, "at", 0, LONGEST_TIME, 0) == 0) begin_again(request->world);
-}
-
-static bool do_fail(const Request *request) { prepare(request); return change(request, fail); }
-static bool do_revive(const Request *request) { prepare(request); return change(request, revive); }
+static bool do_fail(const Request *request) { return change(request, fail); }
+static bool do_revive(const Request *request) { return change(request, revive); }
 
 static bool do_share(const Request *request)
 {
-    prepare(request);
-    set_share(request->world, number(request, "share", 0, 0.95, 0), number(request, "at", 0, LONGEST_TIME, 0));
+    set_share(request->world, number(request, "share", 0, 0.95, 0), prepare_change(request));
     return spread(request);
 }
 
 static bool do_others(const Request *request)
 {
-    double share = (double)live_down(request->world) / request->world->nodes;
+    double share = (double)nodes_down(request->world) / request->world->nodes;
     set_share(request->world, 0, 0);
     Random random = random_stream(++request->world->shuffles, "live/order", 0);
     random_shuffle(&random, request->world->order, request->world->nodes);
@@ -222,7 +230,8 @@ static bool do_repeat(const Request *request)
 
 static bool do_save(const Request *request)
 {
-    g_autofree char *scenario = live_text(request->world, request->world->seed, NAN);
+    const LiveWorld *world = request->world;
+    g_autofree char *scenario = world->has_models ? live_talk_text(world) : live_text(world, world->seed, NAN);
     g_ptr_array_add(request->answers, live_answer_text("scenario", scenario));
     return true;
 }
@@ -267,27 +276,23 @@ static bool do_set(const Request *request)
 
 /* Handles a message about communication models, such as
  * {"do":"break","kind":"process-crash","target":"server","at":1500}. */
-static void handle_talk(LiveWorld *world, const Request *request, GPtrArray *answers)
+static bool handle_talk(const Request *request, const char *action)
 {
-    const char *name = text(request, "do");
+    LiveWorld *world = request->world;
     double at = number(request, "at", 0, LONGEST_TIME, 0);
-    bool good = true;
-    if (g_strcmp0(name, "save") == 0) {
-        g_autofree char *scenario = live_talk_text(world);
-        g_ptr_array_add(answers, live_answer_text("scenario", scenario));
-        return;
-    }
-    if (g_strcmp0(name, "break") == 0)
-        good = live_talk_fail(world, text(request, "kind"), text(request, "target"), at, request->error);
-    else if (g_strcmp0(name, "repair") == 0) live_talk_clear(world);
-    char *charts = good ? live_talk_look(world, request->error) : NULL;
-    if (charts) g_ptr_array_add(answers, charts);
+    if (g_strcmp0(action, "save") == 0) return do_save(request);
+    if (g_strcmp0(action, "repair") == 0) live_talk_clear(world);
+    if (g_strcmp0(action, "break") == 0 &&
+        !live_talk_fail(world, text(request, "kind"), text(request, "target"), at, request->error)) return false;
+    char *charts = live_talk_look(world, request->error);
+    if (charts) g_ptr_array_add(request->answers, charts);
+    return charts != NULL;
 }
 
 void live_world_look(LiveWorld *world, GPtrArray *answers)
 {
     g_autoptr(GError) error = NULL;
-    if (world->talks) {
+    if (world->has_models) {
         char *charts = live_talk_look(world, &error);
         g_ptr_array_add(answers, charts ? charts : live_answer_text("problem", error->message));
         return;
@@ -297,29 +302,26 @@ void live_world_look(LiveWorld *world, GPtrArray *answers)
     if (!spread(&request)) g_ptr_array_add(answers, live_answer_text("problem", error->message));
 }
 
-void live_world_handle(LiveWorld *world, const char *line, GPtrArray *answers)
+static bool handle(const Request *request)
 {
     static const struct { const char *name; bool (*handle)(const Request *request); } actions[] = {
         { "fail", do_fail },       { "revive", do_revive }, { "share", do_share }, { "others", do_others },
         { "publish", do_publish }, { "repeat", do_repeat }, { "save", do_save },   { "set", do_set },
     };
+    const char *action = request->said ? text(request, "do") : NULL;
+    if (request->said && request->world->has_models) return handle_talk(request, action);
+    for (size_t i = 0; i < G_N_ELEMENTS(actions); i++)
+        if (g_strcmp0(actions[i].name, action) == 0) return actions[i].handle(request);
+    return error_set(request->error, SIM_ERROR_SYNTAX,
+                     "unknown message; \"do\" is one of fail, revive, share, others, publish, repeat, save, set");
+}
+
+void live_world_handle(LiveWorld *world, const char *line, GPtrArray *answers)
+{
     g_autoptr(GError) error = NULL;
     g_autoptr(JsonNode) root = json_from_string(line, &error);
-    Request request = { .world = world, .answers = answers, .error = &error };
-    if (root && JSON_NODE_HOLDS_OBJECT(root)) {
-        request.said = json_node_get_object(root);
-        const char *name = text(&request, "do");
-        if (world->talks) {
-            handle_talk(world, &request, answers);
-            goto done;
-        }
-        for (size_t i = 0; name && i < G_N_ELEMENTS(actions); i++)
-            if (strcmp(actions[i].name, name) == 0 && (actions[i].handle(&request) || error)) goto done;
-    }
-    if (!error)
-        error_set(&error, SIM_ERROR_SYNTAX,
-                  "unknown message; \"do\" is one of fail, revive, share, others, publish, repeat, save, set");
-done:
+    JsonObject *said = root && JSON_NODE_HOLDS_OBJECT(root) ? json_node_get_object(root) : NULL;
+    if (!error) handle(&(Request){ world, said, answers, &error });
     if (error) g_ptr_array_add(answers, live_answer_text("problem", error->message));
 }
 
@@ -345,20 +347,20 @@ LiveWorld *live_world_open(const char *path, GError **error)
     g_autoptr(Plan) plan = path ? plan_read(path, NULL, error)
                                 : plan_parse(tree_and_mesh, strlen(tree_and_mesh), "live.ini", NULL, error);
     if (!plan) return NULL;
-    bool talks = plan->objects->len > 0 && !plan->scenarios[0]->workloads->len;
+    bool has_models = plan->objects->len > 0 && !plan->scenarios[0]->workloads->len;
     Faults *faults = faults_new(plan->path);
     LiveWorld *world = g_new0(LiveWorld, 1);
     *world = (LiveWorld){ .text = text_parse(plan->text, strlen(plan->text), faults),
-                          .path = g_strdup(talks ? plan->path : path ? path : "live.ini"),
+                          .path = g_strdup(has_models ? plan->path : path ? path : "live.ini"),
                           .title = g_strdup(plan->title),
                           .nodes = plan->scenarios[0]->nodes,
-                          .talks = talks,
+                          .has_models = has_models,
                           .seed = plan->seed,
                           .start = 2 * SIM_S,
                           .failures = g_array_new(FALSE, FALSE, sizeof(LiveFailure)) };
     faults_free(faults);
-    live_text_reduce(world->text, talks);
-    if (talks || prepare_publications(world, error)) return world;
+    live_text_reduce(world->text, has_models);
+    if (has_models || prepare_publications(world, error)) return world;
     live_world_free(world);
     return NULL;
 }
