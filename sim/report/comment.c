@@ -10,22 +10,18 @@ GArray *comment_blocks(const char *scenario)
     g_auto(GStrv) lines = g_strsplit(scenario, "\n", -1);
     GArray *blocks = g_array_new(FALSE, FALSE, sizeof(CommentBlock));
     g_array_set_clear_func(blocks, block_clear);
-    bool open = false;
+    CommentBlock open = { 0 };
     for (guint i = 0; lines[i] && *lines[i] != '['; i++) {
         const char *text = g_strchomp(lines[i]) + strspn(lines[i], "#");
         bool is_table = g_str_has_prefix(text, "   ");
         if (*text == ' ') text++;
-        if (open && *text)
-            open = is_table == g_array_index(blocks, CommentBlock, blocks->len - 1).is_table &&
-                   !g_str_has_prefix(text, "Expect");
-        if (!*text) open = false;
-        if (!*text) continue;
-        CommentBlock block = { g_string_new(NULL), is_table };
-        if (open) g_string_free(block.text, TRUE);
-        else g_array_append_val(blocks, block);
-        GString *all = g_array_index(blocks, CommentBlock, blocks->len - 1).text;
-        g_string_append_printf(all, "%s%s", !all->len ? "" : is_table ? "\n" : " ", text);
-        open = true;
+        if (!*text) open.text = NULL;
+        else if (open.text && is_table == open.is_table && !g_str_has_prefix(text, "Expect"))
+            g_string_append_printf(open.text, "%s%s", is_table ? "\n" : " ", text);
+        else {
+            open = (CommentBlock){ g_string_new(text), is_table };
+            g_array_append_val(blocks, open);
+        }
     }
     return blocks;
 }

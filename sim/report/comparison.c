@@ -2,10 +2,8 @@
 #include "report/comparison.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "report/layout.h"
-#include "report/measure.h"
 #include "report/table.h"
 
 enum { WIDTH = 80 };            /* maximum width of a paragraph, in columns */
@@ -71,13 +69,17 @@ static Table *start(const Comparison *comparison, const char *corner)
 
 static void add_cells(Table *table, const Finding *finding, Scale scale, bool tested)
 {
+    static const char *const significant[] = {
+        [FINDING_DIFFERENT] = "yes", [FINDING_UNCLEAR] = "no", [FINDING_EQUAL] = "equal",
+        [FINDING_UNKNOWN] = "unknown: one pair of runs",
+    };
     Estimate difference = digits_scaled(finding->paired.difference, scale.factor);
     table_take(table, measure_number(finding->base.value, scale));
     table_take(table, measure_number(finding->other.value, scale));
     table_take(table, digits_difference(&difference));
     if (!tested) return;
     table_take(table, variance_text(&finding->paired));
-    table_add(table, finding_significance(finding));
+    table_add(table, significant[finding_kind(finding)]);
 }
 
 static void write_crossovers(const Comparison *comparison, guint metric)

@@ -46,9 +46,6 @@ char *finding_clause(const Finding *finding, const char *subject);
 /* Returns the half-width of the confidence interval as text: "± 0.40 points".  Free it. */
 char *finding_precision(const Finding *finding);
 
-/* Says whether the difference is significant: "yes", "no", "equal", or "unknown" with the reason. */
-const char *finding_significance(const Finding *finding);
-
 /* Describes the result of the comparison, even if there is no significant difference.  Free the text. */
 char *finding_verdict(const Finding *finding);
 

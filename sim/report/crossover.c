@@ -4,9 +4,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "core/units.h"
-#include "report/measure.h"
-
 /* Estimates the position of the crossover, where the difference between the variants is 0, by linear interpolation.
  * Estimates its confidence interval by the delta method. */
 static void estimate(Crossover *crossover, const Samples *samples, guint variant, guint against, guint metric)

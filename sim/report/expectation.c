@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "core/error.h"
-#include "report/measure.h"
 #include "report/sweep.h"
 
 /* The name of each comparison in a scenario, and the sign that the results show for it. */
@@ -121,17 +120,16 @@ static Verdict judge(const Expect *expect, const Plan *plan, const Samples *samp
     return verdict;
 }
 
-/* Describes a sweep point.  Keys are shortened: "fraction" stands for "failure.crashes.fraction". */
-static char *setting_of(const Samples *samples, const char *json)
+/* Appends the variant and the sweep point of a verdict.  Keys are shortened: "fraction = 0.2". */
+static void append_setting(GString *text, const Samples *samples, const Verdict *verdict)
 {
-    int point = json ? samples_find(samples->points, json) : -1;
-    GString *text = g_string_new("");
+    int point = samples_find(samples->points, verdict->point);
+    g_string_append_printf(text, " (variant %s", verdict->variant);
     for (guint i = 0; point >= 0 && i < samples->keys->len; i++) {
         const char *key = sweep_key(samples, i)->key, *dot = strrchr(key, '.');
-        g_string_append_printf(text, "%s%s = %s", i ? ", " : "", dot ? dot + 1 : key,
-                               sweep_value(samples, (guint)point, i)->raw);
+        g_string_append_printf(text, ", %s = %s", dot ? dot + 1 : key, sweep_value(samples, (guint)point, i)->raw);
     }
-    return g_string_free(text, FALSE);
+    g_string_append_c(text, ')');
 }
 
 GArray *expectation_judge(const Plan *plan, const Samples *samples)
@@ -155,20 +153,18 @@ static char *interval_text(const Verdict *verdict)
 
 GError *expectation_error(const Plan *plan, const Samples *samples, const GArray *verdicts)
 {
-    GString *text = g_string_new("");
+    g_autoptr(GString) text = g_string_new("");
     for (guint i = 0; i < verdicts->len; i++) {
         const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
         if (verdict->holds) continue;
-        g_autofree char *observed = digits_number(verdict->observed), *setting = setting_of(samples, verdict->point);
+        g_autofree char *observed = digits_number(verdict->observed);
         g_autofree char *expected = expectation_text(verdict->expect), *interval = interval_text(verdict);
         g_string_append_printf(text, "%s%s:%d: [expect %s] %s ", text->len ? "\n" : "", plan->path,
                                verdict->expect->line, verdict->expect->name, verdict->expect->metric);
         if (verdict->expect->against) g_string_append_printf(text, "difference to %s ", verdict->expect->against);
         if (isnan(verdict->observed)) g_string_append_printf(text, "has no data, expected %s", expected);
         else g_string_append_printf(text, "is %s%s, expected %s", observed, interval, expected);
-        if (verdict->variant)
-            g_string_append_printf(text, " (variant %s%s%s)", verdict->variant, *setting ? ", " : "", setting);
+        if (verdict->variant) append_setting(text, samples, verdict);
     }
-    g_autofree char *message = g_string_free(text, FALSE);
-    return *message ? g_error_new_literal(SIM_ERROR, SIM_ERROR_EXPECTATION, message) : NULL;
+    return text->len ? g_error_new_literal(SIM_ERROR, SIM_ERROR_EXPECTATION, text->str) : NULL;
 }

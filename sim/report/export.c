@@ -9,12 +9,6 @@
 #include "experiment/database.h"
 #include "scenario/point.h"
 
-static void append_number(GString *out, double value)
-{
-    g_autofree char *text = isfinite(value) ? format_number(value) : g_strdup("null");
-    g_string_append(out, text);
-}
-
 /* Appends `format` with these values: %s is a text, %j a text that is already JSON, %f a number (null if it is
  * unknown), and %i the confidence interval of a const Estimate *. */
 static void append(GString *out, const char *format, ...)
@@ -25,8 +19,11 @@ static void append(GString *out, const char *format, ...)
         g_string_append_len(out, format, percent - format);
         if (percent[1] == 's') json_text(out, va_arg(values, const char *));
         else if (percent[1] == 'j') g_string_append(out, va_arg(values, const char *));
-        else if (percent[1] == 'f') append_number(out, va_arg(values, double));
-        else {
+        else if (percent[1] == 'f') {
+            double value = va_arg(values, double);
+            g_autofree char *text = isfinite(value) ? format_number(value) : g_strdup("null");
+            g_string_append(out, text);
+        } else {
             const Estimate *estimate = va_arg(values, const Estimate *);
             bool known = isfinite(estimate->low) && isfinite(estimate->high);
             if (known) append(out, "[%f, %f]", estimate->low, estimate->high);

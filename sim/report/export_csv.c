@@ -8,12 +8,6 @@
 #include "report/export.h"
 #include "report/sweep.h"
 
-/* Appends a comma, unless a line begins here. */
-static void separate(GString *out)
-{
-    if (out->len && out->str[out->len - 1] != '\n') g_string_append_c(out, ',');
-}
-
 /* True if a spreadsheet would calculate the text as a formula.  A number such as "-1" is not a formula. */
 static bool is_formula(const char *text)
 {
@@ -33,7 +27,7 @@ static void add_text(GString *out, const char *text)
     g_auto(GStrv) parts = g_strsplit(text, "\"", -1);
     g_autofree char *doubled = g_strjoinv("\"\"", parts);
     const char *quote = quoted ? "\"" : "";
-    separate(out);
+    if (out->str[out->len - 1] != '\n') g_string_append_c(out, ',');
     g_string_append_printf(out, "%s%s%s%s", quote, is_formula(text) ? "'" : "", doubled, quote);
 }
 
@@ -44,17 +38,15 @@ static void add_value(GString *out, double value)
     g_string_append_printf(out, ",%s", text);
 }
 
-static void add_values(GString *out, const double *values, guint count)
+/* Adds a line with the names of a variant, a sweep point and a metric, followed by `count` numbers. */
+static void add_line(GString *out, const Samples *samples, guint variant, guint point, guint metric,
+                     const double *values, guint count)
 {
+    add_text(out, samples_variant(samples, variant));
+    add_text(out, samples_point(samples, point));
+    add_text(out, samples_metric(samples, metric));
     for (guint i = 0; i < count; i++) add_value(out, values[i]);
-}
-
-/* Adds the names of a variant, a sweep point and a metric. */
-static void add_names(GString *out, const Samples *samples, const guint place[3])
-{
-    add_text(out, samples_variant(samples, place[0]));
-    add_text(out, samples_point(samples, place[1]));
-    add_text(out, samples_metric(samples, place[2]));
+    g_string_append_c(out, '\n');
 }
 
 char *export_csv(const Samples *samples)
@@ -64,39 +56,29 @@ char *export_csv(const Samples *samples)
         for (guint p = 0; p < samples->points->len; p++)
             for (guint m = 0; m < samples->metrics->len; m++) {
                 Estimate mean = samples_mean(samples, v, p, m);
-                if (!mean.count) continue;
-                add_names(out, samples, (guint[]){ v, p, m });
-                add_values(out, (double[]){ mean.value, mean.low, mean.high, (double)mean.count, mean.least, mean.most,
-                                            samples_pooled(samples, v, p, m).value }, 7);
-                g_string_append_c(out, '\n');
+                double values[] = { mean.value, mean.low, mean.high, (double)mean.count, mean.least, mean.most,
+                                    samples_pooled(samples, v, p, m).value };
+                if (mean.count) add_line(out, samples, v, p, m, values, G_N_ELEMENTS(values));
             }
     return g_string_free(out, FALSE);
 }
 
 /* ---- quantiles ---- */
 
-static void write_quantile(const Samples *samples, const guint place[3], const double *sorted, guint count,
-                           double share, GString *out)
-{
-    size_t low = 0, high = 0, rank = (size_t)ceil(share * count);
-    double coverage = NAN;
-    bool enclosed = statistics_quantile_ranks(count, share, SAMPLES_CONFIDENCE, &low, &high, &coverage);
-    add_names(out, samples, place);
-    add_values(out, (double[]){ share, sorted[MAX(rank, 1) - 1], enclosed ? sorted[low - 1] : NAN,
-                                enclosed ? sorted[high - 1] : NAN, coverage, count }, 6);
-    g_string_append_c(out, '\n');
-}
-
-static void write_quantiles(const Samples *samples, const guint place[3], GString *out)
+static void write_quantiles(const Samples *samples, guint variant, guint point, guint metric, GString *out)
 {
     static const double shares[] = { 0.1, 0.5, 0.9 };
     guint count;
-    const Sample *list = samples_of(samples, place[0], place[1], place[2], &count);
-    if (!count || samples_measures_machine(samples_metric(samples, place[2]))) return;
-    g_autofree double *sorted = g_new(double, count);
-    for (guint i = 0; i < count; i++) sorted[i] = list[i].value;
-    qsort(sorted, count, sizeof *sorted, compare_doubles);
-    for (size_t i = 0; i < G_N_ELEMENTS(shares); i++) write_quantile(samples, place, sorted, count, shares[i], out);
+    g_autofree double *sorted = samples_sorted(samples, variant, point, metric, &count);
+    if (!count || samples_measures_machine(samples_metric(samples, metric))) return;
+    for (size_t i = 0; i < G_N_ELEMENTS(shares); i++) {
+        size_t low = 0, high = 0, rank = (size_t)ceil(shares[i] * count);
+        double coverage = NAN;
+        bool enclosed = statistics_quantile_ranks(count, shares[i], SAMPLES_CONFIDENCE, &low, &high, &coverage);
+        double values[] = { shares[i], sorted[rank - 1], enclosed ? sorted[low - 1] : NAN,
+                            enclosed ? sorted[high - 1] : NAN, coverage, count };
+        add_line(out, samples, variant, point, metric, values, G_N_ELEMENTS(values));
+    }
 }
 
 char *export_quantiles(const Samples *samples)
@@ -104,53 +86,42 @@ char *export_quantiles(const Samples *samples)
     GString *out = g_string_new("variant,point,metric,quantile,value,ci_low,ci_high,coverage,n\n");
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < samples->points->len; p++)
-            for (guint m = 0; m < samples->metrics->len; m++) write_quantiles(samples, (guint[]){ v, p, m }, out);
+            for (guint m = 0; m < samples->metrics->len; m++) write_quantiles(samples, v, p, m, out);
     return g_string_free(out, FALSE);
 }
 
 /* ---- runs ---- */
 
-static void write_head(const Samples *samples, GString *out)
-{
-    g_string_append(out, "variant");
-    for (guint i = 0; i < samples->keys->len; i++) add_text(out, sweep_key(samples, i)->key);
-    g_string_append(out, ",replication");
-    for (guint m = 0; m < samples->metrics->len; m++)
-        if (!samples_measures_machine(samples_metric(samples, m))) add_text(out, samples_metric(samples, m));
-    g_string_append_c(out, '\n');
-}
-
-/* Writes one line per replication of a variant at a sweep point.  Each metric has its own list of samples, which is
- * sorted by replication but may lack some replications.  at[m] is the index of the next sample in the list of metric
- * m. */
+/* Writes one line for each replication of a variant at a sweep point that has a value of some metric. */
 static void write_runs(const Samples *samples, guint variant, guint point, GString *out)
 {
-    guint columns = samples->metrics->len;
-    g_autofree guint *at = g_new0(guint, columns + 1);
-    for (;;) {
-        uint32_t replication = UINT32_MAX;
-        for (guint m = 0, count; m < columns; m++) {
-            const Sample *list = samples_of(samples, variant, point, m, &count);
-            if (at[m] < count) replication = MIN(replication, list[at[m]].replication);
-        }
-        if (replication == UINT32_MAX) return;
+    g_autoptr(GArray) all = g_array_new(FALSE, FALSE, sizeof(uint32_t));
+    for (guint m = 0, count; m < samples->metrics->len; m++) {
+        const Sample *list = samples_of(samples, variant, point, m, &count);
+        for (guint i = 0; i < count; i++) g_array_append_val(all, list[i].replication);
+    }
+    g_array_sort(all, compare_u32);
+    for (guint r = 0; r < all->len; r++) {
+        uint32_t replication = g_array_index(all, uint32_t, r);
+        if (r && replication == g_array_index(all, uint32_t, r - 1)) continue;
         add_text(out, samples_variant(samples, variant));
         for (guint i = 0; i < samples->keys->len; i++) add_text(out, sweep_value(samples, point, i)->raw);
         g_string_append_printf(out, ",%u", replication);
-        for (guint m = 0, count; m < columns; m++) {
-            const Sample *list = samples_of(samples, variant, point, m, &count);
-            bool here = at[m] < count && list[at[m]].replication == replication;
-            if (!samples_measures_machine(samples_metric(samples, m))) add_value(out, here ? list[at[m]].value : NAN);
-            at[m] += here;
-        }
+        for (guint m = 0; m < samples->metrics->len; m++)
+            if (!samples_measures_machine(samples_metric(samples, m)))
+                add_value(out, samples_at(samples, variant, point, m, replication));
         g_string_append_c(out, '\n');
     }
 }
 
 char *export_runs(const Samples *samples)
 {
-    GString *out = g_string_new("");
-    write_head(samples, out);
+    GString *out = g_string_new("variant");
+    for (guint i = 0; i < samples->keys->len; i++) add_text(out, sweep_key(samples, i)->key);
+    g_string_append(out, ",replication");
+    for (guint m = 0; m < samples->metrics->len; m++)
+        if (!samples_measures_machine(samples_metric(samples, m))) add_text(out, samples_metric(samples, m));
+    g_string_append_c(out, '\n');
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < samples->points->len; p++) write_runs(samples, v, p, out);
     return g_string_free(out, FALSE);

@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Tables for a terminal: headings over groups of columns, aligned decimal points, limited width. */
 #pragma once
-#include <glib.h>
-#include <stdbool.h>
-
 #include "report/table.h"
 
 typedef struct Grid Grid;

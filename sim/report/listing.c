@@ -2,9 +2,7 @@
 #include "report/export.h"
 
 #include <math.h>
-#include <string.h>
 
-#include "report/measure.h"
 #include "report/sweep.h"
 
 /* The contents and the style of a table. */
@@ -36,11 +34,9 @@ static void add_cells(const Sheet *sheet, Table *table, guint point, guint metri
 {
     double factor = scale_of(sheet->samples, metric).factor;
     for (guint v = sheet->differences; v < sheet->samples->variants->len; v++) {
-        Estimate value = digits_scaled(sheet->differences
-                                           ? samples_difference(sheet->samples, v, 0, point, metric).difference
-                                           : samples_mean(sheet->samples, v, point, metric),
-                                       factor);
-        value = rounded(value);
+        Estimate value = sheet->differences ? samples_difference(sheet->samples, v, 0, point, metric).difference
+                                            : samples_mean(sheet->samples, v, point, metric);
+        value = rounded(digits_scaled(value, factor));
         table_take(table, sheet->differences ? digits_difference(&value) : digits_estimate(&value));
     }
 }
@@ -116,15 +112,12 @@ static const char latex_head[] =
 char *listing_text(const Samples *samples, const GArray *chosen, const GArray *verdicts, TableStyle style)
 {
     Sheet sheet = { samples, false, style };
-    GString *out = g_string_new(style == TABLE_LATEX ? latex_head : "");
+    GString *out = g_string_new("");
     g_autofree char *runs = g_strdup_printf("Mean of %u runs, ± 95 %% confidence interval; seed %" G_GUINT64_FORMAT ".",
                                             samples->replications, samples->seed);
-    static const char *const titles[] = {
-        [TABLE_PLAIN] = "%s\n\n", [TABLE_MARKDOWN] = "## %s\n\n", [TABLE_LATEX] = "\\section*{%s}\n\n",
-    };
-    g_auto(GStrv) around = g_strsplit(titles[style], "%s", 2);
     g_autofree char *title = table_escape(samples->title, style);
-    g_string_append_printf(out, "%s%s%s", around[0], title, around[1]);
+    if (style == TABLE_LATEX) g_string_append_printf(out, "%s\\section*{%s}\n\n", latex_head, title);
+    else g_string_append_printf(out, "%s%s\n\n", style == TABLE_MARKDOWN ? "## " : "", title);
     write_sheet(&sheet, chosen, out);
     if (samples->variants->len > 1) {
         g_autofree char *text = g_strdup_printf("Differences to %s, paired by replication:",

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/measure.h"
 
-#include <glib.h>
 #include <math.h>
 #include <string.h>
 
@@ -9,12 +8,14 @@
 #include "report/layout.h"
 #include "scenario/metrics.h"
 
+char *measure_base(const char *metric) { return g_strndup(metric, strcspn(metric, "[")); }
+
 const MetricName *measure_find(const char *metric)
 {
     const MetricName *found = metric_find(metric);
     if (found || !strchr(metric, '[')) return found;
-    g_autofree char *plain = g_strndup(metric, strcspn(metric, "["));
-    return metric_find(plain);
+    g_autofree char *base = measure_base(metric);
+    return metric_find(base);
 }
 
 char *measure_object(const char *metric)
@@ -29,7 +30,7 @@ char *measure_object(const char *metric)
  * "queue_length". */
 static char *label_of_name(const char *metric)
 {
-    char *label = g_strndup(metric, strcspn(metric, "["));
+    char *label = measure_base(metric);
     if (g_str_has_prefix(label, "failure_")) memmove(label, label + 8, strlen(label + 8) + 1);
     if (g_str_has_suffix(label, "_ms")) label[strlen(label) - 3] = '\0';
     return g_strdelimit(label, "_", ' ');
@@ -39,14 +40,11 @@ static char *label_of_name(const char *metric)
  * NULL for other metrics. */
 static char *drop_label(const char *metric)
 {
-    const char *reason = strstr(metric, "_dropped_");
-    for (int i = 0; reason && i < IPC_DROP_REASONS; i++) {
-        g_autofree char *name = g_strdelimit(g_strdup(ipc_drop_names[i]), "-", '_');
-        size_t length = strlen(name);
-        const char *end = reason + strlen("_dropped_");
-        bool same = strncmp(end, name, length) == 0 && (!end[length] || end[length] == '[');
-        if (same) return g_strdup_printf("dropped (%s)", ipc_drop_words[i]);
-    }
+    g_autofree char *base = g_strdelimit(measure_base(metric), "_", '-');
+    const char *reason = strstr(base, "-dropped-");
+    for (int i = 0; reason && i < IPC_DROP_REASONS; i++)
+        if (strcmp(reason + strlen("-dropped-"), ipc_drop_names[i]) == 0)
+            return g_strdup_printf("dropped (%s)", ipc_drop_words[i]);
     return NULL;
 }
 
@@ -129,6 +127,13 @@ char *measure_heading(const char *metric, Scale scale)
     return *scale.unit ? g_strdup_printf("%s (%s)", noun, scale.unit) : g_steal_pointer(&noun);
 }
 
+/* Formats a number with `places` decimal places.  If `places` is negative, works like digits_number(). */
+static char *digits_fixed(double value, int places)
+{
+    g_autofree char *format = g_strdup_printf("%%.%df", places);
+    return places < 0 ? digits_number(value) : digits_format(format, value);
+}
+
 /* Formats a number with commas between thousands: "1,100". */
 static char *fixed(double value, int places)
 {
@@ -157,19 +162,25 @@ static int places_of(double value, double half, Scale scale)
     return places;
 }
 
-char *measure_number(double value, Scale scale)
+static char *mean_text(double value, double half, Scale scale)
 {
-    Estimate exact = { .count = 1, .value = value, .low = NAN, .high = NAN };
-    return measure_estimate(&exact, scale, NULL);
+    if (isnan(value)) return g_strdup("–");
+    return strcmp(scale.unit, "%") == 0 ? percent(value) : fixed(value, places_of(value, half, scale));
 }
 
-/* Returns the confidence interval as "(0–100)" if "value ± half-width" would be wrong: the interval is not symmetric,
- * or it would include values below 0 or above 100 %.  Otherwise returns NULL. */
-static char *cut_interval(const Estimate *estimate, Scale scale, int places)
+char *measure_number(double value, Scale scale) { return mean_text(value * scale.factor, NAN, scale); }
+
+char *measure_count(double count) { return measure_number(count, (Scale){ 1, "", true }); }
+
+/* Formats a confidence interval as "± 6".  Gives its limits instead, as in "(0–100)", if it is not symmetric, or if it
+ * would include values below 0 or above 100 %. */
+static char *interval_text(const Estimate *estimate, Scale scale, int places)
 {
-    double low = estimate->low * scale.factor, high = estimate->high * scale.factor, most = INFINITY;
-    if (strcmp(scale.unit, "%") == 0) most = 100;
-    if (estimate->value < 0 || (!estimate->lopsided && low >= 0 && high <= most)) return NULL;
+    double low = estimate->low * scale.factor, high = estimate->high * scale.factor;
+    double most = strcmp(scale.unit, "%") == 0 ? 100 : INFINITY;
+    g_autofree char *half = fixed(estimate_half_width(estimate) * scale.factor, places);
+    if (estimate->value < 0 || (!estimate->lopsided && low >= 0 && high <= most))
+        return g_strconcat("±" NO_BREAK, half, NULL);
     g_autofree char *from = fixed(fmax(low, 0), low > 0 ? places : 0), *to = fixed(fmin(high, most), places);
     return g_strdup_printf("(%s–%s)", from, to);
 }
@@ -177,25 +188,12 @@ static char *cut_interval(const Estimate *estimate, Scale scale, int places)
 char *measure_estimate(const Estimate *estimate, Scale scale, char **half_text)
 {
     double half = estimate_half_width(estimate) * scale.factor, value = estimate->value * scale.factor;
-    bool share = strcmp(scale.unit, "%") == 0;
-    g_autofree char *number = isnan(value) ? g_strdup("–")
-                              : share      ? percent(value)
-                                           : fixed(value, places_of(value, half, scale));
+    char *number = mean_text(value, half, scale);
     const char *point = strchr(number, '.');
     int places = point ? (int)strlen(point + 1) : 0;
     bool shown = isfinite(half) && half > 0.05 * fabs(value) && half >= 0.5 * pow(10, -places);
-    g_autofree char *text = shown ? fixed(half, places) : g_strdup("");
-    char *cut = shown ? cut_interval(estimate, scale, places) : NULL;
-    if (half_text) *half_text = cut ? cut : g_strconcat(shown ? "±" NO_BREAK : "", text, NULL);
-    else g_free(cut);
-    return g_steal_pointer(&number);
-}
-
-/* Formats a number with three significant digits: "3.13".  Larger numbers keep all digits before the decimal point:
- * "1,234". */
-static char *short_number(double value)
-{
-    return fabs(value) >= 999.5 ? fixed(value, 0) : digits_format("%.3g", value);
+    *half_text = shown ? interval_text(estimate, scale, places) : g_strdup("");
+    return number;
 }
 
 char *measure_duration(double seconds)
@@ -207,7 +205,8 @@ char *measure_duration(double seconds)
         return g_strdup_printf("%.0f" NO_BREAK "min" NO_BREAK "%.0f" NO_BREAK "s", floor(whole / 60),
                                fmod(whole, 60));
     bool small = fabs(seconds) < 1;
-    g_autofree char *number = short_number(small ? seconds * 1e3 : seconds);
+    double value = small ? seconds * 1e3 : seconds;
+    g_autofree char *number = fabs(value) >= 999.5 ? fixed(value, 0) : digits_format("%.3g", value);
     return g_strconcat(number, small ? NO_BREAK "ms" : NO_BREAK "s", NULL);
 }
 
@@ -245,12 +244,6 @@ char *digits_number(double value)
 {
     if (isnan(value)) return g_strdup("–");
     return digits_format(value == floor(value) && fabs(value) < 1e15 ? "%.0f" : "%.6g", value);
-}
-
-char *digits_fixed(double value, int places)
-{
-    g_autofree char *format = g_strdup_printf("%%.%df", places);
-    return places < 0 ? digits_number(value) : digits_format(format, value);
 }
 
 Estimate digits_scaled(Estimate estimate, double factor)

@@ -31,6 +31,9 @@ bool measure_is_plural(const char *label);
  * it. */
 char *measure_object(const char *metric);
 
+/* Returns a name without its brackets: "consumer_taken" for "consumer_taken[reader]".  Free the result. */
+char *measure_base(const char *metric);
+
 /* True if the values of the metric are shares, from 0 to 1. */
 bool measure_is_share(const char *metric);
 
@@ -44,8 +47,11 @@ char *measure_heading(const char *metric, Scale scale);
  * the result. */
 char *measure_number(double value, Scale scale);
 
-/* Formats the mean like measure_number().  Unless `half` is NULL, sets *half to a text for the confidence interval: "±
- * 6", or "(0–100)" if "±" would be wrong, or "" if it is unknown or within 5 % of the mean.  Free both texts. */
+/* Formats a number of things, or the mean of such numbers: "1,100" or "2.5".  Free the result. */
+char *measure_count(double count);
+
+/* Formats the mean like measure_number().  Sets *half to a text for the confidence interval.  This is usually "± 6",
+ * but "(0–100)" if "±" would be wrong, and "" if the interval is unknown or within 5 % of the mean.  Free both. */
 char *measure_estimate(const Estimate *estimate, Scale scale, char **half);
 
 /* Formats a value with its unit for a sentence: "45 ± 6 %", "212 ms", "10 min 13 s".  Free the result. */
@@ -62,10 +68,6 @@ char *measure_duration(double seconds);
 /* Formats a number like printf(), but independent of the locale.  `format` is one conversion, such as "%.3g".  Free the
  * text. */
 char *digits_format(const char *format, double value);
-
-/* Formats a number with `places` decimal places.  If `places` is negative, works like digits_number().  Free the
- * text. */
-char *digits_fixed(double value, int places);
 
 /* Formats a number with up to six significant digits, "–" for NaN.  Free the result. */
 char *digits_number(double value);

@@ -4,8 +4,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/compare.h"
 #include "experiment/database.h"
-#include "report/measure.h"
 #include "report/query.h"
 #include "report/sweep.h"
 
@@ -16,9 +16,8 @@ static guint64 cell_key(guint variant, guint point, guint metric)
 
 int samples_find(const GPtrArray *names, const char *name)
 {
-    for (guint i = 0; i < names->len; i++)
-        if (strcmp(names->pdata[i], name) == 0) return (int)i;
-    return -1;
+    guint index;
+    return g_ptr_array_find_with_equal_func((GPtrArray *)names, name, g_str_equal, &index) ? (int)index : -1;
 }
 
 bool samples_measures_machine(const char *metric)
@@ -35,12 +34,11 @@ static guint place_of(GPtrArray *names, const char *name, guint guess)
     return found < 0 ? names->len - 1 : (guint)found;
 }
 
-static void free_cell(gpointer cell) { g_array_unref(cell); }
-
 void samples_free(Samples *samples)
 {
     if (!samples) return;
-    sweep_clear(samples);
+    g_clear_pointer(&samples->keys, g_ptr_array_unref);
+    g_free(samples->order);
     sqlite3_close(samples->db);
     g_clear_error(&samples->error);
     g_free(samples->stem);
@@ -115,7 +113,7 @@ Samples *samples_read(const char *path, SampleRange range, GError **error)
         .variants = g_ptr_array_new_with_free_func(g_free),
         .points = g_ptr_array_new_with_free_func(g_free),
         .metrics = g_ptr_array_new_with_free_func(g_free),
-        .cells = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, free_cell),
+        .cells = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, (GDestroyNotify)g_array_unref),
     };
     if (!samples->stem) samples->stem = g_strdup("");
     if (!samples->title) samples->title = g_strdup(samples->stem);
@@ -133,6 +131,21 @@ const Sample *samples_of(const Samples *samples, guint variant, guint point, gui
     return cell ? (const Sample *)(const void *)cell->data : NULL;
 }
 
+static double *values_of(const Samples *samples, guint variant, guint point, guint metric, guint *count)
+{
+    const Sample *list = samples_of(samples, variant, point, metric, count);
+    double *values = g_new(double, *count + 1);
+    for (guint i = 0; i < *count; i++) values[i] = list[i].value;
+    return values;
+}
+
+double *samples_sorted(const Samples *samples, guint variant, guint point, guint metric, guint *count)
+{
+    double *values = values_of(samples, variant, point, metric, count);
+    qsort(values, *count, sizeof *values, compare_doubles);
+    return values;
+}
+
 static Estimate of_metric(const Samples *samples, guint metric, Estimate estimate)
 {
     return measure_is_share(samples_metric(samples, metric)) ? estimate_of_share(estimate, SAMPLES_CONFIDENCE)
@@ -142,9 +155,7 @@ static Estimate of_metric(const Samples *samples, guint metric, Estimate estimat
 Estimate samples_mean(const Samples *samples, guint variant, guint point, guint metric)
 {
     guint count;
-    const Sample *list = samples_of(samples, variant, point, metric, &count);
-    g_autofree double *values = g_new(double, count + 1);
-    for (guint i = 0; i < count; i++) values[i] = list[i].value;
+    g_autofree double *values = values_of(samples, variant, point, metric, &count);
     return of_metric(samples, metric, statistics_mean(values, count, SAMPLES_CONFIDENCE));
 }
 
@@ -205,14 +216,10 @@ Estimate samples_pooled(const Samples *samples, guint variant, guint point, guin
 
 double samples_at(const Samples *samples, guint variant, guint point, guint metric, uint32_t replication)
 {
-    guint low = 0, high;
-    const Sample *list = samples_of(samples, variant, point, metric, &high), *end = list + high;
-    while (low < high) {
-        guint middle = (low + high) / 2;
-        if (list[middle].replication < replication) low = middle + 1;
-        else high = middle;
-    }
-    return list + low < end && list[low].replication == replication ? list[low].value : NAN;
+    guint count;
+    const Sample *list = samples_of(samples, variant, point, metric, &count);
+    const Sample *found = count ? bsearch(&replication, list, count, sizeof *list, compare_u32) : NULL;
+    return found ? found->value : NAN;
 }
 
 Paired samples_paired(const Samples *samples, guint metric, const guint cell[2], const guint against[2])

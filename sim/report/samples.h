@@ -10,7 +10,7 @@
 #define SAMPLES_CONFIDENCE 0.95
 
 typedef struct {
-    uint32_t replication;
+    uint32_t replication;                       /* first member, so that compare_u32() compares samples */
     double value, numerator, denominator;       /* numerator, denominator: NaN if the metric is not a ratio */
 } Sample;
 
@@ -59,6 +59,9 @@ int samples_find(const GPtrArray *names, const char *name);
 
 /* Returns the values of one metric, sorted by replication, and stores their number in *count. */
 const Sample *samples_of(const Samples *samples, guint variant, guint point, guint metric, guint *count);
+
+/* Like samples_of(), but returns a copy of the values in ascending order.  Free it. */
+double *samples_sorted(const Samples *samples, guint variant, guint point, guint metric, guint *count);
 
 /* Returns the mean of a metric over all replications, with its confidence interval. */
 Estimate samples_mean(const Samples *samples, guint variant, guint point, guint metric);

@@ -4,8 +4,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/measure.h"
-
 /* True if the metric is a count.  The difference of two counts is described as a ratio: "6.1 times the messages". */
 static bool is_count(const char *metric)
 {
@@ -101,15 +99,6 @@ static char *needed_text(const Finding *finding)
     while (needed / unit >= 100) unit *= 10;
     return g_strdup_printf("; about %.0f replications would show a difference of this size",
                            ceil(needed / unit) * unit);
-}
-
-const char *finding_significance(const Finding *finding)
-{
-    static const char *const texts[] = {
-        [FINDING_DIFFERENT] = "yes", [FINDING_UNCLEAR] = "no", [FINDING_EQUAL] = "equal",
-        [FINDING_UNKNOWN] = "unknown: one pair of runs",
-    };
-    return texts[finding_kind(finding)];
 }
 
 char *finding_verdict(const Finding *finding)

@@ -6,22 +6,23 @@
 #include <string.h>
 
 #include "report/layout.h"
-#include "report/measure.h"
 #include "report/query.h"
 
-/* Words that describe common swept keys.  A row applies only to sections of the kind `of`; NULL: to all sections. */
-static const struct { const char *key, *of, *heading, *phrase; } words[] = {
-    { "fraction", "crash", "nodes crashed", "%s of the nodes crashed" },
-    { "fraction", "link-cut", "links cut", "%s of the links cut" },
-    { "fraction", NULL, "nodes affected", "%s of the nodes affected" },
-    { "count", "crash", "nodes crashed", "%s nodes crashed" },
-    { "count", "link-cut", "links cut", "%s links cut" },
-    { "loss", NULL, "messages lost", "%s of the messages lost" },
-    { "nodes", NULL, "nodes", "%s nodes" },
-    { "degree", NULL, "neighbors", "%s neighbors per node" },
-    { "fanout", NULL, "neighbors contacted", "%s neighbors contacted per node" },
-    { "arity", NULL, "children", "%s children per node" },
-    { "trees", NULL, "trees", "%s trees" },
+/* Words that describe a swept key.  The entry applies only to sections of the kind `of` (NULL: to all sections).  In a
+ * sentence, `phrase` follows the value of the key. */
+typedef struct { const char *key, *of, *heading, *phrase; } Words;
+static const Words words[] = {
+    { "fraction", "crash", "nodes crashed", "of the nodes crashed" },
+    { "fraction", "link-cut", "links cut", "of the links cut" },
+    { "fraction", NULL, "nodes affected", "of the nodes affected" },
+    { "count", "crash", "nodes crashed", "nodes crashed" },
+    { "count", "link-cut", "links cut", "links cut" },
+    { "loss", NULL, "messages lost", "of the messages lost" },
+    { "nodes", NULL, "nodes", "nodes" },
+    { "degree", NULL, "neighbors", "neighbors per node" },
+    { "fanout", NULL, "neighbors contacted", "neighbors contacted per node" },
+    { "arity", NULL, "children", "children per node" },
+    { "trees", NULL, "trees", "trees" },
 };
 
 /* Returns the last part of a key: "fraction" for "failure.crashes.fraction". */
@@ -43,30 +44,22 @@ static char *kind_of(GKeyFile *scenario, const char *key)
     return g_key_file_get_value(scenario, section, "kind", NULL);
 }
 
-static int word_of(GKeyFile *scenario, const char *key)
+static const Words *words_of(GKeyFile *scenario, const char *key)
 {
     g_autofree char *kind = kind_of(scenario, key);
     for (guint i = 0; i < G_N_ELEMENTS(words); i++)
         if (strcmp(words[i].key, short_key(key)) == 0 && (!words[i].of || g_strcmp0(words[i].of, kind) == 0))
-            return (int)i;
-    return -1;
-}
-
-static char *heading_of(GKeyFile *scenario, const char *key)
-{
-    int word = word_of(scenario, key);
-    return word < 0 ? g_strdelimit(g_strdup(short_key(key)), "-", ' ') : g_strdup(words[word].heading);
+            return &words[i];
+    return NULL;
 }
 
 char *sweep_phrase_of(const Samples *samples, guint point, guint key)
 {
     const SweepKey *swept = sweep_key(samples, key);
-    int word = word_of(samples->scenario, swept->key);
+    const Words *known = words_of(samples->scenario, swept->key);
     const char *text = sweep_value(samples, point, key)->text;
-    if (word < 0)
-        return g_strdup_printf("%s %s of %s", strchr("aeiou", *swept->heading) ? "an" : "a", swept->heading, text);
-    g_auto(GStrv) around = g_strsplit(words[word].phrase, "%s", 2);
-    return g_strconcat(around[0], text, around[1], NULL);
+    if (known) return g_strdup_printf("%s %s", text, known->phrase);
+    return g_strdup_printf("%s %s of %s", strchr("aeiou", *swept->heading) ? "an" : "a", swept->heading, text);
 }
 
 char *sweep_phrase(const Samples *samples, guint point)
@@ -200,20 +193,14 @@ char *sweep_tick(const SweepKey *key, const SweepValue *value)
 
 /* ---- reading ---- */
 
-/* Returns the value as text.  Sets *number to the value, or to NaN if the value is not a number. */
-static char *raw_text(JsonNode *node, double *number)
-{
-    *number = NAN;
-    if (!node || !JSON_NODE_HOLDS_VALUE(node)) return g_strdup("?");
-    if (json_node_get_value_type(node) == G_TYPE_STRING) return g_strdup(json_node_get_string(node));
-    return format_number(*number = json_node_get_double(node));
-}
-
 /* Returns the index of the value that the key has at a sweep point.  Adds the value if the key does not have it yet. */
 static guint place_of(SweepKey *key, JsonObject *object, guint point)
 {
-    double number;
-    g_autofree char *raw = raw_text(json_object_get_member(object, key->key), &number);
+    JsonNode *node = json_object_get_member(object, key->key);
+    bool known = node && JSON_NODE_HOLDS_VALUE(node);
+    bool is_text = known && json_node_get_value_type(node) == G_TYPE_STRING;
+    double number = known && !is_text ? json_node_get_double(node) : NAN;
+    g_autofree char *raw = is_text ? json_node_dup_string(node) : known ? format_number(number) : g_strdup("?");
     for (guint i = 0; i < key->count; i++)
         if (strcmp(key->values[i].raw, raw) == 0) return i;
     key->values[key->count] = (SweepValue){ .raw = g_steal_pointer(&raw), .first = point, .value = number };
@@ -240,8 +227,7 @@ static void write_texts(SweepKey *key)
             value->unit = UNIT_SHARE;
             g_autofree char *percent = format_number(round(value->value * 1e8) / 1e6);
             value->text = g_strconcat(percent, NO_BREAK "%", NULL);
-        } else value->text = number && whole ? measure_number(value->value, (Scale){ 1, "", true })
-                                             : g_strdup(value->raw);
+        } else value->text = number && whole ? measure_count(value->value) : g_strdup(value->raw);
     }
 }
 
@@ -280,8 +266,9 @@ static void key_free(void *data)
 static void add_key(Samples *samples, const char *name, const GPtrArray *objects)
 {
     SweepKey *key = g_new0(SweepKey, 1);
+    const Words *known = words_of(samples->scenario, name);
     key->key = g_strdup(name);
-    key->heading = heading_of(samples->scenario, name);
+    key->heading = known ? g_strdup(known->heading) : g_strdelimit(g_strdup(short_key(name)), "-", ' ');
     key->values = g_new(SweepValue, objects->len);
     key->places = g_new(guint, objects->len);
     for (guint p = 0; p < objects->len; p++) place_of(key, objects->pdata[p], p);
@@ -310,10 +297,4 @@ bool sweep_read(Samples *samples)
     for (GList *name = names; name; name = name->next) add_key(samples, name->data, objects);
     g_qsort_with_data(samples->order, (int)count, sizeof *samples->order, compare, samples);
     return true;
-}
-
-void sweep_clear(Samples *samples)
-{
-    if (samples->keys) g_ptr_array_unref(samples->keys);
-    g_free(samples->order);
 }

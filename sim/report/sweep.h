@@ -32,7 +32,6 @@ typedef struct {
 /* Sets the members `keys` and `order` of `samples`.  Returns false and sets samples->error if a sweep point is not a
  * JSON object. */
 bool sweep_read(Samples *samples);
-void sweep_clear(Samples *samples);
 
 static inline const SweepKey *sweep_key(const Samples *samples, guint key) { return samples->keys->pdata[key]; }
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/table.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "report/layout.h"
@@ -20,7 +19,6 @@ Table *table_new(const char *columns)
 
 void table_free(Table *table)
 {
-    if (!table) return;
     g_free(table->columns);
     g_ptr_array_unref(table->cells);
     g_free(table);
@@ -74,7 +72,7 @@ static void append_latex(GString *out, const char *text)
     while (*text) {
         size_t i = 0;
         while (i < G_N_ELEMENTS(specials) && !g_str_has_prefix(text, specials[i].plain)) i++;
-        const char *next = i < G_N_ELEMENTS(specials) ? text + strlen(specials[i].plain) : g_utf8_next_char(text);
+        const char *next = g_utf8_next_char(text);
         if (i < G_N_ELEMENTS(specials)) g_string_append(out, specials[i].latex);
         else g_string_append_len(out, text, next - text);
         text = next;
@@ -99,10 +97,10 @@ char *table_escape(const char *text, TableStyle style)
 {
     g_autofree char *clean = table_clean(text);
     if (style == TABLE_HTML) return g_markup_escape_text(clean, -1);
+    if (style == TABLE_PLAIN) return g_steal_pointer(&clean);
     GString *out = g_string_new("");
     if (style == TABLE_LATEX) append_latex(out, clean);
-    else if (style == TABLE_MARKDOWN) append_markdown(out, clean);
-    else g_string_append(out, clean);
+    else append_markdown(out, clean);
     return g_string_free(out, FALSE);
 }
 

@@ -6,9 +6,6 @@
 
 #include "report/grid.h"
 #include "report/layout.h"
-#include "report/measure.h"
-#include "report/sweep.h"
-#include "report/table.h"
 
 static const char *const compared[] = { "delivery_ratio", "messages", "latency_p50_ms", "latency_p99_ms" };
 enum { METRICS = G_N_ELEMENTS(compared) };
@@ -84,8 +81,7 @@ static char *labels(const Block *block, bool different)
     for (guint m = 0; m < METRICS; m++) {
         const Finding *finding = &block->findings[m];
         if (!finding->other.count || (finding_kind(finding) == FINDING_DIFFERENT) != different) continue;
-        char *text = different ? finding_clause(finding, finding->variant) : measure_label(finding->metric);
-        g_ptr_array_add(list, text);
+        g_ptr_array_add(list, different ? finding_clause(finding, finding->variant) : measure_label(finding->metric));
     }
     GString *text = g_string_new("");
     for (guint i = 0; i < list->len; i++)
@@ -106,8 +102,7 @@ static void write_sentence(const Block *block, guint width, GString *out)
     else if (*differ && *agree)
         g_string_printf(text, "On sockets, %s.  There is no significant difference in %s.", differ, agree);
     else if (*differ) g_string_printf(text, "On sockets, %s.", differ);
-    else
-        g_string_printf(text, "Simulation and measurement agree: there is no significant difference in %s.", agree);
+    else g_string_printf(text, "Simulation and measurement agree: there is no significant difference in %s.", agree);
     layout_paragraph(out, text->str, width);
     g_string_append_c(out, '\n');
 }
@@ -177,7 +172,7 @@ static void write_heading(const Samples *samples, const Block *block, guint widt
 char *verification_text(const Samples *samples, const GArray *pairs, guint width)
 {
     g_autoptr(GArray) blocks = blocks_of(samples, pairs);
-    g_autoptr(GString) out = g_string_new("");
+    GString *out = g_string_new("");
     g_autofree char *title = table_clean(samples->title), *bold = layout_bold(title);
     layout_paragraph(out, bold, width);
     g_string_append_c(out, '\n');
@@ -192,5 +187,5 @@ char *verification_text(const Samples *samples, const GArray *pairs, guint width
     g_autofree char *foot = g_strdup_printf("Mean of %u runs each.  A difference compares runs with the same seed, "
                                             "± 95" NO_BREAK "%% confidence interval.", samples->replications);
     layout_paragraph(out, foot, width);
-    return g_string_free(g_steal_pointer(&out), FALSE);
+    return g_string_free(out, FALSE);
 }

@@ -27,8 +27,7 @@ static char *threshold_text(const Question *question)
                                    answer_receivers(samples, question->metric), second);
         else g_string_append_printf(out, "; with %s, with up to %s", first, sweep_value(samples, (guint)held, 1)->text);
     }
-    g_string_append_c(out, '.');
-    return g_strdup(out->str);
+    return g_strconcat(out->str, ".", NULL);
 }
 
 /* Sets *from and *to to the sweep points with the smallest and the largest value of the metric, in the order of the
@@ -84,10 +83,9 @@ static char *single_text(const Question *question)
     g_autofree char *with = answer_condition(question), *after = answer_recovery(question);
     if (!g_str_has_prefix(metric, "delivery_ratio")) return g_strdup_printf("%s%s: %s.", with, label, text);
     if (*with) return g_strdup_printf("%s%s of the nodes are reached.%s", with, text, after);
-    GString *out = g_string_new("");
-    if (mean.value == 1)
-        g_string_append_printf(out, "All %s were reached", answer_receivers(samples, question->metric));
-    else g_string_append_printf(out, "%s of the %s were reached", text, answer_receivers(samples, question->metric));
+    GString *out = g_string_new(mean.value == 1 ? "All" : text);
+    g_string_append_printf(out, "%s %s were reached", mean.value == 1 ? "" : " of the",
+                           answer_receivers(samples, question->metric));
     Estimate p50 = samples_named(samples, 0, question->point, "latency_p50_ms"),
              p99 = samples_named(samples, 0, question->point, "latency_p99_ms");
     if (p50.count && p99.count) {
@@ -136,15 +134,6 @@ static char *doubt_text(const Samples *samples, guint metric)
     return g_strdup_printf(" %s with %u replications.", what, samples->replications);
 }
 
-static char *text_on(const Samples *samples, guint metric)
-{
-    Question question = { samples, metric, choice_point(samples, metric) };
-    char *text = samples->variants->len > 1 ? answer_variants(&question) :
-                 samples->points->len > 1 ? sweep_text(&question) : single_text(&question);
-    g_autofree char *own = text, *doubt = doubt_text(samples, metric);
-    return answer_sentence(own, doubt);
-}
-
 char *answer_at(const Samples *samples, const GArray *chosen, guint point)
 {
     Question question = { samples, answer_subject(samples, chosen), point };
@@ -157,8 +146,11 @@ char *answer_text(const Samples *samples, const GArray *chosen)
 {
     if (exchange_applies(samples)) return exchange_answer(samples);
     guint first = g_array_index(chosen, guint, 0), subject = answer_subject(samples, chosen);
-    g_autofree char *text = text_on(samples, subject);
+    Question question = { samples, subject, choice_point(samples, subject) };
+    g_autofree char *text = samples->variants->len > 1 ? answer_variants(&question) :
+                            samples->points->len > 1 ? sweep_text(&question) : single_text(&question);
+    g_autofree char *doubt = doubt_text(samples, subject), *sentences = answer_sentence(text, doubt);
     bool reached = subject != first && strcmp(samples_metric(samples, first), "delivery_ratio") == 0;
     g_autofree char *all = reached ? all_reached(samples, first) : g_strdup("");
-    return answer_sentence(all, text);
+    return answer_sentence(all, sentences);
 }

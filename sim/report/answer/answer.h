@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Describes the results of an experiment in words: the most important numbers, and remarks. */
 #pragma once
-#include "report/measure.h"
 #include "report/sweep.h"
 
 /* ---- what `banyan run` prints at its end (overview.c): at most 24 lines ---- */
@@ -34,9 +33,6 @@ char *answer_at(const Samples *samples, const GArray *chosen, guint point);
  * (core/metric_name.h), or if a [plot] or [expect] section names it.  Metrics that are equal in all results are left
  * out, except the first.  Returns a GArray of guint with indices in `samples->metrics`; free it. */
 GArray *choice_key_metrics(const Samples *samples);
-
-/* True if the metric is not 0 in at least one run. */
-bool choice_any_value(const Samples *samples, guint metric);
 
 /* True if the scenario only uses communication models, such as sockets or queues, and has no publications. */
 bool choice_of_models(const Samples *samples);

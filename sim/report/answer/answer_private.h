@@ -42,6 +42,9 @@ char *answer_sentence(const char *first, const char *rest);
  * nodes are down, else "nodes". */
 const char *answer_receivers(const Samples *samples, guint metric);
 
+/* True if the metric is not 0 in at least one run. */
+bool choice_any_value(const Samples *samples, guint metric);
+
 bool answer_contains(const GArray *indices, guint index);       /* `indices`: array of guint */
 
 /* ---- the table below the answer ---- */

@@ -47,7 +47,7 @@ static void add_metric_columns(const Sheet *sheet, Grid *grid)
 {
     for (guint i = 0; i < sheet->chosen->len; i++) {
         const char *metric = samples_metric(sheet->samples, metric_at(sheet, i));
-        g_autofree char *plain = g_strndup(metric, strcspn(metric, "[")), *object = measure_object(metric);
+        g_autofree char *plain = measure_base(metric), *object = measure_object(metric);
         g_autofree char *heading = measure_heading(plain, samples_scale(sheet->samples, metric_at(sheet, i)));
         grid_column(grid, heading, object ? object : has_parts(sheet, plain) ? "overall" : "");
     }
@@ -59,7 +59,7 @@ static char *metric_rows(const Sheet *sheet, guint rows)
     g_autoptr(Grid) grid = grid_new();
     grid_column(grid, "", "");
     grid_column(grid, "", "");
-    for (guint i = 0; i < MIN(rows, sheet->chosen->len); i++) {
+    for (guint i = 0; i < rows; i++) {
         guint metric = metric_at(sheet, i);
         Estimate mean = samples_mean(sheet->samples, 0, 0, metric);
         g_autofree char *label = measure_label(samples_metric(sheet->samples, metric));
@@ -97,7 +97,7 @@ static char *variant_rows(const Sheet *sheet, guint rows)
     g_autoptr(Grid) grid = grid_new();
     grid_column(grid, "", "");
     add_metric_columns(sheet, grid);
-    for (guint i = 0; i < MIN(rows, count); i++) {
+    for (guint i = 0; i < rows; i++) {
         g_autofree char *name = layout_variant(samples_variant(sheet->samples, order[i]), order[i]);
         grid_cell(grid, name, "");
         for (guint m = 0; m < sheet->chosen->len; m++)
@@ -106,37 +106,24 @@ static char *variant_rows(const Sheet *sheet, guint rows)
     return grid_text(grid, sheet->room.width);
 }
 
-/* Returns the sweep point for row `i`.  If there are more points than rows, selects evenly spaced points. */
-static guint spread(const Sheet *sheet, guint i, guint rows)
+/* Lists the values of the swept keys at a sweep point; if `point` is -1, lists the headings of the keys. */
+static char *setting_name(const Samples *samples, int point)
 {
-    guint count = sheet->samples->points->len;
-    return sheet->samples->order[rows < 2 ? 0 : i * (count - 1) / (rows - 1)];
-}
-
-static char *setting_name(const Sheet *sheet, guint point)
-{
-    GString *name = g_string_new("");
-    for (guint key = 0; key < sheet->samples->keys->len; key++)
-        g_string_append_printf(name, "%s%s", key ? ", " : "", sweep_value(sheet->samples, point, key)->text);
-    g_autofree char *owned = g_string_free(name, FALSE);
-    return table_clean(owned);
-}
-
-static void add_setting_column(const Sheet *sheet, Grid *grid)
-{
-    GString *heading = g_string_new("");
-    for (guint key = 0; key < sheet->samples->keys->len; key++)
-        g_string_append_printf(heading, "%s%s", key ? ", " : "", sweep_key(sheet->samples, key)->heading);
-    grid_column(grid, heading->str, "");
-    g_string_free(heading, TRUE);
+    g_autoptr(GString) name = g_string_new("");
+    for (guint key = 0; key < samples->keys->len; key++) {
+        const char *text = point < 0 ? sweep_key(samples, key)->heading : sweep_value(samples, (guint)point, key)->text;
+        g_string_append_printf(name, "%s%s", key ? ", " : "", text);
+    }
+    return table_clean(name->str);
 }
 
 /* Makes the table for a sweep.  Each row is a sweep point; each metric has one column per variant. */
 static char *setting_rows(const Sheet *sheet, guint rows)
 {
-    guint variants = sheet->samples->variants->len;
+    guint variants = sheet->samples->variants->len, points = sheet->samples->points->len;
     g_autoptr(Grid) grid = grid_new();
-    add_setting_column(sheet, grid);
+    g_autofree char *keys = setting_name(sheet->samples, -1);
+    grid_column(grid, keys, "");
     for (guint m = 0; m < sheet->chosen->len; m++) {
         g_autofree char *heading = heading_of(sheet, metric_at(sheet, m));
         for (guint v = 0; v < variants; v++) {
@@ -144,10 +131,10 @@ static char *setting_rows(const Sheet *sheet, guint rows)
             grid_column(grid, heading, name);
         }
     }
-    rows = MIN(rows, sheet->samples->points->len);
     for (guint i = 0; i < rows; i++) {
-        guint point = spread(sheet, i, rows);
-        g_autofree char *name = setting_name(sheet, point);
+        /* If there are more sweep points than rows, select evenly spaced points. */
+        guint point = sheet->samples->order[i * (points - 1) / MAX(rows - 1, 1)];
+        g_autofree char *name = setting_name(sheet->samples, (int)point);
         grid_cell(grid, name, "");
         for (guint m = 0; m < sheet->chosen->len; m++)
             for (guint v = 0; v < variants; v++) add_value(sheet, grid, v, point, metric_at(sheet, m));

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/compare.h"
 #include "report/layout.h"
 
 enum { MOST_GROUPS = 4 };       /* a sentence lists at most this many different values */
@@ -23,20 +24,11 @@ static void clear_group(void *data)
 
 static int by_value(const void *a, const void *b, void *lower_first)
 {
-    double x = ((const Group *)a)->value, y = ((const Group *)b)->value;
-    int order = (x > y) - (x < y);
+    int order = compare_doubles(&((const Group *)a)->value, &((const Group *)b)->value);
     return *(bool *)lower_first ? order : -order;
 }
 
-/* Returns the group with this text.  Adds it first if it does not exist. */
-static Group *group_with(GArray *groups, const char *text, double value)
-{
-    for (guint i = 0; i < groups->len; i++)
-        if (strcmp(g_array_index(groups, Group, i).text, text) == 0) return &g_array_index(groups, Group, i);
-    Group group = { g_strdup(text), value, g_array_new(FALSE, FALSE, sizeof(guint)) };
-    g_array_append_val(groups, group);
-    return &g_array_index(groups, Group, groups->len - 1);
-}
+static Group *group_at(const GArray *groups, guint i) { return &g_array_index(groups, Group, i); }
 
 /* Groups the variants by their value of the metric.  The group with the best value comes first. */
 static GArray *variant_groups(const Question *question)
@@ -48,7 +40,11 @@ static GArray *variant_groups(const Question *question)
         Estimate mean = samples_mean(question->samples, v, question->point, question->metric);
         if (!mean.count) continue;
         g_autofree char *text = measure_text(metric, &mean);
-        g_array_append_val(group_with(groups, text, mean.value)->variants, v);
+        guint i = 0;
+        while (i < groups->len && strcmp(group_at(groups, i)->text, text) != 0) i++;
+        if (i == groups->len)
+            g_array_append_vals(groups, &(Group){ g_strdup(text), mean.value, g_array_new(0, 0, sizeof(guint)) }, 1);
+        g_array_append_val(group_at(groups, i)->variants, v);
     }
     const MetricName *declared = measure_find(metric);
     bool lower_first = declared && declared->better == BETTER_LOWER;
@@ -74,7 +70,7 @@ char *answer_label(const Samples *samples, guint metric)
     const char *name = samples_metric(samples, metric);
     /* Leave out "[during]" and "[after]", because the beginning of the sentence already names the time. */
     bool phase = strcmp(name, PHASE_DURING) == 0 || strcmp(name, PHASE_AFTER) == 0;
-    g_autofree char *plain = g_strndup(name, strcspn(name, "[")), *noun = measure_noun(plain);
+    g_autofree char *plain = measure_base(name), *noun = measure_noun(plain);
     g_autofree char *object = phase ? NULL : measure_object(name);
     return g_strconcat(object ? object : "", object ? ": " : "", noun, NULL);
 }
@@ -98,7 +94,7 @@ char *answer_condition(const Question *question)
 static const char *separator(const GArray *groups, guint i)
 {
     bool lists = false;
-    for (guint g = 0; g < groups->len; g++) lists = lists || g_array_index(groups, Group, g).variants->len > 1;
+    for (guint g = 0; g < groups->len; g++) lists = lists || group_at(groups, g)->variants->len > 1;
     return i == 0 ? "" : i + 1 < groups->len ? ", " : lists ? ", and " : " and ";
 }
 
@@ -122,7 +118,7 @@ static double sent_by_all(const Question *question)
 static char *count_clause(const Question *question, const GArray *groups)
 {
     const char *metric = samples_metric(question->samples, question->metric);
-    g_autofree char *plain = g_strndup(metric, strcspn(metric, "[")), *noun = measure_noun(plain);
+    g_autofree char *plain = measure_base(metric), *noun = measure_noun(plain);
     g_autofree char *object = measure_object(metric), *name = g_strndup(noun, strcspn(noun, " "));
     const char *rest = noun + strlen(name);
     bool counts = measure_scale(metric, 0).whole && g_str_has_suffix(name, "s") && !strstr(rest, " per ");
@@ -130,12 +126,12 @@ static char *count_clause(const Question *question, const GArray *groups)
     g_autofree char *word = g_strndup(rest + (*rest != 0), strcspn(rest + (*rest != 0), " "));
     bool done = g_str_has_suffix(word, "ed") || strcmp(word, "sent") == 0;
     double all = strcmp(metric, "consumer_taken") == 0 ? sent_by_all(question) : 0;
-    g_autofree char *sent = measure_number(all, (Scale){ 1, "", true });
+    g_autofree char *sent = measure_count(all);
     GString *out = g_string_new(object ? object : "");
     if (object) g_string_append(out, ": ");
     if (all) g_string_append_printf(out, "%s messages were sent; ", sent);
     for (guint i = 0; i < groups->len; i++) {
-        const Group *group = &g_array_index(groups, Group, i);
+        const Group *group = group_at(groups, i);
         bool one = strcmp(group->text, "1") == 0;
         const char *no = i ? "none" : "no", *number = strcmp(group->text, "0") == 0 ? no : group->text;
         const char *verb = one ? "was" : "were";
@@ -162,7 +158,7 @@ static char *general_clause(const Question *question, const GArray *groups)
     if (all) g_string_append_printf(out, " %s ", answer_verb(label));
     else g_string_append(out, measure_is_plural(label) ? " range from " : " ranges from ");
     for (guint i = 0; i <= last; i++) {
-        const Group *group = &g_array_index(groups, Group, i);
+        const Group *group = group_at(groups, i);
         if (!all && i != 0 && i != last) continue;
         const char *join = i && !all ? " to " : separator(groups, i);
         g_autofree char *names = names_of(question, group);
@@ -214,7 +210,7 @@ static char *reach_clause(const Question *question, const GArray *groups)
     bool whole = !strchr(samples_metric(question->samples, question->metric), '[');
     bool pair = groups->len == 2 && question->samples->variants->len == 2, priced = pair && whole;
     for (guint i = 0; i < groups->len; i++) {
-        const Group *group = &g_array_index(groups, Group, pair ? i : groups->len - 1 - i);
+        const Group *group = group_at(groups, pair ? i : groups->len - 1 - i);
         g_autofree char *names = names_of(question, group), *reached = reach_text(question, group, i == 0);
         g_autofree char *price = priced ? answer_price(question, g_array_index(group->variants, guint, 0), i == 0)
                                         : g_strdup("");
@@ -233,9 +229,9 @@ static int clearly_lowest(const Question *question, const char *name, const GArr
     double least = INFINITY;
     for (guint i = 0; i < among->len; i++) {
         guint v = g_array_index(among, guint, i);
-        Estimate mean = samples_mean(question->samples, v, question->point, metric);
-        if (!mean.count || !(mean.value < least)) continue;
-        least = mean.value;
+        double mean = samples_mean(question->samples, v, question->point, metric).value;
+        if (!(mean < least)) continue;
+        least = mean;
         best = (int)v;
     }
     for (guint i = 0; best >= 0 && i < among->len; i++) {
@@ -264,7 +260,7 @@ static char *superlative(const Question *question, const char *metric, const cha
  * messages per node reached)."  Returns "" if none is clearly the fastest or the cheapest. */
 static char *best_sentence(const Question *question, const GArray *groups)
 {
-    const GArray *best = g_array_index(groups, Group, 0).variants;
+    const GArray *best = group_at(groups, 0)->variants;
     if (best->len < 2) return g_strdup("");
     int fastest = clearly_lowest(question, "latency_p99_ms", best);
     int cheapest = clearly_lowest(question, "messages_per_delivery", best);
@@ -292,11 +288,10 @@ char *answer_recovery(const Question *question)
     Question then = { question->samples, (guint)after, question->point };
     g_autoptr(GArray) groups = variant_groups(&then);
     double least = 1;
-    for (guint i = 0; i < groups->len; i++) least = fmin(least, g_array_index(groups, Group, i).value);
+    for (guint i = 0; i < groups->len; i++) least = fmin(least, group_at(groups, i)->value);
     if (least > 0.99) return g_strdup(" After the failure, publications reach all nodes again.");
     if (question->samples->variants->len == 1)
-        return g_strdup_printf(" After the failure, %s of the nodes are reached.",
-                               g_array_index(groups, Group, 0).text);
+        return g_strdup_printf(" After the failure, %s of the nodes are reached.", group_at(groups, 0)->text);
     g_autofree char *clause = groups->len <= MOST_GROUPS ? reach_clause(&then, groups) : general_clause(&then, groups);
     return g_strdup_printf(" After the failure, %s.", clause);
 }
@@ -313,7 +308,7 @@ bool answer_contains(const GArray *indices, guint index)
 static char *late_text(const Question *question, const GArray *groups)
 {
     enum { MUCH = 10 };         /* messages are late if they take more than 10 times as long as with other variants */
-    const GArray *best = g_array_index(groups, Group, 0).variants;
+    const GArray *best = group_at(groups, 0)->variants;
     double others = 0, least = INFINITY, longest = 0;
     for (guint v = 0; v < question->samples->variants->len; v++) {
         double late = samples_value(question->samples, v, question->point, "latency_p99_ms");
@@ -323,7 +318,7 @@ static char *late_text(const Question *question, const GArray *groups)
     }
     bool during = strcmp(samples_metric(question->samples, question->metric), PHASE_DURING) == 0;
     if (!during || groups->len < 2 || !longest || least <= MUCH * others) return g_strdup("");
-    g_autofree char *names = names_of(question, &g_array_index(groups, Group, 0));
+    g_autofree char *names = names_of(question, group_at(groups, 0));
     g_autofree char *time = measure_duration(longest / 1e3);
     return g_strdup_printf(" With %s, publications arrive up to %s late.", names, time);
 }

@@ -41,7 +41,7 @@ static void add_named(const Samples *samples, const char *section, const char *k
 /* Lists the metrics that the [plot] sections name, followed by those that the [expect] sections name. */
 static GArray *named_metrics(const Samples *samples)
 {
-    GArray *named = g_array_new(FALSE, FALSE, sizeof(int));
+    GArray *named = g_array_new(FALSE, FALSE, sizeof(guint));
     g_auto(GStrv) sections = g_key_file_get_groups(samples->scenario, NULL);
     for (char **section = sections; *section; section++)
         if (g_str_has_prefix(*section, "plot ")) add_named(samples, *section, "y", named);
@@ -117,23 +117,15 @@ GArray *choice_key_metrics(const Samples *samples)
     if (!chosen->len) add_rank(samples, 1, chosen);
     guint first = chosen->len + 1, next = 0;
     while (next < named->len && chosen->len < first)
-        add_metric(samples, (guint)g_array_index(named, int, next++), chosen);
+        add_metric(samples, g_array_index(named, guint, next++), chosen);
     for (int rank = 2; rank <= 3; rank++) add_rank(samples, rank, chosen);
-    for (; next < named->len; next++) add_metric(samples, (guint)g_array_index(named, int, next), chosen);
+    for (; next < named->len; next++) add_metric(samples, g_array_index(named, guint, next), chosen);
     for (int rank = 4; rank <= RANKS; rank++) add_rank(samples, rank, chosen);
     /* If nothing was chosen so far, choose the first metric that is not always 0. */
     for (guint m = 0; m < samples->metrics->len && !chosen->len; m++)
         if (choice_any_value(samples, m)) add_metric(samples, m, chosen);
     if (chosen->len > MOST) g_array_set_size(chosen, MOST);
     return chosen;
-}
-
-/* True if the difference is significant: its confidence interval excludes 0.  With only one replication there is no
- * interval; then any difference counts. */
-static bool is_clear(const Estimate *difference)
-{
-    if (difference->count == 1) return difference->value != 0;
-    return difference->low > 0 || difference->high < 0;
 }
 
 bool choice_differs(const Samples *samples, guint metric)
@@ -144,7 +136,8 @@ bool choice_differs(const Samples *samples, guint metric)
             if (variants > 1 && i % points != k % points) continue;
             guint one[2] = { i / points, i % points }, other[2] = { k / points, k % points };
             Estimate difference = samples_paired(samples, metric, one, other).difference;
-            if (difference.count && is_clear(&difference)) return true;
+            /* One replication has no confidence interval, so any difference counts. */
+            if (difference.count == 1 ? difference.value != 0 : difference.low > 0 || difference.high < 0) return true;
         }
     return false;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/answer/answer_private.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "registry.h"
@@ -51,21 +52,22 @@ static bool is_column(const Part *part, const MetricName *metric, const GArray *
     return false;
 }
 
+static Estimate mean_of(const Part *part, const char *metric, guint section)
+{
+    int m = metric_of(part, metric, section);
+    return m < 0 ? (Estimate){ 0 } : samples_mean(part->samples, 0, 0, (guint)m);
+}
+
 static Scale scale_of(const Part *part, const char *metric)
 {
     double most = 0;
-    for (guint i = 0; i < part->names->len; i++) {
-        int m = metric_of(part, metric, i);
-        Estimate mean = m < 0 ? (Estimate){ 0 } : samples_mean(part->samples, 0, 0, (guint)m);
-        if (mean.count) most = MAX(most, mean.value);
-    }
+    for (guint i = 0; i < part->names->len; i++) most = fmax(most, mean_of(part, metric, i).value);
     return measure_scale(metric, most);
 }
 
 static void add_value(const Part *part, Grid *grid, const char *metric, guint section)
 {
-    int m = metric_of(part, metric, section);
-    Estimate mean = m < 0 ? (Estimate){ 0 } : samples_mean(part->samples, 0, 0, (guint)m);
+    Estimate mean = mean_of(part, metric, section);
     g_autofree char *half = NULL, *number = measure_estimate(&mean, scale_of(part, metric), &half);
     bool none = !mean.count || mean.value == 0;
     grid_cell(grid, none ? "–" : number, none ? "" : half);
@@ -111,7 +113,7 @@ static Grid *part_grid(const Part *part, const GArray *chosen, guint rows)
         grid_cell(grid, name, "");
         for (guint c = 0; c < columns->len; c++) add_value(part, grid, columns->pdata[c], i);
         Losses losses = losses_of(part, i);
-        g_autofree char *count = measure_number(losses.total, (Scale){ 1, "", true });
+        g_autofree char *count = measure_count(losses.total);
         g_autofree char *why = g_strconcat(losses.several ? "mostly: " : "", losses.reason, NULL);
         if (lost) grid_cell(grid, losses.total ? count : "–", "");
         if (lost) grid_cell(grid, why, "");
@@ -119,34 +121,29 @@ static Grid *part_grid(const Part *part, const GArray *chosen, guint rows)
     return g_steal_pointer(&grid);
 }
 
-static void part_free(void *data)
-{
-    g_ptr_array_unref(((Part *)data)->names);
-    g_free(data);
-}
+static void part_clear(void *part) { g_ptr_array_unref(((Part *)part)->names); }
 
-/* Collects the active sections of one kind.  Returns NULL if there are none. */
-static Part *part_new(const Samples *samples, const Model *model, const char *kind)
+/* Appends the active sections of one kind to `parts`, unless there are none. */
+static void find_part(const Samples *samples, const Model *model, const char *kind, GArray *parts)
 {
-    Part *part = g_new(Part, 1);
-    *part = (Part){ samples, model, kind, g_ptr_array_new_with_free_func(g_free) };
+    Part part = { samples, model, kind, g_ptr_array_new_with_free_func(g_free) };
     g_auto(GStrv) groups = g_key_file_get_groups(samples->scenario, NULL);
     size_t length = strlen(kind);
     for (char **group = groups; *group; group++)
         if (strncmp(*group, kind, length) == 0 && (*group)[length] == ' ')
-            g_ptr_array_add(part->names, g_strdup(*group + length + 1));
-    for (guint i = part->names->len; i--; )
-        if (!did_something(part, i)) g_ptr_array_remove_index(part->names, i);
-    if (part->names->len) return part;
-    part_free(part);
-    return NULL;
+            g_ptr_array_add(part.names, g_strdup(*group + length + 1));
+    for (guint i = part.names->len; i--; )
+        if (!did_something(&part, i)) g_ptr_array_remove_index(part.names, i);
+    if (part.names->len) g_array_append_val(parts, part);
+    else part_clear(&part);
 }
 
 /* Returns one table for each kind of section.  The order is mostly the reverse of `models`: producers and consumers
  * come first, clients before their servers, and queues before their brokers. */
-static GPtrArray *parts_of(const Samples *samples)
+static GArray *parts_of(const Samples *samples)
 {
-    GPtrArray *parts = g_ptr_array_new_with_free_func(part_free);
+    GArray *parts = g_array_new(FALSE, FALSE, sizeof(Part));
+    g_array_set_clear_func(parts, part_clear);
     guint last = 0;
     while (models[last]) last++;
     while (last--) {
@@ -154,10 +151,8 @@ static GPtrArray *parts_of(const Samples *samples)
         guint count = 0;
         while (model->sections[count]) count++;
         bool forward = strcmp(model->variant.name, "traffic") == 0;
-        for (guint i = 0; i < count; i++) {
-            Part *part = part_new(samples, model, model->sections[forward ? i : count - 1 - i]->name);
-            if (part) g_ptr_array_add(parts, part);
-        }
+        for (guint i = 0; i < count; i++)
+            find_part(samples, model, model->sections[forward ? i : count - 1 - i]->name, parts);
     }
     return parts;
 }
@@ -166,15 +161,11 @@ static GPtrArray *parts_of(const Samples *samples)
  * remain.  Returns the number of rows left out. */
 static guint add_part(const Part *part, const GArray *chosen, TableRoom room, GString *out)
 {
-    for (guint rows = part->names->len; rows; rows--) {
+    for (guint rows = part->names->len; rows >= MIN(part->names->len, 2); rows--) {
         g_autoptr(Grid) grid = part_grid(part, chosen, rows);
         if (!grid) return 0;
         g_autofree char *text = grid_text(grid, room.width);
-        guint used = layout_lines(out->str) + (out->len > 0);
-        if (used + layout_lines(text) > room.lines) {
-            if (rows > 2) continue;
-            break;
-        }
+        if (layout_lines(out->str) + (out->len > 0) + layout_lines(text) > room.lines) continue;
         g_string_append_printf(out, "%s%s", out->len ? "\n" : "", text);
         return part->names->len - rows;
     }
@@ -185,9 +176,9 @@ char *exchange_tables(const Samples *samples, TableRoom room, char **omitted)
 {
     g_autoptr(GArray) chosen = choice_key_metrics(samples);
     GString *out = g_string_new("");
-    g_autoptr(GPtrArray) parts = parts_of(samples);
+    g_autoptr(GArray) parts = parts_of(samples);
     guint more = 0;
-    for (guint i = 0; i < parts->len; i++) more += add_part(parts->pdata[i], chosen, room, out);
+    for (guint i = 0; i < parts->len; i++) more += add_part(&g_array_index(parts, Part, i), chosen, room, out);
     *omitted = more ? g_strdup_printf("%u more section%s: add --all.", more, more == 1 ? "" : "s") : g_strdup("");
     return g_string_free(out, FALSE);
 }
@@ -196,9 +187,9 @@ GPtrArray *exchange_grids(const Samples *samples)
 {
     GPtrArray *grids = g_ptr_array_new_with_free_func((GDestroyNotify)grid_free);
     g_autoptr(GArray) chosen = choice_key_metrics(samples);
-    g_autoptr(GPtrArray) parts = parts_of(samples);
+    g_autoptr(GArray) parts = parts_of(samples);
     for (guint i = 0; i < parts->len; i++) {
-        Grid *grid = part_grid(parts->pdata[i], chosen, G_MAXUINT);
+        Grid *grid = part_grid(&g_array_index(parts, Part, i), chosen, G_MAXUINT);
         if (grid) g_ptr_array_add(grids, grid);
     }
     return grids;

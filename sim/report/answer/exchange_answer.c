@@ -8,8 +8,6 @@
 
 static double mean_of(const Samples *samples, const char *metric) { return samples_value(samples, 0, 0, metric); }
 
-static char *number(double value) { return measure_number(value, (Scale){ 1, "", true }); }
-
 /* The mean of a metric in one section of the scenario; if `object` is NULL, in all sections together. */
 static double mean_in(const Samples *samples, const char *metric, const char *object)
 {
@@ -66,7 +64,7 @@ static char *dropped_text(const Samples *samples)
     for (guint i = 0; models[i]; i++)
         if (models[i]->books) add_dropped(samples, models[i]->books, NULL, &sum);
     if (!sum.total) return g_strdup("");
-    g_autofree char *count = number(sum.total);
+    g_autofree char *count = measure_count(sum.total);
     return g_strdup_printf("; %s %s dropped (%s%s)", count, sum.total == 1 ? "was" : "were",
                            sum.several ? "mostly: " : "", sum.reason);
 }
@@ -79,12 +77,12 @@ static char *calls_text(const Samples *samples)
 {
     double made = mean_of(samples, "rpc_calls"), ok = mean_of(samples, "rpc_ok"),
            lost = mean_of(samples, "rpc_executions_lost");
-    g_autofree char *all = number(made), *good = number(ok), *crashed = number(lost);
+    g_autofree char *all = measure_count(made), *good = measure_count(ok), *crashed = measure_count(lost);
     g_autofree char *time = measure_duration(mean_of(samples, "rpc_latency_mean_ms") / 1e3);
     GString *out = g_string_new("");
     if (made == 1) g_string_append_printf(out, "The call %s", ok ? "succeeded" : "failed");
-    else g_string_append_printf(out, "%s of %s calls succeeded", ok == made ? "All" : good, all);
-    if (ok == made && made != 1) g_string_printf(out, "All %s calls succeeded", all);
+    else if (ok == made) g_string_append_printf(out, "All %s calls succeeded", all);
+    else g_string_append_printf(out, "%s of %s calls succeeded", good, all);
     if (ok) g_string_append_printf(out, "%safter %s%s", made == 1 ? " " : ", ", time, made == 1 ? "" : " on average");
     if (lost) g_string_append_printf(out, "; the server crashed during %s execution%s", crashed, lost == 1 ? "" : "s");
     g_string_append_c(out, '.');
@@ -110,8 +108,8 @@ static char *subscribers_text(const Samples *samples)
         g_free(last);
         last = measure_object(metric);
     }
-    g_autofree char *all = number(published), *least = number(fewest),
-                    *copies = number(mean_of(samples, "consumer_taken"));
+    g_autofree char *all = measure_count(published), *least = measure_count(fewest),
+                    *copies = measure_count(mean_of(samples, "consumer_taken"));
     if (most > published)
         return g_strdup_printf("%s messages were published; the subscribers received %s copies.", all, copies);
     if (complete == count)
@@ -152,12 +150,12 @@ static char *messages_text(const Samples *samples)
 {
     double refused = mean_of(samples, "producer_failed"), twice = mean_of(samples, "consumer_duplicates");
     double taken = received(samples), left = queued(samples);
-    g_autofree char *sent = number(mean_of(samples, "producer_sent")),
-                    *arrived = taken ? number(taken) : g_strdup("none");
-    g_autofree char *no = number(refused), *copies = number(twice), *rest = number(left),
+    g_autofree char *sent = measure_count(mean_of(samples, "producer_sent")),
+                    *arrived = taken ? measure_count(taken) : g_strdup("none");
+    g_autofree char *no = measure_count(refused), *copies = measure_count(twice), *rest = measure_count(left),
                     *dropped = dropped_text(samples);
-    GString *out = g_string_new("");
-    g_string_append_printf(out, "%s messages were sent", sent);
+    GString *out = g_string_new(sent);
+    g_string_append(out, " messages were sent");
     if (refused) g_string_append_printf(out, ", %s refused", no);
     g_string_append_printf(out, " and %s received", arrived);
     if (twice) g_string_append_printf(out, ", %s of them more than once", copies);
@@ -178,13 +176,13 @@ static char *connections_text(const Samples *samples)
         { "socket_timeouts", "timed out" },
     };
     double attempts = mean_of(samples, "socket_attempts");
-    g_autofree char *all = number(attempts);
+    g_autofree char *all = measure_count(attempts);
     GString *out = g_string_new("");
     g_string_append_printf(out, "%s connection%s attempted", all, attempts == 1 ? " was" : "s were");
     const char *separator = ": ";
     for (size_t i = 0; i < G_N_ELEMENTS(ends); i++) {
         double count = mean_of(samples, ends[i].metric);
-        g_autofree char *text = number(count);
+        g_autofree char *text = measure_count(count);
         if (!count) continue;
         g_string_append_printf(out, "%s%s %s", separator, text, ends[i].words);
         separator = ", ";
@@ -210,8 +208,7 @@ static bool all_subscribe(const Samples *samples)
 char *exchange_answer(const Samples *samples)
 {
     if (mean_of(samples, "rpc_calls")) return calls_text(samples);
-    bool subscribers = all_subscribe(samples);
-    if (subscribers && mean_of(samples, "consumer_taken")) return subscribers_text(samples);
+    if (all_subscribe(samples) && mean_of(samples, "consumer_taken")) return subscribers_text(samples);
     if (mean_of(samples, "producer_sent")) return messages_text(samples);
     if (mean_of(samples, "socket_attempts")) return connections_text(samples);
     return g_strdup("No messages were sent.");

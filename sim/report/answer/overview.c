@@ -12,13 +12,13 @@ enum { MOST_LINES = 24, LEAST_TABLE = 6, MOST_REMARKS = 2, WIDEST_TEXT = 100 };
 static void write_title(const Samples *samples, guint width, GString *out)
 {
     guint count = samples->replications * samples->variants->len * samples->points->len;
-    g_autofree char *number = measure_number(count, (Scale){ 1, "", true }), *title = table_clean(samples->title);
+    g_autofree char *number = measure_count(count), *title = table_clean(samples->title);
     g_autofree char *runs = g_strconcat(number, count == 1 ? " run" : " runs", NULL);
     guint room = width - (guint)strlen(runs);
     g_autoptr(GPtrArray) lines = layout_wrap(title, room - 3);
     for (guint i = 0; i < lines->len; i++) {
         g_autofree char *line = layout_bold(lines->pdata[i]);
-        g_string_append_printf(out, "%s", line);
+        g_string_append(out, line);
         if (i == 0) g_string_append_printf(out, "%*s%s", (int)(room - layout_width(line)), "", runs);
         g_string_append_c(out, '\n');
     }
@@ -31,11 +31,9 @@ static void write_commands(const Samples *samples, const OverviewScreen *screen,
     bool plain = !strpbrk(screen->results, " '\"$`\\;&|<>()*?[]#~!");
     g_autofree char *results = plain ? g_strdup(screen->results) : g_shell_quote(screen->results);
     g_autofree char *clean = table_clean(results);
-    static const char *const more[][2] = { { "Figures: ", "plot" },
-                                           { "Page:    ", "report" },
-                                           { "Details: ", "compare" } };
-    for (guint i = 0; i < (samples->variants->len > 1 ? 3 : 2); i++)
-        g_string_append_printf(out, "%sbanyan %s %s\n", more[i][0], more[i][1], clean);
+    g_string_append_printf(out, "Figures: banyan plot %s\n", clean);
+    g_string_append_printf(out, "Page:    banyan report %s\n", clean);
+    if (samples->variants->len > 1) g_string_append_printf(out, "Details: banyan compare %s\n", clean);
 }
 
 /* Formats the lines below the table: remarks, notes about the table, and suggested commands. */

@@ -9,15 +9,14 @@
 static const char query[] =
     "WITH span AS (SELECT run, min(time_s) FILTER (WHERE kind IN ('down', 'cut', 'part')) AS first,"
     "   max(time_s) FILTER (WHERE kind NOT IN ('down', 'cut', 'part')) AS last FROM event GROUP BY run),"
-    " value AS (SELECT run, value, CASE WHEN time_s <= first THEN 0 WHEN last IS NULL OR time_s > last THEN 2 "
-    "ELSE 1 END AS phase"
+    " value AS (SELECT run, value,"
+    "   CASE WHEN time_s <= first THEN 0 WHEN last IS NULL OR time_s > last THEN 2 ELSE 1 END AS phase"
     "   FROM series JOIN span USING (run) WHERE name = 'delivery_ratio' AND first IS NOT NULL),"
     " use AS (SELECT run FROM value GROUP BY run HAVING avg(phase = 0) BETWEEN 0.1 AND 0.9)"
-    "SELECT run.id, variant, point, replication, CASE phase WHEN 0 THEN '" PHASE_BEFORE "' WHEN 1 THEN '" PHASE_DURING
-    "'"
-    "   ELSE '" PHASE_AFTER "' END, avg(value), NULL, NULL FROM run JOIN value ON value.run = run.id"
-    " WHERE status = 'done' AND replication BETWEEN ?1 AND ?2 AND (?3 = 0 OR run.id = ?3) "
-    "AND run.id IN (SELECT run FROM use)"
+    "SELECT run.id, variant, point, replication,"
+    "   CASE phase WHEN 0 THEN '" PHASE_BEFORE "' WHEN 1 THEN '" PHASE_DURING "' ELSE '" PHASE_AFTER "' END,"
+    "   avg(value), NULL, NULL FROM run JOIN value ON value.run = run.id JOIN use ON use.run = run.id"
+    " WHERE status = 'done' AND replication BETWEEN ?1 AND ?2 AND (?3 = 0 OR run.id = ?3)"
     " GROUP BY run.id, phase ORDER BY run.id, phase";
 
 /* True if the lowest and the highest delivery ratio of all variants and phases differ by at least 1 percentage

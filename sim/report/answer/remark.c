@@ -4,7 +4,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "core/compare.h"
 #include "report/expectation.h"
 #include "report/table.h"
 
@@ -29,13 +28,10 @@ static Tally tally(const Samples *samples, const char *metric, double usual)
 
 /* Returns the lowest or the highest value if it is an outlier; otherwise NaN. The gap between an outlier and the other
  * values is larger than `least`, and more than twice as large as the range of the other values. */
-static double outlier(const Sample *list, guint count, double least)
+static double outlier(const double *sorted, guint count, double least)
 {
     enum { FEWEST = 8 };
     if (count < FEWEST) return NAN;
-    g_autofree double *sorted = g_new(double, count);
-    for (guint i = 0; i < count; i++) sorted[i] = list[i].value;
-    qsort(sorted, count, sizeof *sorted, compare_doubles);
     double above = sorted[count - 1] - sorted[count - 2], below = sorted[1] - sorted[0];
     if (above > fmax(least, 2 * (sorted[count - 2] - sorted[0]))) return sorted[count - 1];
     if (below > fmax(least, 2 * (sorted[count - 1] - sorted[1]))) return sorted[0];
@@ -63,8 +59,8 @@ static void add_outlier(const Samples *samples, guint subject, GPtrArray *remark
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < samples->points->len; p++) {
             guint count;
-            const Sample *list = samples_of(samples, v, p, subject, &count);
-            double odd = outlier(list, count, share ? 0.2 : 0.5 * fabs(samples_mean(samples, v, p, subject).value));
+            g_autofree double *sorted = samples_sorted(samples, v, p, subject, &count);
+            double odd = outlier(sorted, count, share ? 0.2 : 0.5 * fabs(samples_mean(samples, v, p, subject).value));
             if (isnan(odd)) continue;
             g_ptr_array_add(remarks, outlier_text(samples, v, p, subject, odd));
             return;
@@ -85,8 +81,7 @@ GPtrArray *remark_list(const Samples *samples, guint subject)
     Tally made = tally(samples, "publications", 0), skipped = tally(samples, "publications_skipped", 0);
     Tally split = tally(samples, "overlay_components", 1), unmade = tally(samples, "publications_unmade", 0);
     Tally warmup = tally(samples, "warmup_s", 0);
-    g_autofree char *skips = measure_number(skipped.sum, (Scale){ 1, "", true });
-    g_autofree char *late = measure_number(unmade.sum, (Scale){ 1, "", true });
+    g_autofree char *skips = measure_count(skipped.sum), *late = measure_count(unmade.sum);
     g_autofree char *start = measure_duration(warmup.sum / MAX(warmup.runs, 1));
     if (made.runs && !made.affected && skipped.affected)
         add(remarks, "No run has a publication, so nothing was measured.");
@@ -109,12 +104,11 @@ char *remark_expectations(const GArray *verdicts)
 {
     guint failed = 0;
     const Verdict *first = NULL;
-    for (guint i = 0; verdicts && i < verdicts->len; i++) {
-        const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
-        if (verdict->holds) continue;
-        if (!failed++) first = verdict;
-    }
     if (!verdicts || !verdicts->len) return g_strdup("");
+    for (guint i = 0; i < verdicts->len; i++) {
+        const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
+        if (!verdict->holds && !failed++) first = verdict;
+    }
     if (!failed && verdicts->len == 1) return g_strdup("The expectation holds.");
     if (!failed) return g_strdup_printf("All %u expectations hold.", verdicts->len);
     return g_strdup_printf("%u of %u expectations fail%s, first: %s.", failed, verdicts->len, failed == 1 ? "s" : "",

@@ -31,8 +31,7 @@ char *page_label(const char *metric)
 {
     static const char *const phases[] = { PHASE_BEFORE, PHASE_DURING, PHASE_AFTER, NULL };
     if (!g_strv_contains(phases, metric)) return measure_noun(metric);
-    g_autofree char *plain = g_strndup(metric, strcspn(metric, "[")), *label = measure_label(plain),
-                    *phase = measure_object(metric);
+    g_autofree char *plain = measure_base(metric), *label = measure_label(plain), *phase = measure_object(metric);
     return g_strdup_printf("%s %s the failure", label, phase);
 }
 
@@ -159,10 +158,10 @@ static void add_cell(JsonBuilder *json, const Samples *samples, guint cell, guin
     double low = exact ? mean.value : mean.low, high = exact ? mean.value : mean.high;
     g_autofree char *text = measure_value(samples_metric(samples, metric), mean.value);
     /* Small figures have no room for "more than", so replace it by ">". */
-    bool nearly = g_str_has_prefix(text, "more than ");
-    g_autofree char *brief = g_strconcat(nearly ? ">" : "", text + (nearly ? strlen("more than ") : 0), NULL);
+    g_autoptr(GString) brief = g_string_new(text);
+    g_string_replace(brief, "more than ", ">", 1);
     json_add(json, "[%f, %f, %f, %s", mean.value * scale.factor, (mean.value >= 0 ? fmax(low, 0) : low) * scale.factor,
-             high * scale.factor, brief);
+             high * scale.factor, brief->str);
     if (variant && samples->variants->len == 2) {
         g_autofree char *verdict = comparison_verdict(samples, variant, 0, point, metric);
         json_add(json, "%s", verdict);

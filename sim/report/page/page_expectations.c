@@ -5,7 +5,6 @@
 
 #include "report/comment.h"
 #include "report/expectation.h"
-#include "report/measure.h"
 #include "report/page/page_private.h"
 
 /* Formats an expected value: "ge 0.999" becomes "≥ 99.9 %" if the metric is a share. */

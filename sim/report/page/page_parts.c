@@ -25,16 +25,13 @@ static char *section_text(GKeyFile *file, const char *section)
 
 void page_setting(Page *page)
 {
-    static const char *const left_out[] = { "plot", "expect", "record" };
     GKeyFile *scenario = page->samples->scenario;
     g_autoptr(GPtrArray) items = g_ptr_array_new_with_free_func(g_free);
     page_section(page, "Set-up", "network, overlay, protocol, failures");
     g_auto(GStrv) sections = g_key_file_get_groups(scenario, NULL);
-    for (guint i = 0; sections[i]; i++) {
-        bool skip = false;
-        for (size_t k = 0; k < G_N_ELEMENTS(left_out); k++) skip = skip || g_str_has_prefix(sections[i], left_out[k]);
-        if (!skip) g_ptr_array_add(items, section_text(scenario, sections[i]));
-    }
+    for (guint i = 0; sections[i]; i++)
+        if (!g_regex_match_simple("^(plot|expect|record)", sections[i], 0, 0))
+            g_ptr_array_add(items, section_text(scenario, sections[i]));
     page_list(page, items);
 }
 
