@@ -15,7 +15,7 @@ struct Grid {
 
 /* Widths in one column, in characters. */
 typedef struct {
-    guint text;                         /* width of the numbers after their decimal points are aligned */
+    guint tail;                         /* width of the longest decimal part, such as ".25" */
     guint half;                         /* width of the longest confidence interval, such as "± 6" */
     guint all;                          /* width of the whole column */
 } Width;
@@ -34,7 +34,6 @@ Grid *grid_new(void)
 
 void grid_free(Grid *grid)
 {
-    if (!grid) return;
     g_ptr_array_unref(grid->texts);
     g_free(grid);
 }
@@ -67,27 +66,21 @@ static guint rows_of(const Grid *grid) { return grid->texts->len / 2 / grid->col
 /* Returns the length of the decimal point and the digits after it: 3 for "7.25". */
 static guint tail_of(const char *text)
 {
-    const char *point = g_ascii_isdigit(text[strlen(text) ? strlen(text) - 1 : 0]) ? strchr(text, '.') : NULL;
-    return point ? (guint)strlen(point) : 0;
-}
-
-static guint longest_tail(const Grid *grid, guint c)
-{
-    guint most = 0;
-    for (guint row = 1; c && row < rows_of(grid); row++) most = MAX(most, tail_of(text_at(grid, row, c)));
-    return most;
+    const char *point = strchr(text, '.');
+    return point && g_ascii_isdigit(text[strlen(text) - 1]) ? layout_width(point) : 0;
 }
 
 static Width width_of(const Grid *grid, guint c)
 {
     Width width = { 0 };
-    guint tail = longest_tail(grid, c);
+    guint head = 0;
     for (guint row = 1; row < rows_of(grid); row++) {
-        const char *text = text_at(grid, row, c);
-        width.text = MAX(width.text, layout_width(text) + (c ? tail - tail_of(text) : 0));
+        guint tail = c ? tail_of(text_at(grid, row, c)) : 0;
+        head = MAX(head, layout_width(text_at(grid, row, c)) - tail);
+        width.tail = MAX(width.tail, tail);
         width.half = MAX(width.half, layout_width(half_at(grid, row, c)));
     }
-    width.all = MAX(width.text + (width.half ? width.half + 1 : 0), layout_width(half_at(grid, 0, c)));
+    width.all = MAX(head + width.tail + (width.half ? width.half + 1 : 0), layout_width(half_at(grid, 0, c)));
     return width;
 }
 
@@ -150,14 +143,12 @@ static void write_names(const Grid *grid, guint count, const Width *widths, GStr
 }
 
 /* Writes a number, aligned at its decimal point, and the half-width of its confidence interval. */
-static void write_cell(const char *number, const char *reach, Width width, guint tail, GString *out)
+static void write_cell(const char *number, const char *half, Width width, GString *out)
 {
-    g_autoptr(GString) text = g_string_new(number);
-    g_string_append_printf(text, "%*s", (int)(tail - tail_of(number)), "");
-    guint half = width.half ? width.half + 1 : 0;
-    layout_pad(out, text->str, width.all - half, false);
-    if (half) g_string_append_c(out, ' ');
-    if (half) layout_pad(out, reach, width.half, true);
+    g_autofree char *text = g_strdup_printf("%s%*s", number, (int)(width.tail - tail_of(number)), "");
+    layout_pad(out, text, GAP + width.all - (width.half ? width.half + 1 : 0), false);
+    if (width.half) g_string_append_c(out, ' ');
+    layout_pad(out, half, width.half, true);
 }
 
 char *grid_text(const Grid *grid, guint width)
@@ -165,7 +156,7 @@ char *grid_text(const Grid *grid, guint width)
     GString *out = g_string_new("");
     guint count = grid->columns;
     g_autofree Width *widths = g_new0(Width, count);
-    GArray *headings = NULL;
+    g_autoptr(GArray) headings = NULL;
     for (;;) {
         for (guint c = 0; c < count; c++) widths[c] = width_of(grid, c);
         headings = headings_of(grid, count, widths);
@@ -177,14 +168,10 @@ char *grid_text(const Grid *grid, guint width)
     write_names(grid, count, widths, out);
     for (guint row = 1; row < rows_of(grid); row++) {
         layout_pad(out, text_at(grid, row, 0), widths[0].all, true);
-        for (guint c = 1; c < count; c++) {
-            g_string_append_printf(out, "%*s", GAP, "");
-            write_cell(text_at(grid, row, c), half_at(grid, row, c), widths[c], longest_tail(grid, c), out);
-        }
+        for (guint c = 1; c < count; c++) write_cell(text_at(grid, row, c), half_at(grid, row, c), widths[c], out);
         layout_trim(out);
         g_string_append_c(out, '\n');
     }
-    g_array_unref(headings);
     return g_string_free(out, FALSE);
 }
 

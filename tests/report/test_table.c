@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/table.h"
 
+#include "report/grid.h"
+
 static void tables_align_and_escape(void)
 {
     static const struct { TableStyle style; const char *text; } rows[] = {
@@ -33,10 +35,22 @@ static void markdown_from_names_stays_text(void)
     }
 }
 
+static void decimal_points_align_before_wide_characters(void)
+{
+    g_autoptr(Grid) grid = grid_new();
+    grid_column(grid, "", "");
+    grid_column(grid, "", "");
+    static const char *const cells[] = { "a", "2.5 ± 0.3", "b", "12.5" };
+    for (size_t i = 0; i < G_N_ELEMENTS(cells); i++) grid_cell(grid, cells[i], "");
+    g_autofree char *text = grid_text(grid, 80);
+    g_assert_cmpstr(text, ==, "a    2.5 ± 0.3\nb   12.5\n");
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/table/tables_align_and_escape", tables_align_and_escape);
     g_test_add_func("/table/markdown_from_names_stays_text", markdown_from_names_stays_text);
+    g_test_add_func("/table/decimal_points_align_before_wide_characters", decimal_points_align_before_wide_characters);
     return g_test_run();
 }
