@@ -121,12 +121,12 @@ static void messages_lost_with_a_host_are_counted(Made *made, gconstpointer unus
     guint outages;
     const ChartMark *outage = outages_of(chart, &outages);
     g_assert_cmpuint(outage->lost, ==, 2);
-    g_assert_cmpstr(outage->of, ==, "orders");
+    g_assert_cmpstr(outage->object, ==, "orders");
     made_exec(made, "INSERT INTO step VALUES(0, 13, 'q.drop', 0, NULL, 'bills', 3, 0, '')");
     g_autoptr(Chart) several = read_chart(made, &(ChartPart){ -1, -1, false });
     outage = outages_of(several, &outages);
     g_assert_cmpuint(outage->lost, ==, 3);
-    g_assert_null(outage->of);
+    g_assert_null(outage->object);
 }
 
 /* Heartbeats that arrived are left out.  The reply to a message that opens something belongs to the set-up. */
