@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/answer/answer_private.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "report/layout.h"
@@ -36,14 +37,27 @@ static void write_commands(const Samples *samples, const OverviewScreen *screen,
     if (samples->variants->len > 1) g_string_append_printf(out, "Details: banyan compare %s\n", clean);
 }
 
+/* Explains the dashes in the table, which stand for missing values.  Returns "" if there are none. */
+static const char *dash_note(const Samples *samples, const char *table)
+{
+    if (exchange_applies(samples) || !strstr(table, " –")) return "";
+    int recovered = samples_find(samples->metrics, "recovered_share");
+    double least = NAN, most;
+    if (recovered >= 0) samples_extremes(samples, (guint)recovered, &least, &most);
+    if (least == 0 && strstr(table, "recover"))
+        return "\"–\" means no recovery: each run ended with less than 99" NO_BREAK "% of the nodes reached.";
+    return "\"–\" means that no run has a value.";
+}
+
 /* Formats the lines below the table: remarks, notes about the table, and suggested commands. */
 static char *foot_text(const Samples *samples, const GArray *verdicts, const OverviewScreen *screen,
-                       const char *omitted, guint subject)
+                       const char *table, const char *omitted, guint subject)
 {
     GString *out = g_string_new("");
     guint width = screen->width;
     g_autoptr(GPtrArray) remarks = remark_list(samples, subject);
     for (guint i = 0; i < MIN(remarks->len, MOST_REMARKS); i++) layout_paragraph(out, remarks->pdata[i], width);
+    layout_paragraph(out, dash_note(samples, table), width);
     layout_paragraph(out, omitted, width);
     if (samples->replications > 1) {
         g_autofree char *mean = g_strdup_printf(
@@ -70,19 +84,15 @@ char *overview_text(const Samples *samples, const GArray *verdicts, const Overvi
     layout_paragraph(out, answer, MIN(screen->width, WIDEST_TEXT));
     g_string_append_c(out, '\n');
     guint subject = answer_subject(samples, chosen);
-    g_autofree char *omitted = g_strdup("");
-    /* The table gets the remaining lines of the screen.  If the table omits rows, the text below it has a note about
-     * them, which needs lines too.  So make the table a second time. */
-    for (int i = 0; i < 2; i++) {
-        g_autofree char *foot = foot_text(samples, verdicts, screen, omitted, subject);
-        int room = MOST_LINES - (int)layout_lines(out->str) - (int)layout_lines(foot) - 1;
-        g_free(omitted);
-        TableRoom space = { screen->width, (guint)MAX(LEAST_TABLE, room) };
-        g_autofree char *table = answer_table(samples, chosen, space, &omitted);
-        if (i == 0 && *omitted) continue;
-        g_autofree char *last = foot_text(samples, verdicts, screen, omitted, subject);
-        g_string_append_printf(out, "%s\n%s", table, last);
-        break;
+    g_autofree char *shortest_foot = foot_text(samples, verdicts, screen, "", "", subject);
+    int left = MOST_LINES - (int)layout_lines(out->str) - 1;
+    /* Notes about the table need lines, too.  Shorten the table until it fits on the screen together with them. */
+    for (int lines = left - (int)layout_lines(shortest_foot); ; lines--) {
+        TableRoom room = { screen->width, (guint)MAX(LEAST_TABLE, lines) };
+        g_autofree char *omitted = NULL, *table = answer_table(samples, chosen, room, &omitted);
+        g_autofree char *foot = foot_text(samples, verdicts, screen, table, omitted, subject);
+        if (lines > LEAST_TABLE && (int)(layout_lines(table) + layout_lines(foot)) > left) continue;
+        g_string_append_printf(out, "%s\n%s", table, foot);
+        return layout_print(out->str, screen->colored);
     }
-    return layout_print(out->str, screen->colored);
 }

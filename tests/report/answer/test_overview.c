@@ -97,6 +97,41 @@ static void counts_are_sentences(Results *results, gconstpointer unused)
     g_assert_nonnull(strstr(text, "\n20 messages were sent; 30 were received with tree and 20 with mesh.\n"));
 }
 
+/* The mesh recovers from a failure; the tree never does. */
+static void fill_recovery(RunResult *result, const RunKey *key)
+{
+    bool tree = strcmp(key->variant, "tree") == 0;
+    synthetic_metric(result, "delivery_ratio", tree ? 0.5 : 1, 1, 2);
+    synthetic_metric(result, "recovered_share", !tree, !tree, 1);
+    if (!tree) synthetic_metric(result, "recovery_ms", strstr(key->point, "0.2") ? 800 : 500, NAN, NAN);
+}
+
+static void a_missing_recovery_is_explained(Results *results, gconstpointer unused)
+{
+    (void)unused;
+    g_autoptr(Samples) samples = results_make(results, fill_recovery);
+    g_autofree char *text = text_of(samples);
+    g_test_message("%s", text);
+    g_assert_nonnull(strstr(text, "\n\"–\" means no recovery: each run ended with less than 99 % of the nodes reached.\n"));
+}
+
+/* The tree reaches no node, so it has no latency. */
+static void fill_unreached(RunResult *result, const RunKey *key)
+{
+    bool tree = strcmp(key->variant, "tree") == 0;
+    synthetic_metric(result, "delivery_ratio", !tree, !tree, 1);
+    if (!tree) synthetic_metric(result, "latency_p99_ms", strstr(key->point, "0.2") ? 800 : 500, NAN, NAN);
+}
+
+static void other_missing_values_are_explained(Results *results, gconstpointer unused)
+{
+    (void)unused;
+    g_autoptr(Samples) samples = results_make(results, fill_unreached);
+    g_autofree char *text = text_of(samples);
+    g_test_message("%s", text);
+    g_assert_nonnull(strstr(text, "\n\"–\" means that no run has a value.\n"));
+}
+
 static void a_listing_has_all_that_was_chosen(Results *results, gconstpointer unused)
 {
     (void)unused;
@@ -123,6 +158,8 @@ int main(int argc, char **argv)
     CASE(variants_are_rows_without_a_sweep, NULL);
     CASE(variants_are_columns_along_a_sweep, "swept");
     CASE(counts_are_sentences, NULL);
+    CASE(a_missing_recovery_is_explained, "swept");
+    CASE(other_missing_values_are_explained, "swept");
     CASE(a_listing_has_all_that_was_chosen, NULL);
     return g_test_run();
 }
