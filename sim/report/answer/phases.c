@@ -15,9 +15,9 @@ static const char query[] =
     " use AS (SELECT run FROM value GROUP BY run HAVING avg(phase = 0) BETWEEN 0.1 AND 0.9)"
     "SELECT run.id, variant, point, replication,"
     "   CASE phase WHEN 0 THEN '" PHASE_BEFORE "' WHEN 1 THEN '" PHASE_DURING "' ELSE '" PHASE_AFTER "' END,"
-    "   avg(value), NULL, NULL FROM run JOIN value ON value.run = run.id JOIN use ON use.run = run.id"
+    "   avg(value), NULL, NULL FROM run JOIN value ON value.run = run.id"
     " WHERE status = 'done' AND replication BETWEEN ?1 AND ?2 AND (?3 = 0 OR run.id = ?3)"
-    " GROUP BY run.id, phase ORDER BY run.id, phase";
+    " AND run.id IN (SELECT run FROM use) GROUP BY run.id, phase ORDER BY run.id, phase";
 
 /* True if the lowest and the highest delivery ratio of all variants and phases differ by at least 1 percentage
  * point. */
