@@ -56,8 +56,8 @@ void page_failures(Page *page)
     }
     if (!count && page->format == TABLE_HTML) return;
     page_section(page, "Failures", "when they began and ended");
-    g_autofree char *which = g_strdup_printf("Failures in the run that the figures show%s%s.", *where ? ", " : "", where);
-    page_paragraph(page, count ? which : "No failures in these runs.");
+    g_autofree char *run = g_strdup_printf("Failures in the run that the figures show%s%s.", *where ? ", " : "", where);
+    page_paragraph(page, count ? run : "No failures in these runs.");
     if (count) page_table(page, g_steal_pointer(&table));
     if (count <= MOST_FAILURES) return;
     g_autofree char *more = g_strdup_printf("The table 'event' of results.db has %u more rows.",
