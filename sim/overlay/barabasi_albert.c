@@ -33,7 +33,7 @@ enum { TOGETHER = 32 };
 typedef struct {
     Edges edges;
     uint32_t most;              /* links per joining node */
-    uint64_t *picks;            /* numbers of the randomly chosen link ends; the array has TOGETHER * most elements */
+    uint64_t *picks;            /* random link ends that were drawn for the next joining nodes */
     NodeId *joined;             /* joined[v]: last joining node that linked to node v */
     Random random;
 } Growth;

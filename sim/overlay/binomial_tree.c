@@ -24,7 +24,7 @@ static double depth(const void *config, double nodes) { return log2(nodes) / 2; 
 const Overlay overlay_binomial_tree = {
     .variant = {
         .name = "binomial-tree",
-        .summary = "optimal broadcast tree: in round t each node i < 2^t gets the child i + 2^t",
+        .summary = "optimal broadcast tree: the number of nodes that have a message doubles in each round",
         .source = "J. Vuillemin, \"A data structure for manipulating priority queues\", CACM 21(4), 1978",
         .params = params, .config_size = sizeof(Config),
     },

@@ -42,13 +42,13 @@ static const Param params[] = {
       "entries sent in each direction of a shuffle", NULL },
     { "period", PARAM_DURATION, FIELD(period), "10 s", 1, 9e18, "time between two shuffles of a node", NULL },
     { "timeout", PARAM_DURATION, FIELD(timeout), "5 s", 0, 0,
-      "maximum time for an answer; entries of later answers only go to free slots of the cache", NULL },
+      "time to wait for the answer to a shuffle; a later answer replaces no entries of the cache", NULL },
     { "retry", PARAM_BOOL, FIELD(retry), "no", 0, 0,
       "after a timeout, contact the next node immediately, not in the next period", NULL },
     { "acknowledge", PARAM_BOOL, FIELD(acknowledge), "no", 0, 0,
-      "neighbors acknowledge publications; a node removes neighbors that do not", NULL },
+      "remove a neighbor from the cache if it does not acknowledge a publication", NULL },
     { "select", PARAM_CHOICE, FIELD(select), "oldest", 0, 0,
-      "partner of a shuffle: the oldest entry (enhanced shuffling) or a random one (basic)", "oldest|random" },
+      "which neighbor a node exchanges entries with: the one with the oldest entry, or a random one", "oldest|random" },
     { "walk", PARAM_COUNT, FIELD(walk), "5", 0, 255, "hops of the random walks that introduce a joining node", NULL },
     { "bootstrap", PARAM_CHOICE, FIELD(bootstrap), "join", 0, 0,
       "initial entries of the cache: found by random walks when the node joins, or only the node with the next lower "
@@ -113,7 +113,7 @@ static void send(Node *self, NodeId to, uint8_t kind, const Entry *list, uint32_
     overlay_send(self, to, &message);
 }
 
-/* Adds received entries to free slots.  Without a free slot, they replace entries that were sent to the other node. */
+/* Adds the entries in `list` to the cache.  If the cache is full, removes the nodes in `sent` to make space. */
 static void take_in(Node *self, const Entry *list, uint32_t count, const NodeId *sent, uint32_t sent_count)
 {
     const Config *config = overlay_config(self);
@@ -269,7 +269,7 @@ static void receive(Node *self, NodeId from, const Message *message)
     }
 }
 
-/* Most messages are steps of random walks, which need only the nodes of the cache. */
+/* Prefetches the cache.  Most messages are steps of random walks; they do not need the ages of the entries. */
 static unsigned fetch(const Upcoming *event)
 {
     enum { ENTRIES = 20 };              /* number of entries that are prefetched */

@@ -23,7 +23,7 @@ typedef struct {
     uint32_t *links;            /* number of tree links of each node; 0: not attached */
     uint32_t degree;
     Heap turns;                 /* nodes that may attach, ordered by round, then by node number */
-    SimTime *distance;          /* distance of each node from the node that searches; SIM_NEVER between searches */
+    SimTime *distance;          /* used by nearest_by_path(); all elements are SIM_NEVER between its calls */
 } Tree;
 
 static bool has_free_link(const Tree *tree, NodeId v)
@@ -74,8 +74,8 @@ static NodeId nearest_by_path(Tree *tree, NodeId v)
     return found;
 }
 
-/* Attaches v to `parent`.  Then adds the neighbors of v that are not in the tree to `turns`, because they may now
- * attach to v. */
+/* Attaches v to `parent`.  Then queues the neighbors of v that are not in the tree, because they may now attach to
+ * v. */
 static void attach(Tree *tree, NodeId v, NodeId parent, SimTime round)
 {
     const Graph *mesh = tree->mesh;
@@ -128,8 +128,7 @@ static Topology *build(const void *config, const OverlayScope *scope, GError **e
 const Overlay overlay_degree_bounded_tree = {
     .variant = {
         .name = "degree-bounded-tree",
-        .summary = "each node attaches to the nearest tree node with a free link, in ascending order, starting at node "
-                   "0",
+        .summary = "tree with a limited degree: one node after the other attaches to the nearest node with a free link",
         .source = "greedy heuristic for spanning trees of bounded degree; M. R. Garey and D. S. Johnson, Computers and "
                   "Intractability, 1979, ND1",
         .params = params, .config_size = sizeof(Config),

@@ -10,7 +10,7 @@ typedef struct {
     int format;                 /* a value of TopologyFormat */
     Topology *topology;         /* loaded by check(); each run gets a copy */
     char *notes;                /* notes for the user; NULL: none */
-    Topology *largest;          /* largest component, if only this is used; NULL: all nodes are used */
+    Topology *largest;          /* largest component of the graph; NULL unless the key `disconnected` is largest */
     Names *names;               /* names of the used nodes; NULL: they only have numbers */
 } Config;
 

@@ -70,7 +70,7 @@ static Cells sort_points(uint32_t nodes, const double *x, const double *y, doubl
     size_t count = (size_t)cells.side * cells.side;
     cells.first = big_new(count + 2, sizeof *cells.first);
     cells.points = big_new(nodes, sizeof *cells.points);
-    /* In the last loop, start[i] is the next free index in cell i.  After the loop, it is the start of cell i + 1. */
+    /* Counting sort by cell: counts the points per cell, sums up the counts, then copies each point to its cell. */
     uint32_t *start = cells.first + 1;
     for (uint32_t v = 0; v < nodes; v++) start[cell_of(cells.side, x[v], y[v]) + 1]++;
     for (size_t i = 0; i < count; i++) start[i + 1] += start[i];

@@ -56,17 +56,17 @@ typedef struct {
     NodeId *sent;               /* passive nodes that this node sent in its last shuffle */
     NodeId *asked;              /* nodes that were asked to be neighbors and have not answered */
     uint32_t passive_count, sent_count, asked_count;
-    uint32_t untried;           /* number of passive nodes that can still be asked to be neighbors; they come first */
+    uint32_t untried;           /* the first `untried` nodes of `passive` can still be asked to be neighbors */
     Unsent unsent;
-    bool probed;                /* this node refused another node in this shuffle-period, and therefore probed its
-                                 * neighbors */
+    bool probed;                /* true if this node has probed its neighbors in this shuffle period */
 } State;
 
 static void check(void *data, const Keys *keys)
 {
     const Config *config = data;
     if (config->prwl > config->arwl)
-        overlay_fault(keys, "arwl prwl", "a walk of %u hops never has %u hops left; use prwl <= arwl", config->arwl,
+        overlay_fault(keys, "arwl prwl", "a random walk has only %u hops ('arwl'), but 'prwl' is %u; use prwl <= "
+                                         "arwl", config->arwl,
                       config->prwl);
 }
 
@@ -165,8 +165,7 @@ static void refill(Node *self)
         state->asked[state->asked_count++] = node;
         send(self, node, NEIGHBOR, overlay_degree(self) ? LOW : HIGH);
     }
-    if (!state->asked_count) unsent_clear(self, &state->unsent);        /* no other node can replace the failed
-                                                                         * neighbor now */
+    if (!state->asked_count) unsent_clear(self, &state->unsent);        /* no replacement was found */
 }
 
 /* Shuffles the passive view, marks all its nodes as untried, and calls refill(). */

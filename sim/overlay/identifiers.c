@@ -27,7 +27,7 @@ static void first_set(Identifiers *identifiers)
     identifiers->first[size] = identifiers->count;
 }
 
-/* Fills the arrays `ids` and `ring`. */
+/* Sorts the entries by identifier, and copies them to the arrays `ids` and `ring`. */
 static void ring_set(Identifiers *identifiers, Entry *entries)
 {
     uint32_t count = identifiers->count;
@@ -51,7 +51,8 @@ void identifiers_prepare(const void *data, const LiveScope *scope, void *shared)
     g_autofree Entry *entries = g_new(Entry, spots);
     for (Spot p = 0; p < spots; p++) {
         NodeId node = p / each;
-        /* With this numbering, the identifiers of one node are far apart on the ring if `kind` is IDS_EVEN. */
+        /* Count the first identifiers of all nodes, then the second ones, and so on.  Evenly spaced identifiers of one
+         * node are then far apart on the ring. */
         uint64_t number = (uint64_t)(p % each) * scope->nodes + node;
         uint64_t even = (uint64_t)(((unsigned __int128)number << 64) / spots);
         uint64_t id = config->kind == IDS_EVEN ? even : random_hash(number ^ identifiers->salt);

@@ -18,16 +18,16 @@ typedef struct {
 
 #define IDENTIFIERS_PARAMS \
     { "ids", PARAM_CHOICE, offsetof(IdentifiersConfig, kind), "hash", 0, 0, \
-      "node identifiers: hash of the node number, or evenly spaced", "hash|even" }, \
+      "node identifiers; hash: a hash of the node number; even: evenly spaced on the ring", "hash|even" }, \
     { "begin", PARAM_CHOICE, offsetof(IdentifiersConfig, begin), "ready", 0, 0, \
-      "nodes that are up from the start: have complete routing tables, or must join first", "ready|join" }
+      "how the initial nodes start; ready: with complete routing tables; join: they must join first", "ready|join" }
 
 /* Number of an identifier.  With `each` identifiers per node, identifier k of node v has number v * each + k. */
 typedef uint32_t Spot;
 
 typedef struct {
-    /* of[i] is the identifier with number i (a Spot).  NULL if each node has one identifier, the hash of its number.
-     * To compute this hash is faster than to read it from memory. */
+    /* All identifiers, indexed by Spot.  NULL if each node has only one identifier and it is a hash of the node number:
+     * identifiers_of() then computes the hash. */
     uint64_t *of;
     uint64_t salt;              /* makes the hashes depend on the seed */
     uint64_t *ids;              /* identifiers of nodes that are up from the start, ascending */
@@ -43,7 +43,7 @@ typedef struct {
 void identifiers_prepare(const void *config, const LiveScope *scope, void *identifiers);
 void identifiers_release(void *identifiers);
 
-/* Returns the first identifier of a node.  Live overlays use this as their function `key`. */
+/* Returns the identifier of a node; the first one if the node has several.  Used as LiveOverlay.key. */
 uint64_t identifiers_key(Node *self, NodeId node);
 
 static inline uint64_t identifiers_of(const Node *self, Spot spot)

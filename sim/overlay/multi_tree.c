@@ -16,7 +16,8 @@ static void check(void *config, const Keys *keys)
 {
     const Config *c = config;
     if (c->trees > c->arity)
-        overlay_fault(keys, "trees arity", "%u trees of arity %u need too many inner nodes; use at most %u trees",
+        overlay_fault(keys, "trees arity", "%u trees with %u children per node need more inner nodes than exist; use "
+                                           "at most %u trees",
                       c->trees, c->arity, c->arity);
 }
 
@@ -25,8 +26,8 @@ static void fits(const void *config, uint32_t nodes, const Keys *keys)
     overlay_fits_links(keys, "nodes trees", (double)nodes * ((const Config *)config)->trees);
 }
 
-/* Lists all nodes except 0 for tree `tree`: first the nodes that may have children in this tree (1 + tree, 1 + tree +
- * trees, ...), then all others.  Returns the number of nodes that may have children. */
+/* Lists all nodes except the root, node 0.  The nodes that may have children in tree number `tree` come first; returns
+ * their number. */
 static uint32_t list_nodes(uint32_t nodes, uint32_t trees, uint32_t tree, NodeId *list)
 {
     uint32_t inner = 0, at;
@@ -37,8 +38,8 @@ static uint32_t list_nodes(uint32_t nodes, uint32_t trees, uint32_t tree, NodeId
     return inner;
 }
 
-/* Fills the tree level by level in the order of the list.  The root has one child.  If the other inner nodes have no
- * room for all nodes, the root has more children, but never more than `arity`. */
+/* Builds a tree level by level, and returns the parent of each node.  The root usually has one child.  It gets more
+ * children only if the other inner nodes are full. */
 static NodeId *make_tree(uint32_t nodes, const Config *c, uint32_t tree, NodeId *list)
 {
     NodeId *parents = g_new(NodeId, nodes);

@@ -17,7 +17,8 @@ const Param overlay_params[] = {
     { "join", PARAM_DURATION_LAW, offsetof(OverlaySettings, join), "0 s", 0, 0,
       "time at which each node joins; with a distribution, each node draws its own time", NULL },
     { "mesh", PARAM_TEXT, offsetof(OverlaySettings, mesh), "random-regular", 0, 0,
-      "kind of the mesh from which a tree is computed; its keys belong in this section too", NULL },
+      "for trees that are computed from another overlay: the kind of this overlay; set its keys in this section "
+      "too", NULL },
     { "seed", PARAM_WHOLE, offsetof(OverlaySettings, seed), "", 0, 0,
       "use the same overlay in every replication; absent: a new one for each", NULL },
     { "detector", PARAM_CHOICE, DETECTOR(kind), "connection", 0, 0,
@@ -36,11 +37,10 @@ const Param overlay_params[] = {
       "swim: which neighbor is probed next; round-robin: each neighbor once per pass, in a new random order for each "
       "pass; random: a random neighbor each time", "round-robin|random" },
     { "detector-suspicion", PARAM_COUNT, DETECTOR(suspicion), "3", 0, 1000,
-      "swim: factor for the time in which a suspected node can refute the suspicion: factor * ceil(ln(n + 1)) periods "
-      "in a group of n nodes; 0: declare it failed immediately", NULL },
+      "swim: a suspected node has this value * ceil(ln(neighbors + 2)) periods to show that it is alive; 0: declare it "
+      "failed immediately", NULL },
     { "detector-gossip", PARAM_COUNT, DETECTOR(gossip), "3", 0, 1000,
-      "swim: factor for how often a node sends each membership update: factor * ceil(ln(n + 1)) times in a group of n "
-      "nodes; 0: never", NULL },
+      "swim: a node sends each membership update this value * ceil(ln(neighbors + 2)) times; 0: never", NULL },
     { "detector-piggyback", PARAM_COUNT, DETECTOR(piggyback), "6", 1, 64,
       "swim: maximum number of membership updates per message", NULL },
     PARAM_END

@@ -14,10 +14,9 @@ typedef enum { DISCONNECTED_DEFAULT, DISCONNECTED_KEEP, DISCONNECTED_REFUSE, DIS
 typedef struct {
     uint32_t nodes;             /* number of nodes; PARAM_NO_COUNT: a file or other keys determine it */
     int disconnected;           /* what to do if the overlay is not connected: a value of Disconnected */
-    Distribution join;          /* when each node joins, ns; constant 0: all nodes are up from the start */
+    Distribution join;          /* time at which each node joins, ns; if always 0, all nodes are up from the start */
     char *mesh;                 /* kind of the mesh from which a tree is computed */
-    uint64_t seed;              /* seed of the overlay in all replications; UINT64_MAX: each replication has a new
-                                 * overlay */
+    uint64_t seed;              /* seed of the overlay; UINT64_MAX: each replication has its own seed */
     DetectorSettings detector;
 } OverlaySettings;
 
@@ -45,14 +44,13 @@ enum { OVERLAY_SUSPECTED = 255 };
  * (optional) may be NULL. */
 typedef struct {
     size_t state_size;          /* size of the state of one node, bytes; the state is 0 before start() */
-    size_t (*list_size)(const void *config);        /* (optional) bytes for lists directly after the state, if their
-                                                     * length depends on the keys */
+    /* (optional) Returns how many extra bytes a node needs directly after its state, for arrays of variable length. */
+    size_t (*list_size)(const void *config);
     /* Estimates how many control messages a node sends in a run of `seconds`, including its join. */
     double (*control)(const void *config, double nodes, double seconds);
     double (*heap)(const void *config, double nodes);       /* (optional) estimates a node's allocated memory, bytes */
     bool connected;             /* true: links are connections, and the protocol sends its messages over them */
-    bool (*connects)(const void *config);                       /* (optional) returns the value of `connected` if
-                                                                 * it depends on the keys */
+    bool (*connects)(const void *config);   /* (optional) computes `connected` from the configuration */
     void (*start)(Node *self);                                  /* called when the node comes up; must start to join */
     void (*receive)(Node *self, NodeId from, const Message *message);
     void (*timer)(Node *self, uint32_t tag);                    /* (optional) called when a timer expires */
@@ -60,8 +58,7 @@ typedef struct {
     /* (optional) Called when a connection to `to` fails and `message` does not arrive. */
     void (*unreachable)(Node *self, NodeId to, const Message *message);
     void (*leave)(Node *self);                                  /* (optional) called before a graceful leave */
-    void (*stop)(Node *self);                                   /* (optional) called when the node goes down or the
-                                                                 * run ends */
+    void (*stop)(Node *self);   /* (optional) called when the node goes down or the run ends */
 
     /* (optional, for structured overlays) Returns the next hop from this node towards the node that is
      * responsible for `key`.  Returns this node if it is responsible itself. */
@@ -98,9 +95,9 @@ void        overlay_send(Node *self, NodeId to, const Message *message);
 /* Sends a datagram to each node in the list except this one. */
 void        overlay_send_each(Node *self, const NodeId *to, uint32_t count, const Message *message);
 
-/* Sends a message over a connection, without loss or reordering.  If `to` is down or the link is cut, unreachable() is
- * called on this node: one round trip after sending; or, if there is a failure detector, when it declares `to`
- * failed. */
+/* Sends a message over a connection, without loss or reordering.  If `to` is down or the link is cut, the simulator
+ * calls unreachable() on this node after one round trip.  With a failure detector, the call comes when the detector
+ * declares `to` failed. */
 void        overlay_send_connected(Node *self, NodeId to, const Message *message);
 
 /* True if the protocol, not the overlay, sent the message that unreachable() received. */
@@ -133,7 +130,7 @@ bool        overlay_neighbor_remove(Node *self, NodeId other);
  * than calls of overlay_neighbor_add(). */
 void        overlay_neighbors_begin(Node *self, const NodeId *nodes, uint32_t count);
 
-/* Replaces all neighbors.  `nodes` may contain repeated entries and this node; its content is changed. */
+/* Replaces all neighbors by `nodes`.  Ignores duplicates and this node.  Overwrites the array `nodes`. */
 void        overlay_neighbors_set(Node *self, NodeId *nodes, uint32_t count);
 
 uint32_t    overlay_degree(const Node *self);                   /* number of neighbors */
@@ -150,7 +147,7 @@ typedef struct {
     Variant variant;
     const LiveOverlay *live;    /* NULL: the overlay is static, built by build() */
     bool from_mesh;             /* true if the overlay is a tree that is computed from another overlay, the mesh */
-    bool from_file;             /* nodes come from a file; the default of the key `disconnected` is then `refuse` */
+    bool from_file;             /* true if the graph is read from a file; by default, it must then be connected */
 
     /* (optional) Number of nodes, if the overlay's own keys determine it; 0: the key `nodes` sets it. */
     uint32_t (*nodes)(const void *config);
@@ -171,7 +168,7 @@ typedef struct {
      * overlays and trees with parent() have no build(). */
     Topology *(*build)(const void *config, const OverlayScope *scope, GError **error);
 
-    /* (optional) Returns the parent of a node above 0, for trees whose root is node 0. */
+    /* (optional) For trees: returns the parent of a node.  It is not called for the root, node 0. */
     NodeId (*parent)(const void *config, NodeId node, Random *random);
 
     /* (optional) Notes for the user about data that loading skipped or added; NULL: none.

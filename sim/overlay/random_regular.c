@@ -6,7 +6,8 @@
 typedef struct { uint32_t degree; } Config;
 
 static const Param params[] = {
-    { "degree", PARAM_COUNT, FIELD(degree), NULL, 1, 1e9, "neighbors per node; nodes x degree must be even", NULL },
+    { "degree", PARAM_COUNT, FIELD(degree), NULL, 1, 1e9, "neighbors per node; if it is odd, the number of nodes must "
+                                                          "be even", NULL },
     PARAM_END
 };
 
@@ -19,7 +20,7 @@ static void fits(const void *config, uint32_t nodes, const Keys *keys)
                       c->degree, nodes);
     else if ((uint64_t)nodes * c->degree % 2)
         overlay_fault(keys, "nodes degree",
-                      "%u nodes with %u neighbors each: the product must be even; change one of them",
+                      "%u nodes cannot have %u neighbors each; one of the two numbers must be even",
                       nodes, c->degree);
     overlay_fits_links(keys, "nodes degree", (double)nodes * c->degree / 2);
 }
@@ -38,8 +39,7 @@ static Graph *pair_ends(uint32_t nodes, uint32_t degree, Random *random)
     return graph;
 }
 
-/* Lists all loops, and all parallel links except the first.  The links of a node contain each loop twice; this function
- * lists only the second one. */
+/* Lists the links that must be replaced: loops, and links that repeat an earlier link between the same two nodes. */
 static Edges bad_links(const Graph *graph)
 {
     Edges bad = { 0 };
@@ -108,8 +108,7 @@ static Graph *sparse(uint32_t nodes, uint32_t degree, Random *random)
             mix(graph, random);
             return graph;
         }
-        graph_free(graph);          /* in a very small graph, the repair can be impossible, so the loop draws
-                                     * another graph */
+        graph_free(graph);          /* the repair can fail in a very small graph; draw another one */
     }
 }
 

@@ -29,7 +29,7 @@ typedef struct {
 
 enum { SUBSCRIBE, COPY, HEARTBEAT, REPLACE };           /* kinds of message */
 enum { MESSAGE_BYTES = 26, MISSED_MOST = 3 };
-enum { HOPS_MOST = 10000 };                             /* a copy is dropped after this number of hops */
+enum { HOPS_MOST = 10000 };                             /* a subscription is dropped after this number of hops */
 
 static const Param params[] = {
     { "c", PARAM_COUNT, FIELD(c), "4", 0, 100,
@@ -265,7 +265,7 @@ const Overlay overlay_scamp = {
         .name = "scamp",
         .summary = "partial views of random nodes that grow with the logarithm of the number of nodes",
         .source = "A. J. Ganesh et al., IEEE Transactions on Computers 52(2), 2003",
-        .omits = "indirection (the search for a random contact): the contact is already random",
+        .omits = "the search for a random contact node (indirection); the simulator chooses a random contact",
         .params = params, .config_size = sizeof(Config),
     },
     .live = &live,

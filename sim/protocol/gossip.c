@@ -45,7 +45,7 @@ static const Param params[] = {
     { "rounds", PARAM_COUNT, FIELD(rounds), "unlimited", 1, 1e9,
       "if `infect` is forever: number of rounds in which a node pushes a publication", NULL },
     { "keep", PARAM_COUNT, FIELD(keep), "1000", 1, 1e9,
-      "number of newest publications that take part in rounds", NULL },
+      "number of newest publications that a node stores to send them in later rounds", NULL },
     PARAM_END
 };
 

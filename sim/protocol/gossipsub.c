@@ -61,7 +61,7 @@ enum { MESH_FEW = 16 };
 /* State of a node for one group.  `mesh` contains the mesh neighbors.  If this node is not a member of the group,
  * `mesh` contains the members to which this node sends its publications (fanout). */
 typedef struct {
-    NodeId *mesh;               /* points to `few` or to a longer array */
+    NodeId *mesh;               /* points to the array `few` below, or to allocated memory if that is too small */
     Backoff *backoffs;          /* pruned nodes, and the time until which each of them cannot return to the mesh */
     SimTime checked;            /* time when expired elements of `backoffs` were last removed */
     SimTime published;          /* time of this node's last publication */
@@ -74,9 +74,9 @@ typedef struct {
 } Topic;
 
 typedef struct {
-    Topic *topics;              /* one per group that receives publications */
+    Topic *topics;              /* state for each group that receives publications */
     Held cache;                 /* recent publications; `mark` is the value of `beats` when the publication arrived */
-    uint32_t count;             /* number of topics */
+    uint32_t count;             /* number of elements in `topics` */
     int64_t beats;              /* number of heartbeats since the start of the node */
 } State;
 
@@ -355,7 +355,7 @@ static unsigned fetch(const Upcoming *event)
 {
     const State *state = event->state;
     const Message *message = event->message;
-    if (message && message->kind == IHAVE) return 0;            /* the node usually has the publications */
+    if (message && message->kind == IHAVE) return 0;            /* an announcement usually causes no work */
     memory_fetch(state->topics, sizeof(Topic));
     if (message && message->kind != PUBLISH) return 0;
     held_fetch(&state->cache);

@@ -22,8 +22,8 @@ uint64_t group_key(const Node *self, uint32_t topic)
 
 uint32_t group_prefix(Node *self, NodeId node) { return (uint32_t)(node_key(self, node) >> 32); }
 
-/* True if a node whose key has this prefix should be an inner node of the tree.  Always false if the number of children
- * is not limited. */
+/* True if a node should have children in the tree of `topic`, because its key starts with the number of the stripe.
+ * `prefix` is the start of the key.  Always false if the number of children is not limited. */
 bool group_is_inner(const Node *self, uint32_t prefix, uint32_t topic)
 {
     const GroupConfig *config = node_config(self);
@@ -108,7 +108,7 @@ static void child_add(Node *self, GroupTree *tree, NodeId node)
     tree->children[at] = (GroupChild){ node, group_prefix(self, node), node_now(self) };
 }
 
-/* Refuses a child.  Suggests other parents: those children of this node that should be inner nodes of the tree. */
+/* Refuses a child.  The message suggests other children of this node as parents. */
 void group_reject(Node *self, const GroupTree *tree, NodeId child)
 {
     NodeId list[LISTED_MOST];
@@ -123,16 +123,15 @@ void group_reject(Node *self, const GroupTree *tree, NodeId child)
     node_send(self, child, &message);
 }
 
-/* True if this node should have children in this tree.  Only the root and the nodes that
- * group_is_inner() accepts should have children. */
+/* True if this node is meant to have children in this tree: it is the root, or its key matches the stripe. */
 bool group_is_meant_inner(Node *self, const GroupTree *tree)
 {
     return tree->root || group_is_inner(self, group_prefix(self, node_id(self)), tree->topic);
 }
 
-/* Chooses a child that this node can give up if it has too many children.  Prefers a child in a tree in which this node
- * should have none, and then the child whose key differs most from the key of the tree.  Returns the tree and sets
- * *child to the index of the child; returns NULL if this node has no children. */
+/* Chooses a child to remove if this node has too many.  Prefers trees in which this node should be a leaf, and then the
+ * child whose key differs most from the key of the tree.  Returns the tree, and sets *child to the index of the child.
+ * Returns NULL if this node has no children. */
 static GroupTree *least_fitting(Node *self, uint32_t *child)
 {
     GroupTrees *trees = node_state(self);

@@ -9,7 +9,7 @@ enum { JOIN, ATTACH, ACCEPT, REJECT, GONE, LEAVE, HEARTBEAT, REFRESH, PUBLISH, D
 enum { CONTROL_BYTES = 20, ENTRY_BYTES = 6 };
 enum { JOINS };                                     /* index in group_counters[] */
 
-static const SimTime tick_ns = 1000000;             /* unit of the root's clock in heartbeat messages, ns */
+static const SimTime tick_ns = 1000000;             /* heartbeats carry the root's time in this unit, ns */
 
 uint64_t group_key(const Node *self, uint32_t topic);
 bool group_is_inner(const Node *self, uint32_t prefix, uint32_t topic);

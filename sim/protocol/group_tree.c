@@ -7,7 +7,7 @@
 #include "protocol/group_private.h"
 #include "protocol/measured.h"
 
-enum { TICK, TAG_LEAVE };                           /* timer tags; TAG_LEAVE + topic: leave the former parent */
+enum { TICK, TAG_LEAVE };                           /* timer tags; the topic is added to TAG_LEAVE */
 enum { STALE_TIMEOUTS = 4 };
 enum { TRIES_INNER = 12, TRIES_MOST = 20 };         /* maximum attempts per heartbeat to find a parent; the first
                                                      * TRIES_INNER attempts prefer inner nodes */
@@ -137,7 +137,8 @@ static void receive_heartbeat(Node *self, GroupTree *tree, NodeId from, const Me
     tree->fresh = MAX(tree->fresh, (SimTime)(message->word >> 32) * tick_ns);
 }
 
-/* True if this node is the source of a publication that returns from the root for the first time. */
+/* A publication travels from its source to the root, and then down the tree.  Returns true if this node is the source
+ * and receives the publication on its way down for the first time. */
 static bool own_returns(Node *self, GroupTrees *trees, uint32_t publication)
 {
     if (node_publication(self, publication)->source != node_id(self)) return false;

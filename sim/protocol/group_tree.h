@@ -21,7 +21,7 @@
 
 typedef struct {
     SimTime heartbeat, timeout;
-    SimTime improve;            /* time between two IMPROVE messages; 0: never send them */
+    SimTime improve;            /* time between two searches for a better parent; 0: never search */
     uint32_t stripes;           /* trees per group, a power of two */
     uint32_t out_degree;        /* maximum number of children of a node, sum over all trees; PARAM_NO_COUNT: no limit */
 } GroupConfig;
@@ -38,12 +38,12 @@ typedef struct {
     NodeId former;              /* previous parent, until this node leaves it; NODE_NONE: none */
     bool wanted;                /* true if this node is a member of the group, and does not only forward */
     bool root;
-    /* True if the path from the parent to the root followed the overlay's routes when the parent accepted this node. */
+    /* true if each node from here to the root has its next hop in the overlay as parent, as far as this node knows */
     bool on_route;
     uint8_t tries;              /* number of attempts to find a parent in the current heartbeat interval */
     SimTime asked;              /* time of the last JOIN or IMPROVE */
     SimTime heard;              /* time of the last message from the parent */
-    SimTime fresh;              /* latest time from the root's clock that this node has received */
+    SimTime fresh;              /* last time at which the path to the root is known to have worked */
     SimTime sent;               /* time when this node last sent a publication to its children */
     GroupChild *children;       /* owned */
     uint32_t count, capacity;
@@ -56,7 +56,7 @@ typedef struct {
     GroupTree *trees;           /* owned */
     uint32_t count, capacity;
     uint32_t children;          /* number of children in all trees together */
-    /* own[] contains the last publications of this node that returned from the root, each as its number + 1. */
+    /* The last publications of this node that it has received from the tree.  Each is stored as its number + 1. */
     uint32_t own[GROUP_OWN], own_next;
 } GroupTrees;
 

@@ -51,7 +51,7 @@ static const Param params[] = {
     { "availability", PARAM_COUNT, FIELD(availability), "120", 1, 1e6,
       "number of newest pieces that a node stores for others", NULL },
     { "interest", PARAM_COUNT, FIELD(interest), "", 1, 1e6,
-      "number of newest known pieces that a node requests; default: 'availability'", NULL },
+      "a node requests a piece only if it knows fewer newer pieces than this; default: 'availability'", NULL },
     { "backlog", PARAM_DURATION, FIELD(backlog), "0 s", 0, 0,
       "a joining node also requests pieces published this long before its start", NULL },
     { "override", PARAM_BOOL, FIELD(override), "yes", 0, 0,
@@ -95,7 +95,7 @@ static void send_map(Node *self, NodeId to)
     else node_send(self, to, &message);
 }
 
-/* True if this node knows at least `interest` pieces that are newer than this publication. */
+/* True if a piece is too old to be requested: the number of known newer pieces has reached the key `interest`. */
 static bool is_too_old(Node *self, uint32_t publication)
 {
     const Config *config = node_config(self);
@@ -199,9 +199,8 @@ static void receive_piece(Node *self, NodeId from, const Message *message)
     uint32_t due = (uint32_t)message->word;
     bool fresh = node_deliver(self, message);
     Want *want = wants_find(self, &state->wants, message->publication);
-    /* This node requested the piece `due`.  If the source sent another piece instead, this node must request `due`
-     * again.  There is one exception: if this node has requested the other piece from the source, too, the source will
-     * answer that second request with `due`. */
+    /* If the source sent another piece instead of `due`, request `due` again.  This is not necessary if the other piece
+     * was also requested from the source, because the source will answer that request with `due`. */
     bool swapped = due != message->publication && !(want && want->asked == from);
     if (want) wants_drop(self, &state->wants, want);
     want = swapped ? wants_find(self, &state->wants, due) : NULL;
@@ -213,8 +212,8 @@ static void receive_piece(Node *self, NodeId from, const Message *message)
     ask_more(self, from);
 }
 
-/* Returns the piece to send to the node `to`, which requests the piece `asked_for`.  Usually this is `asked_for`.  But
- * suppose that `to` requested piece A before, and this source sent `asked_for` instead of A.  Then returns A. */
+/* Returns the piece to send to a node that requests `asked_for`.  If the node has already received `asked_for` instead
+ * of another piece, returns that other piece.  Otherwise returns `asked_for`. */
 static uint32_t swap_take(State *state, NodeId to, uint32_t asked_for)
 {
     for (uint32_t i = 0; i < state->swap_count; i++) {
@@ -239,7 +238,7 @@ static void receive_request(Node *self, NodeId from, uint32_t asked_for)
     const Config *config = node_config(self);
     State *state = node_state(self);
     uint32_t due = swap_take(state, from, asked_for);
-    bool put_off = due != asked_for;            /* an earlier request for `due` was answered with `asked_for` */
+    bool put_off = due != asked_for;            /* true if the node still waits for a piece that it requested earlier */
     Piece *piece = window_find(self, &state->window, due);
     bool override = config->override && !put_off && !(piece && piece->unsent);
     Piece *unsent = override ? oldest_unsent(state) : NULL;
@@ -311,7 +310,7 @@ static void publish(Node *self, const Message *publication)
 {
     State *state = node_state(self);
     state->source = true;
-    for (uint32_t i = state->swap_count; i--; )         /* delete swaps whose piece `sent` is no longer stored */
+    for (uint32_t i = state->swap_count; i--; )         /* forget swaps of pieces that have left the window */
         if (!window_find(self, &state->window, state->swaps[i].sent))
             state->swaps[i] = state->swaps[--state->swap_count];
     take_in(self, NODE_NONE, publication);
@@ -362,7 +361,7 @@ static double copies(const void *data, const RunSize *run)
     return 2 + (config->announce == ANNOUNCE_PERIODIC ? 0 : run->degree);
 }
 
-/* Estimates how many maps a node sends per second. */
+/* Estimates how many lists of its pieces a node sends per second. */
 static double idle(const void *data, const RunSize *run)
 {
     const Config *config = data;

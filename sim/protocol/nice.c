@@ -37,13 +37,13 @@ enum { CONTROL_BYTES = 26, RANDOM_MOST = 16, WINDOW = 64 };
 
 static const Param params[] = {
     { "random", PARAM_COUNT, offsetof(Config, random), "3", 0, RANDOM_MOST,
-      "number of random nodes that a node knows (PRM)", NULL },
+      "number of random nodes to which a node may send extra copies (probabilistic resilient multicast)", NULL },
     { "probability", PARAM_SHARE, offsetof(Config, probability), "0", 0, 0,
-      "probability that a node sends a publication to each of its random nodes; 0: no PRM", NULL },
+      "probability that a node sends an extra copy to each of its random nodes; 0: no extra copies", NULL },
     { "discover", PARAM_DURATION, offsetof(Config, discover), "30 s", 1, 9e17,
       "time between two searches for random nodes", NULL },
     { "walk", PARAM_COUNT, offsetof(Config, walk), "20", 1, 255,
-      "number of hops of the random walk in each search; short walks end nearby", NULL },
+      "length of the random walk that finds a random node, in hops; short walks find only nearby nodes", NULL },
     { "nack", PARAM_BOOL, offsetof(Config, nack), "no", 0, 0,
       "request missing publications that a neighbor has", NULL },
     { "wait", PARAM_DURATION, offsetof(Config, wait), "500 ms", 0, 0,
@@ -65,7 +65,7 @@ typedef struct {
     Held held;                  /* stored publications */
     Missing *missing;           /* missing publications, in the order of detection; owned */
     uint32_t missing_count, missing_capacity;
-    uint64_t have;              /* bit i is 1 if this node has received publication newest - 1 - i */
+    uint64_t have;              /* one bit per recent publication, 1 if received; bit 0 is for the newest */
     uint32_t newest;            /* number of the newest publication, plus 1; 0: none */
     SimTime since;              /* time at which this node started */
 } State;
@@ -96,7 +96,7 @@ static uint64_t have_before(const State *state, uint32_t publication)
     return ahead < WINDOW ? state->have >> ahead : 0;
 }
 
-/* Forwards a new publication to all clusters except that of the sender, and to PRM's random nodes. */
+/* Forwards a new publication to all clusters except that of the sender, and sends extra copies to random nodes. */
 static void pass_on(Node *self, NodeId from, const Message *message)
 {
     const Config *config = node_config(self);
@@ -251,7 +251,7 @@ static double idle(const void *data, const RunSize *run)
     return resilient(config) ? config->random * (config->walk + 1.0) * SIM_S / (double)config->discover : 0;
 }
 
-/* Without PRM and requests, a node needs no state.  This makes all its events faster. */
+/* A faster version without node state.  It is used if nodes send neither extra copies nor requests. */
 static const Protocol forwarding = {
     .variant = { .name = "nice", .summary = "forward from cluster to cluster", .config_size = sizeof(Config) },
     .clustered = true, .copies = copies, .idle = idle, .counters = counters, .publish = publish, .receive = receive,

@@ -34,8 +34,8 @@ static const Param params[] = {
     { "batch", PARAM_DURATION, FIELD(batch), "0 s", 0, 0,
       "collect announcements for this time and send them in one message; 0: send each immediately", NULL },
     { "threshold", PARAM_COUNT, FIELD(threshold), "off", 1, 65535,
-      "replace an eager link by a lazy one if the announcement on the lazy link took at least this many hops less than "
-      "the publication; off: never", NULL },
+      "replace a link of the tree if an announcement arrived over a path that is at least this many hops shorter; off: "
+      "never", NULL },
     { "keep", PARAM_DURATION, FIELD(keep), "10 s", 0, 0,
       "time for which a node stores a publication for others", NULL },
     PARAM_END
@@ -55,8 +55,8 @@ typedef struct { uint32_t publication, hops; } Entry;
 
 typedef struct {
     Held held;                  /* stored publications */
-    uint64_t *lazy;             /* one bit per neighbor: 1 if lazy; NULL: the bits are in `few` */
-    uint64_t few;
+    uint64_t *lazy;             /* one bit per neighbor: 1 if it gets only announcements; NULL: `few` is used */
+    uint64_t few;               /* replaces the array `lazy` for up to 64 neighbors */
     Missing *missing;           /* announcements of missing publications, oldest first */
     uint32_t degree;            /* number of neighbors for which `lazy` has space */
     uint32_t missing_count, missing_capacity, waiting_count, waiting_capacity;
@@ -343,7 +343,7 @@ const Protocol protocol_plumtree = {
         .name = "plumtree",
         .summary = "eager push over a spanning tree, lazy push over the other links; GRAFT repairs the tree",
         .source = "J. Leitao et al., SRDS 2007",
-        .omits = "a fanout below the number of neighbors",
+        .omits = "sending to only some of the neighbors",
         .note = "all sources share one tree; with many sources at a high rate it does not recover from failures: links "
                 "change all the time and cause about one duplicate per delivery",
         .params = params, .config_size = sizeof(Config),

@@ -178,7 +178,7 @@ static void epoch_begin(Node *self, Ransub *ransub, const RansubRules *rules, ui
 static void receive_collect(Node *self, Ransub *ransub, const RansubRules *rules, NodeId from, const Message *message)
 {
     uint32_t i = child_place(self, rules, from), epoch = (uint32_t)message->word;
-    if (!ransub->below) return;                 /* this node restarted after it asked for this answer */
+    if (!ransub->below) return;                 /* this node has restarted, so it does not expect the message */
     RansubBelow *below = &ransub->below[i];
     bool awaited = ransub->collecting && epoch == ransub->epoch && below->epoch < epoch && !below->silent;
     g_free(below->samples);

@@ -33,7 +33,7 @@ typedef struct {
     uint32_t most;              /* nodes per subset, at most RANSUB_MOST */
     const RansubTree *tree;
     void (*sketch)(Node *self, uint32_t *ticket);               /* writes the ticket of this node */
-    /* called with the subset of this epoch */
+    /* Called once per epoch with the random nodes that this node has received. */
     void (*told)(Node *self, const RansubSample *samples, uint32_t count);
 } RansubRules;
 

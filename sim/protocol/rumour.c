@@ -31,12 +31,13 @@ typedef struct {
 
 static const Param params[] = {
     { "mode", PARAM_CHOICE, FIELD(mode), "push", 0, 0,
-      "push: nodes send hot publications; pull: nodes ask for them", "push|pull" },
+      "push: nodes send new publications; pull: nodes ask for them", "push|pull" },
     { "interest", PARAM_CHOICE, FIELD(interest), "feedback", 0, 0,
-      "contacts that can end a node's interest: those that already had the publication, or all", "feedback|blind" },
+      "which sent copies make a node lose interest in a publication; feedback: only duplicates; blind: "
+      "all", "feedback|blind" },
     { "stop", PARAM_CHOICE, FIELD(stop), "counter", 0, 0,
-      "end of a node's interest; coin: with probability 1/k at each contact that 'interest' selects; counter: after k "
-      "such contacts in a row",
+      "when a node stops sending a publication; coin: with probability 1/k after each copy that counts (see "
+      "'interest'); counter: after k such copies in a row",
       "coin|counter" },
     { "k", PARAM_COUNT, FIELD(k), "3", 1, 1e6,
       "parameter of 'stop'; with a larger k, a node loses interest later", NULL },
@@ -119,7 +120,7 @@ static void learn(Node *self, const Message *message)
     tick_at_next_round(self);
 }
 
-/* Counts a contact.  If this node then loses interest in the publication, `hot` is no longer valid. */
+/* Records that another node was sent the publication.  If this node then stops spreading it, `hot` becomes invalid. */
 static void contact(Node *self, Hot *hot, bool needed)
 {
     const Config *config = node_config(self);
@@ -156,7 +157,7 @@ static void push_round(Node *self)
     }
 }
 
-/* Counts the contacts of the last round, then asks a random neighbor for its hot publications. */
+/* Evaluates the requests of the last round.  Then asks a random neighbor for the publications that it still spreads. */
 static void pull_round(Node *self)
 {
     State *state = node_state(self);
@@ -231,8 +232,7 @@ static void receive(Node *self, NodeId from, const Message *message)
     else take_answer(self, message);
 }
 
-/* If `interest` is blind, a node sends k copies on average.  Otherwise, it sends k + 1 copies and receives an answer to
- * each copy. */
+/* Estimates the messages per node and publication: k copies without feedback, else k + 1 copies and their answers. */
 static double copies(const void *data, const RunSize *run)
 {
     const Config *config = data;
@@ -251,7 +251,7 @@ const Protocol protocol_rumour = {
         .name = "rumour",
         .summary = "rumour mongering: forward a publication until contacted nodes already have it",
         .source = "A. Demers et al., PODC 1987",
-        .omits = "connection limits and hunting; anti-entropy as a backup",
+        .omits = "limits on connections, and retries after a refused one (hunting); anti-entropy as a backup",
         .params = params, .config_size = sizeof(Config),
     },
     .copies = copies, .idle = idle, .state_size = sizeof(State),

@@ -48,7 +48,7 @@ static const Param params[] = {
     { "window", PARAM_COUNT, FIELD(window), "120", 1, 1e6,
       "number of newest publications that a node stores for its peers", NULL },
     { "backlog", PARAM_DURATION, FIELD(backlog), "0 s", 0, 0,
-      "a joining node also recovers publications made at most this time before its start", NULL },
+      "a joining node also recovers publications from this period before its start", NULL },
     PARAM_END
 };
 
@@ -83,8 +83,7 @@ static RansubTree tree_of(const Topology *overlay, uint32_t tree, NodeId source)
     if (overlay->trees) memcpy(made.parents, overlay->parents[tree], nodes * sizeof(NodeId));
     else if (overlay->graph) graph_bfs_tree(overlay->graph, source, made.parents);
     else for (NodeId v = 0; v < nodes; v++) made.parents[v] = v == source ? NODE_NONE : source;
-    for (NodeId v = 0; v < nodes; v++)          /* first[u + 2] counts the children of u; the loops below turn the
-                                                 * counts into start positions */
+    for (NodeId v = 0; v < nodes; v++)          /* counting sort of the nodes by their parent */
         if (made.parents[v] != NODE_NONE) made.first[made.parents[v] + 2]++;
     for (NodeId v = 0; v < nodes; v++) made.first[v + 1] += made.first[v];
     for (NodeId v = 0; v < nodes; v++)

@@ -180,7 +180,7 @@ timeout 5 "$program" topology "$scratch/pipe.gml" 2>&1 | grep -q "not a regular 
 outcome $? "a pipe is refused instead of waiting for it"
 
 refuses "an impossible graph" "\
-banyan: topology: degree: 5 nodes with 3 neighbors each: the product must be even; change one of them" \
+banyan: topology: degree: 5 nodes cannot have 3 neighbors each; one of the two numbers must be even" \
     random-regular nodes=5 degree=3
 refuses "unknown and repeated keys and missing values, all at once" "\
 banyan: topology: node: unknown key of 'ring'; did you mean 'nodes'?
@@ -190,7 +190,7 @@ refuses "a missing number of nodes" "banyan: topology: nodes: 'nodes' is missing
 refuses "a number of nodes that conflicts with other keys" \
     "banyan: topology: nodes: 10 conflicts with the other keys, which make 12 nodes; remove 'nodes'" grid width=3 height=4 nodes=10
 refuses "more trees than the arity allows" "\
-banyan: topology: arity: 3 trees of arity 2 need too many inner nodes; use at most 2 trees" \
+banyan: topology: arity: 3 trees with 2 children per node need more inner nodes than exist; use at most 2 trees" \
     multi-tree nodes=9 trees=3 arity=2
 refuses "an unknown mesh" "banyan: topology: mesh: unknown overlay 'rign'; did you mean 'ring'?" \
     shortest-path-tree nodes=9 mesh=rign

@@ -143,7 +143,8 @@ static void prwl_is_at_most_arwl(void)
 {
     g_autofree void *config = NULL;
     g_autofree char *told = configure(kind_of("hyparview"), 10, "prwl=7 arwl=6", &config);
-    g_assert_cmpstr(told, ==, "test.ini:3: [overlay] arwl: a walk of 6 hops never has 7 hops left; use prwl <= arwl");
+    g_assert_cmpstr(told, ==,
+                    "test.ini:3: [overlay] arwl: a random walk has only 6 hops ('arwl'), but 'prwl' is 7; use prwl <= arwl");
 }
 
 int main(int argc, char **argv)

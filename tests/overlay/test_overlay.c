@@ -97,7 +97,7 @@ static void impossible_overlays_are_reported_at_their_key(void)
 #define AT(line, key) "test.ini:" #line ": [overlay] " key ": "
     static const struct { const char *kind; uint32_t nodes; const char *keys, *told; } rows[] = {
         { "random-regular", 5, "nodes=5 degree=3",
-          AT(3, "degree") "5 nodes with 3 neighbors each: the product must be even; change one of them" },
+          AT(3, "degree") "5 nodes cannot have 3 neighbors each; one of the two numbers must be even" },
         { "random-regular", 4, "nodes=4 degree=4",
           AT(3, "degree") "4 neighbors per node are not possible with 4 nodes; use a degree below the number of "
                           "nodes" },
@@ -133,7 +133,7 @@ static void impossible_overlays_are_reported_at_their_key(void)
           AT(3, "height") "100000 x 100000 nodes are too many; use at most 1000000000 nodes" },
         { "hypercube", 10, "dimension=27", AT(2, "dimension") "'27' is out of range; use 0 to 26" },
         { "multi-tree", 10, "trees=3 arity=2",
-          AT(3, "arity") "3 trees of arity 2 need too many inner nodes; use at most 2 trees" },
+          AT(3, "arity") "3 trees with 2 children per node need more inner nodes than exist; use at most 2 trees" },
         { "multi-tree", 1000000000, "trees=4 arity=4",
           AT(2, "trees") "4000000000 links are too many; use at most 2147483647" },
         { "degree-bounded-tree", 10, "degree=1", AT(2, "degree") "'1' is out of range; use 2 to 1000000000" },

@@ -89,8 +89,7 @@ static void find_send(Node *self, Spot to, uint64_t key, uint32_t tag)
     hand(self, to, &message);
 }
 
-/* A node can have several positions on the ring, each with its own timers.  Returns the tag of the timer `tick` of
- * position number `which`. */
+/* Returns a timer tag.  It contains the kind of the timer, and which of this node's positions on the ring uses it. */
 static uint32_t tag_of(uint32_t tick, uint32_t which) { return which * TICKS + tick; }
 
 static void join(Node *self)
@@ -98,8 +97,7 @@ static void join(Node *self)
     ChordTable *table = chord_table(self);
     uint32_t each = chord_each(self), which = chord_spot(self) % each;
     NodeId contact = overlay_contact(self);
-    if (contact == NODE_NONE && which) contact = node_id(self);             /* no other node is up, so ask the
-                                                                             * first position of this node */
+    if (contact == NODE_NONE && which) contact = node_id(self);     /* no other node is up: join through this node */
     table->contact = contact == NODE_NONE ? NODE_NONE : contact * each;
     table->joined = contact == NODE_NONE;
     if (table->joined) return;
@@ -125,7 +123,8 @@ static void fix_finger(Node *self)
     else table->fingers[table->finger++] = NODE_NONE;           /* no node is this far ahead */
 }
 
-/* Stores `spot` as finger number `tag`, and as each later finger i for which it is at least 2^i ahead of this node. */
+/* Stores the result of a lookup as finger number `tag`.  If `spot` is far enough ahead, it is also stored in the
+ * following fingers. */
 static void found_finger(Node *self, Spot spot, uint32_t tag)
 {
     ChordTable *table = chord_table(self);

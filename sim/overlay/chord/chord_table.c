@@ -80,7 +80,7 @@ Spot chord_route(Node *self, uint64_t key)
     if (distance <= chord_ahead(self, table->successors[0])) return table->successors[0];
     if (table->predecessor != NODE_NONE && distance > chord_ahead(self, table->predecessor)) return me;
     Spot next = last_before(self, distance);
-    /* If a node has no predecessor, it is responsible for all keys behind the last node that it knows. */
+    /* A node without a predecessor is responsible for all keys between the last node that it knows and itself. */
     if (table->predecessor == NODE_NONE && next == last_before(self, UINT64_MAX)) return me;
     return next == NODE_NONE ? table->successors[0] : next;
 }

@@ -19,8 +19,8 @@ typedef struct {
     Spot *successors;           /* next positions on the ring, nearest first; owned */
     Spot fingers[CHORD_BITS];   /* fingers[i] is the first position at least 2^i ahead; NODE_NONE if it is the first
                                  * successor or does not exist */
-    /* Nodes that failed since the last stabilisation.  They are not added to the table again, even if other nodes still
-     * name them. */
+    /* Nodes that failed recently.  They are not added to the table again, even if they are in the lists of other
+     * nodes. */
     NodeId failed[CHORD_FAILED];
     Spot predecessor;
     Spot notifier;              /* position that claims to be the new predecessor, while the old one is probed */
@@ -34,13 +34,13 @@ typedef struct {
 typedef struct {
     ChordTable first;
     ChordTable *others;         /* tables of the other positions; owned; NULL if there is only one position */
-    uint32_t at;                /* index of the selected position */
+    uint32_t at;                /* which of this node's positions on the ring is selected, from 0 */
 } ChordNode;
 
-uint32_t chord_each(const Node *self);          /* number of positions per node */
-Spot chord_spot(Node *self);                    /* the selected position of this node */
-uint64_t chord_own(Node *self);                 /* identifier of the selected position */
-ChordTable *chord_table(Node *self);            /* table of the selected position */
+uint32_t chord_each(const Node *self);          /* number of positions that each node has on the ring */
+Spot chord_spot(Node *self);                    /* position on the ring for which this node acts at the moment */
+uint64_t chord_own(Node *self);                 /* identifier of the position chord_spot() */
+ChordTable *chord_table(Node *self);            /* routing table of the position chord_spot() */
 
 /* Returns the distance on the ring from the selected position forward to another one. */
 uint64_t chord_ahead(Node *self, Spot spot);

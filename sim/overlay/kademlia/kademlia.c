@@ -26,7 +26,7 @@
 #include "overlay/kademlia/kademlia_table.h"
 
 enum { FIND, NODES };                                   /* messages */
-/* Timer tags.  A timer with a lower tag waits for an answer from the node with this number. */
+/* Timer tags.  Any other tag is the number of a node whose answer is awaited. */
 enum { TICK_JOIN = (1 << 30) - 2, TICK_REFRESH };
 enum { MESSAGE_BYTES = 28, ENTRY_BYTES = 14, ROOM = 3 };
 static const SimTime join_again = 2000000000;           /* if a joining node has no answer after this time (ns), it
@@ -93,13 +93,12 @@ static void refresh_next(Node *self)
     lookup_start(self, identifiers_own(self) ^ (1ull << i | low));
 }
 
-/* Returns a bit mask of buckets.  If the closest neighbor is in bucket i, the mask contains bucket i + `more` and all
- * buckets with higher numbers. */
-static uint64_t far_buckets(Node *self, uint32_t more)
+/* Returns a bit mask of the buckets from that of the closest neighbor upwards, without the first `skipped` of them. */
+static uint64_t far_buckets(Node *self, uint32_t skipped)
 {
     NodeId nearest;
     if (!kademlia_nearest(self, identifiers_own(self), &nearest, 1)) return 0;
-    uint32_t from = kademlia_bucket(self, identifiers_of(self, nearest)) + more;
+    uint32_t from = kademlia_bucket(self, identifiers_of(self, nearest)) + skipped;
     return from < KADEMLIA_BITS ? UINT64_MAX << from : 0;
 }
 

@@ -32,8 +32,7 @@ typedef struct {
 typedef struct Lookup Lookup;
 
 typedef struct {
-    char *buckets;              /* the buckets from KADEMLIA_BITS - 1 down to `lowest`, each with `bucket_size` bytes;
-                                 * owned */
+    char *buckets;              /* the buckets from the highest down to `lowest`, each of `bucket_size` bytes; owned */
     uint32_t lowest;            /* buckets below this one never had a contact; KADEMLIA_BITS: no bucket had one */
     uint32_t bucket_size;
     bool joined;

@@ -37,7 +37,7 @@ typedef struct {
 
 enum { ADD, ACCEPT, DROP, LEAVE, UPDATE, PING, PONG, ASK, COSTS };      /* messages */
 enum { TO_JOIN, TO_REPAIR, TO_IMPROVE };                                         /* reasons for an ADD message */
-/* Timer tags.  The timer that waits for the answer to a probe has the tag TICK_PROBE + 4 * member + tries. */
+/* Timer tags.  Tags from TICK_PROBE upwards also contain the probed member and the number of the attempt. */
 enum { TICK_UPDATE, TICK_PING, TICK_IMPROVE, TICK_REPAIR, TICK_JOIN, TICK_PROBE };
 enum { MESSAGE_BYTES = 26, NODES_MOST = 4096, TRIES = 3 };
 
@@ -50,23 +50,22 @@ enum { MESSAGE_BYTES = 26, NODES_MOST = 4096, TRIES = 3 };
 static const Param params[] = {
     COUNT("contacts", contacts, "2", 100, "members that a joining node asks for a link"),
     COUNT("min-degree", min_degree, "3", 1000,
-          "minimum number of neighbors; a node with fewer adds every useful link; a link is removed only if both nodes "
-          "have more"),
+          "a node with fewer neighbors adds every useful link; only nodes with more neighbors remove links"),
     COUNT("max-degree", max_degree, "6", 1000, "maximum number of neighbors; exceeded only for joins and repairs"),
     TIME("refresh", refresh, "30 s", "time between two updates of a node to its neighbors"),
-    TIME("hold", hold, "1 s", "delay of an early update after a link changed or a route broke"),
-    TIME("timeout", timeout, "90 s", "time without a new sequence number after which a member may be partitioned"),
-    TIME("repair", repair, "10 s", "time between two decisions to ask a silent member for a link"),
+    TIME("hold", hold, "1 s", "delay until a node tells its neighbors about a changed link or a broken route"),
+    TIME("timeout", timeout, "90 s", "time without news from a member after which a node suspects a network partition"),
+    TIME("repair", repair, "10 s", "time between two checks for silent members; a node may ask one for a link"),
     TIME("repair-most", repair_most, "60 s",
-         "additional time after `timeout`; a member that is still silent then is always asked for a link"),
+         "a node always asks a member for a link if it was silent for `timeout` plus this time"),
     TIME("ping", ping, "10 s", "time between latency measurements of the neighbors"),
     TIME("neighbor-timeout", neighbor_timeout, "30 s", "silence after which a neighbor is declared failed"),
     TIME("improve", improve, "30 s", "time between two attempts to add a better link and remove a bad one"),
-    SHARE("add", add, "5 %", "minimum utility of a new link, as a share of all members"),
-    SHARE("drop", drop, "5 %", "remove a link over which less than this share of the members is reached"),
+    SHARE("add", add, "5 %", "add a link if it shortens the routes to all members by about this share on average"),
+    SHARE("drop", drop, "5 %", "remove a link if it is used for the routes to less than this share of the members"),
     { "ways", PARAM_CHOICE, FIELD(ways), "known", 0, 0,
       "route for data: the best known one, or the one last announced to the neighbors", "known|told" },
-    TIME("patience", patience, "2 s", "maximum time for an answer"),
+    TIME("patience", patience, "2 s", "time for which a node waits for the answer to a request for a link"),
     TIME("forget", forget, "10 min", "time for which failed members are remembered"),
     PARAM_END
 };
@@ -315,8 +314,7 @@ static void receive_update(Node *self, NodeId from, const Message *message)
 {
     NaradaTable *table = table_of(self);
     NaradaNeighbor *neighbor = narada_neighbor(table, from);
-    if (!neighbor) {                                    /* the sender still uses a link that this node removed or
-                                                         * lost in a restart */
+    if (!neighbor) {                                    /* the sender uses a link that this node no longer has */
         send(self, from, DROP, 0);
         return;
     }
@@ -421,8 +419,7 @@ static const LiveOverlay live = {
 const Overlay overlay_narada = {
     .variant = {
         .name = "narada",
-        .summary = "End System Multicast: a mesh with full membership and routing, repaired and optimised during the "
-                   "run",
+        .summary = "End System Multicast: a self-improving mesh in which each node has routes to all others",
         .source = "Y. Chu et al., IEEE JSAC 20(8), 2002",
         .omits = "bandwidth as a metric; forwarding by members that are leaving",
         .params = params, .config_size = sizeof(Config), .check = check,

@@ -38,15 +38,13 @@ enum { MESSAGE_BYTES = 26, NODE_BYTES = 6, DISTANCE_BYTES = 2 };
 static const Param params[] = {
     { "k", PARAM_COUNT, offsetof(NiceConfig, k), "3", 2, 10, "clusters have k to 3k-1 members", NULL },
     { "heartbeat", PARAM_DURATION, offsetof(NiceConfig, heartbeat), "5 s", 1, 9e17,
-      "time between two heartbeats of a node to the members of its clusters, and between two checks of a leader's "
-      "clusters", NULL },
+      "time between two heartbeats of a node; at the same interval, leaders split and merge clusters", NULL },
     { "timeout", PARAM_DURATION, offsetof(NiceConfig, timeout), "15 s", 1, 9e17,
       "silence after which a member is declared failed", NULL },
     { "refine", PARAM_DURATION, offsetof(NiceConfig, refine), "30 s", 1, 9e17,
-      "time between two searches of a member for a nearer leader; the leader of the highest layer searches for a "
-      "second hierarchy equally often", NULL },
+      "time between two searches for a nearer leader, or for a separate hierarchy to merge with", NULL },
     { "hysteresis", PARAM_SHARE, offsetof(NiceConfig, hysteresis), "10 %", 0, 0.9,
-      "minimum improvement by a new leader (share of the distance) or by a new centre (share of the radius)",
+      "a node changes its cluster, or a cluster its leader, only if the distance shrinks by this share",
       NULL },
     PARAM_END
 };
@@ -317,7 +315,7 @@ static double degree(const void *config, double nodes)
 const Overlay overlay_nice = {
     .variant = {
         .name = "nice",
-        .summary = "a hierarchy of clusters of nearby nodes; the central node leads",
+        .summary = "a hierarchy of clusters of nearby nodes; the node in the centre of a cluster is its leader",
         .source = "S. Banerjee et al., SIGCOMM 2002",
         .omits = "sending publications to a node while it joins",
         .params = params, .config_size = sizeof(NiceConfig), .check = check,

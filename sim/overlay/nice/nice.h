@@ -33,11 +33,11 @@ typedef struct {
     NodeId contact;             /* node through which this node joins; NODE_NONE: no node was up */
     NodeId best;
     uint32_t layer;
-    uint32_t level;             /* layer of the probed leaders */
+    uint32_t level;             /* layer that the search has reached on its way down */
     uint32_t waiting;           /* number of probes without an answer yet */
-    uint32_t serial;            /* number of the present round of probes */
+    uint32_t serial;            /* identifies the current probes, so that answers to older ones are ignored */
     uint32_t silent;            /* number of searches in a row without an answer */
-    uint32_t alone;             /* number of searches in a row that found only this node */
+    uint32_t alone;             /* number of searches in a row whose request returned to this node */
     uint8_t stage;              /* a value of SeekStage */
     bool refine;                /* this node is already in a cluster, and searches for a nearer leader */
 } NiceSeek;
@@ -47,14 +47,13 @@ typedef struct {
 typedef struct {
     NiceLayer lowest;           /* cluster of this node on layer 0 */
     NiceLayer *higher;          /* clusters on the layers 1, 2, …; NULL if this node has never been a leader; owned */
-    uint64_t super_content;     /* hash of the leader's last heartbeat; 0 if `super` has changed after that heartbeat */
-    NodeId *super;              /* if this node does not lead its last layer: members of its leader's cluster on the
-                                 * next layer; owned */
+    uint64_t super_content;     /* digest of the heartbeat from which `super` was copied; 0: `super` has changed
+                                 * since */
+    NodeId *super;              /* the super-cluster: members of the leader's cluster one layer up; owned */
     NodeId super_leader;
     uint8_t super_count;
     uint8_t count;              /* number of layers; 0: this node has not joined */
-    bool orphan;                /* this node leads its last layer, so it should be in a cluster on the next layer,
-                                 * but is not */
+    bool orphan;                /* true if this node is a leader, but has not yet joined the layer above */
     bool changed;               /* true if a cluster has changed, but the neighbors of this node are not updated yet */
     SimTime refined;            /* time of the last search for a nearer leader or a second hierarchy */
     NiceSeek seek;
@@ -94,11 +93,9 @@ void nice_keep_super(NiceState *state, const NiceList *list);
 
 /* functions in nice_heartbeat.c */
 void nice_beat(Node *self, uint32_t layer);     /* sends a heartbeat to the whole cluster */
-void nice_hear(Node *self, uint32_t layer, NodeId from);        /* records a message from a member, and measures
-                                                                 * the distance to it */
-/* Handles a heartbeat with the same content as the last heartbeat from this member, without reading the content again.
- * Returns false if the content must be read: because it is new, or because this node no longer stores what it took from
- * the last heartbeat. */
+void nice_hear(Node *self, uint32_t layer, NodeId from);        /* records that a member has sent a message */
+/* Fast path for a heartbeat that is equal to the last one from this member.  Returns false if the heartbeat must be
+ * processed completely, by nice_receive_heartbeat(). */
 bool nice_hear_again(Node *self, NodeId from, uint64_t content);
 void nice_receive_heartbeat(Node *self, NodeId from, const NiceList *list, uint64_t content);
 unsigned nice_fetch_heartbeat(const NiceState *state, const Upcoming *event);

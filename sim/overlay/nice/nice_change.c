@@ -73,7 +73,7 @@ void nice_adopt(Node *self, uint32_t layer, NodeId leader, const NiceList *list)
     there->claimed = node_now(self);
     if (leader != node_id(self)) state->orphan = false;
     if (nice_lists(list, node_id(self))) take_members(self, layer, list);
-    else nice_send(self, leader, NICE_JOIN, layer, node_id(self));    /* removed by mistake: join again */
+    else nice_send(self, leader, NICE_JOIN, layer, node_id(self));    /* the leader has removed this node */
     nice_keep_super(state, list);
 }
 
@@ -241,7 +241,7 @@ void nice_receive_join(Node *self, const Message *message)
     if (layer == state->count && nice_is_top(self) && layer < NICE_LAYERS) {
         nice_push(self, node_id(self));
         nice_settled(self);
-        state->refined = 0;             /* search soon for another node that acts as the top */
+        state->refined = 0;             /* check soon whether a second hierarchy exists */
     }
     const NiceLayer *there = nice_layer(state, layer);
     if (there && there->leader == node_id(self)) let_in(self, layer, node, (uint32_t)message->word & REFINING);

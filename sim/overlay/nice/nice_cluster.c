@@ -19,8 +19,7 @@ uint32_t nice_cluster_find(const NiceCluster *cluster, NodeId node)
 
 static uint8_t hash_of(NodeId node) { return (uint8_t)(node * 0x9e3779b1u >> 24); }
 
-/* Uses a hash table of the members, so the time is linear.  If two members have the same hash, the table contains only
- * one of them; the other one is searched in the list. */
+/* Finds the nodes in a hash table of the members.  After a hash collision, searches the list of members instead. */
 void nice_cluster_locate(const NiceCluster *cluster, const NiceEntry *entries, uint32_t count, uint8_t *indices)
 {
     uint8_t table[256];
@@ -107,7 +106,7 @@ void nice_cluster_report(NiceCluster *cluster, uint32_t from, const NiceEntry *e
     nice_cluster_locate(cluster, entries, count, indices);
     for (uint32_t i = 0; i < count; i++) {
         bool valid = (indices[i] < members) & (entries[i].us != NICE_UNKNOWN);
-        uint32_t *const targets[] = { &unused, &row[indices[i]] };      /* faster than a branch */
+        uint32_t *const targets[] = { &unused, &row[indices[i]] };      /* invalid entries are written to `unused` */
         *targets[valid] = entries[i].us;
     }
 }
@@ -161,8 +160,7 @@ static void fill(Halving *halving, const NiceCluster *cluster)
         }
 }
 
-typedef struct { int64_t pull; uint32_t index; } Pull;      /* `pull` is the distance to centre a minus the distance
-                                                             * to centre b */
+typedef struct { int64_t pull; uint32_t index; } Pull;  /* `pull`: distance to centre a minus distance to centre b */
 
 static int by_pull(const void *a, const void *b)
 {
@@ -171,20 +169,19 @@ static int by_pull(const void *a, const void *b)
     return (x->index > y->index) - (x->index < y->index);
 }
 
-/* Returns false if a half with centre `a` and a half with centre `b` cannot both have a radius of at most `radius`.
- * Sets *must to the number of members that must be in the half of `a`, and *cannot to the number of members that cannot
- * be in the half of `a`. */
-static bool bounds(const Halving *halving, uint32_t a, uint32_t b, uint32_t radius, uint32_t *must, uint32_t *cannot)
+/* Tests whether the cluster can be split into two halves with the centres `a` and `b` and at most this radius.  Sets
+ * *only_a and *only_b to the numbers of members that fit only into the half of `a`, or only into that of `b`. */
+static bool fits(const Halving *halving, uint32_t a, uint32_t b, uint32_t radius, uint32_t *only_a, uint32_t *only_b)
 {
-    *must = *cannot = 0;
+    *only_a = *only_b = 0;
     for (uint32_t v = 0; v < halving->count; v++) {
         bool near_a = v != b && halving->distances[a][v] <= radius,
              near_b = v != a && halving->distances[b][v] <= radius;
         if (!near_a && !near_b) return false;
-        *must += !near_b;
-        *cannot += !near_a;
+        *only_a += !near_b;
+        *only_b += !near_a;
     }
-    return *must <= halving->count - halving->least && *cannot <= halving->count - halving->least;
+    return *only_a <= halving->count - halving->least && *only_b <= halving->count - halving->least;
 }
 
 /* Assigns each member to the nearer one of the centres `a` and `b`.  If a half would be too small, it also gets members
@@ -192,8 +189,8 @@ static bool bounds(const Halving *halving, uint32_t a, uint32_t b, uint32_t radi
 static void share_out(Halving *halving, uint32_t a, uint32_t b, uint32_t radius)
 {
     Pull pulls[NICE_MOST];
-    uint32_t must, cannot, count = 0, nearer = 0;
-    bounds(halving, a, b, radius, &must, &cannot);
+    uint32_t only_a, only_b, count = 0, nearer = 0;
+    fits(halving, a, b, radius, &only_a, &only_b);
     for (uint32_t v = 0; v < halving->count; v++) {
         bool near_a = v != b && halving->distances[a][v] <= radius,
              near_b = v != a && halving->distances[b][v] <= radius;
@@ -203,8 +200,8 @@ static void share_out(Halving *halving, uint32_t a, uint32_t b, uint32_t radius)
         nearer += halving->distances[a][v] <= halving->distances[b][v];
     }
     qsort(pulls, count, sizeof *pulls, by_pull);
-    uint32_t fewest = halving->least > must ? halving->least - must : 0;
-    uint32_t most = halving->count - halving->least - must;
+    uint32_t fewest = halving->least > only_a ? halving->least - only_a : 0;
+    uint32_t most = halving->count - halving->least - only_a;
     nearer = CLAMP(nearer, fewest, MIN(most, count));
     for (uint32_t i = 0; i < count; i++) halving->away[pulls[i].index] = i >= nearer;
 }
@@ -212,12 +209,12 @@ static void share_out(Halving *halving, uint32_t a, uint32_t b, uint32_t radius)
 /* Tries the members a and b as centres of the two halves.  Stores these halves if they are the best so far. */
 static void try_centres(Halving *halving, uint32_t a, uint32_t b)
 {
-    uint32_t best = halving->radius, must, cannot;
-    if (!bounds(halving, a, b, best - 1, &must, &cannot)) return;       /* no smaller radius is possible */
+    uint32_t best = halving->radius, only_a, only_b;
+    if (!fits(halving, a, b, best - 1, &only_a, &only_b)) return;       /* no smaller radius is possible */
     for (uint32_t v = 0; v < halving->count; v++) {
         uint32_t tried[] = { halving->distances[a][v], halving->distances[b][v] };
         for (int i = 0; i < 2; i++)
-            if (tried[i] < best && bounds(halving, a, b, tried[i], &must, &cannot)) best = tried[i];
+            if (tried[i] < best && fits(halving, a, b, tried[i], &only_a, &only_b)) best = tried[i];
     }
     if (best == halving->radius) return;
     halving->radius = best;

@@ -33,7 +33,7 @@ static inline NiceHeard *nice_cluster_heard(const NiceCluster *cluster)
     return (NiceHeard *)(void *)(cluster->members + cluster->capacity);
 }
 
-/* Returns the distances from member i to each member in us, as reported by member i. */
+/* Returns the distances that member i has reported to all members, in microseconds. */
 static inline uint32_t *nice_cluster_row(const NiceCluster *cluster, uint32_t i)
 {
     return (uint32_t *)(void *)(nice_cluster_heard(cluster) + cluster->capacity) + i * cluster->capacity;
@@ -54,8 +54,8 @@ bool nice_cluster_add(NiceCluster *cluster, NodeId node, SimTime now);
 /* Removes a node.  The last member moves to the index of this node.  Returns false if the node is not a member. */
 bool nice_cluster_remove(NiceCluster *cluster, NodeId node);
 
-/* Creates a cluster of the members i with part[i] == side, and copies their distances.  Free it
- * with nice_cluster_clear(). */
+/* Returns one half of a cluster, with its distances.  Member i is in the result if part[i] equals `side`.  Free the
+ * result with nice_cluster_clear(). */
 NiceCluster nice_cluster_part(const NiceCluster *cluster, const bool part[NICE_MOST], bool side);
 
 void nice_cluster_tell(NiceCluster *cluster, uint32_t from, uint32_t to, uint32_t us);
@@ -80,7 +80,7 @@ uint32_t nice_cluster_radius(const NiceCluster *cluster, uint32_t i);
  * Returns `count` if no member is left. */
 uint32_t nice_cluster_centre(const NiceCluster *cluster, uint32_t except);
 
-/* Splits the cluster: sets away[i] to true if member i is not in the same half as `hub`.  Both
- * halves have at least `least` members (2 * least <= count), and the larger radius is as
- * small as possible.  An unknown distance is replaced by the path over `hub`.  O(count^4). */
+/* Splits the cluster into two halves of at least `least` members each, so that the larger radius is minimal.  `hub` is
+ * the index of the leader; away[i] becomes true if member i is in the other half.  If a distance is unknown, uses the
+ * path over the leader.  Takes O(count^4) time. */
 void nice_cluster_split(const NiceCluster *cluster, uint32_t hub, uint32_t least, bool away[NICE_MOST]);

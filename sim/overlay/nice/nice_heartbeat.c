@@ -3,7 +3,7 @@
 #include "core/memory.h"
 #include "overlay/nice/nice.h"
 
-/* The parts of the result of digest(). */
+/* Layout of a digest, from the lowest bit: the layer, two flags, and a hash that starts at bit DIGEST_SHIFT. */
 enum { DIGEST_CLAIMS = NICE_LAYERS, DIGEST_VALID = 2 * NICE_LAYERS, DIGEST_SHIFT = 6 };
 
 /* Returns the digest of a heartbeat.  Two heartbeats with the same digest have the same content, except with a
@@ -90,7 +90,7 @@ bool nice_hear_again(Node *self, NodeId from, uint64_t content)
     uint32_t at = there ? nice_cluster_find(&there->cluster, from) : 0;
     if (!there || at == there->cluster.count) return false;
     NiceHeard *heard = &nice_cluster_heard(&there->cluster)[at];
-    if (content % NICE_LAYERS) rows_fetch(&there->cluster, node_id(self), at);      /* fetch() could not find them */
+    if (content % NICE_LAYERS) rows_fetch(&there->cluster, node_id(self), at);  /* fetch() does this only for layer 0 */
     if (heard->content != content) return false;
     if (content & DIGEST_CLAIMS) {
         if (there->leader != from || state->super_content != content) return false;
@@ -123,7 +123,8 @@ void nice_receive_heartbeat(Node *self, NodeId from, const NiceList *list, uint6
     if (nice_lists(list, node_id(self))) state->super_content = content;
 }
 
-/* Prefetches what a heartbeat needs.  The second call finds the members of layer 0, or the struct of a higher layer. */
+/* Prefetches the cluster that a heartbeat belongs to.  The second call follows the pointers that the first has
+ * loaded. */
 unsigned nice_fetch_heartbeat(const NiceState *state, const Upcoming *event)
 {
     uint32_t layer = event->message->word % NICE_LAYERS;

@@ -43,15 +43,15 @@ static const Param params[] = {
     { "digit-bits", PARAM_COUNT, offsetof(PastryConfig, digit_bits), "4", 1, 8,
       "bits per digit; b in the paper", NULL },
     { "leaf-set", PARAM_COUNT, offsetof(PastryConfig, leaf_set), "16", 0, PASTRY_LEAVES,
-      "size of the leaf set, half on each side; 0: no leaf set, which requires a node for every identifier", NULL },
+      "size of the leaf set, half on each side; 0: no leaf set, routing then works only if every identifier has a "
+      "node", NULL },
     { "keep-alive", PARAM_DURATION, offsetof(PastryConfig, keep_alive), "30 s", 1, 9e18,
       "time between two probes of the leaves", NULL },
     IDENTIFIERS_PARAMS,
     PARAM_END
 };
 
-typedef struct { NodeId origin; uint32_t row; } Join;      /* `row` is the first row that the joining node has not
-                                                            * received yet */
+typedef struct { NodeId origin; uint32_t row; } Join;      /* `row`: next table row that the joining node needs */
 
 static void send(Node *self, NodeId to, uint8_t kind, uint64_t word)
 {
@@ -295,8 +295,7 @@ static void stop(Node *self)
     table->rows = 0;
 }
 
-/* Prefetches the leaves, and the last rows of the routing table, which contain them.  For messages of the protocol,
- * prefetches all rows. */
+/* Prefetches the leaf set and the routing table.  Pastry's own messages usually need only the last rows. */
 static unsigned fetch(const Upcoming *event)
 {
     enum { LAST_ROWS = 2, BYTES_MOST = 8 * CACHE_LINE };

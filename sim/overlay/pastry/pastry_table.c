@@ -189,8 +189,8 @@ NodeId pastry_route(Node *self, uint64_t key)
     return best;
 }
 
-/* Returns the nearest of up to NEAR_TRIES successive nodes from ring[low .. high-1].  Nodes that are close on
- * the circle can be anywhere in the network, so these nodes are a random sample. */
+/* Returns a node with low latency from ring[low .. high-1].  Compares at most NEAR_TRIES nodes.  They are adjacent on
+ * the ring, but their locations in the network are random. */
 static NodeId nearest_of(Node *self, uint32_t low, uint32_t high)
 {
     const Identifiers *circle = overlay_shared(self);
@@ -207,8 +207,8 @@ static void add_leaf(Known *known, NodeId node)
     if (node_find(known->nodes, known->count, node) == known->count) known->nodes[known->count++] = node;
 }
 
-/* Fills the table row by row.  For row r, ring[low .. high-1] are all nodes that have the same first r digits as this
- * node. */
+/* Fills the routing table row by row.  In row r, `low` and `high` limit the part of the ring whose identifiers have the
+ * same first r digits as this node. */
 static void table_ready(Node *self, Known *known)
 {
     const PastryConfig *config = overlay_config(self);

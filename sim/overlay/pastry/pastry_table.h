@@ -28,7 +28,7 @@ typedef struct {
     bool joined;
 } PastryTable;
 
-/* Returns the number of rows in the routing table. */
+/* Returns the maximum number of rows in the routing table. */
 uint32_t pastry_rows(const PastryConfig *config);
 
 /* Returns an entry of the routing table; NODE_NONE if it is empty. */
