@@ -3,15 +3,9 @@
 
 #include <stdlib.h>
 
-#include "core/memory.h"
+#include "core/compare.h"
 
-typedef struct { uint64_t id; Spot spot; } Entry;
-
-static int by_id(const void *a, const void *b)
-{
-    const Entry *x = a, *y = b;
-    return (x->id > y->id) - (x->id < y->id);
-}
+typedef struct { uint64_t id; Spot spot; } Entry;       /* `id` is first, so that compare_u64() sorts by it */
 
 /* Fills the array `first`, which makes the search for an identifier faster.  The array has about one item per
  * identifier. */
@@ -31,7 +25,7 @@ static void first_set(Identifiers *identifiers)
 static void ring_set(Identifiers *identifiers, Entry *entries)
 {
     uint32_t count = identifiers->count;
-    qsort(entries, count, sizeof *entries, by_id);
+    qsort(entries, count, sizeof *entries, compare_u64);
     identifiers->ids = g_new(uint64_t, count);
     identifiers->ring = g_new(Spot, count);
     for (uint32_t i = 0; i < count; i++) {

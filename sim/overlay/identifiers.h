@@ -22,6 +22,9 @@ typedef struct {
     { "begin", PARAM_CHOICE, offsetof(IdentifiersConfig, begin), "ready", 0, 0, \
       "how the initial nodes start; ready: with complete routing tables; join: they must join first", "ready|join" }
 
+/* If a joining node has no answer after this time, it tries another contact. */
+static const SimTime join_again = 2 * SIM_S;
+
 /* Number of an identifier.  With `each` identifiers per node, identifier k of node v has number v * each + k. */
 typedef uint32_t Spot;
 

@@ -27,8 +27,6 @@ enum { FIND, FOUND, ASK, LIST, NOTIFY, HINT, PROBE };               /* kinds of 
 enum { TICK_STABILISE, TICK_FIX, TICK_JOIN, TICKS };                /* timers */
 enum { TAG_JOIN = CHORD_BITS, HOPS_MOST = 255 };
 enum { MESSAGE_BYTES = 20, KEY_BYTES = 8, ENTRY_BYTES = 6 };
-/* If a joining node has no answer after this time (ns), it tries another contact. */
-static const SimTime join_again = 2000000000;
 
 static const Param params[] = {
     { "successors", PARAM_COUNT, offsetof(ChordConfig, successors), "16", 1, 128,
@@ -43,50 +41,40 @@ static const Param params[] = {
     PARAM_END
 };
 
-/* Data of a lookup.  `tag` is the index of the finger to find, or TAG_JOIN.  A node can have several positions on the
- * ring: `to` is the position of the receiver, and `from` is the position of the sender. */
-typedef struct { Spot origin; uint32_t tag; uint16_t to, from; } Find;
+/* Content of a FIND message.  `tag` is the index of the finger that `origin` looks for, or TAG_JOIN. */
+typedef struct { uint64_t key; Spot origin; uint32_t tag; } Find;
 
-static void take(Node *self, Spot from, const Message *message);
+static void receive(Node *self, NodeId sender, const Message *message);
 
-/* Packs the positions of sender and receiver, and `word`, into the data word of a message.  FIND messages have
- * another format. */
-static uint64_t pack(Node *self, uint32_t word, Spot to)
-{
-    uint32_t each = chord_each(self);
-    return (uint64_t)(chord_spot(self) % each) << 48 | (uint64_t)(to % each) << 32 | word;
-}
+/* A node can have several positions on the ring.  The upper half of a message's `word` tells which position of the
+ * sender and which position of the receiver are meant. */
+static uint32_t sender_of(const Message *message) { return (uint32_t)(message->word >> 48); }
+static uint32_t receiver_of(const Message *message) { return (uint16_t)(message->word >> 32); }
 
 /* Sends a message to a position.  If this position belongs to this node, processes the message immediately. */
-static void hand(Node *self, Spot to, const Message *message)
+static void hand(Node *self, Spot to, Message message)
 {
+    ChordNode *node = overlay_state(self);
     uint32_t each = chord_each(self);
+    message.word = (uint64_t)node->at << 48 | (uint64_t)(to % each) << 32 | (uint32_t)message.word;
     if (to / each != node_id(self)) {
-        overlay_send_connected(self, to / each, message);
+        overlay_send_connected(self, to / each, &message);
         return;
     }
-    ChordNode *node = overlay_state(self);
-    Message here = *message;
-    Spot from = chord_spot(self);
-    here.hops++;
-    node->at = to % each;
-    take(self, from, &here);
-    node->at = from % each;
+    message.hops++;
+    receive(self, node_id(self), &message);
+    node->at = sender_of(&message);
 }
 
 static void send(Node *self, Spot to, uint8_t kind, uint32_t word)
 {
-    Message message = message_list(kind, pack(self, word, to), MESSAGE_BYTES + ENTRY_BYTES, NULL, 0);
-    if (to != chord_spot(self)) hand(self, to, &message);
+    if (to != chord_spot(self)) hand(self, to, message_list(kind, word, MESSAGE_BYTES + ENTRY_BYTES, NULL, 0));
 }
 
 static void find_send(Node *self, Spot to, uint64_t key, uint32_t tag)
 {
-    uint32_t each = chord_each(self);
-    Spot me = chord_spot(self);
-    Find find = { me, tag, (uint16_t)(to % each), (uint16_t)(me % each) };
-    Message message = message_list(FIND, key, MESSAGE_BYTES + KEY_BYTES + ENTRY_BYTES, &find, sizeof find);
-    hand(self, to, &message);
+    Find find = { key, chord_spot(self), tag };
+    hand(self, to, message_list(FIND, 0, MESSAGE_BYTES + KEY_BYTES + ENTRY_BYTES, &find, sizeof find));
 }
 
 /* Returns a timer tag.  It contains the kind of the timer, and which of this node's positions on the ring uses it. */
@@ -134,7 +122,7 @@ static void found_finger(Node *self, Spot spot, uint32_t tag)
     for (; i < CHORD_BITS && at >= 1ull << i; i++) table->fingers[i] = spot;
     for (; spot == chord_spot(self) && i < CHORD_BITS; i++) table->fingers[i] = NODE_NONE;
     table->finger = MAX(i, tag + 1);
-    chord_show(self);
+    chord_neighbors_update(self);
     if (table->filling) fix_finger(self);
 }
 
@@ -151,7 +139,7 @@ static void find_on(Node *self, Spot from, const Message *message)
     const ChordTable *table = chord_table(self);
     Find find;
     memcpy(&find, message->data, sizeof find);
-    Spot me = chord_spot(self), next = chord_route(self, message->word);
+    Spot me = chord_spot(self), next = chord_route(self, find.key);
     /* If a joining node gets its own lookup back, it has restarted, and its predecessor `from` has not noticed the
      * restart yet.  So it asks `from` for its successor list. */
     if (find.origin == me && find.tag == TAG_JOIN) {
@@ -160,15 +148,9 @@ static void find_on(Node *self, Spot from, const Message *message)
         if (find.origin == me) found(self, me, find.tag);
         else send(self, find.origin, FOUND, find.tag);
     } else if (message->hops < HOPS_MOST) {
-        uint32_t each = chord_each(self);
-        Message onward = *message;
-        find.to = (uint16_t)(next % each), find.from = (uint16_t)(me % each);
-        onward.data = &find;
-        hand(self, next, &onward);
+        hand(self, next, *message);
     }
 }
-
-static void notify(Node *self, Spot successor) { send(self, successor, NOTIFY, 0); }
 
 /* Updates the successor list with the answer of `from`; `list` starts with the predecessor of `from`. */
 static void receive_list(Node *self, Spot from, const Spot *list, uint32_t count)
@@ -190,8 +172,8 @@ static void receive_list(Node *self, Spot from, const Spot *list, uint32_t count
     table->successor_count = merged_count;
     table->joined = true;
     if (merged[0] != from) send(self, merged[0], ASK, 0);
-    notify(self, merged[0]);
-    chord_show(self);
+    send(self, merged[0], NOTIFY, 0);
+    chord_neighbors_update(self);
     if (!joiner) return;
     table->finger = 0, table->filling = true;
     fix_finger(self);
@@ -204,9 +186,7 @@ static void send_list(Node *self, Spot to)
     uint32_t count = 1 + table->successor_count;
     if (!table->joined) return;
     memcpy(list + 1, table->successors, table->successor_count * sizeof *list);
-    Message message = message_list(LIST, pack(self, 0, to), MESSAGE_BYTES + ENTRY_BYTES * count, list,
-                                   count * sizeof *list);
-    hand(self, to, &message);
+    hand(self, to, message_list(LIST, 0, MESSAGE_BYTES + ENTRY_BYTES * count, list, count * sizeof *list));
 }
 
 /* Adds `spot` as first successor if it is closer than the current first successor. */
@@ -218,7 +198,7 @@ static void take_successor(Node *self, Spot spot)
     if (table->successor_count && chord_ahead(self, spot) >= chord_ahead(self, table->successors[0])) return;
     chord_insert(self, table->successors, &table->successor_count, config->successors, spot);
     send(self, spot, ASK, 0);
-    chord_show(self);
+    chord_neighbors_update(self);
 }
 
 static void receive_notify(Node *self, Spot from)
@@ -234,11 +214,13 @@ static void receive_notify(Node *self, Spot from)
     table->predecessor = from;
     if (old != NODE_NONE) send(self, old, HINT, from);
     if (!table->successor_count) take_successor(self, from);
-    chord_show(self);
+    chord_neighbors_update(self);
 }
 
-static void take(Node *self, Spot from, const Message *message)
+static void receive(Node *self, NodeId sender, const Message *message)
 {
+    Spot from = sender * chord_each(self) + sender_of(message);
+    ((ChordNode *)overlay_state(self))->at = receiver_of(message);
     switch (message->kind) {
     case FIND: find_on(self, from, message); break;
     case FOUND: found(self, from, (uint32_t)message->word); break;
@@ -248,18 +230,6 @@ static void take(Node *self, Spot from, const Message *message)
     case HINT: take_successor(self, (Spot)message->word); break;
     default: break;
     }
-}
-
-static void receive(Node *self, NodeId from, const Message *message)
-{
-    uint32_t to = (uint32_t)(message->word >> 32) & 0xffff, which = (uint32_t)(message->word >> 48);
-    if (message->kind == FIND) {
-        Find find;
-        memcpy(&find, message->data, sizeof find);
-        to = find.to, which = find.from;
-    }
-    ((ChordNode *)overlay_state(self))->at = to;
-    take(self, from * chord_each(self) + which, message);
 }
 
 /* Removes a failed node.  If it was the first successor, asks the next one for its successors. */
@@ -281,9 +251,7 @@ static void unreachable(Node *self, NodeId to, const Message *message)
     for (node->at = 0; node->at < each; node->at++) forget(self, to);
     node->at = 0;
     if (overlay_carried(message) || message->kind != FIND) return;
-    Find find;
-    memcpy(&find, message->data, sizeof find);
-    node->at = find.from;
+    node->at = sender_of(message);
     const ChordTable *table = chord_table(self);
     if (table->joined) find_on(self, chord_spot(self), message);
     else if (table->contact != NODE_NONE && to == table->contact / each) join(self);
@@ -312,16 +280,6 @@ static void timer(Node *self, uint32_t tag)
     }
 }
 
-static void table_start(Node *self)
-{
-    const ChordConfig *config = overlay_config(self);
-    uint32_t at, which = chord_spot(self) % chord_each(self);
-    if (identifiers_ready(self, chord_spot(self), &at)) chord_ready(self, at);
-    else join(self);
-    overlay_after_random(self, config->stabilise, tag_of(TICK_STABILISE, which));
-    overlay_after_random(self, config->fix_fingers, tag_of(TICK_FIX, which));
-}
-
 static void start(Node *self)
 {
     const ChordConfig *config = overlay_config(self);
@@ -335,18 +293,22 @@ static void start(Node *self)
         memset(table->failed, 0xff, sizeof table->failed);
         table->predecessor = table->notifier = table->contact = NODE_NONE;
     }
-    for (node->at = 0; node->at < each; node->at++) table_start(self);
-    chord_show(self);
+    for (node->at = 0; node->at < each; node->at++) {
+        uint32_t index;
+        if (identifiers_ready(self, chord_spot(self), &index)) chord_ready(self, index);
+        else join(self);
+        overlay_after_random(self, config->stabilise, tag_of(TICK_STABILISE, node->at));
+        overlay_after_random(self, config->fix_fingers, tag_of(TICK_FIX, node->at));
+    }
+    chord_neighbors_update(self);
     node->at = 0;
 }
 
 static void stop(Node *self)
 {
     ChordNode *node = overlay_state(self);
-    uint32_t each = chord_each(self);
-    for (node->at = 0; node->at < each; node->at++) g_free(chord_table(self)->successors);
-    g_clear_pointer(&node->others, g_free);
-    node->at = 0, node->first.successors = NULL;
+    for (node->at = 0; node->at < chord_each(self); node->at++) g_free(chord_table(self)->successors);
+    g_free(node->others);
 }
 
 static void fits(const void *data, uint32_t nodes, const Keys *keys)
@@ -372,9 +334,10 @@ static const LiveOverlay live = {
     .route = chord_route_node, .key = identifiers_key,
 };
 
-static double degree(const void *config, double nodes)
+static double degree(const void *data, double nodes)
 {
-    return ((const ChordConfig *)config)->successors + log2(1 + nodes / ((const ChordConfig *)config)->successors);
+    const ChordConfig *config = data;
+    return config->successors + log2(1 + nodes / config->successors);
 }
 
 const Overlay overlay_chord = {

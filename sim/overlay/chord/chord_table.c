@@ -28,24 +28,19 @@ bool chord_is_failed(Node *self, Spot spot)
     return node_find(table->failed, CHORD_FAILED, spot / chord_each(self)) < CHORD_FAILED;
 }
 
-/* Lists the nodes in a table.  The list can contain this node, and nodes can appear more than once. */
-static uint32_t known_list(const ChordTable *table, uint32_t each, NodeId *known)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < table->successor_count; i++) known[count++] = table->successors[i] / each;
-    for (int i = 0; i < CHORD_BITS; i++)
-        if (table->fingers[i] != NODE_NONE && (i == 0 || table->fingers[i] != table->fingers[i - 1]))
-            known[count++] = table->fingers[i] / each;
-    if (table->predecessor != NODE_NONE) known[count++] = table->predecessor / each;
-    return count;
-}
-
-void chord_show(Node *self)
+void chord_neighbors_update(Node *self)
 {
     ChordNode *node = overlay_state(self);
     NodeId known[CHORD_SPOTS * (CHORD_BITS + CHORD_LIST + 1)];
     uint32_t count = 0, each = chord_each(self);
-    for (uint32_t i = 0; i < each; i++) count += known_list(table_at(node, i), each, known + count);
+    for (uint32_t at = 0; at < each; at++) {
+        const ChordTable *table = table_at(node, at);
+        for (uint32_t i = 0; i < table->successor_count; i++) known[count++] = table->successors[i] / each;
+        for (int i = 0; i < CHORD_BITS; i++)
+            if (table->fingers[i] != NODE_NONE && (i == 0 || table->fingers[i] != table->fingers[i - 1]))
+                known[count++] = table->fingers[i] / each;
+        if (table->predecessor != NODE_NONE) known[count++] = table->predecessor / each;
+    }
     overlay_neighbors_set(self, known, count);
 }
 
@@ -162,7 +157,6 @@ void chord_remove(Node *self, NodeId node)
     table->failed[table->failed_next++ % CHORD_FAILED] = node;
     for (uint32_t i = 0; i < table->successor_count; i++)
         if (table->successors[i] / each != node) table->successors[kept++] = table->successors[i];
-    table->successor_count = kept;
     for (int i = 0; i < CHORD_BITS; i++)
         if (table->fingers[i] != NODE_NONE && table->fingers[i] / each == node) table->fingers[i] = NODE_NONE;
     if (table->predecessor != NODE_NONE && table->predecessor / each == node) {
@@ -174,5 +168,5 @@ void chord_remove(Node *self, NodeId node)
         if (table->fingers[i] != NODE_NONE) table->successors[kept++] = table->fingers[i];
     if (!kept && table->predecessor != NODE_NONE) table->successors[kept++] = table->predecessor;
     table->successor_count = kept;
-    chord_show(self);
+    chord_neighbors_update(self);
 }

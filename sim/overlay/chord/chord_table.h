@@ -58,7 +58,7 @@ NodeId chord_route_node(Node *self, uint64_t key);
 void chord_insert(Node *self, Spot *list, uint32_t *count, uint32_t capacity, Spot spot);
 
 /* Sets the neighbors of this node to all nodes in its tables. */
-void chord_show(Node *self);
+void chord_neighbors_update(Node *self);
 
 /* Fills the table of the selected position with correct entries.  `at` is the index of this position in
  * Identifiers.ring, the list of all positions. */

@@ -21,16 +21,14 @@
  * the XOR metric", IPTPS 2002.
  */
 #include <math.h>
-#include <string.h>
 
+#include "core/memory.h"
 #include "overlay/kademlia/kademlia_table.h"
 
 enum { FIND, NODES };                                   /* messages */
 /* Timer tags.  Any other tag is the number of a node whose answer is awaited. */
 enum { TICK_JOIN = (1 << 30) - 2, TICK_REFRESH };
 enum { MESSAGE_BYTES = 28, ENTRY_BYTES = 14, ROOM = 3 };
-static const SimTime join_again = 2000000000;           /* if a joining node has no answer after this time (ns), it
-                                                         * tries another contact */
 
 static const Param params[] = {
     { "k", PARAM_COUNT, offsetof(KademliaConfig, k), "20", 1, KADEMLIA_MOST,
@@ -75,11 +73,15 @@ static void candidate_add(Node *self, Lookup *lookup, NodeId node)
     lookup->list[at] = (Candidate){ .distance = distance, .node = node };
 }
 
-static Candidate *candidate_of(Lookup *lookup, NodeId node)
+/* Ends the request to `node` with this status.  Returns false if the lookup has no open request to this node. */
+static bool request_end(Node *self, Lookup *lookup, NodeId node, Status status)
 {
-    for (uint32_t i = 0; i < lookup->count; i++)
-        if (lookup->list[i].node == node) return &lookup->list[i];
-    return NULL;
+    uint32_t at = list_find(lookup->list, lookup->count, node, node);
+    if (at == lookup->count || lookup->list[at].status != ASKED) return false;
+    overlay_cancel(self, lookup->list[at].timer);
+    lookup->list[at].status = status;
+    lookup->asked--;
+    return true;
 }
 
 /* Looks up a random identifier in the next bucket that needs a refresh. */
@@ -131,7 +133,7 @@ static void lookup_end(Node *self)
 static void ask(Node *self, Lookup *lookup, Candidate *candidate)
 {
     const KademliaConfig *config = overlay_config(self);
-    Message message = { .word = lookup->target, .publication = PUBLICATION_NONE, .size = MESSAGE_BYTES, .kind = FIND };
+    Message message = message_list(FIND, lookup->target, MESSAGE_BYTES, NULL, 0);
     candidate->status = ASKED;
     lookup->asked++;
     overlay_send(self, candidate->node, &message);
@@ -171,22 +173,15 @@ static void receive_find(Node *self, NodeId from, uint64_t target)
     const KademliaConfig *config = overlay_config(self);
     NodeId list[KADEMLIA_MOST];
     uint32_t count = kademlia_nearest(self, target, list, config->k);
-    Message message = {
-        .word = target, .publication = PUBLICATION_NONE, .size = MESSAGE_BYTES + ENTRY_BYTES * count, .kind = NODES,
-        .data = list, .data_size = count * (uint32_t)sizeof *list,
-    };
+    Message message = message_list(NODES, target, MESSAGE_BYTES + ENTRY_BYTES * count, list, count * sizeof *list);
     overlay_send(self, from, &message);
 }
 
 static void receive_nodes(Node *self, NodeId from, const Message *message)
 {
     Lookup *lookup = ((KademliaTable *)overlay_state(self))->lookup;
-    Candidate *candidate = lookup && lookup->target == message->word ? candidate_of(lookup, from) : NULL;
     const NodeId *list = message->data;
-    if (!candidate || candidate->status != ASKED) return;
-    overlay_cancel(self, candidate->timer);
-    candidate->status = ANSWERED;
-    lookup->asked--;
+    if (!lookup || lookup->target != message->word || !request_end(self, lookup, from, ANSWERED)) return;
     for (uint32_t i = 0; i < message->data_size / sizeof *list; i++) candidate_add(self, lookup, list[i]);
     lookup_go_on(self);
 }
@@ -202,20 +197,11 @@ static void receive(Node *self, NodeId from, const Message *message)
 static void give_up(Node *self, NodeId node, bool gone)
 {
     Lookup *lookup = ((KademliaTable *)overlay_state(self))->lookup;
-    Candidate *candidate = lookup ? candidate_of(lookup, node) : NULL;
     kademlia_failed(self, node, gone);
-    if (!candidate || candidate->status != ASKED) return;
-    overlay_cancel(self, candidate->timer);
-    candidate->status = SILENT;
-    lookup->asked--;
-    lookup_go_on(self);
+    if (lookup && request_end(self, lookup, node, SILENT)) lookup_go_on(self);
 }
 
-static void unreachable(Node *self, NodeId to, const Message *message)
-{
-    (void)message;
-    give_up(self, to, true);
-}
+static void unreachable(Node *self, NodeId to, const Message *message) { give_up(self, to, true); }
 
 static void timer(Node *self, uint32_t tag)
 {
@@ -238,7 +224,8 @@ static void start(Node *self)
     const KademliaConfig *config = overlay_config(self);
     KademliaTable *table = overlay_state(self);
     uint32_t at;
-    kademlia_start(self);
+    table->lowest = KADEMLIA_BITS;
+    table->bucket_size = (uint32_t)(sizeof(Bucket) + config->k * sizeof(Contact));
     table->contact = NODE_NONE;
     if (identifiers_ready(self, node_id(self), &at)) kademlia_ready(self);
     else join(self);
@@ -248,14 +235,13 @@ static void start(Node *self)
 static void stop(Node *self)
 {
     KademliaTable *table = overlay_state(self);
-    g_clear_pointer(&table->lookup, g_free);
-    kademlia_free(table);
+    g_free(table->lookup);
+    g_free(table->buckets);
 }
 
 static double control(const void *data, double nodes, double seconds)
 {
     const KademliaConfig *config = data;
-    (void)nodes;
     return 5 * config->k * config->alpha * seconds * SIM_S / (double)config->refresh;
 }
 
@@ -266,10 +252,10 @@ static const LiveOverlay live = {
     .stop = stop, .route = kademlia_route, .key = identifiers_key,
 };
 
-static double degree(const void *config, double nodes)
+static double degree(const void *data, double nodes)
 {
-    return fmin(nodes - 1,
-                ((const KademliaConfig *)config)->k * (1 + log2(1 + nodes / ((const KademliaConfig *)config)->k)));
+    const KademliaConfig *config = data;
+    return fmin(nodes - 1, config->k * (1 + log2(1 + nodes / config->k)));
 }
 
 const Overlay overlay_kademlia = {

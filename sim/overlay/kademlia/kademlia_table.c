@@ -1,20 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "overlay/kademlia/kademlia_table.h"
 
-#include <string.h>
+#include "core/memory.h"
 
 uint32_t kademlia_bucket(const Node *self, uint64_t key)
 {
     uint64_t distance = key ^ identifiers_own(self);
     return distance ? KADEMLIA_BITS - 1 - (uint32_t)__builtin_clzll(distance) : KADEMLIA_BITS;
-}
-
-void kademlia_start(Node *self)
-{
-    const KademliaConfig *config = overlay_config(self);
-    KademliaTable *table = overlay_state(self);
-    table->lowest = KADEMLIA_BITS;
-    table->bucket_size = (uint32_t)(sizeof(Bucket) + config->k * sizeof(Contact));
 }
 
 /* Returns bucket number i, or NULL if neither this bucket nor a lower one ever had a contact. */
@@ -39,13 +31,6 @@ static Bucket *bucket_make(KademliaTable *table, uint32_t i)
 
 static bool is_silent(const Contact *contact) { return contact->failures == PARAM_NO_COUNT; }
 
-static uint32_t find(const Bucket *bucket, NodeId node)
-{
-    uint32_t i = 0;
-    while (i < bucket->count && bucket->list[i].node != node) i++;
-    return i;
-}
-
 static void append(Node *self, Bucket *bucket, NodeId node)
 {
     bucket->list[bucket->count++] = (Contact){ .node = node };
@@ -55,23 +40,14 @@ static void append(Node *self, Bucket *bucket, NodeId node)
 static void take_out(Node *self, Bucket *bucket, uint32_t at)
 {
     NodeId node = bucket->list[at].node;
-    memmove(&bucket->list[at], &bucket->list[at + 1], (--bucket->count - at) * sizeof(Contact));
+    list_remove(bucket->list, bucket->count, at);
     overlay_neighbor_remove(self, node);
 }
 
 static void spare_remove(Bucket *bucket, NodeId node)
 {
-    uint32_t kept = 0;
-    for (uint32_t i = 0; i < bucket->spare_count; i++)
-        if (bucket->spares[i] != node) bucket->spares[kept++] = bucket->spares[i];
-    bucket->spare_count = (uint8_t)kept;
-}
-
-static void spare_add(Bucket *bucket, NodeId node)
-{
-    spare_remove(bucket, node);
-    if (bucket->spare_count == KADEMLIA_SPARES) spare_remove(bucket, bucket->spares[0]);
-    bucket->spares[bucket->spare_count++] = node;
+    uint32_t at = node_find(bucket->spares, bucket->spare_count, node);
+    if (at < bucket->spare_count) list_remove(bucket->spares, bucket->spare_count, at);
 }
 
 void kademlia_seen(Node *self, NodeId node)
@@ -79,22 +55,23 @@ void kademlia_seen(Node *self, NodeId node)
     const KademliaConfig *config = overlay_config(self);
     if (node == node_id(self)) return;
     Bucket *bucket = bucket_make(overlay_state(self), kademlia_bucket(self, identifiers_of(self, node)));
-    uint32_t at = find(bucket, node), silent = 0;
+    uint32_t at = list_find(bucket->list, bucket->count, node, node);
     if (at < bucket->count) {
         bool was_silent = is_silent(&bucket->list[at]);
-        memmove(&bucket->list[at], &bucket->list[at + 1], (bucket->count - 1 - at) * sizeof(Contact));
-        bucket->list[bucket->count - 1] = (Contact){ .node = node };
+        list_remove(bucket->list, bucket->count, at);
+        bucket->list[bucket->count++] = (Contact){ .node = node };
         if (was_silent) overlay_neighbor_add(self, node);
         return;
     }
-    while (silent < bucket->count && !is_silent(&bucket->list[silent])) silent++;
+    uint32_t silent = list_find(bucket->list, bucket->count, failures, PARAM_NO_COUNT);
     if (bucket->count == config->k && silent < bucket->count) take_out(self, bucket, silent);
-    if (bucket->count == config->k) {
-        spare_add(bucket, node);
+    spare_remove(bucket, node);
+    if (bucket->count < config->k) {
+        append(self, bucket, node);
         return;
     }
-    spare_remove(bucket, node);
-    append(self, bucket, node);
+    if (bucket->spare_count == KADEMLIA_SPARES) list_remove(bucket->spares, bucket->spare_count, 0);
+    bucket->spares[bucket->spare_count++] = node;
 }
 
 void kademlia_failed(Node *self, NodeId node, bool gone)
@@ -103,7 +80,7 @@ void kademlia_failed(Node *self, NodeId node, bool gone)
     Bucket *bucket = bucket_at(overlay_state(self), kademlia_bucket(self, identifiers_of(self, node)));
     if (!bucket) return;
     spare_remove(bucket, node);
-    uint32_t at = find(bucket, node);
+    uint32_t at = list_find(bucket->list, bucket->count, node, node);
     Contact *contact = &bucket->list[at];
     if (at == bucket->count || is_silent(contact)) return;
     if (!gone && ++contact->failures < config->failures) return;
@@ -157,8 +134,7 @@ static void collect(Node *self, uint32_t i, uint64_t key, Near *near, uint32_t *
     }
 }
 
-/* Copies the known nodes nearest to the key to `list`, at most `capacity`, and returns their number.  First searches
- * the buckets whose nodes are closer to the key than this node, then the other buckets. */
+/* First searches the buckets whose nodes are closer to the key than this node, then the other buckets. */
 uint32_t kademlia_nearest(Node *self, uint64_t key, NodeId *list, uint32_t capacity)
 {
     const KademliaTable *table = overlay_state(self);
@@ -200,10 +176,4 @@ void kademlia_ready(Node *self)
         }
     }
     overlay_neighbors_begin(self, known, known_count);
-}
-
-void kademlia_free(KademliaTable *table)
-{
-    g_clear_pointer(&table->buckets, g_free);
-    table->lowest = KADEMLIA_BITS;
 }

@@ -59,6 +59,3 @@ void kademlia_failed(Node *self, NodeId node, bool gone);
 
 /* Fills the buckets as if the node had already joined. */
 void kademlia_ready(Node *self);
-
-void kademlia_start(Node *self);                /* prepares empty buckets */
-void kademlia_free(KademliaTable *table);

@@ -28,7 +28,6 @@
  * routing for large-scale peer-to-peer systems", Middleware 2001.
  */
 #include <math.h>
-#include <string.h>
 
 #include "core/memory.h"
 #include "overlay/pastry/pastry_table.h"
@@ -36,8 +35,6 @@
 enum { JOIN, ROWS, ASK_LEAVES, LEAVES, ARRIVED, PROBE, ASK_ENTRY, ENTRY, ASK_ROW };     /* messages */
 enum { TICK_KEEP_ALIVE, TICK_JOIN };                                        /* timers */
 enum { CONTACTS = 32, HOPS_MOST = 255, MESSAGE_BYTES = 20, KEY_BYTES = 8, ENTRY_BYTES = 6 };
-static const SimTime join_again = 2000000000;       /* if a joining node has no answer after this time (ns), it tries
-                                                     * another contact */
 
 static const Param params[] = {
     { "digit-bits", PARAM_COUNT, offsetof(PastryConfig, digit_bits), "4", 1, 8,
@@ -55,18 +52,13 @@ typedef struct { NodeId origin; uint32_t row; } Join;      /* `row`: next table 
 
 static void send(Node *self, NodeId to, uint8_t kind, uint64_t word)
 {
-    Message message = {
-        .word = word, .publication = PUBLICATION_NONE, .size = MESSAGE_BYTES + ENTRY_BYTES, .kind = kind,
-    };
+    Message message = message_list(kind, word, MESSAGE_BYTES + ENTRY_BYTES, NULL, 0);
     overlay_send_connected(self, to, &message);
 }
 
 static void send_list(Node *self, NodeId to, uint8_t kind, const NodeId *list, uint32_t count)
 {
-    Message message = {
-        .publication = PUBLICATION_NONE, .size = MESSAGE_BYTES + ENTRY_BYTES * count, .kind = kind,
-        .data = list, .data_size = count * (uint32_t)sizeof *list,
-    };
+    Message message = message_list(kind, 0, MESSAGE_BYTES + ENTRY_BYTES * count, list, count * sizeof *list);
     overlay_send_connected(self, to, &message);
 }
 
@@ -83,19 +75,12 @@ static void learn(Node *self, NodeId node)
     if (pastry_learn(self, node) && table->joined) send(self, node, PROBE, 0);
 }
 
-static void learn_list(Node *self, const Message *message)
+/* Learns the sender of a message, and the nodes that the message lists. */
+static void learn_list(Node *self, NodeId from, const Message *message)
 {
     const NodeId *list = message->data;
+    learn(self, from);
     for (uint32_t i = 0; i < message->data_size / sizeof *list; i++) learn(self, list[i]);
-}
-
-static void join_send(Node *self, NodeId to, uint64_t key, Join join)
-{
-    Message message = {
-        .word = key, .publication = PUBLICATION_NONE, .size = MESSAGE_BYTES + KEY_BYTES + ENTRY_BYTES, .kind = JOIN,
-        .data = &join, .data_size = sizeof join,
-    };
-    overlay_send_connected(self, to, &message);
 }
 
 /* Returns the nearest of several random nodes.  The paper assumes that a joining node finds a nearby one. */
@@ -115,7 +100,10 @@ static void join(Node *self)
     table->contact = nearby_contact(self);
     table->joined = table->contact == NODE_NONE;
     if (table->joined) return;
-    join_send(self, table->contact, identifiers_own(self), (Join){ node_id(self), 0 });
+    Join request = { node_id(self), 0 };
+    uint32_t size = MESSAGE_BYTES + KEY_BYTES + ENTRY_BYTES;
+    Message message = message_list(JOIN, identifiers_own(self), size, &request, sizeof request);
+    overlay_send_connected(self, table->contact, &message);
     overlay_cancel(self, table->joining);
     table->joining = overlay_after(self, join_again, TICK_JOIN);
 }
@@ -160,32 +148,16 @@ static void join_on(Node *self, NodeId from, const Message *message)
     if (next != me && message->hops < HOPS_MOST) overlay_send_connected(self, next, &onward);
 }
 
-/* Asks each node in the routing table for its entries in the same row, to find nearer nodes. */
-static void ask_rows(Node *self)
+/* Ends the join.  Announces this node to all nodes that it knows.  Asks each node in the routing table for its entries
+ * in the same row, to find nearer nodes. */
+static void join_end(Node *self)
 {
     const PastryConfig *config = overlay_config(self);
-    const PastryTable *table = overlay_state(self);
-    for (uint32_t i = 0; i < table->rows << config->digit_bits; i++)
-        if (table->entries[i] != NODE_NONE) send(self, table->entries[i], ASK_ROW, i >> config->digit_bits);
-}
-
-static void receive_leaves(Node *self, NodeId from, const Message *message)
-{
     PastryTable *table = overlay_state(self);
-    bool joiner = !table->joined;
-    learn(self, from);
-    learn_list(self, message);
-    if (!joiner) return;
     table->joined = true;
     for (uint32_t i = 0; i < overlay_degree(self); i++) send_leaves(self, overlay_neighbor(self, i), ARRIVED);
-    ask_rows(self);
-}
-
-static void receive_arrived(Node *self, NodeId from, const Message *message)
-{
-    learn(self, from);
-    learn_list(self, message);
-    if (pastry_is_leaf(overlay_state(self), from)) send_leaves(self, from, LEAVES);
+    for (uint32_t i = 0; i < table->rows << config->digit_bits; i++)
+        if (table->entries[i] != NODE_NONE) send(self, table->entries[i], ASK_ROW, i >> config->digit_bits);
 }
 
 static void answer_entry(Node *self, NodeId from, uint32_t row, uint32_t digit)
@@ -199,10 +171,16 @@ static void receive(Node *self, NodeId from, const Message *message)
     const PastryTable *table = overlay_state(self);
     switch (message->kind) {
     case JOIN: join_on(self, from, message); break;
-    case ROWS: learn(self, from), learn_list(self, message); break;
+    case ROWS: learn_list(self, from, message); break;
     case ASK_LEAVES: if (table->joined) send_leaves(self, from, LEAVES); break;
-    case LEAVES: receive_leaves(self, from, message); break;
-    case ARRIVED: receive_arrived(self, from, message); break;
+    case LEAVES:
+        learn_list(self, from, message);
+        if (!table->joined) join_end(self);
+        break;
+    case ARRIVED:
+        learn_list(self, from, message);
+        if (pastry_is_leaf(table, from)) send_leaves(self, from, LEAVES);
+        break;
     case PROBE: learn(self, from); break;
     case ASK_ENTRY: answer_entry(self, from, (uint32_t)(message->word >> 32), (uint32_t)message->word); break;
     case ASK_ROW: send_rows(self, from, (uint32_t)message->word, (uint32_t)message->word); break;
@@ -238,19 +216,14 @@ static void repair_entry(Node *self, NodeId node)
     }
 }
 
-/* Removes a failed node and asks other nodes for replacements. */
-static void forget(Node *self, NodeId node)
-{
-    bool was_leaf[2], was_entry = pastry_remove(self, node, was_leaf);
-    for (int s = 0; s < 2; s++)
-        if (was_leaf[s]) repair_leaves(self, s);
-    if (was_entry) repair_entry(self, node);
-}
-
+/* Removes a failed node and asks other nodes for replacements.  Repeats a join that did not reach the failed node. */
 static void unreachable(Node *self, NodeId to, const Message *message)
 {
     const PastryTable *table = overlay_state(self);
-    forget(self, to);
+    bool was_leaf[2], was_entry = pastry_remove(self, to, was_leaf);
+    for (int s = 0; s < 2; s++)
+        if (was_leaf[s]) repair_leaves(self, s);
+    if (was_entry) repair_entry(self, to);
     if (overlay_carried(message)) return;
     if (!table->joined && (to == table->contact || message->kind == ASK_LEAVES)) join(self);
     else if (message->kind == JOIN) join_on(self, node_id(self), message);
@@ -314,14 +287,13 @@ static void check(void *data, const Keys *keys)
 {
     const PastryConfig *config = data;
     if (config->leaf_set % 2)
-        keys_fault(keys, "leaf-set", "%u is odd, but half of the leaves are on each side; use "
-                                     "an even number", config->leaf_set);
+        keys_fault(keys, "leaf-set", "%u is odd, but half of the leaves are on each side; use an even number",
+                   config->leaf_set);
 }
 
 static double control(const void *data, double nodes, double seconds)
 {
     const PastryConfig *config = data;
-    (void)nodes;
     return (config->leaf_set + 1) * seconds * SIM_S / (double)config->keep_alive;
 }
 
@@ -341,8 +313,8 @@ static const LiveOverlay live = {
 
 static double degree(const void *config, double nodes)
 {
-    return 4 + ((1 << ((const PastryConfig *)config)->digit_bits) - 1) * log2(nodes + 1) /
-                   ((const PastryConfig *)config)->digit_bits;
+    uint32_t bits = ((const PastryConfig *)config)->digit_bits;
+    return 4 + ((1 << bits) - 1) * log2(nodes + 1) / bits;
 }
 
 const Overlay overlay_pastry = {

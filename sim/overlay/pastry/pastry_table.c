@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "overlay/pastry/pastry_table.h"
 
-#include <string.h>
+#include "core/memory.h"
 
 enum { NEAR_TRIES = 64 };
 
@@ -20,7 +20,7 @@ static bool is_closer(uint64_t key, uint64_t a, uint64_t b)
     return to_a < to_b || (to_a == to_b && a < b);
 }
 
-uint32_t pastry_rows(const PastryConfig *config) { return PASTRY_BITS / config->digit_bits; }
+static uint32_t digit_count(const PastryConfig *config) { return PASTRY_BITS / config->digit_bits; }
 
 uint32_t pastry_digit(const PastryConfig *config, uint64_t id, uint32_t row)
 {
@@ -29,8 +29,8 @@ uint32_t pastry_digit(const PastryConfig *config, uint64_t id, uint32_t row)
 
 uint32_t pastry_digits_shared(const PastryConfig *config, uint64_t a, uint64_t b)
 {
-    uint32_t shared = a == b ? pastry_rows(config) : (uint32_t)__builtin_clzll(a ^ b) / config->digit_bits;
-    return MIN(shared, pastry_rows(config) - 1);
+    uint32_t shared = a == b ? digit_count(config) : (uint32_t)__builtin_clzll(a ^ b) / config->digit_bits;
+    return MIN(shared, digit_count(config) - 1);
 }
 
 uint32_t pastry_leaves(const PastryTable *table, NodeId *list)
@@ -83,28 +83,21 @@ static void displaced(Node *self, NodeId node)
     if (!is_known(self, node)) overlay_neighbor_remove(self, node);
 }
 
-/* Whether a node should be added to the leaves on one side: it is not there yet, and there is a free place or it is
- * nearer than the last leaf. */
-static bool side_lacks(const Node *self, const PastrySide *there, int side, uint32_t capacity, NodeId node)
-{
-    if (!capacity || node_find(there->list, there->count, node) < there->count) return false;
-    return there->count < capacity || apart(self, node, side) < apart(self, there->list[capacity - 1], side);
-}
-
+/* Adds a node to the leaves on one side, if there is space or it is nearer than the last leaf.  True if it is added. */
 static bool side_insert(Node *self, int side, NodeId node)
 {
     const PastryConfig *config = overlay_config(self);
-    PastrySide *leaves_there = &((PastryTable *)overlay_state(self))->sides[side];
-    uint32_t i = 0, capacity = config->leaf_set / 2;
-    NodeId last = NODE_NONE;
-    if (!side_lacks(self, leaves_there, side, capacity, node)) return false;
-    uint64_t at = apart(self, node, side);
-    while (i < leaves_there->count && apart(self, leaves_there->list[i], side) < at) i++;
-    if (leaves_there->count == capacity) last = leaves_there->list[--leaves_there->count];
-    memmove(&leaves_there->list[i + 1], &leaves_there->list[i], (leaves_there->count - i) * sizeof(NodeId));
-    leaves_there->list[i] = node;
-    leaves_there->count++;
-    if (last != NODE_NONE) displaced(self, last);
+    PastrySide *leaves = &((PastryTable *)overlay_state(self))->sides[side];
+    uint32_t capacity = config->leaf_set / 2;
+    if (!capacity || node_find(leaves->list, leaves->count, node) < leaves->count) return false;
+    uint64_t distance = apart(self, node, side);
+    bool full = leaves->count == capacity;
+    if (full && distance >= apart(self, leaves->list[capacity - 1], side)) return false;
+    NodeId last = full ? leaves->list[--leaves->count] : NODE_NONE;
+    uint32_t at = leaves->count++;
+    for (; at && apart(self, leaves->list[at - 1], side) >= distance; at--) leaves->list[at] = leaves->list[at - 1];
+    leaves->list[at] = node;
+    if (full) displaced(self, last);
     return true;
 }
 
@@ -138,7 +131,7 @@ bool pastry_remove(Node *self, NodeId node, bool *was_leaf)
         PastrySide *side = &table->sides[s];
         uint32_t i = node_find(side->list, side->count, node);
         was_leaf[s] = i < side->count;
-        if (was_leaf[s]) memmove(&side->list[i], &side->list[i + 1], (--side->count - i) * sizeof(NodeId));
+        if (was_leaf[s]) list_remove(side->list, side->count, i);
     }
     overlay_neighbor_remove(self, node);
     return was_entry;
@@ -199,23 +192,15 @@ static NodeId nearest_of(Node *self, uint32_t low, uint32_t high)
     return overlay_nearest(self, &circle->ring[low], MIN(count, NEAR_TRIES));
 }
 
-/* The future neighbors of a node, all different. */
-typedef struct { NodeId nodes[PASTRY_LEAVES + PASTRY_ENTRIES]; uint32_t count; } Known;
-
-static void add_leaf(Known *known, NodeId node)
-{
-    if (node_find(known->nodes, known->count, node) == known->count) known->nodes[known->count++] = node;
-}
-
-/* Fills the routing table row by row.  In row r, `low` and `high` limit the part of the ring whose identifiers have the
- * same first r digits as this node. */
-static void table_ready(Node *self, Known *known)
+/* Fills the routing table row by row, and adds its nodes to the list `known`, except for leaves.  In row r, `low` and
+ * `high` limit the part of the ring whose identifiers have the same first r digits as this node. */
+static void table_ready(Node *self, NodeId *known, uint32_t *count)
 {
     const PastryConfig *config = overlay_config(self);
     const Identifiers *circle = overlay_shared(self);
     uint64_t me = identifiers_own(self), mask = 0;
     uint32_t low = 0, high = circle->count, digits = 1u << config->digit_bits;
-    for (uint32_t row = 0; high - low > 1 && row < pastry_rows(config); row++) {
+    for (uint32_t row = 0; high - low > 1 && row < digit_count(config); row++) {
         uint32_t shift = PASTRY_BITS - config->digit_bits * (row + 1), own = pastry_digit(config, me, row);
         uint32_t from = low, own_low = low, own_high = high;
         for (uint32_t d = 0; d < digits; d++) {
@@ -225,7 +210,7 @@ static void table_ready(Node *self, Known *known)
             else if (to > from) {
                 NodeId node = nearest_of(self, from, to);
                 row_make(config, overlay_state(self), row)[d] = node;
-                if (!pastry_is_leaf(overlay_state(self), node)) known->nodes[known->count++] = node;
+                if (!pastry_is_leaf(overlay_state(self), node)) known[(*count)++] = node;
             }
             from = to;
         }
@@ -240,14 +225,15 @@ void pastry_ready(Node *self, uint32_t at)
     const Identifiers *circle = overlay_shared(self);
     PastryTable *table = overlay_state(self);
     uint32_t count = circle->count, each = MIN(config->leaf_set / 2, count - 1);
-    Known known;
-    known.count = 0;
     table->joined = true;
-    for (uint32_t i = 0; i < each; i++) {
-        add_leaf(&known, table->sides[0].list[i] = circle->ring[(at + count - 1 - i) % count]);
-        add_leaf(&known, table->sides[1].list[i] = circle->ring[(at + 1 + i) % count]);
-    }
-    table->sides[0].count = table->sides[1].count = each;
-    table_ready(self, &known);
-    overlay_neighbors_begin(self, known.nodes, known.count);
+    NodeId known[PASTRY_LEAVES + PASTRY_ENTRIES];
+    uint32_t known_count = 0;
+    for (uint32_t i = 0; i < each; i++)
+        for (int s = 0; s < 2; s++) {
+            NodeId leaf = circle->ring[(s ? at + 1 + i : at + count - 1 - i) % count];
+            table->sides[s].list[table->sides[s].count++] = leaf;
+            if (node_find(known, known_count, leaf) == known_count) known[known_count++] = leaf;
+        }
+    table_ready(self, known, &known_count);
+    overlay_neighbors_begin(self, known, known_count);
 }

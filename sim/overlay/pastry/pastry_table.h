@@ -28,9 +28,6 @@ typedef struct {
     bool joined;
 } PastryTable;
 
-/* Returns the maximum number of rows in the routing table. */
-uint32_t pastry_rows(const PastryConfig *config);
-
 /* Returns an entry of the routing table; NODE_NONE if it is empty. */
 static inline NodeId pastry_entry(const PastryConfig *config, const PastryTable *table, uint32_t row, uint32_t digit)
 {
@@ -40,7 +37,7 @@ static inline NodeId pastry_entry(const PastryConfig *config, const PastryTable 
 /* Returns digit number `row` of an identifier. */
 uint32_t pastry_digit(const PastryConfig *config, uint64_t id, uint32_t row);
 
-/* Returns the number of leading digits that two identifiers share, at most pastry_rows() - 1. */
+/* Returns the number of leading digits that two identifiers share, but at most the index of the last digit. */
 uint32_t pastry_digits_shared(const PastryConfig *config, uint64_t a, uint64_t b);
 
 /* Writes each leaf once to `list`, which has space for PASTRY_LEAVES nodes.  Returns their number. */
