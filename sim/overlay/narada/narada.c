@@ -13,9 +13,8 @@
  * both of its nodes use least (consensus cost).
  *
  * The rules above, the number of neighbors (3 to 6) and the value of `refresh` (30 s) are from the paper, but were not
- * checked against its text.  All other periods and the thresholds `add` and `drop` are our choice.  Both thresholds
- * are multiplied by the number of members and by the larger degree of both ends, and divided by `max-degree`.  It is
- * also our choice that one message contains membership and routes, and that changes cause early updates.
+ * checked against its text.  All other periods and the thresholds `add` and `drop` are our choice.  It is also our
+ * choice that one message contains membership and routes, and that changes cause early updates.
  *
  * Not in the paper: with ways = told, nodes forward along the routes that they announced last.  Then neighbors agree
  * about the next hops, and a changed route loses no data before the next update.  A node also asks members declared
@@ -41,11 +40,9 @@ enum { TO_JOIN, TO_REPAIR, TO_IMPROVE };                                        
 enum { TICK_UPDATE, TICK_PING, TICK_IMPROVE, TICK_REPAIR, TICK_JOIN, TICK_PROBE };
 enum { MESSAGE_BYTES = 26, NODES_MOST = 4096, TRIES = 3 };
 
-#define COUNT(name, field, fallback, most, help) \
-    { name, PARAM_COUNT, FIELD(field), fallback, 1, most, help, NULL }
+#define COUNT(name, field, fallback, most, help) { name, PARAM_COUNT, FIELD(field), fallback, 1, most, help, NULL }
 #define SHARE(name, field, fallback, help) { name, PARAM_SHARE, FIELD(field), fallback, 0, 1, help, NULL }
-#define TIME(name, field, fallback, help) \
-    { name, PARAM_DURATION, FIELD(field), fallback, 1, 9e17, help, NULL }
+#define TIME(name, field, fallback, help) { name, PARAM_DURATION, FIELD(field), fallback, 1, 9e17, help, NULL }
 
 static const Param params[] = {
     COUNT("contacts", contacts, "2", 100, "members that a joining node asks for a link"),
@@ -82,32 +79,24 @@ static void check(void *data, const Keys *keys)
 {
     const Config *config = data;
     if (config->min_degree > config->max_degree)
-        keys_fault(keys, "min-degree", "%u is more than 'max-degree' (%u); use "
-                                       "at most 'max-degree'", config->min_degree, config->max_degree);
+        keys_fault(keys, "min-degree", "%u is more than 'max-degree' (%u); use at most 'max-degree'",
+                   config->min_degree, config->max_degree);
     if (config->neighbor_timeout <= config->ping)
         keys_fault(keys, "neighbor-timeout",
                    "must be longer than 'ping'; otherwise every neighbor would be declared failed");
     if (config->timeout <= config->refresh)
-        keys_fault(keys, "timeout",
-                   "must be longer than 'refresh'; otherwise every member would seem partitioned");
+        keys_fault(keys, "timeout", "must be longer than 'refresh'; otherwise every member would seem partitioned");
 }
 
 static void fits(const void *config, uint32_t nodes, const Keys *keys)
 {
     if (nodes > NODES_MOST)
-        keys_fault(keys, "nodes",
-                   "%u nodes are too many, because each node stores a route to all others; use at most %d", nodes,
-                   NODES_MOST);
+        keys_fault(keys, "nodes", "%u nodes are too many, because each node stores a route to all others; "
+                   "use at most %d", nodes, NODES_MOST);
 }
 
 static NaradaTable *table_of(Node *self) { return &((State *)overlay_state(self))->table; }
 static uint32_t number_of(const Node *self) { return (uint32_t)(node_now(self) / (100 * SIM_MS)) + 1; }
-
-static void send_words(Node *self, NodeId to, uint8_t kind, const uint32_t *words, uint32_t count, uint32_t bytes)
-{
-    Message message = message_list(kind, 0, MESSAGE_BYTES + bytes, words, count * sizeof *words);
-    overlay_send(self, to, &message);
-}
 
 static void send(Node *self, NodeId to, uint8_t kind, uint64_t word)
 {
@@ -184,8 +173,8 @@ static void tick_update(Node *self)
     uint32_t length, bytes;
     narada_choose(table);
     g_autofree uint32_t *update = narada_tell(table, number_of(self), &length, &bytes);
-    for (uint32_t i = 0; i < table->count; i++)
-        send_words(self, table->neighbors[i].node, UPDATE, update, length, bytes);
+    Message message = message_list(UPDATE, 0, MESSAGE_BYTES + bytes, update, length * sizeof *update);
+    for (uint32_t i = 0; i < table->count; i++) overlay_send(self, table->neighbors[i].node, &message);
     plan_update(self, config->refresh);
 }
 
@@ -201,15 +190,6 @@ static void tick_ping(Node *self)
     overlay_after(self, config->ping, TICK_PING);
 }
 
-/* Returns how useful a link must be to be added or kept.  `degree` is the number of neighbors of the node at its other
- * end.  `share` is the value of the key `add` or `drop`. */
-static double threshold(Node *self, double share, uint32_t degree)
-{
-    const Config *config = overlay_config(self);
-    const NaradaTable *table = table_of(self);
-    return share * table->alive * MAX(table->count, degree) / config->max_degree;
-}
-
 /* Removes the link that both of its nodes use least, if they use it less than the threshold. */
 static void drop_link(Node *self)
 {
@@ -218,7 +198,7 @@ static void drop_link(Node *self)
     uint32_t cost;
     const NaradaNeighbor *least = narada_least_used(table, node_now(self) - 2 * config->refresh, &cost);
     if (!least || table->count <= config->min_degree || least->degree <= config->min_degree) return;
-    if (cost >= threshold(self, config->drop, least->degree)) return;
+    if (cost >= narada_threshold(table, config->drop, least->degree, config->max_degree)) return;
     send(self, least->node, DROP, 0);
     link_lose(self, least->node);
 }
@@ -292,24 +272,6 @@ static void leave(Node *self)
     for (uint32_t i = 0; i < table->count; i++) send(self, table->neighbors[i].node, LEAVE, 0);
 }
 
-static void receive_add(Node *self, NodeId from, uint32_t reason, uint32_t number)
-{
-    const Config *config = overlay_config(self);
-    NaradaTable *table = table_of(self);
-    narada_learn(table, from, number, false, node_now(self));
-    if (reason == TO_IMPROVE && table->count >= config->max_degree) return;     /* refuse by not answering */
-    send(self, from, ACCEPT, number_of(self));
-    link_add(self, from);
-}
-
-static void receive_accept(Node *self, NodeId from, uint32_t number)
-{
-    NaradaTable *table = table_of(self);
-    narada_learn(table, from, number, false, node_now(self));
-    if (narada_neighbor(table, from)) table->members[from].probed = false;
-    else link_add(self, from);
-}
-
 static void receive_update(Node *self, NodeId from, const Message *message)
 {
     NaradaTable *table = table_of(self);
@@ -330,9 +292,8 @@ static void receive_pong(Node *self, NodeId from, SimTime sent)
     NaradaNeighbor *neighbor = narada_neighbor(&state->table, from);
     SimTime sample = (node_now(self) - sent) / 2;
     if (neighbor) {
-        enum { WEIGHT = 8 };                            /* weight of a new sample in the mean: 1 / WEIGHT, as in TCP */
         bool first = neighbor->latency < 0;
-        neighbor->latency = first ? sample : neighbor->latency + (sample - neighbor->latency) / WEIGHT;
+        neighbor->latency = first ? sample : neighbor->latency + (sample - neighbor->latency) / 8;    /* moving mean */
         if (first) choose(self);
     } else if (from == state->candidate && state->distance < 0) {
         state->distance = sample;
@@ -344,7 +305,8 @@ static void receive_ask(Node *self, NodeId from)
 {
     uint32_t length, bytes;
     g_autofree uint32_t *costs = narada_costs(table_of(self), &length, &bytes);
-    send_words(self, from, COSTS, costs, length, bytes);
+    Message message = message_list(COSTS, 0, MESSAGE_BYTES + bytes, costs, length * sizeof *costs);
+    overlay_send(self, from, &message);
 }
 
 static void receive_costs(Node *self, NodeId from, const Message *message)
@@ -356,17 +318,29 @@ static void receive_costs(Node *self, NodeId from, const Message *message)
     if (from != state->candidate || state->distance < 0 || narada_neighbor(table, from)) return;
     state->candidate = NODE_NONE;
     double utility = narada_utility(table, state->distance, words, message->data_size / (uint32_t)sizeof *words);
-    double least = table->count < config->min_degree ? 0 : threshold(self, config->add, words[0]);
+    double least = narada_threshold(table, config->add, words[0], config->max_degree);
+    if (table->count < config->min_degree) least = 0;
     if (table->count < config->max_degree && utility > least) ask_for_link(self, from, TO_IMPROVE);
 }
 
 static void receive(Node *self, NodeId from, const Message *message)
 {
-    NaradaNeighbor *neighbor = narada_neighbor(table_of(self), from);
+    const Config *config = overlay_config(self);
+    NaradaTable *table = table_of(self);
+    NaradaNeighbor *neighbor = narada_neighbor(table, from);
     if (neighbor) neighbor->heard = node_now(self);
+    if (message->kind == ADD || message->kind == ACCEPT)
+        narada_learn(table, from, (uint32_t)message->word, false, node_now(self));
     switch (message->kind) {
-    case ADD: receive_add(self, from, (uint32_t)(message->word >> 32), (uint32_t)message->word); break;
-    case ACCEPT: receive_accept(self, from, (uint32_t)message->word); break;
+    case ADD:
+        if (message->word >> 32 == TO_IMPROVE && table->count >= config->max_degree) break;     /* refuse: no answer */
+        send(self, from, ACCEPT, number_of(self));
+        link_add(self, from);
+        break;
+    case ACCEPT:
+        table->members[from].probed = false;
+        if (!neighbor) link_add(self, from);
+        break;
     case DROP: link_lose(self, from); break;
     case LEAVE: declare_dead(self, from); break;
     case UPDATE: receive_update(self, from, message); break;
@@ -404,11 +378,8 @@ static double control(const void *data, double nodes, double seconds)
     return 15 + degree(config, nodes) * seconds * SIM_S * (2 / (double)config->ping + 3 / (double)config->refresh);
 }
 
-static double heap(const void *config, double nodes)
-{
-    enum { PER_MEMBER = 370 };          /* memory that all tables need for one member, in bytes (measured) */
-    return nodes * PER_MEMBER;
-}
+/* Estimates the memory of a node's tables: 370 bytes per member (measured). */
+static double heap(const void *config, double nodes) { return nodes * 370; }
 
 static const LiveOverlay live = {
     .state_size = sizeof(State), .control = control, .heap = heap,

@@ -1,24 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include <string.h>
-
 #include "core/memory.h"
 #include "overlay/narada/narada_table.h"
 
 /* An update contains the sender's degree, and then one Entry per member.  After each Entry follows the path to this
  * member.  The member itself is the last hop of the path. */
-typedef struct { uint32_t node, number, dead, hops, cost[2]; } Entry;
-typedef struct { uint32_t node, cost[2]; } Cost;
+typedef struct __attribute__((packed)) { uint32_t node, number, dead, hops; SimTime cost; } Entry;
+typedef struct __attribute__((packed)) { uint32_t node; SimTime cost; } Cost;
 
 enum { ENTRY_WORDS = sizeof(Entry) / sizeof(uint32_t), COST_WORDS = sizeof(Cost) / sizeof(uint32_t) };
 enum { ADDRESS_BYTES = 6, NUMBER_BYTES = 4, COST_BYTES = 4 };
-
-static SimTime cost_of(const uint32_t words[2]) { return (SimTime)((uint64_t)words[1] << 32 | words[0]); }
-
-static void cost_set(uint32_t words[2], SimTime cost)
-{
-    words[0] = (uint32_t)(uint64_t)cost;
-    words[1] = (uint32_t)((uint64_t)cost >> 32);
-}
 
 static Entry entry_at(const uint32_t *update, uint32_t position)
 {
@@ -169,7 +159,7 @@ static void consider(NaradaTable *table, const NaradaNeighbor *neighbor)
         if (table->members[to].state != NARADA_ALIVE || to == table->self) continue;
         if ((!entry.hops && to != neighbor->node) || node_find(path, entry.hops, table->self) < entry.hops) continue;
         if (table->told[to] == neighbor->node) table->offered[to] = true;
-        SimTime cost = cost_of(entry.cost) + neighbor->latency;
+        SimTime cost = entry.cost + neighbor->latency;
         if (cost > table->costs[to] || (cost == table->costs[to] && neighbor->node > table->next[to])) continue;
         table->costs[to] = cost;
         table->next[to] = neighbor->node;
@@ -200,7 +190,7 @@ static void add_entry(NaradaTable *table, GArray *words, NodeId to, uint32_t num
     uint32_t position = via ? via->positions[to] : 0;
     if (via) {
         entry.hops = entry_at(via->update, position).hops + 1;
-        cost_set(entry.cost, table->costs[to]);
+        entry.cost = table->costs[to];
     }
     g_array_append_vals(words, &entry, ENTRY_WORDS);
     *bytes += ADDRESS_BYTES + NUMBER_BYTES;
@@ -232,20 +222,15 @@ NodeId narada_next_hop(const NaradaTable *table, NodeId of, NodeId to)
     return entry_at(neighbor->update, position).hops ? neighbor->update[position + ENTRY_WORDS] : NODE_NONE;
 }
 
-static uint32_t relies(const NaradaTable *table, NodeId neighbor)
-{
-    uint32_t count = 0;
-    for (NodeId v = 0; v < table->nodes; v++) count += table->next[v] == neighbor;
-    return count;
-}
-
 const NaradaNeighbor *narada_least_used(const NaradaTable *table, SimTime since, uint32_t *cost)
 {
     const NaradaNeighbor *least = NULL;
     for (uint32_t i = 0; i < table->count; i++) {
         const NaradaNeighbor *neighbor = &table->neighbors[i];
         if (!neighbor->update || neighbor->since > since) continue;
-        uint32_t used = MAX(neighbor->relies, relies(table, neighbor->node));
+        uint32_t own = 0;               /* number of members that this node reaches through the neighbor */
+        for (NodeId v = 0; v < table->nodes; v++) own += table->next[v] == neighbor->node;
+        uint32_t used = MAX(neighbor->relies, own);
         if (least && used >= *cost) continue;
         *cost = used;
         least = neighbor;
@@ -260,7 +245,7 @@ double narada_utility(const NaradaTable *table, SimTime latency, const uint32_t 
         Cost entry;
         memcpy(&entry, words + at, sizeof entry);
         if (entry.node == table->self || table->members[entry.node].state != NARADA_ALIVE) continue;
-        double now = (double)table->costs[entry.node], new = (double)(cost_of(entry.cost) + latency);
+        double now = (double)table->costs[entry.node], new = (double)(entry.cost + latency);
         if (table->costs[entry.node] == SIM_NEVER) utility += 1;
         else if (new < now) utility += (now - new) / now;
     }
@@ -272,9 +257,8 @@ uint32_t *narada_costs(const NaradaTable *table, uint32_t *length, uint32_t *byt
     GArray *words = g_array_sized_new(FALSE, FALSE, sizeof(uint32_t), COST_WORDS * table->alive + 1);
     g_array_append_val(words, table->count);
     for (NodeId v = 0; v < table->nodes; v++) {
-        Cost entry = { .node = v };
         if (v != table->self && table->next[v] == NODE_NONE) continue;
-        if (v != table->self) cost_set(entry.cost, table->costs[v]);
+        Cost entry = { v, v == table->self ? 0 : table->costs[v] };
         g_array_append_vals(words, &entry, COST_WORDS);
     }
     *length = words->len;

@@ -99,6 +99,13 @@ const NaradaNeighbor *narada_least_used(const NaradaTable *table, SimTime since,
  * is the list that narada_costs() returned at the other node. */
 double narada_utility(const NaradaTable *table, SimTime latency, const uint32_t *words, uint32_t count);
 
+/* Returns how useful a link must be to be added or kept: `share` of the members, or less if both nodes of the link have
+ * fewer than `max_degree` neighbors.  `degree` is the number of neighbors of the other node. */
+static inline double narada_threshold(const NaradaTable *table, double share, uint32_t degree, uint32_t max_degree)
+{
+    return share * table->alive * MAX(table->count, degree) / max_degree;
+}
+
 /* Lists this node's degree, and then the id and the route cost of each member.  Sets *length to
  * the number of words and *bytes to the size on the network.  Free the result. */
 uint32_t *narada_costs(const NaradaTable *table, uint32_t *length, uint32_t *bytes);
