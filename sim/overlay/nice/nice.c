@@ -28,8 +28,6 @@
  *
  * Source: S. Banerjee, B. Bhattacharjee, C. Kommareddy, "Scalable application layer multicast", SIGCOMM 2002.
  */
-#include <string.h>
-
 #include "core/memory.h"
 #include "overlay/nice/nice.h"
 
@@ -71,7 +69,7 @@ bool nice_is_top(Node *self)
     return state->count && nice_leads(self, state->count - 1);
 }
 
-NiceList nice_list(const Message *message)
+static NiceList list_of(const Message *message)
 {
     NiceList list;
     memcpy(&list.head, message->data, sizeof list.head);
@@ -82,9 +80,7 @@ NiceList nice_list(const Message *message)
 
 bool nice_lists(const NiceList *list, NodeId node)
 {
-    for (uint32_t i = 0; i < list->head.count; i++)
-        if (list->entries[i].node == node) return true;
-    return false;
+    return list_find(list->entries, list->head.count, node, node) < list->head.count;
 }
 
 Message nice_message(uint8_t kind, uint32_t layer, NodeId other)
@@ -111,11 +107,8 @@ Message nice_pack(Node *self, NicePacked *packed, uint32_t layer, const NiceClus
         *word++ = me < count ? nice_cluster_told(cluster, me, i) : NICE_UNKNOWN;
     }
     for (uint32_t i = 0; i < supers; i++) *word++ = above->cluster.members[i];
-    return (Message){
-        .publication = PUBLICATION_NONE,
-        .size = MESSAGE_BYTES + (NODE_BYTES + DISTANCE_BYTES) * count + NODE_BYTES * supers,
-        .data = packed->words, .data_size = (uint32_t)((char *)word - (char *)packed->words),
-    };
+    uint32_t size = MESSAGE_BYTES + (NODE_BYTES + DISTANCE_BYTES) * count + NODE_BYTES * supers;
+    return message_list(NICE_HEARTBEAT, 0, size, packed->words, (size_t)(word - packed->words) * sizeof *word);
 }
 
 void nice_send_part(Node *self, NodeId to, uint8_t kind, uint32_t layer, const NiceCluster *cluster, NodeId leader)
@@ -130,16 +123,6 @@ void nice_send_list(Node *self, NodeId to, uint8_t kind, uint32_t layer)
 {
     NiceState *state = overlay_state(self);
     nice_send_part(self, to, kind, layer, &nice_at(state, layer)->cluster, nice_at(state, layer)->leader);
-}
-
-void nice_keep_super(NiceState *state, const NiceList *list)
-{
-    if (list->head.super_count > state->super_count)
-        state->super = g_renew(NodeId, state->super, list->head.super_count);
-    if (list->head.super_count) memcpy(state->super, list->super, list->head.super_count * sizeof *state->super);
-    state->super_content = 0;
-    state->super_count = (uint8_t)list->head.super_count;
-    state->super_leader = list->head.super_leader;
 }
 
 /* Removes silent members from the cluster on this layer, and replaces its leader if it is silent. */
@@ -169,12 +152,12 @@ static void beat(Node *self)
     for (uint32_t l = 0; l < state->count; l++) nice_beat(self, l);
     if (!state->count || node_now(self) - state->refined < config->refine) return;
     state->refined = node_now(self);
-    if (nice_is_top(self)) nice_look(self);
-    else nice_refine(self);
+    if (!nice_is_top(self)) nice_refine(self);
+    else if (state->seek.stage == SEEK_NONE) nice_seek(self);       /* look for a separate hierarchy to merge with */
 }
 
 /* Sets the neighbors of this node to the members of its clusters. */
-static void show(Node *self)
+static void neighbors_update(Node *self)
 {
     NiceState *state = overlay_state(self);
     NodeId known[NICE_LAYERS * NICE_MOST];
@@ -200,9 +183,9 @@ static void start(Node *self)
     const NiceConfig *config = overlay_config(self);
     NiceState *state = overlay_state(self);
     state->refined = node_now(self);
-    nice_join(self);
+    nice_seek(self);
     overlay_after_random(self, config->heartbeat, NICE_TICK);
-    show(self);
+    neighbors_update(self);
 }
 
 static void receive(Node *self, NodeId from, const Message *message)
@@ -211,7 +194,7 @@ static void receive(Node *self, NodeId from, const Message *message)
     uint32_t layer = (uint32_t)message->word;
     NodeId other = (NodeId)(message->word >> 32);
     NiceList list = { 0 };
-    if (message->data) list = nice_list(message);
+    if (message->data) list = list_of(message);
     switch (message->kind) {
     case NICE_HEARTBEAT: nice_receive_heartbeat(self, from, &list, message->word); break;
     case NICE_UPDATE: nice_receive_update(self, from, &list); break;
@@ -224,12 +207,12 @@ static void receive(Node *self, NodeId from, const Message *message)
     case NICE_FIND: nice_receive_find(self, message); break;
     case NICE_TOP: nice_receive_top(self, from, &list, false); break;
     case NICE_MEET: nice_receive_top(self, from, &list, true); break;
-    case NICE_QUERY: nice_receive_query(self, from, layer); break;
+    case NICE_QUERY: if (nice_leads(self, layer)) nice_send_list(self, from, NICE_LIST, layer); break;
     case NICE_LIST: nice_receive_list(self, from, &list); break;
     case NICE_PROBE: nice_send(self, from, NICE_ECHO, layer, NODE_NONE); break;
     default: nice_receive_echo(self, from, layer); break;
     }
-    show(self);
+    neighbors_update(self);
 }
 
 static unsigned fetch(const Upcoming *event)
@@ -256,11 +239,10 @@ static unsigned fetch(const Upcoming *event)
 static void unreachable(Node *self, NodeId to, const Message *message)
 {
     const NiceState *state = overlay_state(self);
-    (void)message;
     nice_lost(self, to, UINT32_MAX);
     if (state->seek.stage != SEEK_NONE && state->seek.stage != SEEK_PROBE && state->seek.asked == to)
         nice_seek_failed(self);
-    show(self);
+    neighbors_update(self);
 }
 
 static void timer(Node *self, uint32_t tag)
@@ -271,7 +253,7 @@ static void timer(Node *self, uint32_t tag)
         beat(self);
         overlay_after(self, config->heartbeat, NICE_TICK);
     }
-    show(self);
+    neighbors_update(self);
 }
 
 static void leave(Node *self)
@@ -296,7 +278,6 @@ static void stop(Node *self)
 static double control(const void *data, double nodes, double seconds)
 {
     const NiceConfig *config = data;
-    (void)nodes;
     return 6 * config->k * seconds * SIM_S / (double)config->heartbeat;
 }
 
@@ -306,11 +287,7 @@ static const LiveOverlay live = {
     .fetch = fetch, .cluster = cluster,
 };
 
-static double degree(const void *config, double nodes)
-{
-    (void)nodes;
-    return 3.0 * ((const NiceConfig *)config)->k;
-}
+static double degree(const void *config, double nodes) { return 3.0 * ((const NiceConfig *)config)->k; }
 
 const Overlay overlay_nice = {
     .variant = {

@@ -15,6 +15,7 @@ enum { NICE_HEARTBEAT, NICE_UPDATE, NICE_REPLACE, NICE_LEAVE, NICE_JOIN, NICE_RE
        NICE_FIND, NICE_TOP, NICE_MEET, NICE_QUERY, NICE_LIST, NICE_PROBE, NICE_ECHO };
 enum { NICE_TICK, NICE_TICK_SEEK };             /* timers */
 enum { NICE_LAYERS = 16 };                      /* maximum number of layers */
+#define NICE_REFINING (1u << 31)                /* flag in a NICE_JOIN message: the sender moves to a nearer leader */
 
 /* The cluster of this node on one layer. */
 typedef struct {
@@ -80,16 +81,14 @@ typedef struct { uint32_t words[5 + 3 * NICE_MOST]; } NicePacked;
 NiceLayer *nice_layer(NiceState *state, uint32_t layer);        /* NULL if this node is not on this layer */
 bool nice_leads(Node *self, uint32_t layer);
 bool nice_is_top(Node *self);                   /* true if this node leads its last layer */
-NiceList nice_list(const Message *message);     /* the result is valid until the message is freed */
 bool nice_lists(const NiceList *list, NodeId node);
 Message nice_message(uint8_t kind, uint32_t layer, NodeId other);       /* a message without a list */
 void nice_send(Node *self, NodeId to, uint8_t kind, uint32_t layer, NodeId other);
-/* Creates a message that describes a cluster.  A leader also lists its own cluster one layer up. */
+/* Creates a heartbeat, which describes a cluster.  A leader also lists its own cluster one layer up. */
 Message nice_pack(Node *self, NicePacked *packed, uint32_t layer, const NiceCluster *cluster, NodeId leader);
 /* sends the current members of the cluster on this layer */
 void nice_send_list(Node *self, NodeId to, uint8_t kind, uint32_t layer);
 void nice_send_part(Node *self, NodeId to, uint8_t kind, uint32_t layer, const NiceCluster *cluster, NodeId leader);
-void nice_keep_super(NiceState *state, const NiceList *list);
 
 /* functions in nice_heartbeat.c */
 void nice_beat(Node *self, uint32_t layer);     /* sends a heartbeat to the whole cluster */
@@ -118,11 +117,11 @@ void nice_receive_merge(Node *self, NodeId from, const NiceList *list);
 void nice_receive_merge_ask(Node *self, NodeId from, uint32_t layer);
 
 /* functions in nice_seek.c */
-void nice_join(Node *self);                     /* joins the overlay */
+/* Starts a search: asks a random joined node to forward a request to the leader of the highest layer. */
+void nice_seek(Node *self);
 /* Searches for a cluster on the layer above the last layer of this node: immediately if `now` is true, else after a
  * delay. */
 void nice_attach(Node *self, bool now);
-void nice_look(Node *self);                     /* searches for a separate hierarchy of clusters, to merge both */
 void nice_refine(Node *self);
 bool nice_wants(const NiceState *state, uint32_t layer);        /* true if this node has asked to join this layer */
 void nice_settled(Node *self);                  /* ends a successful search */
@@ -130,6 +129,5 @@ void nice_seek_failed(Node *self);
 void nice_seek_timer(Node *self);
 void nice_receive_find(Node *self, const Message *message);
 void nice_receive_top(Node *self, NodeId from, const NiceList *list, bool meet);
-void nice_receive_query(Node *self, NodeId from, uint32_t layer);
 void nice_receive_list(Node *self, NodeId from, const NiceList *list);
 void nice_receive_echo(Node *self, NodeId from, uint32_t serial);

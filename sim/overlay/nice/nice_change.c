@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* NICE: changes of members and leaders, splits and merges. */
+#include "core/memory.h"
 #include "overlay/nice/nice.h"
 
 static uint32_t largest(const NiceConfig *config) { return 3 * config->k - 1; }
@@ -65,6 +66,16 @@ static void take_members(Node *self, uint32_t layer, const NiceList *list)
         if (indices[i] == members) nice_add(self, layer, list->entries[i].node);
 }
 
+/* Stores the members and the leader of the cluster one layer above the last layer of this node. */
+static void super_set(NiceState *state, const NodeId *members, uint32_t count, NodeId leader)
+{
+    if (count > state->super_count) state->super = g_renew(NodeId, state->super, count);
+    if (count) memcpy(state->super, members, count * sizeof *members);
+    state->super_content = 0;
+    state->super_count = (uint8_t)count;
+    state->super_leader = leader;
+}
+
 void nice_adopt(Node *self, uint32_t layer, NodeId leader, const NiceList *list)
 {
     NiceState *state = overlay_state(self);
@@ -74,17 +85,15 @@ void nice_adopt(Node *self, uint32_t layer, NodeId leader, const NiceList *list)
     if (leader != node_id(self)) state->orphan = false;
     if (nice_lists(list, node_id(self))) take_members(self, layer, list);
     else nice_send(self, leader, NICE_JOIN, layer, node_id(self));    /* the leader has removed this node */
-    nice_keep_super(state, list);
+    super_set(state, list->super, list->head.super_count, list->head.super_leader);
 }
 
 static void super_drop(NiceState *state, NodeId node)
 {
-    uint8_t kept = 0;
+    uint32_t at = node_find(state->super, state->super_count, node);
+    if (at < state->super_count) list_remove(state->super, state->super_count, at);
     state->super_content = 0;
-    for (uint32_t i = 0; i < state->super_count; i++)
-        if (state->super[i] != node) state->super[kept++] = state->super[i];
-    state->super_count = kept;
-    if (state->super_leader == node) state->super_leader = kept ? state->super[0] : NODE_NONE;
+    if (state->super_leader == node) state->super_leader = state->super_count ? state->super[0] : NODE_NONE;
 }
 
 static uint32_t lowest(const NiceCluster *cluster, uint32_t except)
@@ -124,18 +133,6 @@ void nice_lost(Node *self, NodeId node, uint32_t layer)
     if (layer == UINT32_MAX) super_drop(state, node);
 }
 
-/* Replaces the member `from` by the node `by` in the cluster on this layer. */
-static void replace(Node *self, uint32_t layer, NodeId from, NodeId by)
-{
-    NiceState *state = overlay_state(self);
-    NiceLayer *there = nice_at(state, layer);
-    drop(self, layer, from);
-    nice_add(self, layer, by);
-    if (there->leader != from) return;
-    there->leader = by;
-    there->claimed = node_now(self);
-}
-
 void nice_transfer(Node *self, uint32_t layer, NodeId to)
 {
     NiceState *state = overlay_state(self);
@@ -150,12 +147,7 @@ void nice_transfer(Node *self, uint32_t layer, NodeId to)
         nice_add(self, l, to);
         if (above->leader == me) above->leader = to;
         nice_send_list(self, to, NICE_UPDATE, l);
-        if (l > layer + 1) continue;
-        state->super_content = 0;
-        state->super_count = (uint8_t)above->cluster.count;
-        state->super = g_renew(NodeId, state->super, state->super_count);
-        for (uint32_t i = 0; i < state->super_count; i++) state->super[i] = above->cluster.members[i];
-        state->super_leader = above->leader;
+        if (l == layer + 1) super_set(state, above->cluster.members, above->cluster.count, above->leader);
     }
     if (layer + 1 == state->count) state->super_count = 0, state->super_content = 0;
     nice_truncate(self, layer + 1, false);
@@ -163,12 +155,16 @@ void nice_transfer(Node *self, uint32_t layer, NodeId to)
     there->claimed = node_now(self);
 }
 
+/* Replaces the member `from` by the node `by` in the cluster on this layer. */
 void nice_receive_replace(Node *self, NodeId from, uint32_t layer, NodeId by)
 {
-    NiceState *state = overlay_state(self);
-    if (layer >= state->count || by == node_id(self)) return;
-    NiceCluster *cluster = &nice_at(state, layer)->cluster;
-    if (nice_cluster_find(cluster, from) < cluster->count) replace(self, layer, from, by);
+    NiceLayer *there = nice_layer(overlay_state(self), layer);
+    if (!there || by == node_id(self) || nice_cluster_find(&there->cluster, from) == there->cluster.count) return;
+    drop(self, layer, from);
+    nice_add(self, layer, by);
+    if (there->leader != from) return;
+    there->leader = by;
+    there->claimed = node_now(self);
 }
 
 /* Processes an update of this node's cluster, for example with a new leader after a split. */
@@ -191,7 +187,7 @@ static void enter(Node *self, const NiceList *list)
     nice_truncate(self, list->head.layer, true);
     nice_push(self, list->head.leader);
     take_members(self, list->head.layer, list);
-    nice_keep_super(state, list);
+    super_set(state, list->super, list->head.super_count, list->head.super_leader);
     nice_settled(self);
 }
 
@@ -233,9 +229,9 @@ static void let_in(Node *self, uint32_t layer, NodeId node, bool refining)
 
 void nice_receive_join(Node *self, const Message *message)
 {
-    enum { REFINING = 1u << 31, HOPS_MOST = 16 };
+    enum { HOPS_MOST = 16 };
     NiceState *state = overlay_state(self);
-    uint32_t layer = (uint32_t)message->word & ~REFINING;
+    uint32_t layer = (uint32_t)message->word & ~NICE_REFINING;
     NodeId node = (NodeId)(message->word >> 32);
     if (node == node_id(self)) return;
     if (layer == state->count && nice_is_top(self) && layer < NICE_LAYERS) {
@@ -244,7 +240,7 @@ void nice_receive_join(Node *self, const Message *message)
         state->refined = 0;             /* check soon whether a second hierarchy exists */
     }
     const NiceLayer *there = nice_layer(state, layer);
-    if (there && there->leader == node_id(self)) let_in(self, layer, node, (uint32_t)message->word & REFINING);
+    if (there && there->leader == node_id(self)) let_in(self, layer, node, message->word & NICE_REFINING);
     else if (there && there->leader != node && message->hops < HOPS_MOST)
         overlay_send_connected(self, there->leader, message);
     else nice_send(self, node, NICE_REFUSE, layer, NODE_NONE);
@@ -276,11 +272,9 @@ static void split(Node *self, uint32_t layer)
 /* Returns the member of a cluster that is nearest to this node. */
 static NodeId nearest(Node *self, const NiceCluster *cluster)
 {
-    uint32_t me = nice_cluster_find(cluster, node_id(self)), best = cluster->count;
+    uint32_t me = nice_cluster_find(cluster, node_id(self)), best = me ? 0 : 1;
     for (uint32_t i = 0; i < cluster->count; i++)
-        if (i != me && (best == cluster->count ||
-                        nice_cluster_distance(cluster, me, i) < nice_cluster_distance(cluster, me, best)))
-            best = i;
+        if (i != me && nice_cluster_distance(cluster, me, i) < nice_cluster_distance(cluster, me, best)) best = i;
     return cluster->members[best];
 }
 

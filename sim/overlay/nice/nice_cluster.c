@@ -1,5 +1,4 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include <stdlib.h>
 #include <string.h>
 
 #include <glib.h>
@@ -118,21 +117,23 @@ uint32_t nice_cluster_distance(const NiceCluster *cluster, uint32_t i, uint32_t 
     return there != NICE_UNKNOWN ? there : nice_cluster_told(cluster, j, i);
 }
 
-uint32_t nice_cluster_radius(const NiceCluster *cluster, uint32_t i)
+/* Returns the distance from member i to the most distant member other than `except`. */
+static uint32_t radius_without(const NiceCluster *cluster, uint32_t i, uint32_t except)
 {
     uint32_t radius = 0;
-    for (uint32_t j = 0; j < cluster->count; j++) radius = MAX(radius, nice_cluster_distance(cluster, i, j));
+    for (uint32_t j = 0; j < cluster->count; j++)
+        if (j != except) radius = MAX(radius, nice_cluster_distance(cluster, i, j));
     return radius;
 }
+
+uint32_t nice_cluster_radius(const NiceCluster *cluster, uint32_t i) { return radius_without(cluster, i, i); }
 
 uint32_t nice_cluster_centre(const NiceCluster *cluster, uint32_t except)
 {
     uint32_t best = cluster->count, best_radius = 0;
     for (uint32_t i = 0; i < cluster->count; i++) {
         if (i == except) continue;
-        uint32_t radius = 0;                    /* distance from i to the most distant member other than `except` */
-        for (uint32_t j = 0; j < cluster->count; j++)
-            if (j != except) radius = MAX(radius, nice_cluster_distance(cluster, i, j));
+        uint32_t radius = radius_without(cluster, i, except);
         bool lower = best == cluster->count || radius < best_radius ||
                      (radius == best_radius && cluster->members[i] < cluster->members[best]);
         if (lower) best = i, best_radius = radius;
@@ -142,32 +143,25 @@ uint32_t nice_cluster_centre(const NiceCluster *cluster, uint32_t except)
 
 /* State of the search for the best split of a cluster into two halves. */
 typedef struct {
-    uint32_t count, least, hub;
+    uint32_t count, least;      /* number of all members, and minimum size of a half */
     uint32_t distances[NICE_MOST][NICE_MOST];
     uint32_t radius;            /* larger radius of the two halves in the best split so far; NICE_UNKNOWN: none yet */
     bool away[NICE_MOST];
 } Halving;
 
-static void fill(Halving *halving, const NiceCluster *cluster)
+static void fill(Halving *halving, const NiceCluster *cluster, uint32_t hub)
 {
     for (uint32_t i = 0; i < cluster->count; i++)
         for (uint32_t j = 0; j < cluster->count; j++) {
             uint32_t known = nice_cluster_distance(cluster, i, j);
-            uint32_t a = nice_cluster_distance(cluster, i, halving->hub),
-                     b = nice_cluster_distance(cluster, halving->hub, j);
+            uint32_t a = nice_cluster_distance(cluster, i, hub), b = nice_cluster_distance(cluster, hub, j);
             if (known == NICE_UNKNOWN && a < NICE_UNKNOWN / 4 && b < NICE_UNKNOWN / 4) known = a + b;
             halving->distances[i][j] = MIN(known, NICE_UNKNOWN / 2);
         }
 }
 
-typedef struct { int64_t pull; uint32_t index; } Pull;  /* `pull`: distance to centre a minus distance to centre b */
-
-static int by_pull(const void *a, const void *b)
-{
-    const Pull *x = a, *y = b;
-    if (x->pull != y->pull) return (x->pull > y->pull) - (x->pull < y->pull);
-    return (x->index > y->index) - (x->index < y->index);
-}
+/* A member that fits into both halves.  `pull` is its distance to centre a minus its distance to centre b. */
+typedef struct { int64_t pull; uint32_t index; } Pull;
 
 /* Tests whether the cluster can be split into two halves with the centres `a` and `b` and at most this radius.  Sets
  * *only_a and *only_b to the numbers of members that fit only into the half of `a`, or only into that of `b`. */
@@ -188,7 +182,7 @@ static bool fits(const Halving *halving, uint32_t a, uint32_t b, uint32_t radius
  * of the other half, but only those within `radius` of its centre. */
 static void share_out(Halving *halving, uint32_t a, uint32_t b, uint32_t radius)
 {
-    Pull pulls[NICE_MOST];
+    Pull pulls[NICE_MOST];              /* in ascending order of `pull` */
     uint32_t only_a, only_b, count = 0, nearer = 0;
     fits(halving, a, b, radius, &only_a, &only_b);
     for (uint32_t v = 0; v < halving->count; v++) {
@@ -196,10 +190,12 @@ static void share_out(Halving *halving, uint32_t a, uint32_t b, uint32_t radius)
              near_b = v != a && halving->distances[b][v] <= radius;
         halving->away[v] = !near_a;
         if (!near_a || !near_b) continue;
-        pulls[count++] = (Pull){ (int64_t)halving->distances[a][v] - halving->distances[b][v], v };
+        Pull new = { (int64_t)halving->distances[a][v] - halving->distances[b][v], v };
+        uint32_t at = count++;
+        for (; at && pulls[at - 1].pull > new.pull; at--) pulls[at] = pulls[at - 1];
+        pulls[at] = new;
         nearer += halving->distances[a][v] <= halving->distances[b][v];
     }
-    qsort(pulls, count, sizeof *pulls, by_pull);
     uint32_t fewest = halving->least > only_a ? halving->least - only_a : 0;
     uint32_t most = halving->count - halving->least - only_a;
     nearer = CLAMP(nearer, fewest, MIN(most, count));
@@ -224,12 +220,9 @@ static void try_centres(Halving *halving, uint32_t a, uint32_t b)
 void nice_cluster_split(const NiceCluster *cluster, uint32_t hub, uint32_t least, bool away[NICE_MOST])
 {
     g_assert(2 * least <= cluster->count && cluster->count <= NICE_MOST);
-    Halving *halving = g_new0(Halving, 1);
-    halving->count = cluster->count, halving->least = least, halving->hub = hub;
-    halving->radius = NICE_UNKNOWN;
-    fill(halving, cluster);
+    Halving halving = { .count = cluster->count, .least = least, .radius = NICE_UNKNOWN };
+    fill(&halving, cluster, hub);
     for (uint32_t a = 0; a < cluster->count; a++)
-        for (uint32_t b = a + 1; b < cluster->count; b++) try_centres(halving, a, b);
-    for (uint32_t v = 0; v < cluster->count; v++) away[v] = halving->away[v] != halving->away[hub];
-    g_free(halving);
+        for (uint32_t b = a + 1; b < cluster->count; b++) try_centres(&halving, a, b);
+    for (uint32_t v = 0; v < cluster->count; v++) away[v] = halving.away[v] != halving.away[hub];
 }

@@ -25,7 +25,6 @@ void nice_beat(Node *self, uint32_t layer)
     const NiceLayer *there = nice_at(state, layer);
     NicePacked packed;
     Message message = nice_pack(self, &packed, layer, &there->cluster, there->leader);
-    message.kind = NICE_HEARTBEAT;
     message.word = digest(&message, layer, there->leader == node_id(self));
     overlay_send_each(self, there->cluster.members, there->cluster.count, &message);
 }

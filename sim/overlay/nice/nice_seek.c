@@ -3,9 +3,7 @@
 #include "overlay/nice/nice.h"
 
 enum { SILENT_MOST = 4, ALONE_MOST = 3, HOPS_MOST = 64 };
-static const SimTime patience = 2000000000;             /* maximum time for an answer, ns */
-static const uint32_t refining = 1u << 31;              /* flag in the layer number of a NICE_JOIN message:
-                                                         * the sender moves to a nearer leader */
+static const SimTime patience = 2 * SIM_S;              /* maximum time to wait for an answer */
 
 static void stage_set(Node *self, SeekStage stage, NodeId asked, SimTime delay)
 {
@@ -38,13 +36,17 @@ static void be_alone(Node *self)
     nice_settled(self);
 }
 
-/* Starts a search: asks a random joined node to forward a request to the top, the leader of the highest layer. */
-static void begin(Node *self)
+/* Returns the layer that this node must join: the one above its last layer, or layer 0 if the node is alone. */
+static uint32_t layer_to_join(const NiceState *state)
+{
+    return state->count == 1 && state->lowest.cluster.count == 1 ? 0 : state->count;
+}
+
+void nice_seek(Node *self)
 {
     NiceState *state = overlay_state(self);
     NiceSeek *seek = &state->seek;
-    bool single = state->count == 1 && nice_at(state, 0)->cluster.count == 1;
-    seek->layer = single ? 0 : state->count;
+    seek->layer = layer_to_join(state);
     seek->contact = overlay_contact(self);
     if (seek->contact == NODE_NONE) {
         be_alone(self);
@@ -54,19 +56,11 @@ static void begin(Node *self)
     nice_send(self, seek->contact, NICE_FIND, 0, node_id(self));
 }
 
-void nice_join(Node *self) { begin(self); }
-
-void nice_look(Node *self)
-{
-    const NiceState *state = overlay_state(self);
-    if (state->seek.stage == SEEK_NONE) begin(self);
-}
-
 static void ask_in(Node *self, NodeId leader)
 {
     const NiceState *state = overlay_state(self);
     stage_set(self, SEEK_JOIN, leader, patience);
-    nice_send(self, leader, NICE_JOIN, state->seek.layer | (state->seek.refine ? refining : 0), node_id(self));
+    nice_send(self, leader, NICE_JOIN, state->seek.layer | (state->seek.refine ? NICE_REFINING : 0), node_id(self));
 }
 
 void nice_attach(Node *self, bool now)
@@ -90,7 +84,7 @@ void nice_attach(Node *self, bool now)
         ask_in(self, other);
         return;
     }
-    begin(self);
+    nice_seek(self);
 }
 
 void nice_seek_failed(Node *self)
@@ -146,17 +140,11 @@ void nice_seek_timer(Node *self)
 {
     NiceState *state = overlay_state(self);
     state->seek.timer = 0;
-    if (state->seek.stage == SEEK_PROBE) {
-        probed(self);
-    } else if (state->seek.stage != SEEK_WAIT) {
-        nice_seek_failed(self);
-    } else if (state->orphan) {
-        nice_attach(self, true);
-    } else if (!state->count) {
-        begin(self);
-    } else {
-        stage_set(self, SEEK_NONE, NODE_NONE, 0);
-    }
+    if (state->seek.stage == SEEK_PROBE) probed(self);
+    else if (state->seek.stage != SEEK_WAIT) nice_seek_failed(self);
+    else if (state->orphan) nice_attach(self, true);
+    else if (!state->count) nice_seek(self);
+    else stage_set(self, SEEK_NONE, NODE_NONE, 0);
 }
 
 static void probe(Node *self, const NodeId *nodes, uint32_t count)
@@ -233,8 +221,7 @@ void nice_receive_top(Node *self, NodeId from, const NiceList *list, bool meet)
         return;
     }
     seek->silent = 0, seek->refine = false;
-    bool single = state->count == 1 && nice_at(state, 0)->cluster.count == 1;
-    seek->layer = single ? 0 : state->count;
+    seek->layer = layer_to_join(state);
     if (outranks(self, from, list)) {
         nice_settled(self);
         if (!meet) nice_send_list(self, from, NICE_MEET, state->count - 1);
@@ -250,11 +237,6 @@ void nice_receive_list(Node *self, NodeId from, const NiceList *list)
     const NiceState *state = overlay_state(self);
     if (state->seek.stage != SEEK_LIST || state->seek.asked != from || list->head.layer <= state->seek.layer) return;
     probe_list(self, list);
-}
-
-void nice_receive_query(Node *self, NodeId from, uint32_t layer)
-{
-    if (nice_leads(self, layer)) nice_send_list(self, from, NICE_LIST, layer);
 }
 
 void nice_receive_find(Node *self, const Message *message)
