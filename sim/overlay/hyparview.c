@@ -15,7 +15,8 @@
  *
  * Source: J. Leitao, J. Pereira, L. Rodrigues, "HyParView: a membership protocol for reliable gossip-based broadcast",
  * DSN 2007. */
-#include "overlay/unsent.h"
+#include "core/memory.h"
+#include "overlay/overlay.h"
 
 typedef struct {
     uint32_t active, passive, arwl, prwl, ka, kp, shuffle_ttl;
@@ -23,22 +24,19 @@ typedef struct {
     bool resend;
 } Config;
 
-/* messages */
-enum { JOIN, FORWARD_JOIN, NEIGHBOR, NEIGHBOR_REPLY, DISCONNECT, SHUFFLE, SHUFFLE_REPLY, KEEP_ALIVE };
+enum { JOIN, FORWARD_JOIN, NEIGHBOR, NEIGHBOR_REPLY, DISCONNECT, SHUFFLE, SHUFFLE_REPLY, KEEP_ALIVE };  /* messages */
 enum { LOW, HIGH };                         /* priorities of a NEIGHBOR message */
 enum { REJECTED, ACCEPTED };                /* answers to a NEIGHBOR message */
 enum { TICK_SHUFFLE, TICK_KEEP_ALIVE };     /* timers */
-enum { MESSAGE_BYTES = 26, ENTRY_BYTES = 6, LIST_MOST = 257 };
+enum { MESSAGE_BYTES = 26, ENTRY_BYTES = 6, LIST_MOST = 257, UNSENT_MOST = 8 };
 
 static const Param params[] = {
-    { "active", PARAM_COUNT, FIELD(active), "5", 1, 1000,
-      "size of the active view: maximum number of neighbors", NULL },
-    { "passive", PARAM_COUNT, FIELD(passive), "30", 1, 100000, "size of the passive view", NULL },
+    { "active", PARAM_COUNT, FIELD(active), "5", 1, 1000, "maximum number of neighbors (the active view)", NULL },
+    { "passive", PARAM_COUNT, FIELD(passive), "30", 1, 100000, "number of spare nodes (passive view)", NULL },
     { "arwl", PARAM_COUNT, FIELD(arwl), "6", 0, 255,
       "hops of a joining node's random walk (active random walk length)", NULL },
     { "prwl", PARAM_COUNT, FIELD(prwl), "3", 0, 255,
-      "a joining node enters a passive view when its random walk has this many hops left (passive random walk length)",
-      NULL },
+      "a joining node enters a passive view when its walk has this many hops left (passive random walk length)", NULL },
     { "ka", PARAM_COUNT, FIELD(ka), "3", 0, 128, "number of active nodes in each shuffle message", NULL },
     { "kp", PARAM_COUNT, FIELD(kp), "4", 0, 128, "number of passive nodes in each shuffle message", NULL },
     { "shuffle-ttl", PARAM_COUNT, FIELD(shuffle_ttl), "6", 1, 255, "hops of a shuffle's random walk", NULL },
@@ -57,7 +55,8 @@ typedef struct {
     NodeId *asked;              /* nodes that were asked to be neighbors and have not answered */
     uint32_t passive_count, sent_count, asked_count;
     uint32_t untried;           /* the first `untried` nodes of `passive` can still be asked to be neighbors */
-    Unsent unsent;
+    Message *unsent;            /* publications that did not reach a failed neighbor, kept for its replacement; owned */
+    uint32_t unsent_count;
     bool probed;                /* true if this node has probed its neighbors in this shuffle period */
 } State;
 
@@ -84,6 +83,18 @@ static bool is_neighbor(const Node *self, NodeId node)
     bool found = false;
     for (uint32_t i = 0; i < overlay_degree(self); i++) found |= overlay_neighbor(self, i) == node;
     return found;
+}
+
+/* Returns a random neighbor other than a and b; NODE_NONE if there is none. */
+static NodeId other_neighbor(Node *self, NodeId a, NodeId b)
+{
+    NodeId left[1000];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < overlay_degree(self); i++) {
+        NodeId node = left[count] = overlay_neighbor(self, i);
+        count += (node != a) & (node != b);
+    }
+    return count ? left[random_below(overlay_random(self), count)] : NODE_NONE;
 }
 
 static uint64_t pack(NodeId node, uint32_t number) { return (uint64_t)node << 32 | number; }
@@ -121,11 +132,23 @@ static void passive_add(Node *self, NodeId node, const NodeId *first, uint32_t c
     state->passive[state->passive_count++] = node;
 }
 
-static void active_drop(Node *self, NodeId node)
+static void unsent_add(Node *self, const Message *message)
 {
-    send(self, node, DISCONNECT, 0);
-    overlay_neighbor_remove(self, node);
-    passive_add(self, node, NULL, 0);
+    State *state = overlay_state(self);
+    uint32_t at = list_find(state->unsent, state->unsent_count, publication, message->publication);
+    if (at < state->unsent_count || at == UNSENT_MOST) return;
+    if (!state->unsent) state->unsent = g_new(Message, UNSENT_MOST);
+    state->unsent[state->unsent_count++] = *message;
+    state->unsent[at].data = NULL;
+    overlay_hold(self, message->publication);
+}
+
+static void unsent_clear(Node *self)
+{
+    State *state = overlay_state(self);
+    for (uint32_t i = 0; i < state->unsent_count; i++) overlay_release(self, state->unsent[i].publication);
+    g_clear_pointer(&state->unsent, g_free);
+    state->unsent_count = 0;
 }
 
 static void active_add(Node *self, NodeId node)
@@ -133,24 +156,15 @@ static void active_add(Node *self, NodeId node)
     const Config *config = overlay_config(self);
     State *state = overlay_state(self);
     if (is_neighbor(self, node)) return;
-    uint32_t degree = overlay_degree(self);
-    if (degree >= config->active)
-        active_drop(self, overlay_neighbor(self, (uint32_t)random_below(overlay_random(self), degree)));
+    if (overlay_degree(self) >= config->active) {
+        NodeId dropped = other_neighbor(self, NODE_NONE, NODE_NONE);
+        send(self, dropped, DISCONNECT, 0);
+        overlay_neighbor_remove(self, dropped);
+        passive_add(self, dropped, NULL, 0);
+    }
     node_remove(state->passive, &state->passive_count, node);
     overlay_neighbor_add(self, node);
-    unsent_send(self, &state->unsent, node);
-}
-
-/* A random neighbor other than a and b; NODE_NONE if there is none. */
-static NodeId other_neighbor(Node *self, NodeId a, NodeId b)
-{
-    NodeId left[1000];
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < overlay_degree(self); i++) {
-        NodeId node = left[count] = overlay_neighbor(self, i);
-        count += (node != a) & (node != b);
-    }
-    return count ? left[random_below(overlay_random(self), count)] : NODE_NONE;
+    for (uint32_t i = 0; i < state->unsent_count; i++) overlay_resend(self, node, &state->unsent[i]);
 }
 
 /* For each free slot in the active view, asks one passive node to become a neighbor. */
@@ -165,7 +179,7 @@ static void refill(Node *self)
         state->asked[state->asked_count++] = node;
         send(self, node, NEIGHBOR, overlay_degree(self) ? LOW : HIGH);
     }
-    if (!state->asked_count) unsent_clear(self, &state->unsent);        /* no replacement was found */
+    if (!state->asked_count) unsent_clear(self);        /* no replacement was found */
 }
 
 /* Shuffles the passive view, marks all its nodes as untried, and calls refill(). */
@@ -203,11 +217,6 @@ static void start(Node *self)
     join(self);
     overlay_after_random(self, config->shuffle_period, TICK_SHUFFLE);
     if (config->keep_alive > 0) overlay_after_random(self, config->keep_alive, TICK_KEEP_ALIVE);
-}
-
-static void stop(Node *self)
-{
-    unsent_clear(self, &((State *)overlay_state(self))->unsent);
 }
 
 static void leave(Node *self) { send_all(self, DISCONNECT); }
@@ -289,8 +298,7 @@ static void shuffle(Node *self)
     for (uint32_t i = 0; i < active; i++) list[count++] = overlay_neighbor(self, picks[i]);
     state->sent_count = passive_sample(self, config->kp, state->sent);
     for (uint32_t i = 0; i < state->sent_count; i++) list[count++] = state->sent[i];
-    NodeId to = overlay_neighbor(self, (uint32_t)random_below(overlay_random(self), degree));
-    send_list(self, to, SHUFFLE, config->shuffle_ttl, list, count);
+    send_list(self, other_neighbor(self, NODE_NONE, NODE_NONE), SHUFFLE, config->shuffle_ttl, list, count);
 }
 
 static void receive_shuffle(Node *self, NodeId from, const Message *message)
@@ -326,7 +334,6 @@ static void receive(Node *self, NodeId from, const Message *message)
         for (uint32_t i = 0; i < message->data_size / sizeof *list; i++)
             passive_add(self, list[i], state->sent, state->sent_count);
         break;
-    default: break;
     }
 }
 
@@ -334,7 +341,7 @@ static void unreachable(Node *self, NodeId to, const Message *message)
 {
     const Config *config = overlay_config(self);
     State *state = overlay_state(self);
-    if (config->resend) unsent_add(self, &state->unsent, message);
+    if (config->resend && overlay_carried(message) && message->flags & MESSAGE_PAYLOAD) unsent_add(self, message);
     node_remove(state->passive, &state->passive_count, to);
     node_remove(state->asked, &state->asked_count, to);
     if (overlay_neighbor_remove(self, to)) refill_all(self);
@@ -367,7 +374,8 @@ static double control(const void *data, double nodes, double seconds)
 
 static const LiveOverlay live = {
     .state_size = sizeof(State), .list_size = list_size, .control = control, .connected = true,
-    .start = start, .receive = receive, .timer = timer, .unreachable = unreachable, .leave = leave, .stop = stop,
+    .start = start, .receive = receive, .timer = timer, .unreachable = unreachable, .leave = leave,
+    .stop = unsent_clear,
 };
 
 static double degree(const void *config, double nodes) { return ((const Config *)config)->active; }
