@@ -1,8 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Finds a parent for a node, and decides which children the node accepts. */
-#include "protocol/group_private.h"
+#include "protocol/group_tree.h"
 
-enum { KEY_BYTES = 8, LISTED_MOST = 16 };
+enum { CONTROL_BYTES = 20, ENTRY_BYTES = 6, KEY_BYTES = 8, LISTED_MOST = 16 };
+enum { JOINS };                                     /* index in group_counters[] */
+
+/* A node asks at most TRIES_MOST other nodes per heartbeat to be its parent.  The first TRIES_INNER attempts prefer
+ * nodes that are meant to have children. */
+enum { TRIES_INNER = 12, TRIES_MOST = 20 };
 
 /* Number of bits that the number of a stripe needs.  A topic is one stripe of a group:
  * topic = group * stripes + stripe. */
@@ -20,11 +25,11 @@ uint64_t group_key(const Node *self, uint32_t topic)
     return x >> stripe_bits(config) | (uint64_t)stripe_of(config, topic) << (64 - stripe_bits(config));
 }
 
-uint32_t group_prefix(Node *self, NodeId node) { return (uint32_t)(node_key(self, node) >> 32); }
+static uint32_t prefix_of(Node *self, NodeId node) { return (uint32_t)(node_key(self, node) >> 32); }
 
 /* True if a node should have children in the tree of `topic`, because its key starts with the number of the stripe.
  * `prefix` is the start of the key.  Always false if the number of children is not limited. */
-bool group_is_inner(const Node *self, uint32_t prefix, uint32_t topic)
+static bool is_inner(const Node *self, uint32_t prefix, uint32_t topic)
 {
     const GroupConfig *config = node_config(self);
     if (config->out_degree == PARAM_NO_COUNT) return false;
@@ -42,23 +47,14 @@ GroupTree *group_find(const GroupTrees *trees, uint32_t topic)
 {
     GroupTree *likely = group_likely(trees, topic);
     if (likely && likely->topic == topic) return likely;
-    for (uint32_t i = 0; i < trees->count; i++)
-        if (trees->trees[i].topic == topic) return &trees->trees[i];
-    return NULL;
-}
-
-GroupTree *group_add(GroupTrees *trees, uint32_t topic)
-{
-    list_grow(trees->trees, trees->count, trees->capacity);
-    GroupTree *tree = &trees->trees[trees->count++];
-    *tree = (GroupTree){ .topic = topic, .parent = NODE_NONE, .former = NODE_NONE, .sent = -1 };
-    return tree;
+    uint32_t at = list_find(trees->trees, trees->count, topic, topic);
+    return at < trees->count ? &trees->trees[at] : NULL;
 }
 
 Message group_control(uint8_t kind, const GroupTree *tree)
 {
-    return (Message){ .word = tree->topic | (uint64_t)(uint32_t)(tree->fresh / tick_ns) << 32,
-                      .publication = PUBLICATION_NONE, .size = CONTROL_BYTES + ENTRY_BYTES, .kind = kind };
+    uint64_t word = tree->topic | (uint64_t)(tree->fresh / tick_ns) << 32;
+    return message_list(kind, word, CONTROL_BYTES + ENTRY_BYTES, NULL, 0);
 }
 
 void group_tell(Node *self, NodeId to, uint8_t kind, uint32_t topic)
@@ -66,6 +62,13 @@ void group_tell(Node *self, NodeId to, uint8_t kind, uint32_t topic)
     GroupTree about = { .topic = topic };
     Message message = group_control(kind, &about);
     if (to != node_id(self)) node_send(self, to, &message);
+}
+
+void group_leave_parent(Node *self, GroupTree *tree)
+{
+    if (tree->parent != NODE_NONE) group_tell(self, tree->parent, LEAVE, tree->topic);
+    tree->parent = NODE_NONE;
+    tree->fresh = node_now(self);
 }
 
 /* Routes a JOIN or IMPROVE message to the node that is responsible for the tree's key.  If this node is
@@ -77,18 +80,22 @@ void group_ask(Node *self, GroupTree *tree, uint8_t kind)
     tree->asked = node_now(self);
     tree->on_route = false;
     tree->root = !node_route(self, group_key(self, tree->topic), &message);
-    if (!tree->root && kind == JOIN) node_counter_add(self, JOINS, 1);
-    if (!tree->root) return;
-    if (tree->parent != NODE_NONE) group_tell(self, tree->parent, LEAVE, tree->topic);
-    tree->parent = NODE_NONE;
-    tree->fresh = node_now(self);
+    if (tree->root) group_leave_parent(self, tree);
+    else if (kind == JOIN) node_counter_add(self, JOINS, 1);
 }
 
-uint32_t group_child_find(const GroupTree *tree, NodeId node)
+/* Returns the tree of a topic.  If this node is not in the tree yet, it starts to join. */
+GroupTree *group_join(Node *self, uint32_t topic)
 {
-    uint32_t i = 0;
-    while (i < tree->count && tree->children[i].node != node) i++;
-    return i;
+    GroupTrees *trees = node_state(self);
+    GroupTree *tree = group_find(trees, topic);
+    if (tree) return tree;
+    list_grow(trees->trees, trees->count, trees->capacity);
+    tree = &trees->trees[trees->count++];
+    *tree = (GroupTree){ .topic = topic, .parent = NODE_NONE, .former = NODE_NONE, .sent = -1 };
+    tree->fresh = node_now(self);
+    group_ask(self, tree, JOIN);
+    return tree;
 }
 
 void group_child_drop(GroupTrees *trees, GroupTree *tree, uint32_t at)
@@ -100,22 +107,22 @@ void group_child_drop(GroupTrees *trees, GroupTree *tree, uint32_t at)
 static void child_add(Node *self, GroupTree *tree, NodeId node)
 {
     GroupTrees *trees = node_state(self);
-    uint32_t at = group_child_find(tree, node);
+    uint32_t at = list_find(tree->children, tree->count, node, node);
     if (at == tree->count) {
         list_grow(tree->children, tree->count, tree->capacity);
         tree->count++, trees->children++;
     }
-    tree->children[at] = (GroupChild){ node, group_prefix(self, node), node_now(self) };
+    tree->children[at] = (GroupChild){ node, prefix_of(self, node), node_now(self) };
 }
 
 /* Refuses a child.  The message suggests other children of this node as parents. */
-void group_reject(Node *self, const GroupTree *tree, NodeId child)
+static void reject(Node *self, const GroupTree *tree, NodeId child)
 {
     NodeId list[LISTED_MOST];
     uint32_t count = 0, first = tree->count ? (uint32_t)random_below(node_random(self), tree->count) : 0;
     for (uint32_t i = 0; i < tree->count && count < LISTED_MOST; i++) {
         const GroupChild *other = &tree->children[(first + i) % tree->count];
-        if (other->node != child && group_is_inner(self, other->prefix, tree->topic)) list[count++] = other->node;
+        if (other->node != child && is_inner(self, other->prefix, tree->topic)) list[count++] = other->node;
     }
     Message message = group_control(REJECT, tree);
     message.size = CONTROL_BYTES + ENTRY_BYTES * count;
@@ -124,9 +131,9 @@ void group_reject(Node *self, const GroupTree *tree, NodeId child)
 }
 
 /* True if this node is meant to have children in this tree: it is the root, or its key matches the stripe. */
-bool group_is_meant_inner(Node *self, const GroupTree *tree)
+static bool is_meant_inner(Node *self, const GroupTree *tree)
 {
-    return tree->root || group_is_inner(self, group_prefix(self, node_id(self)), tree->topic);
+    return tree->root || is_inner(self, prefix_of(self, node_id(self)), tree->topic);
 }
 
 /* Chooses a child to remove if this node has too many.  Prefers trees in which this node should be a leaf, and then the
@@ -140,7 +147,7 @@ static GroupTree *least_fitting(Node *self, uint32_t *child)
     for (uint32_t t = 0; t < trees->count; t++) {
         GroupTree *tree = &trees->trees[t];
         if (!tree->count) continue;
-        bool inner = group_is_meant_inner(self, tree);
+        bool inner = is_meant_inner(self, tree);
         uint32_t prefix = (uint32_t)(group_key(self, tree->topic) >> 32);
         for (uint32_t i = 0; i < tree->count; i++) {
             uint64_t differs = (tree->children[i].prefix ^ prefix) | (uint64_t)!inner << 32;
@@ -152,11 +159,10 @@ static GroupTree *least_fitting(Node *self, uint32_t *child)
 }
 
 /* Accepts a child.  If this node then has too many children, it gives up one of them, possibly the new one. */
-void group_adopt(Node *self, uint32_t topic, NodeId child)
+static void adopt(Node *self, GroupTree *tree, NodeId child)
 {
     const GroupConfig *config = node_config(self);
     GroupTrees *trees = node_state(self);
-    GroupTree *tree = group_find(trees, topic);
     if (child == tree->parent) {                    /* the parent asks to be a child: this would be a loop */
         tree->parent = NODE_NONE;
         group_ask(self, tree, JOIN);
@@ -167,9 +173,61 @@ void group_adopt(Node *self, uint32_t topic, NodeId child)
     NodeId gone = full ? full->children[at].node : NODE_NONE;
     if (full) {
         group_child_drop(trees, full, at);
-        group_reject(self, full, gone);
+        reject(self, full, gone);
     }
     if (full == tree && gone == child) return;
     Message message = group_control(tree->root || tree->on_route ? ACCEPT_ON_ROUTE : ACCEPT, tree);
     node_send(self, child, &message);
+}
+
+/* Handles a message that was routed to this node or through it.  The sender of a JOIN has no parent; the sender of an
+ * IMPROVE wants this node as a better parent.  Returns false if the message must not travel further. */
+bool group_forward(Node *self, NodeId from, const Message *message)
+{
+    uint32_t topic = (uint32_t)message->word;
+    if (message->kind == JOIN) {
+        /* A node gets its own JOIN if it has become responsible for the key.  The next heartbeat makes it the root. */
+        if (from != node_id(self)) adopt(self, group_join(self, topic), from);
+        return false;
+    }
+    GroupTree *tree = message->kind == IMPROVE ? group_find(node_state(self), topic) : NULL;
+    if (!tree || from == node_id(self)) return true;
+    if (tree->root || tree->on_route) adopt(self, tree, from);
+    return false;
+}
+
+/* Handles an ATTACH message.  Another node refused to be the parent of `from`, so `from` now asks this node. */
+void group_receive_attach(Node *self, GroupTree *tree, NodeId from, uint32_t topic)
+{
+    const GroupConfig *config = node_config(self);
+    const GroupTrees *trees = node_state(self);
+    bool attached = tree && (tree->root || (tree->parent != NODE_NONE && tree->parent != from));
+    if (attached && (trees->children < config->out_degree || is_meant_inner(self, tree))) adopt(self, tree, from);
+    else reject(self, tree ? tree : &(GroupTree){ .topic = topic }, from);
+}
+
+/* Chooses a random neighbor to ask as parent; the first attempts prefer inner nodes. */
+static NodeId other_parent(Node *self, const GroupTree *tree)
+{
+    uint32_t degree = node_degree(self), first = degree ? (uint32_t)random_below(node_random(self), degree) : 0;
+    for (uint32_t i = 0; tree->tries <= TRIES_INNER && i < degree; i++) {
+        NodeId node = node_neighbor(self, (first + i) % degree);
+        if (is_inner(self, prefix_of(self, node), tree->topic)) return node;
+    }
+    return degree ? node_neighbor(self, first) : NODE_NONE;
+}
+
+/* After a refusal, asks another node to become the parent: one of the nodes that the message suggests, or a neighbor if
+ * the message suggests none. */
+void group_receive_reject(Node *self, GroupTree *tree, NodeId from, const Message *message)
+{
+    const NodeId *list = message->data;
+    uint32_t count = message->data_size / sizeof *list;
+    if (!tree || tree->root || (tree->parent != NODE_NONE && tree->parent != from)) return;
+    tree->parent = NODE_NONE;
+    if (++tree->tries > TRIES_MOST) return;
+    NodeId next = count ? list[random_below(node_random(self), count)] : other_parent(self, tree);
+    if (next == NODE_NONE || list_find(tree->children, tree->count, node, next) < tree->count) return;
+    node_counter_add(self, JOINS, 1);
+    group_tell(self, next, ATTACH, tree->topic);
 }

@@ -2,74 +2,18 @@
 #include "protocol/group_tree.h"
 
 #include <stdlib.h>
-#include <string.h>
 
-#include "protocol/group_private.h"
 #include "protocol/measured.h"
 
 enum { TICK, TAG_LEAVE };                           /* timer tags; the topic is added to TAG_LEAVE */
 enum { STALE_TIMEOUTS = 4 };
-enum { TRIES_INNER = 12, TRIES_MOST = 20 };         /* maximum attempts per heartbeat to find a parent; the first
-                                                     * TRIES_INNER attempts prefer inner nodes */
 
 static const SimTime overlap = SIM_S;               /* time for which a node has both its old and its new parent */
 
 const MetricName group_counters[] = { METRIC_JOINS, METRIC_END };
 const MetricName group_values[] = { METRIC_FORWARDING_SHARE, METRIC_END };
 
-double group_value(Node *self, uint32_t i)
-{
-    (void)i;
-    return ((const GroupTrees *)node_state(self))->children > 0;
-}
-
-static void join(Node *self, uint32_t topic)
-{
-    GroupTrees *trees = node_state(self);
-    GroupTree *tree = group_find(trees, topic);
-    if (!tree) {
-        tree = group_add(trees, topic);
-        tree->fresh = node_now(self);
-        group_ask(self, tree, JOIN);
-    }
-    tree->wanted = true;
-}
-
-/* Handles a join message that was routed to this node or through it. */
-static void receive_join(Node *self, NodeId from, uint32_t topic)
-{
-    GroupTrees *trees = node_state(self);
-    if (from == node_id(self)) return;              /* this node became responsible for the key; the next tick()
-                                                     * makes it the root */
-    if (!group_find(trees, topic)) {
-        GroupTree *tree = group_add(trees, topic);
-        tree->fresh = node_now(self);
-        group_ask(self, tree, JOIN);
-    }
-    group_adopt(self, topic, from);
-}
-
-/* Handles an IMPROVE message.  The sender `from` already has a parent.  It asks this node, the next one on its route to
- * the root, to become its new parent.  Returns false if the message must not travel further. */
-static bool receive_improve(Node *self, NodeId from, uint32_t topic)
-{
-    const GroupTree *tree = group_find(node_state(self), topic);
-    if (!tree || from == node_id(self)) return true;
-    if (tree->root || tree->on_route) group_adopt(self, topic, from);
-    return false;
-}
-
-/* Handles an ATTACH message.  Another node refused to be the parent of `from`, so `from` now asks this node. */
-static void receive_attach(Node *self, NodeId from, uint32_t topic)
-{
-    const GroupConfig *config = node_config(self);
-    GroupTrees *trees = node_state(self);
-    GroupTree *tree = group_find(trees, topic), none = { .topic = topic };
-    bool attached = tree && (tree->root || (tree->parent != NODE_NONE && tree->parent != from));
-    bool capacity = trees->children < config->out_degree || (tree && group_is_meant_inner(self, tree));
-    if (attached && capacity) group_adopt(self, topic, from);
-    else group_reject(self, tree ? tree : &none, from);
-}
+double group_value(Node *self, uint32_t i) { return ((const GroupTrees *)node_state(self))->children > 0; }
 
 /* Leaves the present parent after a delay.  Until then, this parent still sends publications that the new parent
  * forwarded before it accepted this node. */
@@ -82,9 +26,9 @@ static void leave_later(Node *self, GroupTree *tree)
 
 static void leave_now(Node *self, GroupTree *tree)
 {
-    if (tree && tree->former != NODE_NONE && tree->former != tree->parent)
-        group_tell(self, tree->former, LEAVE, tree->topic);
-    if (tree) tree->former = NODE_NONE;
+    if (!tree) return;
+    if (tree->former != NODE_NONE && tree->former != tree->parent) group_tell(self, tree->former, LEAVE, tree->topic);
+    tree->former = NODE_NONE;
 }
 
 static void receive_accept(Node *self, GroupTree *tree, NodeId from, const Message *message)
@@ -99,32 +43,6 @@ static void receive_accept(Node *self, GroupTree *tree, NodeId from, const Messa
     tree->on_route = message->kind == ACCEPT_ON_ROUTE;
     tree->heard = node_now(self);
     tree->fresh = MAX(tree->fresh, (SimTime)(message->word >> 32) * tick_ns);
-}
-
-/* Chooses a random neighbor to ask as parent; the first attempts prefer inner nodes. */
-static NodeId other_parent(Node *self, const GroupTree *tree)
-{
-    uint32_t degree = node_degree(self), first = degree ? (uint32_t)random_below(node_random(self), degree) : 0;
-    for (uint32_t i = 0; tree->tries <= TRIES_INNER && i < degree; i++) {
-        NodeId node = node_neighbor(self, (first + i) % degree);
-        if (group_is_inner(self, group_prefix(self, node), tree->topic)) return node;
-    }
-    return degree ? node_neighbor(self, first) : NODE_NONE;
-}
-
-/* After a refusal, asks another node to become the parent: one of the nodes that the message suggests, or a neighbor if
- * the message suggests none. */
-static void receive_reject(Node *self, GroupTree *tree, NodeId from, const Message *message)
-{
-    const NodeId *list = message->data;
-    uint32_t count = message->data_size / sizeof *list;
-    if (!tree || tree->root || (tree->parent != NODE_NONE && tree->parent != from)) return;
-    tree->parent = NODE_NONE;
-    if (++tree->tries > TRIES_MOST) return;
-    NodeId next = count ? list[random_below(node_random(self), count)] : other_parent(self, tree);
-    if (next == NODE_NONE || group_child_find(tree, next) < tree->count) return;
-    node_counter_add(self, JOINS, 1);
-    group_tell(self, next, ATTACH, tree->topic);
 }
 
 static void receive_heartbeat(Node *self, GroupTree *tree, NodeId from, const Message *message)
@@ -159,29 +77,31 @@ static void pass_down(Node *self, GroupTrees *trees, GroupTree *tree, NodeId fro
     tree->sent = node_now(self);
 }
 
-static void receive_data(Node *self, GroupTrees *trees, NodeId from, const Message *message)
+static void receive_data(Node *self, GroupTrees *trees, GroupTree *tree, NodeId from, const Message *message)
 {
-    GroupTree *tree = group_find(trees, (uint32_t)message->word);
     if (tree && tree->parent == from) tree->heard = tree->fresh = node_now(self);
     else if (!tree || tree->former != from) group_tell(self, from, LEAVE, (uint32_t)message->word);
     pass_down(self, trees, tree, from, message);
 }
 
-static void publish_on(Node *self, uint32_t topic, const Message *publication)
+void group_publish(Node *self, const Message *publication)
 {
+    const GroupConfig *config = node_config(self);
+    GroupTrees *trees = node_state(self);
+    const Publication *public = node_publication(self, publication->publication);
+    uint32_t topic = public->group * config->stripes + public->number % config->stripes;
     Message message = *publication;
     message.word = topic;
     message.kind = PUBLISH;
     if (node_route(self, group_key(self, topic), &message)) return;
-    GroupTrees *trees = node_state(self);
     pass_down(self, trees, group_find(trees, topic), NODE_NONE, &message);
 }
 
-static void receive_refresh(Node *self, GroupTree *tree, NodeId from, uint32_t topic)
+static GroupChild *child_find(const GroupTree *tree, NodeId node)
 {
-    uint32_t at = tree ? group_child_find(tree, from) : 0;
-    if (tree && at < tree->count) tree->children[at].heard = node_now(self);
-    else group_tell(self, from, GONE, topic);
+    if (!tree) return NULL;
+    uint32_t at = list_find(tree->children, tree->count, node, node);
+    return at < tree->count ? &tree->children[at] : NULL;
 }
 
 unsigned group_fetch(const Upcoming *event)
@@ -210,35 +130,25 @@ void group_receive(Node *self, NodeId from, const Message *message)
     GroupTrees *trees = node_state(self);
     uint32_t topic = (uint32_t)message->word;
     GroupTree *tree = group_find(trees, topic);
+    GroupChild *child = message->kind == REFRESH || message->kind == LEAVE ? child_find(tree, from) : NULL;
     switch (message->kind) {
-    case JOIN: receive_join(self, from, topic); break;
-    case ATTACH: receive_attach(self, from, topic); break;
-    case IMPROVE: receive_improve(self, from, topic); break;
+    case JOIN: case IMPROVE: group_forward(self, from, message); break;
+    case ATTACH: group_receive_attach(self, tree, from, topic); break;
     case ACCEPT: case ACCEPT_ON_ROUTE: receive_accept(self, tree, from, message); break;
-    case REJECT: receive_reject(self, tree, from, message); break;
+    case REJECT: group_receive_reject(self, tree, from, message); break;
     case HEARTBEAT: receive_heartbeat(self, tree, from, message); break;
-    case REFRESH: receive_refresh(self, tree, from, topic); break;
     case PUBLISH: pass_down(self, trees, tree, NODE_NONE, message); break;
-    case DATA: receive_data(self, trees, from, message); break;
-    case LEAVE:
-        if (tree && group_child_find(tree, from) < tree->count)
-            group_child_drop(trees, tree, group_child_find(tree, from));
+    case DATA: receive_data(self, trees, tree, from, message); break;
+    case REFRESH:
+        if (child) child->heard = node_now(self);
+        else group_tell(self, from, GONE, topic);
         break;
+    case LEAVE: if (child) group_child_drop(trees, tree, (uint32_t)(child - tree->children)); break;
     case GONE:
         if (!tree || tree->parent != from) break;
         tree->parent = NODE_NONE;
         group_ask(self, tree, JOIN);
-        break;
-    default: break;
     }
-}
-
-bool group_forward(Node *self, NodeId from, const Message *message)
-{
-    if (message->kind == IMPROVE) return receive_improve(self, from, (uint32_t)message->word);
-    if (message->kind != JOIN) return true;
-    receive_join(self, from, (uint32_t)message->word);
-    return false;
 }
 
 /* Removes children and the parent if they have been silent for `timeout`.  Without a parent, joins again. */
@@ -250,16 +160,11 @@ static void tree_check(Node *self, GroupTrees *trees, GroupTree *tree)
         if (tree->children[i].heard + config->timeout < now) group_child_drop(trees, tree, i);
     bool silent = tree->parent != NODE_NONE && tree->heard + config->timeout < now;
     bool stale = tree->fresh + STALE_TIMEOUTS * config->timeout < now;
-    if (silent || stale) {
-        if (tree->parent != NODE_NONE) group_tell(self, tree->parent, LEAVE, tree->topic);
-        tree->parent = NODE_NONE;
-        tree->fresh = now;
-    }
+    if (silent || stale) group_leave_parent(self, tree);
     tree->tries = 0;
     bool improve = config->improve && tree->asked + config->improve <= now;
     if (tree->parent == NODE_NONE) group_ask(self, tree, JOIN);
     else if (improve) group_ask(self, tree, IMPROVE);
-    if (tree->root) tree->fresh = now;
 }
 
 static void tick(Node *self)
@@ -270,7 +175,7 @@ static void tick(Node *self)
         GroupTree *tree = &trees->trees[t];
         tree_check(self, trees, tree);
         if (!tree->wanted && !tree->count) {
-            if (tree->parent != NODE_NONE) group_tell(self, tree->parent, LEAVE, tree->topic);
+            group_leave_parent(self, tree);
             g_free(tree->children);
             *tree = trees->trees[--trees->count];
             continue;
@@ -322,29 +227,20 @@ void group_start(Node *self)
     for (uint32_t i = 0; i < count; i++) {
         if (!node_in_group(self, node_id(self), groups[i])) continue;
         for (uint32_t stripe = 0; stripe < config->stripes; stripe++)
-            join(self, groups[i] * config->stripes + stripe);
+            group_join(self, groups[i] * config->stripes + stripe)->wanted = true;
     }
     node_after(self, (SimTime)random_below(node_random(self), (uint64_t)config->heartbeat), TICK);
-}
-
-void group_publish(Node *self, const Message *publication)
-{
-    const GroupConfig *config = node_config(self);
-    const Publication *public = node_publication(self, publication->publication);
-    publish_on(self, public->group * config->stripes + public->number % config->stripes, publication);
 }
 
 void group_check(const GroupConfig *config, const Keys *keys)
 {
     if (config->timeout <= config->heartbeat)
-        keys_fault(keys, "timeout", "must be longer than 'heartbeat'; otherwise every parent would be "
-                                    "declared failed");
+        keys_fault(keys, "timeout", "must be longer than 'heartbeat'; otherwise every parent would be declared failed");
 }
 
 /* Estimates two messages per heartbeat and tree: one from the parent and one to the parent. */
 double group_idle(const void *data, const RunSize *run)
 {
-    (void)run;
     const GroupConfig *config = data;
     return 2 * MAX(config->stripes, 1) * (double)SIM_S / (double)config->heartbeat;
 }

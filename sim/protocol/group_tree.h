@@ -60,6 +60,25 @@ typedef struct {
     uint32_t own[GROUP_OWN], own_next;
 } GroupTrees;
 
+/* Kinds of message.  JOIN, IMPROVE and PUBLISH are routed by key.  ACCEPT_ON_ROUTE is an ACCEPT from a node whose path
+ * to the root follows the routes of the overlay. */
+enum { JOIN, ATTACH, ACCEPT, REJECT, GONE, LEAVE, HEARTBEAT, REFRESH, PUBLISH, DATA, IMPROVE, ACCEPT_ON_ROUTE };
+
+static const SimTime tick_ns = 1000000;             /* heartbeats carry the root's time in this unit, ns */
+
+/* functions in group_parent.c */
+uint64_t group_key(const Node *self, uint32_t topic);
+GroupTree *group_likely(const GroupTrees *trees, uint32_t topic);   /* the tree that group_find() checks first */
+GroupTree *group_find(const GroupTrees *trees, uint32_t topic);     /* NULL if there is none */
+Message group_control(uint8_t kind, const GroupTree *tree);
+void group_tell(Node *self, NodeId to, uint8_t kind, uint32_t topic);       /* sends a message without further data */
+void group_leave_parent(Node *self, GroupTree *tree);
+void group_ask(Node *self, GroupTree *tree, uint8_t kind);
+GroupTree *group_join(Node *self, uint32_t topic);
+void group_child_drop(GroupTrees *trees, GroupTree *tree, uint32_t at);
+void group_receive_attach(Node *self, GroupTree *tree, NodeId from, uint32_t topic);
+void group_receive_reject(Node *self, GroupTree *tree, NodeId from, const Message *message);
+
 /* Reports errors in the configuration. */
 void group_check(const GroupConfig *config, const Keys *keys);
 
