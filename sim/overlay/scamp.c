@@ -17,7 +17,6 @@
  * Source: A. J. Ganesh, A.-M. Kermarrec, L. Massoulie, "Peer-to-peer membership management for gossip-based protocols",
  * IEEE Transactions on Computers 52(2), 2003. */
 #include <math.h>
-#include <string.h>
 
 #include "core/memory.h"
 #include "overlay/overlay.h"
@@ -32,9 +31,7 @@ enum { MESSAGE_BYTES = 26, MISSED_MOST = 3 };
 enum { HOPS_MOST = 10000 };                             /* a subscription is dropped after this number of hops */
 
 static const Param params[] = {
-    { "c", PARAM_COUNT, FIELD(c), "4", 0, 100,
-      "additional copies of a subscription; larger values make larger views",
-      NULL },
+    { "c", PARAM_COUNT, FIELD(c), "4", 0, 100, "additional copies of a subscription; more make larger views", NULL },
     { "heartbeat", PARAM_DURATION, FIELD(heartbeat), "10 s", 1, 9e17,
       "interval at which a node sends a heartbeat to all nodes in its view", NULL },
     { "lease", PARAM_DURATION, FIELD(lease), "0 s", 0, 0,
@@ -114,7 +111,7 @@ static void release(void *memory)
 
 static void send(Node *self, NodeId to, uint8_t kind, uint64_t word)
 {
-    Message message = { .word = word, .publication = PUBLICATION_NONE, .size = MESSAGE_BYTES, .kind = kind };
+    Message message = message_list(kind, word, MESSAGE_BYTES, NULL, 0);
     overlay_send(self, to, &message);
 }
 
@@ -239,7 +236,6 @@ static void stop(Node *self)
     State *state = overlay_state(self);
     g_free(state->out.list);
     g_free(state->in.list);
-    memset(state, 0, sizeof *state);
 }
 
 static double control(const void *data, double nodes, double seconds)

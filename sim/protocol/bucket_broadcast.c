@@ -27,7 +27,7 @@ enum { BITS = 64, REDUNDANCY_MOST = 8 };
 typedef struct { uint32_t redundancy; } Config;
 
 static const Param params[] = {
-    { "redundancy", PARAM_COUNT, offsetof(Config, redundancy), "1", 1, REDUNDANCY_MOST,
+    { "redundancy", PARAM_COUNT, FIELD(redundancy), "1", 1, REDUNDANCY_MOST,
       "neighbors in each bucket to which a publication is sent", NULL },
     PARAM_END
 };
@@ -67,17 +67,12 @@ static void publish(Node *self, const Message *publication) { pass_on(self, publ
 
 static void receive(Node *self, NodeId from, const Message *message)
 {
-    (void)from;
     if (node_deliver(self, message)) pass_on(self, message, (uint32_t)message->word);
 }
 
 /* Estimates the number of messages per node and publication.  The formula agrees with measurements for a redundancy of
  * 1 to 3. */
-static double copies(const void *config, const RunSize *run)
-{
-    (void)run;
-    return 2.0 * ((const Config *)config)->redundancy - 1;
-}
+static double copies(const void *config, const RunSize *run) { return 2.0 * ((const Config *)config)->redundancy - 1; }
 
 const Protocol protocol_bucket_broadcast = {
     .variant = {

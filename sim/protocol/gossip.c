@@ -52,13 +52,10 @@ static const Param params[] = {
 typedef struct {
     Window window;              /* stored publications */
     bool ticking;
-    SimTime phase;              /* if `clock` is periodic: round i of this node is at phase + i * interval */
+    SimTime phase;              /* with a constant interval: round i of this node is at phase + i * interval */
 } State;
 
-static bool has_rounds(const Config *config)
-{
-    return config->mode != MODE_PUSH || config->infect == INFECT_FOREVER;
-}
+static bool has_rounds(const Config *config) { return config->mode != MODE_PUSH || config->infect == INFECT_FOREVER; }
 
 static void check(void *data, const Keys *keys)
 {
@@ -113,7 +110,6 @@ static SimTime until_next(Node *self)
     }
     if (config->interval.kind != LAW_CONSTANT) return distribution_time(&config->interval, node_random(self));
     SimTime interval = (SimTime)config->interval.a, now = node_now(self);
-    if (config->clock == CLOCK_SYNCHRONOUS) return interval - now % interval;
     return interval - (now - state->phase % interval + interval) % interval;
 }
 
@@ -162,8 +158,6 @@ static void learn(Node *self, const Message *message)
     window_add(self, &((State *)node_state(self))->window, message, config->keep);
     tick_first(self);
 }
-
-static void publish(Node *self, const Message *publication) { learn(self, publication); }
 
 static void push_round(Node *self)
 {
@@ -262,5 +256,5 @@ const Protocol protocol_gossip = {
         .params = params, .config_size = sizeof(Config), .check = check,
     },
     .copies = copies, .idle = idle, .state_size = sizeof(State), .once = true,
-    .start = start, .publish = publish, .receive = receive, .timer = timer, .stop = stop, .fetch = fetch,
+    .start = start, .publish = learn, .receive = receive, .timer = timer, .stop = stop, .fetch = fetch,
 };

@@ -10,7 +10,6 @@
  * Source: D. Vyzovitis et al., "GossipSub: attack-resilient message propagation in the Filecoin and ETH2.0 networks",
  * 2020; libp2p specification, pubsub/gossipsub v1.1. */
 #include <math.h>
-#include <string.h>
 
 #include "core/memory.h"
 #include "protocol/held.h"
@@ -83,10 +82,10 @@ typedef struct {
 static void check(void *data, const Keys *keys)
 {
     const Config *config = data;
-    static const char larger[] = "larger than '%s'; use a smaller value";
-    if (config->d_low > config->d) keys_fault(keys, "d-low", larger, "d");
-    if (config->d > config->d_high) keys_fault(keys, "d", larger, "d-high");
-    if (config->mcache_gossip > config->mcache_len) keys_fault(keys, "mcache-gossip", larger, "mcache-len");
+    if (config->d_low > config->d) keys_fault(keys, "d-low", "larger than 'd'; use a smaller value");
+    if (config->d > config->d_high) keys_fault(keys, "d", "larger than 'd-high'; use a smaller value");
+    if (config->mcache_gossip > config->mcache_len)
+        keys_fault(keys, "mcache-gossip", "larger than 'mcache-len'; use a smaller value");
 }
 
 static Topic *topic_of(Node *self, uint32_t group)
@@ -180,8 +179,7 @@ static void prune(Node *self, Topic *topic, NodeId node)
     node_send(self, node, &message);
 }
 
-/* Adds neighbors to topic->mesh until it has `d` nodes.  If this node is not a member of the group, topic->mesh is its
- * fanout. */
+/* Adds neighbors to topic->mesh until it has `d` nodes.  Notifies them if this node is a member of the group. */
 static void fill(Node *self, Topic *topic)
 {
     uint32_t count;
@@ -266,19 +264,11 @@ static void timer(Node *self, uint32_t tag)
 }
 
 /* Sends a publication to the mesh, except to the sender and the source. */
-static void forward(Node *self, const Topic *topic, NodeId from, Message message)
+static void forward(Node *self, const Topic *topic, NodeId from, const Message *message)
 {
-    NodeId source = node_publication(self, message.publication)->source;
-    message.kind = PUBLISH;
+    NodeId source = node_publication(self, message->publication)->source;
     for (uint32_t i = 0; i < topic->count; i++)
-        if (topic->mesh[i] != from && topic->mesh[i] != source) node_send(self, topic->mesh[i], &message);
-}
-
-static void flood(Node *self, uint32_t group, Message message)
-{
-    message.kind = PUBLISH;
-    for (uint32_t i = 0; i < node_degree(self); i++)
-        if (node_in_group(self, node_neighbor(self, i), group)) node_send_neighbor(self, i, &message);
+        if (topic->mesh[i] != from && topic->mesh[i] != source) node_send(self, topic->mesh[i], message);
 }
 
 static void publish(Node *self, const Message *publication)
@@ -289,8 +279,9 @@ static void publish(Node *self, const Message *publication)
     held_add(self, &state->cache, publication, state->beats);
     if (!topic->member) fill(self, topic);
     topic->published = node_now(self);
-    if (config->flood_publish) flood(self, topic->group, *publication);
-    else forward(self, topic, NODE_NONE, *publication);
+    if (!config->flood_publish) forward(self, topic, NODE_NONE, publication);
+    for (uint32_t i = 0; config->flood_publish && i < node_degree(self); i++)
+        if (node_in_group(self, node_neighbor(self, i), topic->group)) node_send_neighbor(self, i, publication);
 }
 
 static void receive_publication(Node *self, NodeId from, const Message *message)
@@ -300,7 +291,7 @@ static void receive_publication(Node *self, NodeId from, const Message *message)
     const Topic *topic = topic_of(self, node_publication(self, message->publication)->group);
     if (!topic->member) return;
     held_add(self, &state->cache, message, state->beats);
-    forward(self, topic, from, *message);
+    forward(self, topic, from, message);
 }
 
 /* True if `self` opened the connection to `other`.  Connections are not simulated, so the two node numbers decide. */
@@ -332,22 +323,18 @@ static void receive_ihave(Node *self, NodeId from, const Message *message)
     node_send(self, from, &request);
 }
 
-static void receive_iwant(Node *self, NodeId from, const Message *message)
+static void receive(Node *self, NodeId from, const Message *message)
 {
     const State *state = node_state(self);
     const uint32_t *list = message->data;
-    for (uint32_t i = 0; i < message->data_size / sizeof *list; i++)
-        held_send(self, &state->cache, list[i], from, PUBLISH);
-}
-
-static void receive(Node *self, NodeId from, const Message *message)
-{
     switch (message->kind) {
     case PUBLISH: receive_publication(self, from, message); break;
     case GRAFT: receive_graft(self, from, topic_of(self, (uint32_t)message->word)); break;
     case PRUNE: drop(self, topic_of(self, (uint32_t)message->word), from); break;
     case IHAVE: receive_ihave(self, from, message); break;
-    default: receive_iwant(self, from, message); break;
+    case IWANT:
+        for (uint32_t i = 0; i < message->data_size / sizeof *list; i++)
+            held_send(self, &state->cache, list[i], from, PUBLISH);
     }
 }
 

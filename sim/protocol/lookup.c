@@ -16,13 +16,13 @@ static void publish(Node *self, const Message *publication)
     for (uint32_t i = 0; i < count; i++) {
         NodeId member = members ? members[i] : i;
         message.word = member;
-        if (member != node_id(self)) (void)node_route(self, node_key(self, member), &message);
+        if (member != node_id(self)) node_route(self, node_key(self, member), &message);
     }
 }
 
 static void receive(Node *self, NodeId from, const Message *message)
 {
-    if (message->word == node_id(self)) (void)node_deliver(self, message);
+    if (message->word == node_id(self)) node_deliver(self, message);
 }
 
 /* Estimates the hops of a lookup.  Chord needs log2(nodes) / 2 hops and Pastry log2(nodes) / 4, so this returns a value

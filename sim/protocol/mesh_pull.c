@@ -16,8 +16,6 @@
  * Sources: V. Pai et al., "Chainsaw: eliminating trees from overlay multicast", IPTPS 2005; X. Zhang et al.,
  * "CoolStreaming/DONet: a data-driven overlay network for peer-to-peer live media streaming", INFOCOM 2005; B. Cohen,
  * "Incentives build robustness in BitTorrent", 2003. */
-#include <string.h>
-
 #include "core/memory.h"
 #include "protocol/measured.h"
 #include "protocol/wants.h"
@@ -121,17 +119,17 @@ static void learn(Node *self, NodeId from, uint32_t publication)
     if (node_has(self, publication) || node_publication(self, publication)->published < state->wanted) return;
     Want *want = wants_find(self, &state->wants, publication);
     if (!want && is_too_old(self, publication)) return;
-    bool fresh = !want;
-    if (fresh) want = wants_add(self, &state->wants, publication);
-    want_holder_add(want, from);
-    if (fresh) give_up(self);
+    want_holder_add(want ? want : wants_add(self, &state->wants, publication), from);
+    if (!want) give_up(self);
 }
 
 static void ask(Node *self, Want *want, NodeId to)
 {
     const Config *config = node_config(self);
     Message question = { .publication = want->publication, .size = CONTROL_BYTES, .kind = REQUEST };
-    want_ask(self, want, to, &question, config->timeout);
+    want->asked = to;
+    want->timer = node_after(self, config->timeout, want->publication);
+    node_send(self, to, &question);
     node_counter_add(self, REQUESTS, 1);
 }
 
@@ -273,18 +271,6 @@ static void receive(Node *self, NodeId from, const Message *message)
     }
 }
 
-/* Makes sure that the neighbor `silent`, which did not answer, is asked last for each piece.  ask_another() searches
- * the list of holders from the end, so this function moves the neighbor to the start of the list. */
-static void put_last(State *state, NodeId silent)
-{
-    for (uint32_t i = 0; i < state->wants.count; i++) {
-        Want *want = &state->wants.list[i];
-        if (!want_holder_is(want, silent)) continue;
-        want_holder_drop(want, silent);
-        want_holder_add_first(want, silent);
-    }
-}
-
 /* Sends the map of this period to all neighbors, or handles a request that was not answered in time. */
 static void timer(Node *self, uint32_t tag)
 {
@@ -299,7 +285,7 @@ static void timer(Node *self, uint32_t tag)
     NodeId silent = want->asked;
     want->asked = NODE_NONE;
     node_counter_add(self, TIMEOUTS, 1);
-    put_last(state, silent);
+    wants_demote(&state->wants, silent);            /* ask_another() then tries this neighbor last */
     /* Ask another neighbor, unless the piece has arrived in the meantime or is too old. */
     if (node_has(self, tag) || is_too_old(self, tag)) wants_drop(self, &state->wants, want);
     else ask_another(self, want);
@@ -350,7 +336,6 @@ static void stop(Node *self)
     window_stop(self, &state->window);
     wants_stop(&state->wants);
     g_free(state->swaps);
-    memset(state, 0, sizeof *state);
 }
 
 /* Estimates how many messages a node sends per publication: one request, one answer, and one announcement to each

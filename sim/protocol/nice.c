@@ -18,8 +18,6 @@
  * multicast", SIGCOMM 2002; S. Banerjee, S. Lee, B. Bhattacharjee, A. Srinivasan, "Resilient
  * multicast using overlays", SIGMETRICS 2003.
  */
-#include <string.h>
-
 #include "core/memory.h"
 #include "protocol/held.h"
 #include "protocol/measured.h"
@@ -36,19 +34,19 @@ enum { TAG_DISCOVER = (1 << 30) - 1 };                  /* timer tag; other tags
 enum { CONTROL_BYTES = 26, RANDOM_MOST = 16, WINDOW = 64 };
 
 static const Param params[] = {
-    { "random", PARAM_COUNT, offsetof(Config, random), "3", 0, RANDOM_MOST,
+    { "random", PARAM_COUNT, FIELD(random), "3", 0, RANDOM_MOST,
       "number of random nodes to which a node may send extra copies (probabilistic resilient multicast)", NULL },
-    { "probability", PARAM_SHARE, offsetof(Config, probability), "0", 0, 0,
+    { "probability", PARAM_SHARE, FIELD(probability), "0", 0, 0,
       "probability that a node sends an extra copy to each of its random nodes; 0: no extra copies", NULL },
-    { "discover", PARAM_DURATION, offsetof(Config, discover), "30 s", 1, 9e17,
+    { "discover", PARAM_DURATION, FIELD(discover), "30 s", 1, 9e17,
       "time between two searches for random nodes", NULL },
-    { "walk", PARAM_COUNT, offsetof(Config, walk), "20", 1, 255,
+    { "walk", PARAM_COUNT, FIELD(walk), "20", 1, 255,
       "length of the random walk that finds a random node, in hops; short walks find only nearby nodes", NULL },
-    { "nack", PARAM_BOOL, offsetof(Config, nack), "no", 0, 0,
+    { "nack", PARAM_BOOL, FIELD(nack), "no", 0, 0,
       "request missing publications that a neighbor has", NULL },
-    { "wait", PARAM_DURATION, offsetof(Config, wait), "500 ms", 0, 0,
+    { "wait", PARAM_DURATION, FIELD(wait), "500 ms", 0, 0,
       "time for which a node waits for a missing publication before it requests it", NULL },
-    { "keep", PARAM_DURATION, offsetof(Config, keep), "3200 ms", 0, 0,
+    { "keep", PARAM_DURATION, FIELD(keep), "3200 ms", 0, 0,
       "time for which a node stores a publication for others", NULL },
     PARAM_END
 };
@@ -72,9 +70,9 @@ typedef struct {
 
 static bool resilient(const Config *config) { return config->probability > 0 && config->random > 0; }
 
-static void send(Node *self, NodeId to, uint8_t kind, uint64_t word, uint32_t publication)
+static void send(Node *self, NodeId to, uint8_t kind, uint64_t word)
 {
-    Message message = { .word = word, .publication = publication, .size = CONTROL_BYTES, .kind = kind };
+    Message message = message_list(kind, word, CONTROL_BYTES, NULL, 0);
     if (to != node_id(self)) node_send(self, to, &message);
 }
 
@@ -92,7 +90,7 @@ static void have_set(State *state, uint32_t publication)
 /* Returns a bit set.  Bit i is 1 if this node has publication number `publication` - 1 - i. */
 static uint64_t have_before(const State *state, uint32_t publication)
 {
-    uint32_t ahead = state->newest - (publication + 1) + 1;     /* number of bits for this publication and newer ones */
+    uint32_t ahead = state->newest - publication;       /* number of bits for this publication and newer ones */
     return ahead < WINDOW ? state->have >> ahead : 0;
 }
 
@@ -124,8 +122,7 @@ static void missing_add(Node *self, uint32_t publication, NodeId from)
 {
     const Config *config = node_config(self);
     State *state = node_state(self);
-    for (uint32_t i = 0; i < state->missing_count; i++)
-        if (state->missing[i].publication == publication) return;
+    if (list_find(state->missing, state->missing_count, publication, publication) < state->missing_count) return;
     list_grow(state->missing, state->missing_count, state->missing_capacity);
     state->missing[state->missing_count++] = (Missing){ publication, from };
     node_after(self, config->wait, publication);
@@ -145,14 +142,13 @@ static void compare(Node *self, NodeId from, const Message *message)
 static void ask(Node *self, uint32_t publication)
 {
     State *state = node_state(self);
-    uint32_t i = 0;
-    while (i < state->missing_count && state->missing[i].publication != publication) i++;
+    uint32_t i = list_find(state->missing, state->missing_count, publication, publication);
     if (i == state->missing_count) return;
     NodeId from = state->missing[i].from;
-    memmove(&state->missing[i], &state->missing[i + 1], (--state->missing_count - i) * sizeof *state->missing);
+    list_remove(state->missing, state->missing_count, i);
     if (node_has(self, publication)) return;
     node_counter_add(self, REQUESTS, 1);
-    send(self, from, NACK, publication, PUBLICATION_NONE);
+    send(self, from, NACK, publication);
 }
 
 static void answer(Node *self, NodeId to, uint32_t publication)
@@ -179,16 +175,15 @@ static NodeId random_neighbor(Node *self, NodeId except)
 static void walk_on(Node *self, NodeId from, uint64_t word)
 {
     NodeId origin = (NodeId)(word >> 32), next = (uint32_t)word ? random_neighbor(self, from) : NODE_NONE;
-    if (next != NODE_NONE) send(self, next, WALK, word - 1, PUBLICATION_NONE);
-    else send(self, origin, FOUND, 0, PUBLICATION_NONE);
+    if (next != NODE_NONE) send(self, next, WALK, word - 1);
+    else send(self, origin, FOUND, 0);
 }
 
 static void found(Node *self, NodeId node)
 {
     const Config *config = node_config(self);
     State *state = node_state(self);
-    for (uint32_t i = 0; i < state->random_count; i++)
-        if (state->random[i] == node) return;
+    if (node_find(state->random, state->random_count, node) < state->random_count) return;
     if (!state->random) state->random = g_new(NodeId, config->random);
     if (state->random_count < config->random) state->random[state->random_count++] = node;
     else state->random[state->random_next++ % config->random] = node;
@@ -239,7 +234,6 @@ static void stop(Node *self)
 static double copies(const void *data, const RunSize *run)
 {
     const Config *config = data;
-    (void)run;
     return 1 + config->random * config->probability;
 }
 
@@ -247,7 +241,6 @@ static double copies(const void *data, const RunSize *run)
 static double idle(const void *data, const RunSize *run)
 {
     const Config *config = data;
-    (void)run;
     return resilient(config) ? config->random * (config->walk + 1.0) * SIM_S / (double)config->discover : 0;
 }
 

@@ -10,8 +10,6 @@
  * recover from a failure, nor from a start under load: links change between eager and lazy all the time.
  *
  * Source: J. Leitao, J. Pereira, L. Rodrigues, "Epidemic broadcast trees", SRDS 2007. */
-#include <string.h>
-
 #include "core/memory.h"
 #include "protocol/held.h"
 #include "protocol/measured.h"
@@ -85,36 +83,32 @@ static void lazy_grow(State *state, uint32_t degree)
     state->lazy = more;
 }
 
-/* Returns the index of a neighbor.  If the node is not a neighbor, sets *there to false and returns the index that it
- * would have. */
-static uint32_t index_of(const Node *self, NodeId node, bool *there)
+/* Returns the index of a neighbor.  If the node is not a neighbor, returns the index that it would have. */
+static uint32_t index_of(const Node *self, NodeId node)
 {
     uint32_t low = 0, high = node_degree(self);
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
         NodeId at = node_neighbor(self, middle);
-        if (at == node) {
-            *there = true;
-            return middle;
-        }
+        if (at == node) return middle;
         if (at < node) low = middle + 1;
         else high = middle;
     }
-    *there = false;
     return low;
 }
 
 static void turn(Node *self, NodeId node, bool lazy)
 {
-    bool there;
-    uint32_t i = index_of(self, node, &there);
-    if (there) set_lazy(node_state(self), i, lazy);
+    uint32_t i = index_of(self, node);
+    if (i < node_degree(self) && node_neighbor(self, i) == node) set_lazy(node_state(self), i, lazy);
 }
 
-/* Sends a PRUNE or a GRAFT.  A GRAFT also requests `publication`, if this is not PUBLICATION_NONE. */
+/* Makes a link eager (GRAFT) or lazy (PRUNE), and tells the neighbor to do the same.  A GRAFT also requests
+ * `publication`, if this is not PUBLICATION_NONE. */
 static void control(Node *self, NodeId to, uint8_t kind, uint32_t publication)
 {
     Message message = { .publication = publication, .size = CONTROL_BYTES, .kind = kind };
+    turn(self, to, kind == PRUNE);
     node_counter_add(self, kind == GRAFT ? GRAFTS : PRUNES, 1);
     if (publication != PUBLICATION_NONE) node_counter_add(self, REQUESTS, 1);
     node_send(self, to, &message);
@@ -175,12 +169,9 @@ static Missing *missing_find(const State *state, uint32_t publication)
 static void missing_from(Node *self, NodeId gone)
 {
     State *state = node_state(self);
-    for (uint32_t i = 0; i < state->missing_count; ) {
+    for (uint32_t i = state->missing_count; i--; ) {
         Missing missing = state->missing[i];
-        if (missing.from != gone) {
-            i++;
-            continue;
-        }
+        if (missing.from != gone) continue;
         list_remove(state->missing, state->missing_count, i);
         if (!missing.timed) continue;
         Missing *next = missing_find(state, missing.publication);
@@ -200,9 +191,7 @@ static void optimise(Node *self, const Message *message, NodeId sender)
         const Missing *missing = &state->missing[i];
         if (missing->publication != message->publication || missing->from == sender) continue;
         if (missing->hops + config->threshold > message->hops) continue;
-        turn(self, missing->from, false);
         control(self, missing->from, GRAFT, PUBLICATION_NONE);
-        turn(self, sender, true);
         control(self, sender, PRUNE, PUBLICATION_NONE);
         return;
     }
@@ -212,11 +201,8 @@ static void optimise(Node *self, const Message *message, NodeId sender)
 static void missing_end(Node *self, uint32_t publication)
 {
     State *state = node_state(self);
-    for (uint32_t i = 0; i < state->missing_count; ) {
-        if (state->missing[i].publication != publication) {
-            i++;
-            continue;
-        }
+    for (uint32_t i = state->missing_count; i--; ) {
+        if (state->missing[i].publication != publication) continue;
         if (state->missing[i].timed) node_cancel(self, state->missing[i].timer);
         list_remove(state->missing, state->missing_count, i);
     }
@@ -226,7 +212,6 @@ static void receive_gossip(Node *self, NodeId from, const Message *message)
 {
     const Config *config = node_config(self);
     if (!node_deliver(self, message)) {
-        turn(self, from, true);
         control(self, from, PRUNE, PUBLICATION_NONE);
         return;
     }
@@ -283,7 +268,6 @@ static void timer(Node *self, uint32_t tag)
     if (!missing) return;
     NodeId from = missing->from;
     list_remove(state->missing, state->missing_count, missing - state->missing);
-    turn(self, from, false);
     control(self, from, GRAFT, tag);
     Missing *next = missing_find(state, tag);
     if (!next) return;
@@ -310,8 +294,7 @@ static void start(Node *self) { lazy_grow(node_state(self), node_degree(self)); 
 static void neighbor_up(Node *self, NodeId other)
 {
     State *state = node_state(self);
-    bool there;
-    uint32_t at = index_of(self, other, &there), degree = node_degree(self);
+    uint32_t at = index_of(self, other), degree = node_degree(self);
     lazy_grow(state, degree);
     for (uint32_t i = degree - 1; i > at; i--) set_lazy(state, i, is_lazy(state, i - 1));
     set_lazy(state, at, false);
@@ -320,8 +303,7 @@ static void neighbor_up(Node *self, NodeId other)
 static void neighbor_down(Node *self, NodeId other)
 {
     State *state = node_state(self);
-    bool there;
-    uint32_t at = index_of(self, other, &there), degree = node_degree(self);
+    uint32_t at = index_of(self, other), degree = node_degree(self);
     for (uint32_t i = at; i < degree; i++) set_lazy(state, i, is_lazy(state, i + 1));
     set_lazy(state, degree, false);
     state->degree = degree;

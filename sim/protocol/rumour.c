@@ -100,8 +100,7 @@ static void stop(Node *self)
 {
     State *state = node_state(self);
     for (uint32_t i = 0; i < state->count; i++) node_release(self, state->hot[i].publication);
-    g_clear_pointer(&state->hot, g_free);
-    state->count = state->capacity = 0;
+    g_free(state->hot);
 }
 
 static Hot *find(State *state, uint32_t publication)
@@ -182,8 +181,6 @@ static void timer(Node *self, uint32_t tag)
     if (state->ticking) node_after(self, config->interval, 0);
 }
 
-static void publish(Node *self, const Message *publication) { learn(self, publication); }
-
 /* Delivers a publication, and tells the sender whether this node needed it. */
 static void take_rumour(Node *self, NodeId from, const Message *message)
 {
@@ -255,5 +252,5 @@ const Protocol protocol_rumour = {
         .params = params, .config_size = sizeof(Config),
     },
     .copies = copies, .idle = idle, .state_size = sizeof(State),
-    .start = start, .publish = publish, .receive = receive, .timer = timer, .stop = stop,
+    .start = start, .publish = learn, .receive = receive, .timer = timer, .stop = stop,
 };

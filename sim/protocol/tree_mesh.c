@@ -16,8 +16,6 @@
  *
  * Source: D. Kostic, A. Rodriguez, J. Albrecht, A. Vahdat, "Bullet: high bandwidth data dissemination using an overlay
  * mesh", SOSP 2003. */
-#include <string.h>
-
 #include "core/memory.h"
 #include "graph/tree.h"
 #include "protocol/ransub.h"
@@ -193,7 +191,7 @@ static void keep(Node *self, const Message *message)
 {
     const Config *config = node_config(self);
     State *state = node_state(self);
-    (void)window_add(self, &state->window, message, config->window);
+    window_add(self, &state->window, message, config->window);
 }
 
 static void publish(Node *self, const Message *publication)
@@ -302,7 +300,6 @@ static void stop(Node *self)
     window_stop(self, &state->window);
     ransub_stop(self, &state->ransub, &rules);
     g_free(state->peers);
-    memset(state, 0, sizeof *state);
 }
 
 /* Estimates the number of control messages per node and second: one per peer and refresh, and two per epoch for the

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "core/memory.h"
 #include "protocol/wants.h"
 
-#include <string.h>
-
+#include "core/memory.h"
 #include "protocol/window.h"
 
 /* Returns the index of a publication in the list.  If it is not in the list, returns the index at which to insert it.
@@ -63,23 +61,20 @@ void want_holder_add(Want *want, NodeId node)
     want->holders[want->count++] = node;
 }
 
-void want_holder_add_first(Want *want, NodeId node)
+void wants_demote(Wants *wants, NodeId node)
 {
-    list_insert(want->holders, want->count, want->capacity, 0);
-    want->holders[0] = node;
+    for (Want *want = wants->list; want < wants->list + wants->count; want++) {
+        uint32_t at = node_find(want->holders, want->count, node);
+        if (at == want->count) continue;
+        memmove(want->holders + 1, want->holders, at * sizeof node);
+        want->holders[0] = node;
+    }
 }
 
 void want_holder_drop(Want *want, NodeId node)
 {
     uint32_t at = node_find(want->holders, want->count, node);
     if (at < want->count) list_remove(want->holders, want->count, at);
-}
-
-void want_ask(Node *self, Want *want, NodeId to, const Message *question, SimTime timeout)
-{
-    want->asked = to;
-    want->timer = node_after(self, timeout, want->publication);
-    node_send(self, to, question);
 }
 
 void want_ask_none(Node *self, Want *want)
@@ -92,5 +87,4 @@ void wants_stop(Wants *wants)
 {
     for (uint32_t i = 0; i < wants->count; i++) g_free(wants->list[i].holders);
     g_free(wants->list);
-    memset(wants, 0, sizeof *wants);
 }

@@ -1,9 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The publications that a node is missing, the nodes that have them, and the open requests for them.
- *
- * A protocol has a Wants in its state, and frees it in stop() with wants_stop().  If a request
- * is not answered in time, timer() is called with the publication as tag.
- */
+/* The publications that a node is missing, the nodes that have them, and the open requests for them. */
 #pragma once
 #include "protocol/protocol.h"
 
@@ -36,13 +32,13 @@ uint32_t wants_newer(const Node *self, const Wants *wants, uint32_t publication)
 /* Number of open requests to a node. */
 uint32_t wants_open(const Wants *wants, NodeId to);
 
+/* Moves a node to the start of each list of holders that contains it. */
+void wants_demote(Wants *wants, NodeId node);
+
 void want_holder_add(Want *want, NodeId node);      /* adds `node` at the end, if it is not in the list */
-void want_holder_add_first(Want *want, NodeId node);        /* adds `node` at the start; it must not be in the list */
 void want_holder_drop(Want *want, NodeId node);
 bool want_holder_is(const Want *want, NodeId node);
 
-/* Sends a request to `to`.  If there is no answer, timer() is called after `timeout`. */
-void want_ask(Node *self, Want *want, NodeId to, const Message *question, SimTime timeout);
 void want_ask_none(Node *self, Want *want);         /* ends the open request, if there is one */
 
 void wants_stop(Wants *wants);

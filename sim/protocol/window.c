@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "core/memory.h"
 #include "protocol/window.h"
 
-#include <string.h>
+#include "core/memory.h"
 
 bool window_before(const Node *self, uint32_t a, uint32_t b)
 {
