@@ -91,9 +91,8 @@ static double row_work(const Known *known, uint32_t i)
     return work;
 }
 
-/* Fills the missing values of row i with the shortest path over one other place k: the known latency from i to
- * k, plus the known latency from k to the destination.  Fast if few values are known.  The new values are not
- * in `known`, so they have no effect on other rows. */
+/* Fills the missing values of row i with the shortest path over one other place.  Uses only the values in `known`, so
+ * new values have no effect on other rows.  Fast if few values are known. */
 static uint64_t fill_row(Latencies *l, const Known *known, uint32_t i, double *best)
 {
     uint64_t filled = 0;
@@ -114,8 +113,8 @@ static uint64_t fill_row(Latencies *l, const Known *known, uint32_t i, double *b
     return filled;
 }
 
-/* Finds the same latencies as fill_row(), but in a different way: tries all places k for each missing latency.  This is
- * fast if few latencies are missing. */
+/* For each missing value of row i, appends to `found` the shortest path over one other place.  Fast if few values are
+ * missing. */
 static void find_each(const Latencies *l, uint32_t i, GArray *found)
 {
     for (uint32_t j = 0; j < l->rows; j++) {
@@ -216,14 +215,16 @@ static bool fill_from_others(Latencies *l, Missing policy, uint64_t pairs, GErro
     while ((left = latencies_holes(l)) && round > 0 && (round = fill_two_hop(l)) > 0) more += round;
     if (left) {
         g_autofree char *where = first_hole(l);
-        const char *why = round < 0 ? "and estimating them would take minutes" : "and no path over other places";
+        const char *why = round < 0 ? "an estimate would take minutes" : "no path over other places exists";
         return error_set(error, SIM_ERROR_TOPOLOGY,
                          "%" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT
-                         " ordered pairs have no latency, %s (first: %s); add missing = drop", left, pairs, why, where);
+                         " ordered pairs have no latency (first: %s), and %s; add missing = drop", left, pairs, where,
+                         why);
     }
-    if (reversed) g_string_append_printf(l->notes, "; %" G_GUINT64_FORMAT " from the reverse direction", reversed);
-    if (hops) g_string_append_printf(l->notes, "; %" G_GINT64_FORMAT " from the shortest two hops", hops);
-    if (more) g_string_append_printf(l->notes, "; %" G_GINT64_FORMAT " from more hops", more);
+    if (reversed)
+        g_string_append_printf(l->notes, "; %" G_GUINT64_FORMAT " copied from the reverse direction", reversed);
+    if (hops) g_string_append_printf(l->notes, "; %" G_GINT64_FORMAT " estimated from paths of two hops", hops);
+    if (more) g_string_append_printf(l->notes, "; %" G_GINT64_FORMAT " estimated from longer paths", more);
     return true;
 }
 

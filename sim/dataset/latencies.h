@@ -30,8 +30,8 @@ typedef enum {
 } Missing;
 #define MISSING_NAMES "reverse|two-hop|drop|refuse"
 
-/* The form of a file; LATENCIES_LIKELY detects it from the first lines. */
-typedef enum { LATENCIES_LIKELY, FORM_MATRIX, FORM_PAIRS } LatencyLayout;
+/* The form of a file; FORM_AUTO detects it from the first lines. */
+typedef enum { FORM_AUTO, FORM_MATRIX, FORM_PAIRS } LatencyLayout;
 #define LATENCIES_FORMS "auto|matrix|pairs"
 
 typedef struct {

@@ -94,7 +94,8 @@ static bool has_row_labels(const Sample *sample)
         return false;
     if (strcmp(field(sample, 1, 0), field(sample, 0, corner)) != 0) return false;
     if (!table_is_number(&sample->table, field(sample, 0, corner), &value)) return true;
-    /* The fields in `titles` are numbers: labels or latencies.  They are only labels if they count up from 0 or 1. */
+    /* The first line has numbers, which can be labels or latencies.  They are labels only if they count up from 0 or
+     * 1. */
     for (guint i = corner; i < titles->len; i++, before = label)
         if (!parse_count(titles->pdata[i], &label, NULL) || (i > corner ? label != before + 1 : label > 1))
             return false;

@@ -43,8 +43,8 @@ static char **read_labels(const Reader *reader, guint from)
     return (char **)g_ptr_array_free(labels, FALSE);
 }
 
-/* Reads the rows of a matrix, starting with the current line.  If each row starts with a label, `from` is 1,
- * else 0.  Adds these labels to `labels` if it is not NULL. */
+/* Reads the rows of a matrix, starting with the current line.  `from` is the first column with a value: 1 if the rows
+ * have labels, else 0.  Appends the row labels to `labels`, unless it is NULL. */
 static Latencies *read_rows(Reader *reader, guint columns, guint from, GPtrArray *labels)
 {
     g_autoptr(GArray) cells = g_array_new(FALSE, FALSE, sizeof(double));
@@ -228,7 +228,7 @@ static Latencies *join_pairs(Reader *reader)
     l->names = (char **)g_ptr_array_free(g_steal_pointer(&reader->names), FALSE);
     g_string_append_printf(l->notes, "%u rows, %u pairs from %u lines", rows, joined, reader->listed);
     if (joined < reader->samples->len) g_string_append(l->notes, ", repeated pairs combined");
-    if (mirrored) g_string_append(l->notes, ", each used for both directions");
+    if (mirrored) g_string_append(l->notes, ", each value is used for both directions");
     return l;
 }
 
@@ -269,8 +269,8 @@ static bool read_titles(Reader *reader, guint *columns)
                find_column(reader, file->value, &columns[2]);
     if (width < 3)
         return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error,
-                          "the first line has neither numbers nor three column "
-                          "names; use a matrix, or a table with from, to and value");
+                          "the first line has fewer than three column names; "
+                          "use a matrix, or a table with the columns from, to and value");
     for (guint i = 0; i < 3; i++) columns[i] = i + index;
     if (width == 3 + index) return true;
     g_auto(GStrv) names = read_labels(reader, 0);
@@ -309,8 +309,8 @@ static bool split_pair(char *line, GPtrArray *fields)
     return true;
 }
 
-/* True if the line belongs to the header of a file from the King data set.  These files have the format of the
- * simulator p2psim. */
+/* True if the line is a header line in the format of the simulator p2psim.  The latency data set "King" has this
+ * format. */
 static bool is_king(const char *line)
 {
     return g_str_has_prefix(line, "topology ") || g_str_has_prefix(line, "failure_model ") ||
@@ -330,7 +330,7 @@ static Latencies *read_pairs(Reader *reader)
     return join_pairs(reader);
 }
 
-/* True if the first line with data has the form "i,j value", or if the text starts like a file of the King data set. */
+/* True if the first line with data has the form "i,j value", or is a header line as in is_king(). */
 static bool has_pairs(const Text *text)
 {
     Text copy = *text;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Reads SimGrid's profiles: a speed, bandwidth, latency or state that changes over time.
  *
- * Each line of a profile is `TIME VALUE`, with the time in seconds.  With `LOOPAFTER s`, the profile starts again s
- * seconds after its last line.  With `PERIODICITY s`, it starts again every s seconds. */
+ * Each line of a profile is `TIME VALUE`, with the time in seconds.  With `LOOPAFTER 5`, the profile starts again 5
+ * seconds after its last line.  With `PERIODICITY 5`, it starts again every 5 seconds. */
 #pragma once
 #include "core/text.h"
 

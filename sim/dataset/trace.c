@@ -188,7 +188,7 @@ GArray *trace_absences(const Trace *trace, uint32_t node, const TraceWindow *win
         SimTime since = change->time - from + (SimTime)(i / count) * trace->period;
         SimTime time = since <= 0 ? window->at : replayed(window, since);
         if (time > window->end || (window->length >= 0 && since > window->length && up)) break;
-        /* Skip a change that changes nothing.  A repeated trace can start in the state in which it ended. */
+        /* The node can already be in this state when the trace starts again. */
         if (change->up == up) continue;
         up = change->up;
         if (!up) absence.from = time;
@@ -210,15 +210,15 @@ GArray *trace_cuts(const Trace *trace, const TraceWindow *window)
         const TraceReach *reach = &g_array_index(trace->reaches, TraceReach, i);
         SimTime since = reach->time - trace->first - window->origin;
         SimTime time = since <= 0 ? window->at : replayed(window, since);
-        if (window->length >= 0 && since > window->length && !reach->yes) continue;
-        guint open = 0;                 /* index of the cut from reach->from to reach->to that has not ended */
+        if (window->length >= 0 && since > window->length && !reach->connected) continue;
+        guint open = 0;                 /* index in `cuts` of the current partition between these two node types */
         for (; open < cuts->len; open++) {
             const TraceCut *other = &g_array_index(cuts, TraceCut, open);
             if (other->from == reach->from && other->to == reach->to && other->until == SIM_NEVER) break;
         }
         TraceCut cut = { reach->from, reach->to, time, SIM_NEVER };
-        if (open == cuts->len && !reach->yes) g_array_append_val(cuts, cut);
-        if (open == cuts->len || !reach->yes) continue;
+        if (open == cuts->len && !reach->connected) g_array_append_val(cuts, cut);
+        if (open == cuts->len || !reach->connected) continue;
         if (time > g_array_index(cuts, TraceCut, open).at) g_array_index(cuts, TraceCut, open).until = time;
         else g_array_remove_index(cuts, open);
     }

@@ -23,12 +23,12 @@ typedef enum {
 
 typedef struct { SimTime time; uint32_t node; bool up; } TraceChange;
 
-/* From `time` on, nodes of type `from` can send messages to type `to` if `yes` is true; otherwise they cannot. */
-typedef struct { SimTime time; uint32_t from, to; bool yes; } TraceReach;
+/* At `time`, the direction from nodes of type `from` to nodes of type `to` is connected or disconnected. */
+typedef struct { SimTime time; uint32_t from, to; bool connected; } TraceReach;
 
 typedef struct {
     TraceFormat format;
-    uint32_t nodes;             /* number of nodes; for phones, each week of a phone is a node */
+    uint32_t nodes;             /* number of nodes; in the format `phone`, each line is one node */
     GArray *changes;            /* array of TraceChange, ascending by node and time; at most one per node and time */
     GArray *reaches;            /* array of TraceReach, ascending by time */
     uint32_t *first_change;     /* nodes + 1 elements: index in `changes` of each node's first change */
@@ -50,9 +50,12 @@ Trace *trace_load(const char *path, TraceFormat format, GError **error);
 void trace_free(Trace *trace);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Trace, trace_free)
 
-/* The part of a trace that a run replays.  This part starts `origin` ns after the start of the trace and takes `length`
- * ns (-1: until the end).  The run replays it between its own times `at` and `end`, `speed` times as fast. */
-typedef struct { SimTime origin, length; double speed; SimTime at, end; } TraceWindow;
+/* The part of a trace that a run replays. */
+typedef struct {
+    SimTime origin, length;     /* start of the part within the trace, and its length (-1: until the end), ns */
+    double speed;               /* 2: the run replays the trace twice as fast */
+    SimTime at, end;            /* times of the run at which the replay starts and ends */
+} TraceWindow;
 
 /* A node is down from `from` until `until` (SIM_NEVER: permanently).  Both are times of the run, not
  * of the trace. */

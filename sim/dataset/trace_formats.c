@@ -45,7 +45,8 @@ static bool read_interval(TraceDraft *draft, char *line, GError **error)
     trace->lines++, trace->intervals++;
     trace->empty += start == stop;
     trace_change(draft, start, node, up);
-    if (!up) trace_change(draft, stop, node, true);     /* up again, unless another interval starts at this time */
+    if (!up) trace_change(draft, stop, node, true);     /* a later interval that starts at `stop` replaces this
+                                                         * change */
     return true;
 }
 
@@ -70,7 +71,7 @@ static bool read_week(TraceDraft *draft, char *line, GError **error)
     for (int i = 0; i < 4; i++)
         if (!(fields[i] = take(&line)))
             return text_fault(&draft->text, SIM_ERROR_SYNTAX, error,
-                              "fewer than 4 columns; write user, state, start, time zone, lengths");
+                              "fewer than 4 columns; write user, state, start, time zone, then the state lengths");
     bool up = strcmp(fields[1], "1") == 0;
     if (!up && strcmp(fields[1], "0") != 0)
         return text_fault(&draft->text, SIM_ERROR_SYNTAX, error, "state '%s' is out of range; use 0 or 1", fields[1]);

@@ -6,8 +6,8 @@
 #include "core/table.h"
 #include "dataset/trace_reader.h"
 
-#define UNIX_TIME (100000000 * SIM_S)        /* larger times count from 1970, smaller ones from the start of the
-                                              * trace */
+/* If all times of a trace are above this limit (3 years), they are UNIX times, which count from 1970. */
+#define UNIX_TIME (100000000 * SIM_S)
 
 static const char *const ups[] = {
     "join", "up", "online", "on", "start", "connect", "connected", "arrive", "arrival", "enter", "recover", "repair",
@@ -108,8 +108,7 @@ static bool read_event(TraceDraft *draft, const Table *table, const Columns *col
                           "unknown event '%s'; use join and leave, or up and down", event);
     if (!read_time(draft, table, columns, &time, error)) return false;
     uint32_t node = trace_node(draft, table_field(table, columns->node), &fresh);
-    if (fresh) trace_span(draft, node)->up = !up;           /* before its first event, the node was in the other
-                                                             * state */
+    if (fresh) trace_span(draft, node)->up = !up;           /* the state before the first event */
     trace_change(draft, time, node, up);
     draft->trace->first = draft->trace->lines ? MIN(draft->trace->first, time) : time;
     draft->trace->last = MAX(draft->trace->last, time);

@@ -12,8 +12,8 @@ typedef struct {
     GHashTable *numbers;        /* maps the name of a node to its number + 1 */
 } TraceDraft;
 
-/* The time for which the trace has data about a node, and the state of the node at the start.  If `until` is -1,
- * there is data from the start to the end of the trace. */
+/* The trace has data about a node between `from` and `until`; an `until` of -1 means the whole trace.  `up` is the
+ * first state of the node. */
 typedef struct { SimTime from, until; bool up; } TraceSpan;
 
 /* Returns the number of the node with this name.  If the name is new, adds a node and sets *fresh to true. */

@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Interface of a failure detector: functions that a detector provides, and functions that it may call.
  *
- * A detector runs on every node next to the overlay, with its own messages, timers, state
- * and random numbers.  If it declares a neighbor failed, a live overlay receives this as a
- * broken connection.  With a detector, connections between neighbors no longer report
- * failures themselves.  On a static overlay detections are only measured.
- */
+ * A detector runs on every node, with its own messages, timers, state and random numbers.  If a detector is used,
+ * connections no longer report failures; only the detector does.  An overlay that changes during the run handles such
+ * a report like a broken connection.  On a static overlay, the reports only count in the metrics. */
 #pragma once
 #include "core/node.h"
 #include "core/random.h"
@@ -22,7 +20,8 @@ typedef struct {
                                  * probe it; less than `period` */
     uint32_t indirect;          /* number of other nodes that are asked to probe */
     int probe;                  /* a value of DetectorProbe */
-    uint32_t suspicion;         /* a suspicion lasts `suspicion` * ceil(ln(group size + 1)) periods; 0: none */
+    uint32_t suspicion;         /* duration of a suspicion in periods, before it is multiplied by ceil(ln(group size +
+                                 * 1)); 0: no suspicion */
     uint32_t gossip;            /* each update is sent `gossip` * ceil(ln(group size + 1)) times; 0: never */
     uint32_t piggyback;         /* maximum number of updates (news about nodes) in one message */
 } DetectorSettings;

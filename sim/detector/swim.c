@@ -115,7 +115,7 @@ static void send(Node *self, NodeId to, uint8_t kind, uint64_t word)
 
 static uint64_t pack(NodeId node, uint32_t period) { return (uint64_t)node << 32 | period; }
 
-/* True if the update `news` replaces the stored status `known`. */
+/* True if `news` about a node has priority over what is already `known` about it. */
 static bool overrides(News news, News known)
 {
     if (news.status == ALIVE) return news.incarnation > known.incarnation;

@@ -89,8 +89,8 @@ static void analyse_components(const Graph *graph, Figures *out, NodeId *within)
     out->tree = out->components == 1 && out->links + 1 == graph->nodes;
 }
 
-/* Finds the node farthest from `start` and returns the largest distance from that node.  In a tree, this distance is
- * the diameter.  In other graphs, the diameter can be larger. */
+/* Returns a lower bound of the diameter; for a tree, the exact diameter.  A first search finds the node that is
+ * farthest from `start`.  A second search measures the largest distance from this node. */
 static uint32_t double_sweep(const Graph *graph, NodeId start)
 {
     uint32_t *hops = big_new(graph->nodes, sizeof *hops);
@@ -103,8 +103,8 @@ static uint32_t double_sweep(const Graph *graph, NodeId start)
     return most;
 }
 
-/* Returns the mean distance between two nodes of a tree.  A link with `below` nodes on one side is part of the
- * paths between below * (nodes - below) pairs. */
+/* Returns the mean distance between two nodes of a tree.  It counts how many paths use each link: the number of nodes
+ * on one side of the link times the number on the other side. */
 static double tree_mean_path(const Graph *graph)
 {
     uint32_t *hops = big_new(graph->nodes, sizeof *hops), *below = big_new(graph->nodes, sizeof *below);
@@ -124,12 +124,12 @@ static double tree_mean_path(const Graph *graph)
     return nodes > 1 ? sum / (nodes * (nodes - 1) / 2) : NAN;
 }
 
-/* Up to 64 breadth-first searches at once.  Bit i of each number belongs to search number i.  It is set in seen[v] if
- * the search has reached node v, in now[v] if it reached v in the last step, and in next[v] if it reaches v in this
- * step. */
+/* Up to 64 breadth-first searches that run together.  Each node has one bit per search in each of three arrays. */
 typedef struct {
     const Graph *graph;
-    uint64_t *seen, *now, *next;
+    uint64_t *seen,             /* the search has reached the node */
+             *now,              /* the search reached the node in the last step */
+             *next;             /* the search reaches the node in this step */
     NodeId *active,             /* nodes with at least one bit in `now` */
            *coming;             /* nodes with at least one bit in `next` */
 } Searches;

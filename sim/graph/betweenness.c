@@ -3,9 +3,8 @@
 
 #include <string.h>
 
-/* What a search from one source finds out about a node.  `paths` is the number of shortest paths from the source to
- * this node.  For each target, a share of the shortest paths leads through this node; `share` is the sum of these
- * shares. */
+/* The data of one node in a search.  `paths` is the number of shortest paths from the source to the node.  `share` is
+ * what this search adds to the betweenness of the node. */
 typedef struct { double paths, share; uint32_t hops; } Reached;
 
 /* Counts the shortest paths from the source to each node.  Stores the reached nodes in `queue`, in the order of their

@@ -12,7 +12,7 @@
 /* Maximum number of steps for an exact result; larger graphs use a random sample of sources. */
 #define BETWEENNESS_WORK 2e9
 
-/* Sets score[v] to the betweenness of each node v.  This is a sum over all ordered pairs of other nodes: for each pair,
- * the fraction of its shortest paths (in hops) that lead through v.  If the exact result needs more than
- * BETWEENNESS_WORK steps, estimates it from a random sample of sources.  O(nodes * links). */
+/* Sets score[v] to the betweenness of each node v.  Each ordered pair of other nodes adds the fraction of its shortest
+ * paths (in hops) that lead through v.  The time is O(nodes * links).  If this exceeds BETWEENNESS_WORK, the scores are
+ * estimated from a random sample of sources. */
 void graph_betweenness(const Graph *graph, Random *random, double *score);

@@ -19,7 +19,6 @@ void door_enter(uint64_t seed);
  * and igraph's first message, and returns false. */
 bool door_fail(GError **error, const char *what);
 
-/* Converts a graph for igraph.  The caller must destroy the result.  graph->links contains both directions of each
- * link; igraph gets only the direction from the lower to the higher node number, in the order of graph->links.  Returns
- * false and sets *error if memory runs out. */
+/* Converts a graph for igraph; the caller must destroy the result.  The edges keep the order of graph->links, but each
+ * edge appears only once.  Returns false and sets *error if memory runs out. */
 bool door_to_igraph(const Graph *graph, igraph_t *out, GError **error);

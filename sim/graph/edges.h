@@ -3,7 +3,7 @@
 #pragma once
 #include "graph/graph.h"
 
-/* If all members are 0, the list is empty. */
+/* `Edges edges = { 0 }` is an empty list. */
 typedef struct {
     NodeId *a, *b;
     size_t count, room;

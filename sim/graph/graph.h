@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* A graph in compressed sparse rows.  Each link is stored in both directions. */
+/* A graph whose links are in one array, sorted by node (the format "compressed sparse row").  Each link is stored in
+ * both directions. */
 #pragma once
 #include "core/units.h"
 
 /* One direction of a link. */
 typedef struct {
     NodeId to;
-    uint32_t latency;           /* ns; 0 until the network sets it.  LATENCY_ESCAPED if the latency needs more than
-                                 * 32 bits; then graph_latency() finds it in `slow` */
+    uint32_t latency;           /* ns; 0 until the network sets it.  Read it with graph_latency(), which also handles
+                                 * values above 32 bits */
 } Link;
 
 #define LATENCY_ESCAPED UINT32_MAX

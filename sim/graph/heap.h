@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* A priority queue for shortest paths and spanning trees.  Used only in graph/. */
+/* A priority queue for shortest paths and spanning trees. */
 #pragma once
 #include <stdbool.h>
 
@@ -12,7 +12,7 @@ typedef struct {
     NodeId node, from;          /* data of the caller; the heap does not use them */
 } HeapItem;
 
-/* If all members are 0, the heap is empty.  heap_clear() frees the items. */
+/* `Heap heap = { 0 }` is an empty heap.  heap_clear() frees the items. */
 typedef struct {
     HeapItem *items;
     size_t count, room;

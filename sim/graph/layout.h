@@ -3,7 +3,7 @@
  *
  *     a tree with at most 2,000 levels    Reingold and Tilford, node 0 at the top
  *     other graphs up to 1,000 nodes      Fruchterman and Reingold
- *     other graphs up to 50,000 nodes     DrL
+ *     other graphs up to 50,000 nodes     Distributed Recursive Layout (DrL)
  *
  * Sources: E. M. Reingold and J. S. Tilford, "Tidier drawings of trees", IEEE TSE
  * 7(2), 1981; T. M. J. Fruchterman and E. M. Reingold, "Graph drawing by

@@ -35,7 +35,7 @@ static void columns_part(const Topology *from, const GArray *kept, Topology *to)
 
 Topology *topology_largest(const Topology *topology)
 {
-    /* First the number of each node's component; then the new number of each node, or NODE_NONE if it is left out. */
+    /* `number` first holds the component of each node.  Later it holds the new number of each node, or NODE_NONE. */
     g_autofree NodeId *number = g_new(NodeId, topology->nodes);
     uint32_t components = graph_components(topology->graph, number), size, nodes = 0;
     uint32_t largest = graph_largest(number, topology->nodes, components, &size);

@@ -7,8 +7,9 @@
 #include "graph/heap.h"
 
 #define NO_ROW UINT32_MAX
-#define NO_PATH UINT32_MAX              /* value in `narrow` for a node without a path */
+#define NO_PATH UINT32_MAX              /* a 32-bit distance with this value means that there is no path */
 
+/* The shortest paths from one source to all nodes. */
 typedef struct {
     NodeId source;
     uint32_t *narrow;                   /* the distances in 32 bits; NULL if `wide` is set */
@@ -132,7 +133,7 @@ static Row *add_row(Paths *paths, NodeId source)
 
 static bool keeps_all_rows(const Paths *paths) { return paths->room >= paths->graph->nodes; }
 
-/* Returns the cached row of a node, or NULL. */
+/* Returns the distances from `source` to all nodes if they are in the cache, else NULL. */
 static Row *row_find(const Paths *paths, NodeId source)
 {
     uint32_t row = (uint32_t)g_atomic_int_get(&paths->row_of[source]);

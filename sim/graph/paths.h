@@ -26,13 +26,13 @@ SimTime paths_link(const Paths *paths, uint32_t i);
 /* Returns the shortest latency between two nodes in ns; PATHS_NONE if they are not connected. */
 SimTime paths_between(Paths *paths, NodeId from, NodeId to);
 
-/* Returns the last node before `to` on a shortest path from `from`; NODE_NONE if there is no path. */
+/* Returns the last node before `to` on a shortest path from `from`; NODE_NONE if there is no path.  If several paths
+ * are equally short, the choice depends only on the graph.  This function doubles the cache memory of the source
+ * `from`. */
 NodeId paths_before(Paths *paths, NodeId from, NodeId to);
 
-/* Calls visit(data, place) for each link of a shortest path, beginning with the last link.  `place` is the index in
- * graph->links of the link from the lower to the higher node.  Does nothing if there is no path.  If several paths are
- * equally short, the same graph always gives the same path.  The first call for a node `from` also stores the paths to
- * all other nodes, which doubles the memory for `from`. */
+/* Calls visit(data, place) for each link of a shortest path, beginning with the last link.  `place` is the index of the
+ * link in graph->links, for the direction from its lower to its higher node. */
 typedef void (*PathsVisit)(void *data, uint32_t place);
 void paths_walk(Paths *paths, NodeId from, NodeId to, PathsVisit visit, void *data);
 

@@ -14,8 +14,8 @@ typedef struct {
 /* Creates `count` routers.  `links` is an array of RouterLink without parallel links. */
 Routers *routers_new(uint32_t count, const GArray *links);
 
-/* A Network (network/network.h) can use these functions as its members.  `routers` points to a Routers.  If two routers
- * are not connected, their latency is PATHS_NONE. */
+/* Callbacks for a Network (network/network.h).  `routers` points to a Routers.  The latency between routers that are
+ * not connected is PATHS_NONE. */
 void routers_free(void *routers);
 SimTime routers_latency(const void *routers, uint32_t a, uint32_t b);
 void routers_path(const void *routers, uint32_t a, uint32_t b, PathsVisit visit, void *data);

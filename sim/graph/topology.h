@@ -7,11 +7,11 @@
 
 /* An attribute of the links in a file. */
 typedef struct {
-    char *name;                 /* name in the file; if the format has no names: weight, distance, length or delay */
+    char *name;                 /* name of the attribute, such as "weight" or "delay" */
     /* A column has either `values` or `texts`; the other one is NULL.  Item i belongs to graph->links[i]. */
     double *values;             /* numbers; a missing number is NaN */
     char **texts;               /* texts such as "10 ms"; a missing text is NULL */
-    GStringChunk *owner;        /* memory of the texts; NULL if there are none or another column owns it */
+    GStringChunk *owner;        /* memory for the strings in `texts`; NULL if another column owns it */
 } LinkColumn;
 
 /* Numbers of links in a file, before it is converted to a simple undirected graph. */

@@ -24,9 +24,9 @@ static void check(void *data, const Keys *keys)
                config->routers);
 }
 
-/* Adds the routers one after the other.  A new router is linked to all earlier routers if there are at most
- * config->links of them.  Otherwise, it gets config->links links to random elements of `ends`, which contains each
- * router once for each of its links. */
+/* Adds the routers one after the other.  The first routers are all linked to each other.  Each later router links to
+ * random elements of `ends`.  This list contains each router once per link, so routers with many links are
+ * preferred. */
 static void grow(const Config *config, Random *random, GArray *links)
 {
     g_autoptr(GArray) ends = g_array_new(FALSE, FALSE, sizeof(NodeId));

@@ -89,7 +89,7 @@ static uint32_t draw(const void *data, Random *random)
 {
     const Config *config = data;
     double drawn = random_unit(random) * config->cities[config->count - 1].up_to;
-    /* return the first city whose `up_to` is greater than `drawn` */
+    /* Find the first city at which the sum of the weights exceeds `drawn`. */
     return list_place(config->cities, config->count - 1, up_to, nextafter(drawn, INFINITY));
 }
 

@@ -11,7 +11,7 @@ typedef struct { double x, y; } Point;
 
 static const Param params[] = {
     { "width", PARAM_DURATION, FIELD(width), NULL, 0, 0,
-      "side of the square as one-way latency; the mean distance of two nodes is 0.52 times this", NULL },
+      "side length of the square, as one-way latency; the mean latency between nodes is 0.52 * width", NULL },
     PARAM_END
 };
 

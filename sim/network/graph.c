@@ -32,8 +32,8 @@ static const Param params[] = {
     { "disconnected", PARAM_CHOICE, FIELD(disconnected), "refuse", 0, 0,
       "if some routers are not connected: report an error, or use only the largest component", "refuse|largest" },
     { "missing", PARAM_CHOICE, FIELD(missing), "refuse", 0, 0,
-      "routers without coordinates, for great-circle: report an error, or use the mean of their neighbors",
-      "refuse|neighbors" },
+      "if the attribute is great-circle and routers have no coordinates: report an error, or place them between "
+      "their neighbors", "refuse|neighbors" },
     PARAM_END
 };
 
@@ -110,7 +110,7 @@ const Network network_graph = {
     .variant = {
         .name = "graph",
         .summary = "hosts at the routers of a graph file, shortest paths: `latency = graph(FILE, repetita, delay, us)`",
-        .source = "the formats of `[overlay] kind = file`",
+        .source = "reads the same file formats as `[overlay] kind = file`",
         .params = params, .config_size = sizeof(Config), .check = check, .clear = clear,
     },
     .places = places, .latency = routers_latency, .position = routers_position, .path = routers_path,

@@ -29,8 +29,8 @@ static const Param params[] = {
     { "direction", PARAM_CHOICE, FIELD(direction), "one-way", 0, 0,
       "type of the values: round-trip times, which are divided by two, or one-way latencies", "one-way|rtt" },
     { "missing", PARAM_CHOICE, FIELD(missing), "refuse", 0, 0,
-      "nodes without coordinates, for great-circle: report an error, or use the mean of their neighbors",
-      "refuse|neighbors" },
+      "if the attribute is great-circle and nodes have no coordinates: report an error, or place them between "
+      "their neighbors", "refuse|neighbors" },
     PARAM_END
 };
 
@@ -77,7 +77,7 @@ const Network network_link = {
     .variant = {
         .name = "link",
         .summary = "latencies of the links in the overlay's file: `latency = link(delay, ms)`",
-        .source = "the formats of `[overlay] kind = file`",
+        .source = "reads the same file formats as `[overlay] kind = file`",
         .params = params, .config_size = sizeof(Config),
     },
     .after_overlay = true, .build = build, .free = unbuild, .latency = latency, .least = least,

@@ -29,11 +29,11 @@ static const Param params[] = {
     { "value", PARAM_TEXT, FIELD(value), "", 0, 0,
       "column with the latency; prefer a mean or minimum to a maximum", NULL },
     { "missing", PARAM_CHOICE, FIELD(missing), "reverse", 0, 0,
-      "pairs without a value (empty, NaN, 0 or negative); reverse: use the value of the reverse direction, else as "
-      "two-hop; two-hop: use the shortest path over other rows; drop: remove rows; refuse: report an error",
+      "how to handle pairs without a value (empty, NaN, 0 or negative); two-hop: use the shortest path over other "
+      "rows; reverse: first try the reverse direction, then two-hop; drop: remove rows; refuse: report an error",
       MISSING_NAMES },
     { "diagonal", PARAM_CHOICE, FIELD(diagonal), "ignore", 0, 0,
-      "latency between two nodes that use the same row of the matrix; ignore: 0; use: the value on the diagonal",
+      "latency between two nodes that use the same row; ignore: it is 0; use: it is the value on the diagonal",
       "ignore|use" },
     { "repeats", PARAM_CHOICE, FIELD(repeats), "refuse", 0, 0,
       "pairs with several values: report an error, or combine them", REPEATS_NAMES },
@@ -64,7 +64,7 @@ static bool columns_make_sense(const Config *config, const Keys *keys)
     if (!config->from == !config->to && !config->to == !config->value) return true;
     static const char *const policies[] = { "reverse", "two-hop", "drop", "refuse", NULL };
     if (config->from && g_strv_contains(policies, config->from))
-        keys_fault(keys, "latency", "'%s' is in the position of a column name; write missing = %s", config->from,
+        keys_fault(keys, "latency", "'%s' was read as a column name; write missing = %s", config->from,
                    config->from);
     else
         keys_fault(keys, "latency", "some column names are missing; set all of: from, to, value");

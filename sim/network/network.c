@@ -10,18 +10,18 @@ const Param network_params[] = {
       "assignment of nodes to the places of a network (rows of a matrix, routers, cities); random: several nodes can "
       "share a place", "random|distinct|in-order" },
     { "access", PARAM_DURATION_LAW, KEY(access), "0 s", 0, 0,
-      "last-mile delay of a node, added at both ends of every path", NULL },
+      "delay of the link between a node and the network; added at both ends of every path", NULL },
     { "asymmetric", PARAM_BOOL, KEY(asymmetric), "no", 0, 0,
       "random latencies differ between the two directions of a pair", NULL },
     { "overrides", PARAM_FILE, KEY(overrides), "", 0, 0,
-      "file with latencies of single pairs; each line is 'NODE, NODE, LATENCY' or 'NODE, NODE, FORWARD, BACKWARD'",
-      NULL },
+      "file with latencies of single pairs; each line is 'NODE, NODE, LATENCY'; an optional second latency applies "
+      "to the reverse direction", NULL },
     { "jitter", PARAM_DURATION_LAW, KEY(jitter), "0 s", 0, 0,
       "random delay added to each message on each overlay hop", NULL },
     { "loss", PARAM_LOSS, KEY(loss), "0", 0, 0,
-      "share of the messages lost on each overlay hop, independently; gilbert-elliott(P, R, GOOD, BAD): in bursts.  "
-      "Each direction of a link is then in a good or a bad state, and loses the share GOOD or BAD.  After each "
-      "message, good becomes bad with probability P, and bad becomes good with probability R", NULL },
+      "share of the messages that are lost on each overlay hop; gilbert-elliott(P, R, GOOD, BAD): loss in bursts.  "
+      "In this model, each direction of a link loses the share GOOD in its good state, and BAD in its bad state.  "
+      "After each message, the good state ends with probability P, and the bad state with probability R", NULL },
     { "reorder", PARAM_BOOL, KEY(reorder), "no", 0, 0,
       "messages on the same link can overtake each other", NULL },
     { "upload", PARAM_BANDWIDTH_LAW, KEY(upload), "unlimited", 0, 0,
@@ -31,7 +31,7 @@ const Param network_params[] = {
     { "classes", PARAM_FILE, KEY(classes), "", 0, 0,
       "file with classes of access links; each line is 'SHARE, UPLOAD, DOWNLOAD' or 'node N, UPLOAD, DOWNLOAD'", NULL },
     { "sharing", PARAM_CHOICE, KEY(sharing), "fifo", 0, 0,
-      "use of an access link by several messages: one after the other, or all at once with equal shares",
+      "how messages share the link of a node; fifo: one after the other; equal: all at once, at equal rates",
       "fifo|equal" },
     { "queue", PARAM_SIZE, KEY(queue), "unlimited", 0, 0,
       "maximum bytes waiting for an access link; further messages are dropped", NULL },
@@ -44,7 +44,8 @@ const Param network_params[] = {
     { "shaped", PARAM_CHOICE, KEY(shaped), "all", 0, 0,
       "nodes with a token bucket: all, or only sources", "all|sources" },
     { "routing", PARAM_CHOICE, KEY(routing), "shortest", 0, 0,
-      "paths if 'route' is overlay: shortest paths over all links, or paths along a spanning tree", "shortest|tree" },
+      "paths of messages that are routed through the overlay (route = overlay): shortest paths, or along a spanning "
+      "tree", "shortest|tree" },
     { "heal", PARAM_BOOL, KEY(heal), "yes", 0, 0,
       "recompute the paths of `routing` when links or nodes fail or recover", NULL },
     { "convergence", PARAM_DURATION, KEY(convergence), "0 s", 0, 0x1p62,

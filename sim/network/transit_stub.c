@@ -2,8 +2,8 @@
 /* A random internet for each run: transit domains, which forward traffic, and stub domains with the hosts.  Each stub
  * domain is connected to one transit router.  The path between two stub domains uses only transit routers.
  *
- * Domains are G(n, p) random graphs, drawn again until they are connected, as in GT-ITM's method 3.  Unlike GT-ITM,
- * latencies come from distributions, and all domains have equal sizes. */
+ * Each domain is a random graph in which each possible link exists with the same probability.  It is drawn again until
+ * it is connected.  Unlike in the generator GT-ITM, latencies come from distributions, and domains have equal sizes. */
 #include "core/error.h"
 #include "graph/routers.h"
 #include "network/network.h"
@@ -19,8 +19,8 @@ typedef struct {
 
 typedef struct { uint32_t a, b; } Pair;
 
-/* Hosts are placed on stub routers.  Stub router r belongs to stub domain r / size, and stub domain d is connected to
- * transit router d / stubs. */
+/* A generated network.  Hosts are placed on stub routers.  The stub routers are numbered domain by domain, and the stub
+ * domains are numbered in the order of their transit routers. */
 typedef struct {
     const Config *config;
     Routers *transit;
@@ -82,8 +82,8 @@ static bool connected(uint32_t size, const GArray *pairs)
     return parts == 1;
 }
 
-/* Sets `pairs` to the links of a connected random graph G(size, share).  Returns false and sets *error if none is
- * found. */
+/* Sets `pairs` to the links of a connected random graph with `size` nodes; `share` is the probability of each link.
+ * Returns false and sets *error if none is found. */
 static bool draw_domain(Random *random, uint32_t size, double share, GArray *pairs, GError **error)
 {
     for (unsigned t = 0; t < TRIES; t++) {

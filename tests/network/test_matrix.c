@@ -93,22 +93,23 @@ static void missing_values_follow_the_policy(void)
     static const struct { const char *bytes, *rest; uint32_t places; SimTime ms02, ms13,
         ms30; const char *notes; } rows[] = {
         { holes, "ms, one-way", 4, 50, 70, 5, "m.txt: 4 rows; 4 of 12 ordered pairs had no latency; "
-          "4 from the reverse direction" },
+          "4 copied from the reverse direction" },
         { holes, "ms, one-way, missing = two-hop", 4, 14, 35, 59,
             "m.txt: 4 rows; 4 of 12 ordered pairs had no latency; "
-          "4 from the shortest two hops" },
+          "4 estimated from paths of two hops" },
         { "0,10,-1\n30,0,40\n-1,60,0\n", "ms, one-way", 3, 50, -1, -1,
             "m.txt: 3 rows; 2 of 6 ordered pairs had no latency; "
-          "2 from the shortest two hops" },
+          "2 estimated from paths of two hops" },
         { "a,b,c\n0,1,1\n1,2,2\n2,3,4\n", "ms, one-way", 4, 3, 6, 7,
-            "m.txt: 4 rows, 3 pairs from 3 lines, each used for both "
-          "directions; 6 of 12 ordered pairs had no latency; 4 from the shortest two hops; 2 from more hops" },
+            "m.txt: 4 rows, 3 pairs from 3 lines, each value is used for both "
+          "directions; 6 of 12 ordered pairs had no latency; 4 estimated from paths of two hops; "
+          "2 estimated from longer paths" },
         { "0,1,2,3\n,0,4,5\n,,0,6\n,,,0\n", "ms, one-way", 4, 2, 5, 3,
             "m.txt: 4 rows; 6 of 12 ordered pairs had no latency; "
-          "6 from the reverse direction" },
+          "6 copied from the reverse direction" },
         { "a,b,c\n0,1,1\n0,2,2\n1,2,4\n1,2,8\n1,2,6\n", "ms, one-way, repeats = median", 3, 2, -1, -1,
             "m.txt: 3 rows, 3 pairs "
-          "from 5 lines, repeated pairs combined, each used for both directions" },
+          "from 5 lines, repeated pairs combined, each value is used for both directions" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         Fixture *f = built(rows[i].bytes, rows[i].rest, rows[i].places);
@@ -212,8 +213,8 @@ static void wrong_files_are_refused_with_their_line(void)
             "m.txt:2: value '0x10' in column 1 is not a finite number; write NaN if there is no value" },
         { "0,1\n1 ms,0\n", "ms, rtt",
             "m.txt:2: value '1 ms' in column 1 is not a finite number; write NaN if there is no value" },
-        { "0,1e400\n1,0\n", "ms, rtt", "m.txt:1: the first line has neither numbers nor three column names; use a "
-            "matrix, or a table with from, to and value" },
+        { "0,1e400\n1,0\n", "ms, rtt", "m.txt:1: the first line has fewer than three column names; use a "
+            "matrix, or a table with the columns from, to and value" },
         { "0,1\n1e400,0\n", "ms, rtt",
             "m.txt:2: value '1e400' in column 1 is not a finite number; write NaN if there is no value" },
         { "0,1\ninf,0\n", "ms, rtt",
@@ -233,8 +234,8 @@ static void wrong_files_are_refused_with_their_line(void)
         { "from,to,value\n1,,3\n", "ms, rtt", "m.txt:2: a place of the pair has no name; write both names" },
         { "from,to,value\n1,1,3\n", "ms, rtt", "m.txt: only 1 place; add at least 2 places" },
         { "from,to,value\n", "ms, rtt", "m.txt: only 0 places; add at least 2 places" },
-        { "from,to,value\na,b,\n", "ms, rtt", "m.txt: 2 of 2 ordered pairs have no latency, and no path over other "
-            "places (first: from a to b); add missing = drop" },
+        { "from,to,value\na,b,\n", "ms, rtt", "m.txt: 2 of 2 ordered pairs have no latency "
+            "(first: from a to b), and no path over other places exists; add missing = drop" },
         { "from,to,value\na,b,3\na,b,4\n", "ms, rtt",
             "m.txt: the pair from a to b has 2 values; add repeats = min, mean or median" },
         { "1,2 3\n1,3,4\n", "ms, rtt", "m.txt:2: wrong line '1,3,4'; write 'i,j value' as in the first line" },
@@ -244,10 +245,10 @@ static void wrong_files_are_refused_with_their_line(void)
           "remove the keys 'from', 'to' and 'value'" },
         { "0,-1\n5,0\n", "ms, rtt, missing = refuse", "m.txt: 1 of 2 ordered pairs have no latency (first: row 1, "
             "column 2); add missing = reverse, two-hop or drop" },
-        { "a,b,c\nx,y,1\nz,w,1\n", "ms, rtt", "m.txt: 8 of 12 ordered pairs have no latency, and no path over other "
-            "places (first: from x to z); add missing = drop" },
-        { "0,0\n0,0\n", "ms, rtt", "m.txt: 2 of 2 ordered pairs have no latency, and no path over other places "
-            "(first: row 1, column 2); add missing = drop" },
+        { "a,b,c\nx,y,1\nz,w,1\n", "ms, rtt", "m.txt: 8 of 12 ordered pairs have no latency "
+            "(first: from x to z), and no path over other places exists; add missing = drop" },
+        { "0,0\n0,0\n", "ms, rtt", "m.txt: 2 of 2 ordered pairs have no latency "
+            "(first: row 1, column 2), and no path over other places exists; add missing = drop" },
         { "0,0\n0,0\n", "ms, rtt, missing = drop",
             "m.txt: only 1 of 2 places would be left; add missing = reverse or two-hop" },
         { "0,1e300\n1,0\n", "s, rtt", "m.txt: a latency is above 36 years; check the unit" },
@@ -255,7 +256,7 @@ static void wrong_files_are_refused_with_their_line(void)
             "'direction' is missing; add it (rtt or one-way): type of the values: round-trip times, which are divided "
             "by two, or one-way latencies" },
         { "0,1\n1,0\n", "min, rtt", "unknown value 'min'; did you mean 'ms'?" },
-        { "0,1\n1,0\n", "ms, rtt, drop", "'drop' is in the position of a column name; write missing = drop" },
+        { "0,1\n1,0\n", "ms, rtt, drop", "'drop' was read as a column name; write missing = drop" },
         { "0,1\n1,0\n", "ms, rtt, a, b", "some column names are missing; set all of: from, to, value" },
         { "0,1\n1,0\n", "ms, rtt, mising = drop", "unknown argument 'mising'; did you mean 'missing'?" },
         { "0,1\n1,0\n", "ms, rtt, unit = s", "argument 'unit' is repeated; remove one" },
@@ -297,16 +298,17 @@ static void published_files_have_the_expected_size(void)
         { "matrix(" DATA "latency/planetlab-490/PlanetLabData_1, ms, rtt)", 490, "PlanetLabData_1: 490 rows", 87500 },
         { "matrix(" DATA "latency/seattle-99/SeattleData_1, s, rtt)", 99,
             "SeattleData_1: 99 rows; 65 of 9702 ordered pairs had "
-          "no latency; 21 from the reverse direction; 44 from the shortest two hops", 85 * SIM_MS },
+          "no latency; 21 copied from the reverse direction; 44 estimated from paths of two hops", 85 * SIM_MS },
         { "matrix(" DATA "latency/seattle-99/SeattleData_300, s, rtt, missing = two-hop)", 99,
             "SeattleData_300: 99 rows; 54 of "
-          "9702 ordered pairs had no latency; 54 from the shortest two hops", -1 },
+          "9702 ordered pairs had no latency; 54 estimated from paths of two hops", -1 },
         { "matrix(" DATA "latency/wonderproxy-227/latencies.txt, ms, one-way)", 227,
             "latencies.txt: 227 rows; 51 of 51302 ordered "
-          "pairs had no latency; 47 from the reverse direction; 4 from the shortest two hops", 183605500 },
+          "pairs had no latency; 47 copied from the reverse direction; 4 estimated from paths of two hops", 183605500 },
         { "matrix(" DATA "latency/ripe-atlas-country/country_rtt_stat.csv.gz, ms, rtt, cty1, cty2, rtt_avg)", 173,
-          "country_rtt_stat.csv.gz: 173 rows, 6827 pairs from 6827 lines, each used for both directions; 16332 of "
-          "29756 ordered pairs had no latency; 16076 from the shortest two hops; 256 from more hops", 18767997 },
+          "country_rtt_stat.csv.gz: 173 rows, 6827 pairs from 6827 lines, each value is used for both directions; 16332 of "
+          "29756 ordered pairs had no latency; 16076 estimated from paths of two hops; "
+          "256 estimated from longer paths", 18767997 },
     };
     if (!g_file_test(DATA "latency", G_FILE_TEST_IS_DIR)) {
         g_test_skip("no shared data beside the tree");

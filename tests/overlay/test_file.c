@@ -72,7 +72,7 @@ static void skipped_data_is_reported_in_one_line(void)
     g_autofree char *here = g_get_current_dir();
     Made made = make("topologies/baltic.orbis", "orbis", here);
     g_assert_cmpstr(overlay_file.notes(made.config), ==,
-                    "baltic.orbis: the header says 5 8, but the list has 8 nodes and 11 links");
+                    "baltic.orbis: the header says 5 nodes and 8 links, but the list has 8 and 11");
     unmake(&made);
 }
 

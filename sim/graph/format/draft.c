@@ -87,7 +87,7 @@ bool draft_find_id(const Draft *draft, uint64_t id, NodeId *out, GError **error)
 {
     guintptr found = (guintptr)g_hash_table_lookup(draft->by_id, (gpointer)(guintptr)id);
     if (!found)
-        return text_fault(draft->text, SIM_ERROR_TOPOLOGY, error, "a link to node %" G_GUINT64_FORMAT
+        return text_fault(draft->text, SIM_ERROR_TOPOLOGY, error, "a link uses node %" G_GUINT64_FORMAT
                           ", which is not in the list of nodes; add this node", id);
     *out = (NodeId)(found - 1);
     return true;
@@ -98,7 +98,7 @@ bool draft_find_name(const Draft *draft, const char *id, NodeId *out, GError **e
     guint found = GPOINTER_TO_UINT(g_hash_table_lookup(draft->by_name, id));
     if (!found)
         return text_fault(draft->text, SIM_ERROR_TOPOLOGY, error,
-                          "a link to node '%s', which is not in the list of nodes; add this node", id);
+                          "a link uses node '%s', which is not in the list of nodes; add this node", id);
     *out = found - 1;
     return true;
 }

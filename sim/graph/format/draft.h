@@ -13,8 +13,8 @@
 typedef struct {
     char *name;
     GArray *values;             /* array of double; `values` is NULL in a column of texts */
-    GPtrArray *texts;           /* array of char *, NULL for a missing value.  Values after its end are also missing.
-                                 * `texts` is NULL in a column of numbers */
+    GPtrArray *texts;           /* array of char *; NULL in a column of numbers.  A missing value is NULL, or is beyond
+                                 * the end of the array */
 } DraftColumn;
 
 typedef struct { NodeId a, b; } DraftLink;
@@ -33,7 +33,7 @@ typedef struct {
     GArray *links;              /* array of DraftLink */
     GPtrArray *columns,         /* array of DraftColumn *: attributes of the links */
               *attributes;      /* array of DraftColumn *: attributes of the nodes */
-    bool full;                  /* the maximum number of attributes is reached; further ones are ignored */
+    bool full;                  /* true if the file has too many attributes, so that some are ignored */
     GStringChunk *strings;      /* memory of all texts */
     GString *notes;
 } Draft;

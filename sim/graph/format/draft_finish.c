@@ -42,8 +42,7 @@ static bool is_loop(const Draft *draft, guint i)
     return link->a == link->b;
 }
 
-/* Counts the links that are removed or merged.  Sets listed[place] to true for each direction of a
- * link that the file contains. */
+/* Counts the links that are removed or merged.  Sets listed[i] to true if the file contains graph->links[i]. */
 static LinksFound count_links(const Draft *draft, const Place *places, bool *listed)
 {
     LinksFound found = { .links = draft->links->len };

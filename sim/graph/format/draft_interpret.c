@@ -84,9 +84,8 @@ static void position(const DraftColumn *column, guint node, double *x, double *y
         *x = *y = NAN;
 }
 
-/* Sets the coordinates from the attributes.  In some files, such as zib54 of SNDlib, the attributes longitude and
- * latitude contain pixels.  So uses them as degrees only if all longitudes are from -180 to 180 and all latitudes from
- * -90 to 90. */
+/* Sets the coordinates from the attributes of the nodes.  Some files have pixels in the attributes longitude and
+ * latitude.  So these values count as degrees only if all of them are in the valid range. */
 static void take_places(Draft *draft)
 {
     static const struct { const char *x, *y; bool geographic; } pairs[] = {
@@ -107,8 +106,8 @@ static void take_places(Draft *draft)
     }
     draft->geographic = degrees && !off;
     if (off)
-        draft_note(draft, "%s and %s are not degrees: out of range for %u node%s", x->name, y->name, off,
-                   off == 1 ? "" : "s");
+        draft_note(draft, "%s and %s are not read as degrees, because they are out of range for %u node%s", x->name,
+                   y->name, off, off == 1 ? "" : "s");
 }
 
 void draft_interpret(Draft *draft)

@@ -47,7 +47,7 @@ static bool find_ends(Reader *reader)
     if (reader->titles && reader->width - first > 3) {
         g_autofree char *names = g_strjoinv(", ", reader->titles);
         return text_fault(reader->table.text, SIM_ERROR_SYNTAX, reader->error,
-                          "no columns for the ends of a link in: %s; rename two columns to source and target", names);
+                          "the columns are %s; rename the two with the nodes of a link to source and target", names);
     }
     if (reader->titles)
         draft_note(reader->draft, "the columns %s and %s are read as the ends of a link", reader->titles[first],
@@ -64,7 +64,7 @@ static bool is_header(const Reader *reader)
         /* Ignore titles of one letter, such as "a": they can also be names of nodes. */
         for (size_t e = 0; e < G_N_ELEMENTS(ends); e++)
             if (ends[e].from[1] && g_ascii_strcasecmp(table_field(&reader->table, i), ends[e].from) == 0) return true;
-    return reader->table.fields->len > 2;       /* if no field is a number, three or more fields are titles */
+    return reader->table.fields->len > 2;       /* three or more fields without any number are column names */
 }
 
 static bool read_rows(Reader *reader)
@@ -102,8 +102,9 @@ static bool check_ends(const Reader *reader)
         double value;
         if (!table_is_number(&reader->table, field, &value) || parse_count(field, &id, NULL)) continue;
         return text_fault(reader->table.text, SIM_ERROR_SYNTAX, reader->error,
-                          "'%s' in column %u is no node; name the columns "
-                          "with the ends of a link source and target", field, (end ? reader->to : reader->from) + 1);
+                          "'%s' in column %u is not a node id; rename the two columns "
+                          "with the nodes of a link to source and target", field,
+                          (end ? reader->to : reader->from) + 1);
     }
     return true;
 }

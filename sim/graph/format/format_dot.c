@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Reads the format DOT of Graphviz (https://graphviz.org/doc/info/lang.html): nodes, edges and their attributes.  A
- * subgraph only stands for the list of its nodes. */
+/* Reads the format DOT of Graphviz (https://graphviz.org/doc/info/lang.html): nodes, edges and their attributes.
+ * Subgraphs are not kept; their nodes and edges become part of the graph. */
 #include <string.h>
 
 #include "graph/format/draft.h"
@@ -62,7 +62,7 @@ static bool take_quoted(Dot *dot)
     return true;
 }
 
-/* Reads a label in HTML, up to the matching >. */
+/* Reads an HTML label, such as <<b>text</b>>. */
 static bool take_html(Dot *dot)
 {
     unsigned depth = 0;

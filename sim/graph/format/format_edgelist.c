@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Lists of links with blanks between the fields: "a b" or "a b weight", as from SNAP
- * (https://snap.stanford.edu/data), and "a b {'weight': 5}" as from NetworkX.  An arrow
- * between the nodes is allowed, and a first line with the numbers of nodes and links. */
+/* Reads files with one link per line: "a b", "a b weight" (https://snap.stanford.edu/data), or "a b {'weight': 5}"
+ * (NetworkX).  There can be an arrow between the nodes.  The first line can contain the numbers of nodes and links. */
 #include <string.h>
 
 #include "graph/format/draft.h"
@@ -12,8 +11,8 @@ typedef struct {
     GArray *pairs;                  /* array of IdPair; empty if the nodes have names */
     unsigned columns;               /* fields of the first link: 2, or 3 with a weight */
     bool named;
-    IdPair header;                  /* the two numbers in the first line, if all other lines have three fields */
-    unsigned header_end;            /* line number of the first line with three fields, if `header` is set; else 0 */
+    IdPair header;                  /* the first line, if it has only two numbers and the next line has three */
+    unsigned header_end;            /* number of the line after `header`; 0 if `header` is not set */
     char *comment;                  /* in files from SNAP: the comment line with the numbers of nodes and links */
     GError **error;
 } Reader;
@@ -158,7 +157,8 @@ static bool find_header(Reader *reader)
         if (column->texts && column->texts->len) g_ptr_array_remove_index(column->texts, 0);
     }
     if (found)
-        draft_note(reader->draft, "the first line is read as %" G_GUINT64_FORMAT " nodes and %u links", first.a, links);
+        draft_note(reader->draft, "the first line is read as a header: %" G_GUINT64_FORMAT " nodes and %u links",
+                   first.a, links);
     if (found || !reader->header_end) return true;
     reader->text->line = reader->header_end;
     return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error,

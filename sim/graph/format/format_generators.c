@@ -26,15 +26,15 @@ typedef struct {
     GError **error;
     const char *link;               /* the fields of a link, for error messages */
     bool labels;                    /* each link starts with a label, which is ignored */
-    bool open;                      /* lines can end with additional fields, which are ignored */
-    uint64_t marks[2];              /* Inet: number of nodes with the mark N, and with the mark R */
+    bool extra_fields;              /* true if lines can have additional fields at the end, which are ignored */
+    uint64_t marks[2];              /* format Inet: numbers of node lines that start with "N" and with "R" */
 } Reader;
 
 /* Splits a line into `wanted` fields. */
 static bool split(const Reader *reader, char *line, char **fields, unsigned wanted, const char *what, const char *form)
 {
     unsigned count = text_fields(line, fields, wanted);
-    if (count == wanted || (reader->open && count > wanted)) return true;
+    if (count == wanted || (reader->extra_fields && count > wanted)) return true;
     return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error, "%u fields; write a %s as '%s'", count, what,
                       form);
 }
@@ -109,8 +109,9 @@ static bool brite_count(const Reader *reader, char *line, const char *word, uint
         return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error, "wrong header; write '%s ( COUNT )'", word);
     if (!text_count(reader->text, fields[2], "count", G_MAXINT32, &count, reader->error)) return false;
     return count == declared ||
-           text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error, "this line says %" G_GUINT64_FORMAT
-                      ", but the first line says %" G_GUINT64_FORMAT "; correct one of them", count, declared);
+           text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error, "the count is %" G_GUINT64_FORMAT
+                      " here, but %" G_GUINT64_FORMAT " in the first line; correct one of them", count,
+                      declared);
 }
 
 static bool brite_header(const Reader *reader, uint64_t *nodes, uint64_t *links)
@@ -149,7 +150,7 @@ static bool brite_link(Reader *reader, char *line)
                           "unknown mark '%s'; use U (undirected) or D (directed)", fields[9]);
     if (reader->draft->links->len && directed != reader->draft->directed)
         return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error,
-                          "U and D links in one file; use only one mark");
+                          "the file mixes undirected (U) and directed (D) links; use only one kind");
     reader->draft->directed = directed;
     return add_link(reader, fields + 1);
 }
@@ -194,7 +195,7 @@ static bool gt_itm_node(const Reader *reader, char *line)
 
 bool format_gt_itm(Text *text, Draft *draft, GError **error)
 {
-    Reader reader = { .text = text, .draft = draft, .error = error, .link = "from to length", .open = true };
+    Reader reader = { .text = text, .draft = draft, .error = error, .link = "from to length", .extra_fields = true };
     uint64_t nodes, links;
     char *line;
     if (!gt_itm_header(text, &nodes, &links, error)) return false;
@@ -232,13 +233,13 @@ bool format_inet(Text *text, Draft *draft, GError **error)
     char *fields[2];
     unsigned count = text_fields(text_filled_line(text), fields, 2);
     if (count != 2)
-        return text_fault(text, SIM_ERROR_SYNTAX, error, "%u fields; write the numbers 'nodes links'", count);
+        return text_fault(text, SIM_ERROR_SYNTAX, error, "%u fields; write the numbers of nodes and links", count);
     draft_column(draft, "distance");
     if (!text_count(text, fields[0], "number of nodes", NODE_NONE - 1, &nodes, error) ||
         !text_count(text, fields[1], "number of links", G_MAXINT32, &links, error) ||
         !read_lines(&reader, "nodes", nodes, inet_node) || !read_links(&reader, links, read_link)) return false;
     if (reader.marks[0] || reader.marks[1])
-        draft_note(draft, "%" G_GUINT64_FORMAT " nodes have the mark R, %" G_GUINT64_FORMAT " the mark N",
+        draft_note(draft, "%" G_GUINT64_FORMAT " nodes have the mark R (router), %" G_GUINT64_FORMAT " the mark N",
                    reader.marks[1], reader.marks[0]);
     return true;
 }

@@ -13,7 +13,7 @@ enum { DEPTH_MOST = 64 };
 typedef struct Item Item;
 struct Item {
     char *key;
-    char *value;                    /* texts are in quotes, numbers are not; NULL: the value is a list */
+    char *value;                    /* the value as in the file, including its quotes; NULL if the value is a list */
     Item *first;                    /* first entry of the list, if the value is a list */
     Item *next;                     /* next entry of the list that contains this entry */
     unsigned line;
@@ -101,7 +101,7 @@ static bool take_list(Gml *gml, Item *list, unsigned depth)
     }
 }
 
-/* Sets *id to the value of `key`, a whole number.  If the list does not have this key, reports the error `missing`. */
+/* Sets *id to the value of `key`, a whole number.  `missing` is the error message for a list without this key. */
 static bool read_id(const Gml *gml, const Item *list, const char *key, const char *missing, uint64_t *id)
 {
     bool found = false;
@@ -201,6 +201,6 @@ bool format_gml(Text *text, Draft *draft, GError **error)
     if (!read_graph(&gml, graph)) return false;
     if (gml.repeated) draft_note(draft, "%u repeated key%s; only the first value is used", gml.repeated,
                                  gml.repeated == 1 ? "" : "s");
-    if (gml.lists) draft_note(draft, "%u list%s within nodes and edges ignored", gml.lists, gml.lists == 1 ? "" : "s");
+    if (gml.lists) draft_note(draft, "ignored %u list%s within nodes and edges", gml.lists, gml.lists == 1 ? "" : "s");
     return true;
 }

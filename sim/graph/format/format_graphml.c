@@ -102,7 +102,7 @@ static bool read_data(Reader *reader, const XmlElement *item, bool node)
             return fault(reader, data, "key '%s' is not declared for %s; use for=\"all\"", id,
                          node ? "nodes" : "edges");
         if (!is_valid(key, data->text))
-            return fault(reader, data, "'%.40s' does not have the type of '%s', %s", data->text, key->name,
+            return fault(reader, data, "value '%.40s' of '%s' is not of the type %s", data->text, key->name,
                          key->type_name);
         if (data->first) read_yed(reader, data->first, node, 0);
         else draft_text(reader->draft, node, key->name, data->text);
@@ -171,7 +171,7 @@ static bool read_file(Reader *reader, const XmlElement *root)
     if (integers)
         draft_note(reader->draft, "%u key%s the type 'integer', which is not in the standard; read as int", integers,
                              integers == 1 ? " has" : "s have");
-    if (reader->unknown) draft_note(reader->draft, "%u value%s without a declared key ignored", reader->unknown,
+    if (reader->unknown) draft_note(reader->draft, "ignored %u value%s without a declared key", reader->unknown,
                                     reader->unknown == 1 ? "" : "s");
     return true;
 }

@@ -51,8 +51,8 @@ static JsonArray *array_of(JsonObject *object, const char *name)
     return node && JSON_NODE_HOLDS_ARRAY(node) ? json_node_get_array(node) : NULL;
 }
 
-/* Returns element `i` of a list, or NULL if it is not an object.  In Cytoscape files, the content of an
- * element is in its member `data`, so returns this member. */
+/* Returns element `i` of a list, or NULL if it is not an object.  If the element contains an object `data`, as in files
+ * from Cytoscape, returns this inner object. */
 static JsonObject *item(JsonArray *list, guint i)
 {
     JsonNode *node = json_array_get_element(list, i);

@@ -28,8 +28,8 @@ bool format_orbis(Text *text, Draft *draft, GError **error)
     g_array_remove_index(pairs, 0);
     links_number(draft, pairs);
     if (header.a != draft->ids->len || header.b != pairs->len)
-        draft_note(draft, "the header says %" G_GUINT64_FORMAT " %" G_GUINT64_FORMAT ", but the list has %u nodes and "
-                   "%u links", header.a, header.b, draft->ids->len, pairs->len);
+        draft_note(draft, "the header says %" G_GUINT64_FORMAT " nodes and %" G_GUINT64_FORMAT " links, but the list "
+                   "has %u and %u", header.a, header.b, draft->ids->len, pairs->len);
     return true;
 }
 

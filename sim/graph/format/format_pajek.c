@@ -38,8 +38,8 @@ static bool start_vertices(Pajek *pajek, const char *count)
     if (pajek->part != BEFORE) return fault(pajek, "repeated *Vertices; write it once, before the links");
     if (!count) return fault(pajek, "number of vertices missing; write *Vertices NUMBER");
     if (!text_count(pajek->text, count, "number of vertices", G_MAXINT32, &pajek->count, pajek->error)) return false;
-    /* A wrong number of vertices could use all memory.  So refuse a large number if it is greater than the number of
-     * bytes in the file. */
+    /* A wrong number of vertices could use all memory.  So a large graph must have at least one byte in the file per
+     * vertex. */
     if (pajek->count > UNLISTED_MOST && pajek->count > pajek->text->size)
         return fault(pajek, "the number of vertices is too large for this file; correct it");
     pajek->vertices = g_new0(Vertex, pajek->count + 1);

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* SNDlib, in XML and in the native format.  S. Orlowski, R. Wessäly, M. Pióro,
- * A. Tomaszewski, "SNDlib 1.0: survivable network design library", Networks 55(3), 2010. */
+/* Reads networks from the library SNDlib, as XML or as plain text.  Source: S. Orlowski, R. Wessäly, M. Pióro, A.
+ * Tomaszewski, "SNDlib 1.0: survivable network design library", Networks 55(3), 2010. */
 #include <string.h>
 
 #include "core/xml.h"
 #include "graph/format/draft.h"
 
-/* Column names for the four numbers of a link, in the order of the native format.  XML files have other names for
- * them. */
+/* Names of the four attributes of a link, in the order in which a plain text file lists them. */
 static const char *const columns[] = { "capacity", "capacity_cost", "routing_cost", "setup_cost" };
 
 static bool add_node(Draft *draft, const char *id, const char *x, const char *y, bool geographic, GError **error)

@@ -14,22 +14,22 @@
 
 /* All formats: the constant, the function that reads the format, and the name for users. */
 #define TOPOLOGY_FORMAT_LIST(X) \
-    X(GRAPHML, graphml, "graphml")          /* GraphML, also from yEd */ \
-    X(GML, gml, "gml")                      /* GML: Topology Zoo, topohub, files for the simulator Shadow */ \
-    X(EDGELIST, edgelist, "edgelist")       /* "a b", "a b weight" or "a b {'weight': 5}": SNAP, NetworkX */ \
+    X(GRAPHML, graphml, "graphml")          /* GraphML, an XML format */ \
+    X(GML, gml, "gml")                      /* Graph Modelling Language */ \
+    X(EDGELIST, edgelist, "edgelist")       /* one link per line, such as "a b" or "a b weight" */ \
     X(PAJEK, pajek, "pajek")                /* Pajek .net; link attribute: weight */ \
     X(BRITE, brite, "brite")                /* BRITE; link attributes: length, delay, bandwidth */ \
     X(INET, inet, "inet")                   /* Inet 3.0; link attribute: distance */ \
     X(ORBIS, orbis, "orbis")                /* a header with two numbers, then a line "a b" for each link */ \
     X(ROCKETFUEL, rocketfuel, "rocketfuel") /* "from to weight" with names; link attribute: weight */ \
-    X(GT_ITM, gt_itm, "gt-itm")             /* text format "alt" of GT-ITM; link attribute: length */ \
+    X(GT_ITM, gt_itm, "gt-itm")             /* .alt files of the generator GT-ITM; link attribute: length */ \
     X(REPETITA, repetita, "repetita")       /* REPETITA; link attributes: weight, bw, delay */ \
-    X(LIGHTNING, lightning, "lightning")    /* channels*.csv (link attribute: capacity) and nodes*.csv next to it */ \
-    X(CSV, csv, "csv")                      /* table of links: pandas, Excel, Gephi, R */ \
-    X(JSON, json, "json")                   /* node-link data: NetworkX, D3, Cytoscape */ \
-    X(GEXF, gexf, "gexf")                   /* GEXF: Gephi, NetworkX */ \
+    X(LIGHTNING, lightning, "lightning")    /* CSV files of the Lightning Network; link attribute: capacity */ \
+    X(CSV, csv, "csv")                      /* a table with one link per row */ \
+    X(JSON, json, "json")                   /* a list of nodes and a list of links in JSON */ \
+    X(GEXF, gexf, "gexf")                   /* XML format of the program Gephi */ \
     X(DOT, dot, "dot")                      /* DOT of Graphviz */ \
-    X(SNDLIB, sndlib, "sndlib")             /* SNDlib, XML or native */ \
+    X(SNDLIB, sndlib, "sndlib")             /* files of the network library SNDlib, as XML or plain text */ \
     X(MATRIX, matrix, "matrix")             /* adjacency matrix, with or without labels; link attribute: weight */ \
     X(SIF, sif, "sif")                      /* SIF of Cytoscape: lines of the form NODE RELATION NODE */
 
@@ -57,11 +57,9 @@ bool topology_guess(const char *path, TopologyFormat *format, char **reason, GEr
 Topology *topology_load(const char *path, TopologyFormat format, GError **error);
 
 /* Sets out_ns[i] to the latency of graph->links[i] in ns, from the column `attribute`.  If `attribute` is
- * "great-circle", computes the latency from the coordinates.  `unit` is the unit of numbers without a unit: ns, us,
- * ms, s, or km of fibre (200 km per ms).  If `unit` is NULL or "", a number without a unit is an error.  Do not call
- * this function for a complete topology.
- * Returns false and sets *error (SIM_ERROR): UNKNOWN for the column, SYNTAX for the unit, TOPOLOGY if coordinates are
- * missing, RANGE for a wrong value. */
+ * "great-circle", computes the latency from the coordinates.  `unit` applies to numbers without a unit: ns, us, ms, s,
+ * or km of fibre (200 km per ms).  If `unit` is NULL or "", such numbers are errors.  The topology must have a graph.
+ * On failure, returns false and sets *error (SIM_ERROR_UNKNOWN, SYNTAX, TOPOLOGY or RANGE). */
 bool topology_latencies(const Topology *topology, const char *attribute, const char *unit, double *out_ns,
                         GError **error);
 

@@ -62,17 +62,17 @@ static unsigned fits_opening(const char *data)
 /* Properties of a file that has one link per line, with blanks between the fields. */
 typedef struct {
     unsigned first,                     /* number of fields in the first line */
-             least, most;               /* smallest and largest number of fields in a line; a first line with two
-                                         * fields is not counted */
+             least, most;               /* smallest and largest number of fields in a line, without a possible header (a
+                                         * first line with two fields) */
     bool comments, marks, header_whole;
     bool names;                         /* the first field of some line is not a whole number */
-    bool fractions;                     /* the first or second field of some line is not a whole number */
+    bool other_ids;                     /* the first or second field of some line is not a whole number */
     bool decimals;                      /* the first or second field of some line is a decimal number, such as 1.5 */
     bool attributes,                    /* some line has the form "a b {…}" */
          arrows;                        /* some line has the form "a -> b" */
     bool titles;                        /* the first line has column names */
     bool weights;                       /* all lines have the form "a b 5"; node names can contain commas */
-    bool counts;                        /* the second number of the first line is the number of other lines */
+    bool counts;                        /* the first line is a header with the correct number of links */
 } Shape;
 
 static bool is_whole(const char *field)
@@ -119,7 +119,7 @@ static void add_line(Shape *shape, char *line, bool first)
     shape->arrows = shape->arrows || (count >= 3 && strpbrk(fields[1], "<>") && !strpbrk(fields[1], "0123456789"));
     shape->marks = shape->marks || mark;
     shape->names = shape->names || (count && !is_whole(fields[0]) && !mark);
-    shape->fractions = shape->fractions || (!whole && !mark);
+    shape->other_ids = shape->other_ids || (!whole && !mark);
 }
 
 static Shape shape_of(Text *text)
@@ -153,9 +153,9 @@ static unsigned fits_shape(const Shape *shape)
     if (shape->first == 2 && shape->header_whole && (shape->marks || (shape->least == 3 && shape->most == 3)))
         return shape->names ? 0 : shape->counts ? edgelist : BIT(FORMAT_INET);
     if (shape->first == 3 && shape->least == 3 && shape->most == 3)
-        return shape->fractions ? BIT(FORMAT_ROCKETFUEL) : edgelist;
+        return shape->other_ids ? BIT(FORMAT_ROCKETFUEL) : edgelist;
     if (shape->first != 2 || (shape->least != UINT_MAX && (shape->least != 2 || shape->most != 2))) return 0;
-    return edgelist | (shape->comments || shape->counts || shape->fractions ? 0 : BIT(FORMAT_ORBIS));
+    return edgelist | (shape->comments || shape->counts || shape->other_ids ? 0 : BIT(FORMAT_ORBIS));
 }
 
 /* Returns the formats that fit the content of the file, one bit per format.  `name` contains the formats that fit the
@@ -197,7 +197,7 @@ static bool undecided(const char *path, unsigned name, unsigned content, GError 
                   "%s: the file name suggests %s, but the content looks like %s; add format=NAME",
                   shown, by_name, by_content);
     else if (content)
-        error_set(error, SIM_ERROR_UNKNOWN, "%s: can be %s; add format=NAME", shown, by_content);
+        error_set(error, SIM_ERROR_UNKNOWN, "%s: the format can be %s; add format=NAME", shown, by_content);
     else
         error_set(error, SIM_ERROR_UNKNOWN,
                   "%s: unknown format; export the graph as GraphML or as CSV with the columns source and target",

@@ -6,7 +6,7 @@
 #include "core/suggest.h"
 #include "graph/format/load.h"
 
-#define EARTH_KM 6371.0088              /* mean radius of the earth (IUGG) */
+#define EARTH_KM 6371.0088              /* mean radius of the earth */
 #define LATENCY_MOST 0x1p60             /* maximum latency: 36 years, in ns */
 #define FIBRE_NS_PER_KM 5000.0          /* 200 km per ms: two thirds of the speed of light */
 
@@ -125,7 +125,8 @@ static int rank_name(const char *name)
     return 0;
 }
 
-/* Returns the unit at the end of a name such as "delay_ms" or "rtt (ms)"; "UNIT" if there is none. */
+/* Returns the unit at the end of a name such as "delay_ms" or "rtt (ms)".  If there is none, returns the word "UNIT",
+ * which the user must replace. */
 static const char *unit_in_name(const char *name)
 {
     g_autofree char *lower = g_ascii_strdown(name, -1);

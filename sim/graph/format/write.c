@@ -35,9 +35,8 @@ struct Form {
     const char *link_end;                   /* text after a link's attributes */
     const char *list_end;                   /* text after the last attribute; NULL: none */
     const char *tail;
-    bool one_place;                         /* true if one attribute, `pos`, contains both coordinates */
-    /* Writes one attribute.  `id` is its key in GraphML.  NULL if the only attribute in the format is the weight of a
-     * link. */
+    bool joins_x_and_y;                     /* true if one attribute, `pos`, contains both coordinates */
+    /* Writes one attribute; only GraphML uses `id`.  This function is NULL if the format has no attributes. */
     void (*attribute)(const Out *out, const char *id, const char *name, const char *value, bool is_number);
 };
 
@@ -172,7 +171,7 @@ static void put_end(Out *out, const char *end)
 
 static void put_place(Out *out, double x, double y)
 {
-    if (!out->form->one_place) {
+    if (!out->form->joins_x_and_y) {
         put_number(out, "x", x_name(out->topology), x);
         put_number(out, "y", y_name(out->topology), y);
     } else if (isfinite(x) && isfinite(y)) {

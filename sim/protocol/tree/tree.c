@@ -16,7 +16,7 @@ static const Param params[] = {
     { "spanning", PARAM_CHOICE, offsetof(TreeConfig, spanning), "hops", 0, 0,
       "spanning tree on a mesh: fewest hops, lowest latency, or random", "hops|latency|random" },
     { "use", PARAM_CHOICE, offsetof(TreeConfig, use), "turn", 0, 0,
-      "with several trees: publication i uses tree i mod trees, or each publication uses all trees", "turn|all" },
+      "if there are several trees; turn: each publication uses the next tree; all: it uses all trees", "turn|all" },
     { "via-root", PARAM_BOOL, offsetof(TreeConfig, via_root), "no", 0, 0,
       "a source sends each publication to the root first; the root then sends it down the tree", NULL },
     { "repair", PARAM_CHOICE, offsetof(TreeConfig, repair), "none", 0, 0,
@@ -30,7 +30,7 @@ static const Param params[] = {
       "periodic: each node starts its heartbeats at a random time; synchronous: all nodes send them at the same "
       "times", "periodic|synchronous" },
     { "retry", PARAM_DURATION, offsetof(TreeConfig, retry), "1 s", 1, 9e18,
-      "time without an answer until another node is asked to be the parent, or to send a missing publication", NULL },
+      "how long a node waits for an answer when it requests a new parent or a missing publication", NULL },
     { "max-degree", PARAM_COUNT, offsetof(TreeConfig, max_degree), "0", 0, 1e9,
       "maximum number of children per node; a full node redirects new nodes to its children; 0: no limit", NULL },
     { "join", PARAM_CHOICE, offsetof(TreeConfig, join), "given", 0, 0,
@@ -228,8 +228,8 @@ static void receive(Node *self, NodeId from, const Message *message)
     if (fresh || config->via_root || (config->use == USE_ALL && shared->trees > 1)) push(self, from, *message);
 }
 
-/* A node receives one copy per tree that a publication uses.  In each tree, a node has two neighbors on average, so the
- * number of trees is about degree / 2. */
+/* If a publication uses all trees, a node sends about one copy per tree.  Each tree gives a node two neighbors on
+ * average, so there are about degree / 2 trees. */
 double tree_copies(const void *data, const RunSize *run)
 {
     return ((const TreeConfig *)data)->use == USE_ALL ? fmax(1, run->degree / 2) : 1;

@@ -26,22 +26,21 @@ enum { USE_TURN, USE_ALL };
 enum { TREE_JOIN_GIVEN, TREE_JOIN_LATENCY };
 enum { TREE_CLOCK_PERIODIC, TREE_CLOCK_SYNCHRONOUS };
 
-/* The trees at the start of a run.  parents[t] contains the parent of each node in tree t.  Bit i of links[t] is 1 if
- * link i of the overlay's graph belongs to tree t.  links[t] is NULL if tree t has all links, or if there is no
- * graph. */
+/* The trees at the start of a run. */
 typedef struct {
     uint32_t trees;
     bool by_source;             /* true: tree t is for the source sources[t]; false: all sources share the trees */
-    NodeId **parents;
-    uint64_t **links;
+    NodeId **parents;           /* parents[t][v] is the parent of node v in tree t */
+    uint64_t **links;           /* bit i of links[t] is 1 if link i of the overlay is in tree t.  links[t] is NULL if
+                                 * the tree has all links, or if the overlay is complete */
     NodeId *sources;            /* source of each tree, ascending; only set if `by_source` is true */
     NodeId *roots;
     NodeId **siblings;          /* siblings[t][v]: backup parent for the children of node v in tree t; NULL: not used */
     uint32_t nodes;
 } TreeShared;
 
-/* Kinds of message.  The lowest TREE_BITS bits of `word` are the number of the tree.  If the keys `repair` or `recover`
- * are set, `word` of a publication also contains its sequence number and the start time of its source. */
+/* Kinds of messages.  The lowest TREE_BITS bits of Message.word are the number of the tree.  With repair or recovery,
+ * the higher bits contain the sequence number of a publication and the start time of its source. */
 enum {
     TREE_DOWN, TREE_CLIMBING,
     TREE_AFTER_GAP,             /* like TREE_DOWN, but the sender misses an earlier publication and has requested it */
@@ -53,8 +52,8 @@ enum {
 enum { TREE_BITS = 16, TREE_NUMBER_BITS = 24, TREES_MOST = 1 << TREE_BITS };
 enum { TREE_CONTROL_BYTES = 20, TREE_ID_BYTES = 6 };
 
-/* A child of this node.  `heard` is the time of its last message.  `kept` is the number of publications that this node
- * had stored when it accepted the child. */
+/* A child of this node.  `heard` is the time of its last message.  `kept` counts the publications that this node had
+ * stored before it accepted the child; all later ones were forwarded to the child. */
 typedef struct { NodeId node; SimTime heard; uint64_t kept; } TreeChild;
 
 /* The publications that a node has from one source: all sequence numbers below `end`, except those in missing[]. */
@@ -77,17 +76,17 @@ typedef struct {
     uint32_t path_count, path_capacity;
     bool rooted;                /* true if the path ends at the root */
     bool parent_answers;        /* true if the former parent of this orphan is still up */
-    NodeId backup;              /* next sibling of the parent */
-    NodeId sibling;             /* next sibling of this node */
+    NodeId backup;              /* the node that replaces a failed parent: a sibling of the parent */
+    NodeId sibling;             /* the sibling that replaces this node as a parent if this node fails */
     NodeId lost;                /* failed parent of an orphan */
     NodeId asked;               /* candidate that an orphan has asked */
     uint32_t candidate, redirects, turn;
     SimTime heard;              /* time of the last message from the parent */
-    uint64_t watch, watch_children, retry;      /* timers */
+    uint64_t watch, watch_children, retry;      /* timeouts for the parent, the children, and a candidate's answer */
     uint32_t count;             /* number of children */
     uint32_t capacity;          /* capacity of `children` */
 
-    TreeSearch *search;         /* owned; NULL: none */
+    TreeSearch *search;         /* the running search for a parent, or NULL; owned */
     NodeId moving;              /* candidate that should replace the present parent */
     SimTime distance;           /* round-trip time to the parent, ns; -1: unknown */
     SimTime probed;             /* time at which the measurement of `distance` started; -1: no measurement is running */
@@ -95,14 +94,14 @@ typedef struct {
     TreeStream *streams;        /* sorted by the node number of the source */
     uint32_t stream_count, stream_capacity;
     uint32_t made;              /* sequence number of this node's next publication */
-    Held kept;                  /* publications that this node can send again, each with the `word` of its message */
+    Held kept;                  /* publications that this node stores to answer requests */
     Held climbing;              /* publications that this node forwarded towards the root; a new parent may need them */
     uint64_t ask;               /* timer that repeats requests */
     SimTime asked_rest;         /* time at which the new parent was asked for all missing publications; -1: never */
 } TreeView;
 
-/* State of a node.  `since` is its start time.  The first tree is stored here and not in `more`, because most runs have
- * only one tree. */
+/* State of a node.  Most runs have only one tree, so the first tree needs no extra allocation.  `more` contains the
+ * other trees.  `since` is the start time of the node. */
 typedef struct { TreeView first, *more; uint32_t since; } TreeState;
 
 static inline TreeView *tree_view(TreeState *state, uint32_t tree)
@@ -116,7 +115,7 @@ static inline uint32_t tree_of(const Message *message) { return message->word & 
 bool tree_prepare(const void *config, const ProtocolScope *scope, void *shared, GError **error);
 void tree_release(void *shared);
 
-/* Calls begin() for each tree that a publication uses, with the number of the tree in `word`. */
+/* Calls begin() for each tree that a publication uses, with the number of the tree in message.word. */
 void tree_each(Node *self, const Message *publication, void (*begin)(Node *self, Message message));
 
 /* Estimates how many messages a node sends for one publication. */
@@ -149,8 +148,8 @@ void tree_orphan(Node *self, uint32_t tree, bool parent_answers);
 /* Asks a node to become the parent. */
 void tree_ask(Node *self, uint32_t tree, NodeId node);
 
-/* Asks the next candidate to become the parent.  Pauses after the last candidate, and then calls this function with
- * `waited` = true to start with the first candidate again. */
+/* Asks the next candidate to become the parent.  After the last candidate, the node waits for the time `retry` and then
+ * starts again with the first one.  `waited` is true if this time has just passed. */
 void tree_ask_next(Node *self, uint32_t tree, bool waited);
 
 bool tree_is_tied(Node *self, uint32_t tree);                  /* true if this node is the root or connected to it */
@@ -164,21 +163,23 @@ void tree_repair_timer(Node *self, uint32_t tag);
 /* Searches for the closest member as new parent, starting at `from`.  If `improving` is true, the
  * new parent must be closer than the present one. */
 void tree_seek(Node *self, uint32_t tree, NodeId from, bool improving);
-bool tree_seek_refused(Node *self, uint32_t tree, NodeId from);        /* returns true if the search continues */
+
+/* Handles the refusal of `from` to become the parent.  Returns false if the refusal does not belong to a search. */
+bool tree_seek_refused(Node *self, uint32_t tree, NodeId from);
 void tree_seek_end(Node *self, TreeView *view);
 
 /* Handles the messages of joining.  Returns false for all other messages. */
 bool tree_join_receive(Node *self, NodeId from, const Message *message);
-void tree_seek_on(Node *self, uint32_t tree);                  /* called by the timer TREE_SEEKING */
-void tree_improve(Node *self, uint32_t tree);                  /* called by the timer TREE_IMPROVE */
+void tree_seek_on(Node *self, uint32_t tree);                  /* handles a timeout of the search */
+void tree_improve(Node *self, uint32_t tree);                  /* starts the periodic search for a closer parent */
 
 /* Functions in tree_recover.c. */
 
 /* Returns the value of Message.word for the next publication of this node.  It contains a new sequence number. */
 uint64_t tree_number(Node *self, uint32_t tree);
 
-/* Records a received publication.  Returns true if this node has not received the publication in this tree before.  If
- * the configuration needs no sequence numbers, does nothing and returns false. */
+/* Records a received publication.  Returns true if it is new in this tree.  Always returns false if the configuration
+ * uses no sequence numbers. */
 bool tree_take(Node *self, NodeId from, const Message *message);
 
 /* Returns the kind with which a publication is forwarded: TREE_DOWN or TREE_AFTER_GAP. */
@@ -196,6 +197,6 @@ void tree_climb_again(Node *self, uint32_t tree);
 
 /* Requests all missing publications from a new parent. */
 void tree_ask_rest(Node *self, uint32_t tree);
-void tree_ask_again(Node *self, uint32_t tree);                 /* called by the timer TREE_ASKING */
+void tree_ask_again(Node *self, uint32_t tree);                 /* repeats the requests for missing publications */
 void tree_answer(Node *self, NodeId from, const Message *message);
 void tree_forget(Node *self, TreeView *view);

@@ -161,7 +161,7 @@ static void stop(Node *self)
     g_free(state->more);
 }
 
-/* Prefetches the first tree.  Most events are heartbeats and timeouts, which need only a part of it. */
+/* Prefetches the state of the node for its first tree.  Heartbeats and timeouts need only a part of this state. */
 static unsigned fetch(const Upcoming *event)
 {
     const TreeView *view = &((const TreeState *)event->state)->first;
@@ -235,7 +235,7 @@ static double idle(const void *data, const RunSize *run)
     return config->repair == REPAIR_NONE ? 0 : 2 * (double)SIM_S / (double)config->heartbeat;
 }
 
-/* Returns a measured value: a node needs about 400 bytes for its children and its path to the root. */
+/* Estimates the bytes that a node allocates for its children and its path to the root.  The value was measured. */
 static double heap(const void *config, const RunSize *run) { return 400; }
 
 const Protocol tree_with_repair = {

@@ -59,8 +59,8 @@ static bool is_refused(const TreeSearch *search, NodeId node)
     return node_find((const NodeId *)search->refused->data, search->refused->len, node) < search->refused->len;
 }
 
-/* Ends a search that found no parent.  If the node has a parent, it keeps this parent.  Otherwise it asks another node
- * to be its parent: the root if `full` is true (all members are full), else the next candidate. */
+/* Ends a search that found no parent.  A node that still has a parent keeps it.  A node without a parent asks its next
+ * candidate; but if all members were `full`, it asks the root. */
 static void seek_fail(Node *self, uint32_t tree, bool full)
 {
     const TreeShared *shared = node_shared(self);
@@ -120,9 +120,9 @@ static void settle(Node *self, uint32_t tree)
     }
 }
 
-/* Continues the search when all answers have arrived or the timeout has passed.  If a child is closer than the member
- * `at`, goes on to this child; else asks `at` to become the parent.  If `at` and its children are full, returns to the
- * member above `at`. */
+/* Takes the next step of the search, after the distances to the children of the current member are measured.  Goes down
+ * to the closest child if it is closer than the member; otherwise asks the member to become the parent.  If all of them
+ * are full, goes back up. */
 static void decide(Node *self, uint32_t tree)
 {
     TreeSearch *search = tree_view(node_state(self), tree)->search;

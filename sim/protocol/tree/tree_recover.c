@@ -40,8 +40,8 @@ static TreeStream *stream_find(const TreeView *view, NodeId source)
     return at < view->stream_count && view->streams[at].source == source ? &view->streams[at] : NULL;
 }
 
-/* Returns the stream of a source that started at `since`; NULL if this node knows a later restart of the source.  Sets
- * *fresh to true if the start at `since` is new to this node. */
+/* Returns what this node has received from `source` since the source started at the time `since`.  Returns NULL if the
+ * source is known to have restarted later.  Sets *fresh to true if this start is new to the node. */
 static TreeStream *stream_of(TreeView *view, NodeId source, uint32_t since, bool *fresh)
 {
     TreeStream *stream = stream_find(view, source);
@@ -163,7 +163,7 @@ bool tree_take(Node *self, NodeId from, const Message *message)
     bool asked_for = message->kind == TREE_RECOVERED;
     if (!asked_for) stream->from = from;
     if (number < stream->end) return stream_fill(stream, number);
-    if (fresh && asked_for) stream->end = number;               /* the sender does not store earlier publications */
+    if (fresh && asked_for) stream->end = number;               /* earlier publications cannot be recovered any more */
     bool gap = stream_reach(config, stream, number);
     stream->end = number + 1;
     if (!gap || !config->recover) return true;

@@ -68,8 +68,8 @@ void tree_tell(Node *self, NodeId to, uint8_t kind, uint32_t tree)
     node_send(self, to, &message);
 }
 
-/* Sends the path to the root to child `number`.  If the key `repair` is backup, also sends the next siblings of this
- * node and of the child. */
+/* Sends this node's path to the root to children[number].  With `repair = backup`, the message also names the nodes
+ * that replace this node and the child if they fail. */
 static void tell_path(Node *self, uint32_t tree, uint32_t number, uint8_t kind)
 {
     enum { FEW = 64 };
@@ -175,7 +175,7 @@ void tree_orphan(Node *self, uint32_t tree, bool parent_answers)
     view->parent = NODE_NONE;
     view->parent_answers = parent_answers;
     view->candidate = 0, view->asked = NODE_NONE;
-    beat(self, tree);       /* tell the descendants, so that they do not accept this node as their child */
+    beat(self, tree);       /* the descendants must learn that they have lost the root, or they could adopt this node */
     tree_ask_next(self, tree, false);
 }
 

@@ -65,9 +65,10 @@ static void tables_of_links_are_read(void)
         { "a.tsv", "a\tb c\nb c\td\n", "csv: a b c d; 0-1; 1-2" },
         /* No nodes: coordinates, and columns without known names */
         { "a.csv", "Oslo,59.9,10.7\nRome,41.9,12.5\n",
-          "a.csv:2: '59.9' in column 2 is no node; name the columns with the ends of a link source and target" },
+          "a.csv:2: '59.9' in column 2 is not a node id; rename the two columns with the nodes of a link to source "
+          "and target" },
         { "a.csv", "p,q,r,s\n1,2,3,4\n",
-          "a.csv:2: no columns for the ends of a link in: p, q, r, s; rename two columns to source and target" },
+          "a.csv:2: the columns are p, q, r, s; rename the two with the nodes of a link to source and target" },
         { "a.csv", "a,b,1.5\nb,\"c\",\"2,5\"\n",
             "a.csv:2: this number has a decimal comma, but line 2 has a decimal point; use the same character in the "
             "whole file" },

@@ -144,7 +144,7 @@ static void graphml_with_rare_syntax_is_read(void)
     g_assert_cmpfloat(value(topology, "w", 1, 0), ==, 7);
     g_assert_cmpstr(topology->notes->str, ==, "2 graphs in the file; only the first is used\n"
                     "1 key has the type 'integer', which is not in the standard; read as int\n"
-                    "1 value without a declared key ignored\n"
+                    "ignored 1 value without a declared key\n"
                     "1 link from a node to itself removed\n"
                     "1 link listed in both directions; each direction has its own values\n");
 }
@@ -172,7 +172,7 @@ static void gml_with_rare_syntax_is_read(void)
     g_assert_cmpfloat(value(topology, "bw", 1, 0), ==, 1e10);
     g_assert_nonnull(strstr(topology->notes->str, "2 graphs in the file"));
     g_assert_nonnull(strstr(topology->notes->str, "1 repeated key; only the first value is used"));
-    g_assert_nonnull(strstr(topology->notes->str, "1 list within nodes and edges ignored"));
+    g_assert_nonnull(strstr(topology->notes->str, "ignored 1 list within nodes and edges"));
 }
 
 static void all_sections_of_pajek_are_read(void)

@@ -34,7 +34,7 @@ static const struct { TopologyFormat format; const char *text; int code; const c
     { FORMAT_INET, "2 1\n0 5 5\n", SIM_ERROR_SYNTAX,
       "2: nodes missing: the header declares 2, but the file has only 1" },
     { FORMAT_INET, "2 1\n0 5 5\n0 6 6\n0 1 3\n", SIM_ERROR_TOPOLOGY, "3: repeated node id 0" },
-    { FORMAT_INET, "2 1\n0 5 5\n1 6 6\n0 2 3\n", SIM_ERROR_TOPOLOGY, "4: a link to node 2, which" },
+    { FORMAT_INET, "2 1\n0 5 5\n1 6 6\n0 2 3\n", SIM_ERROR_TOPOLOGY, "4: a link uses node 2, which" },
     { FORMAT_INET, "2 1\n0 5 5\n1 6 6\n0 1 3\n1 0 3\n", SIM_ERROR_SYNTAX, "5: more than 1 links; correct the number in the header" },
     { FORMAT_INET, "2 1\n0 5 5\nQ 1 6 6\n0 1 3\n", SIM_ERROR_SYNTAX, "3: 4 fields" },
     { FORMAT_INET, "2 2\n0 5 5\n1 6 6\n0 1 3\n", SIM_ERROR_SYNTAX,
@@ -42,12 +42,12 @@ static const struct { TopologyFormat format; const char *text; int code; const c
     { FORMAT_BRITE, "Topology: ( 2 Nodes )\n", SIM_ERROR_SYNTAX, "1: wrong header" },
     { FORMAT_BRITE, "Topology: ( 2 Nodes, 1 Edges )\nModel\n", SIM_ERROR_SYNTAX, "2: line 'Nodes: ( 2 )' missing" },
     { FORMAT_BRITE, "Topology: ( 2 Nodes, 1 Edges )\nNodes: ( 3 )\n", SIM_ERROR_SYNTAX,
-        "2: this line says 3, but the first line says 2" },
+        "2: the count is 3 here, but 2 in the first line" },
     { FORMAT_BRITE, BRITE "0 1 2\n", SIM_ERROR_SYNTAX, "4: 3 fields" },
     { FORMAT_BRITE, BRITE_NODES, SIM_ERROR_SYNTAX, "5: line 'Edges: ( COUNT )' missing" },
-    { FORMAT_BRITE, BRITE_NODES "Edges: ( 2 )\n", SIM_ERROR_SYNTAX, "6: this line says 2, but the first line says 1" },
+    { FORMAT_BRITE, BRITE_NODES "Edges: ( 2 )\n", SIM_ERROR_SYNTAX, "6: the count is 2 here, but 1 in the first" },
     { FORMAT_BRITE, BRITE_NODES "Edges: ( 1 )\n0 0 1 1 1 1 -1 -1 E_RT X\n", SIM_ERROR_SYNTAX, "7: unknown mark 'X'" },
-    { FORMAT_BRITE, BRITE_NODES "Edges: ( 1 )\n0 0 5 1 1 1 -1 -1 E_RT U\n", SIM_ERROR_TOPOLOGY, "7: a link to node 5" },
+    { FORMAT_BRITE, BRITE_NODES "Edges: ( 1 )\n0 0 5 1 1 1 -1 -1 E_RT U\n", SIM_ERROR_TOPOLOGY, "7: a link uses node 5" },
     { FORMAT_BRITE, BRITE_NODES "Edges: ( 1 )\n0 0 1 1 1 1 -1 -1 E_RT U\n\nmore\n",
       SIM_ERROR_SYNTAX, "9: more than 1 links" },
     { FORMAT_GT_ITM, "VERTICES\n", SIM_ERROR_SYNTAX, "1: wrong header" },
@@ -57,12 +57,12 @@ static const struct { TopologyFormat format; const char *text; int code; const c
         "3: line 'VERTICES (index name …):' missing" },
     { FORMAT_GT_ITM, ITM, SIM_ERROR_SYNTAX, "4: line 'EDGES (from-node to-node …):' missing" },
     { FORMAT_GT_ITM, ITM "1 b\n", SIM_ERROR_SYNTAX, "5: 2 fields" },
-    { FORMAT_GT_ITM, ITM "EDGES (from to):\n0 1 5\n", SIM_ERROR_TOPOLOGY, "6: a link to node 1, which" },
+    { FORMAT_GT_ITM, ITM "EDGES (from to):\n0 1 5\n", SIM_ERROR_TOPOLOGY, "6: a link uses node 1, which" },
     { FORMAT_GT_ITM, ITM "EDGES (from to):\n0 0\n", SIM_ERROR_SYNTAX, "6: 2 fields" },
     { FORMAT_REPETITA, "EDGES 1\n", SIM_ERROR_SYNTAX, "1: line 'NODES COUNT' missing" },
     { FORMAT_REPETITA, "NODES 2\na 0 0\n", SIM_ERROR_SYNTAX, "2: column names missing" },
     { FORMAT_REPETITA, "NODES 3\nlabel x y\na 0 0\nb 1 1\n\nEDGES 1\n", SIM_ERROR_SYNTAX, "6: 2 fields" },
-    { FORMAT_REPETITA, REPETITA "l 0 2 1 1 1\n", SIM_ERROR_TOPOLOGY, "8: a link to node 2, which" },
+    { FORMAT_REPETITA, REPETITA "l 0 2 1 1 1\n", SIM_ERROR_TOPOLOGY, "8: a link uses node 2, which" },
     { FORMAT_REPETITA, REPETITA "l 0 1 1 1\n", SIM_ERROR_SYNTAX, "8: 5 fields" },
     { FORMAT_REPETITA, REPETITA "l 0 1 1 1 -\n", SIM_ERROR_SYNTAX, "8: delay '-' is not a finite number" },
     { FORMAT_REPETITA, REPETITA, SIM_ERROR_SYNTAX, "7: links missing: the header declares 1, but the file has only 0" },
@@ -90,7 +90,7 @@ static const struct { TopologyFormat format; const char *text; int code; const c
     { FORMAT_GML, "graph [\n node [ id 1 ]\n node [ id 1 ]\n]\n", SIM_ERROR_TOPOLOGY, "3: repeated node id 1" },
     { FORMAT_GML, "graph [\n node [\n label \"a\"\n ]\n]\n", SIM_ERROR_SYNTAX, "2: a node without an id" },
     { FORMAT_GML, "graph [\n node [ id 1 ]\n edge [ source 1\n target 2 ]\n]\n",
-      SIM_ERROR_TOPOLOGY, "3: a link to node 2" },
+      SIM_ERROR_TOPOLOGY, "3: a link uses node 2" },
     { FORMAT_GML, "graph [\n node [ id 1 ]\n edge [ source 1 ]\n]\n", SIM_ERROR_SYNTAX, "3: an edge without a target" },
     { FORMAT_GML, "graph [\n node [ id a ]\n]\n", SIM_ERROR_SYNTAX, "2: wrong value 'a'" },
     { FORMAT_GML, "graph [\n node [ id \"1\" ]\n]\n", SIM_ERROR_SYNTAX, "2: id '\"1\"' is not a whole number" },
@@ -108,11 +108,11 @@ static const struct { TopologyFormat format; const char *text; int code; const c
     { FORMAT_GRAPHML, XML "<node id='a'/>\n<node id='a'/></graph></graphml>",
       SIM_ERROR_TOPOLOGY, "5: repeated node id 'a'" },
     { FORMAT_GRAPHML, XML "<node id='a'/>\n<edge source='a' target='b'/></graph></graphml>", SIM_ERROR_TOPOLOGY,
-      "5: a link to node 'b'" },
+      "5: a link uses node 'b'" },
     { FORMAT_GRAPHML, XML "<node id='a'/><edge source='a'/></graph></graphml>",
       SIM_ERROR_SYNTAX, "4: an edge without a t" },
     { FORMAT_GRAPHML, XML "<node id='a'/>\n<edge source='a' target='a'>\n<data key='w'>12.5 km</data></edge></graph>"
-      "</graphml>", SIM_ERROR_SYNTAX, "6: '12.5 km' does not have the type of 'w', double" },
+      "</graphml>", SIM_ERROR_SYNTAX, "6: value '12.5 km' of 'w' is not of the type double" },
     { FORMAT_GRAPHML, XML "<node id='a'><data key='w'>1</data></node></graph></graphml>", SIM_ERROR_SYNTAX,
       "4: key 'w' is not declared for nodes" },
     { FORMAT_GRAPHML, XML "<hyperedge/></graph></graphml>", SIM_ERROR_SYNTAX, "4: hyperedges are not supported" },
@@ -177,7 +177,7 @@ static void lightning_channels_need_known_nodes(void)
     written_file(channels, "node1_id,node2_id,capacity\n5,3,1\n5,9,1\n", -1);
     written_file(nodes, "id\n5\n3\n", -1);
     g_assert_null(topology_load(channels, FORMAT_LIGHTNING, &unknown));
-    g_assert_nonnull(strstr(unknown->message, "channels_x.csv:3: a link to node 9"));
+    g_assert_nonnull(strstr(unknown->message, "channels_x.csv:3: a link uses node 9"));
     written_file(nodes, "id\n5\n3\n5\n", -1);
     g_assert_null(topology_load(channels, FORMAT_LIGHTNING, &repeated));
     g_assert_nonnull(strstr(repeated->message, "nodes_x.csv:4: repeated node id 5"));
