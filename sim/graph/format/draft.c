@@ -146,6 +146,7 @@ static bool set_text(Draft *draft, GPtrArray *columns, guint item, const char *n
 {
     DraftColumn *column = find_column(draft, columns, name);
     if (!column) return true;
+    if (column->values) return false;
     if (column->texts->len <= item) g_ptr_array_set_size(column->texts, (gint)item + 1);
     if (column->texts->pdata[item]) return false;
     column->texts->pdata[item] = g_string_chunk_insert_const(draft->strings, value);

@@ -106,6 +106,7 @@ static bool read_line(Reader *reader, char *line)
         reader->columns = 3;
         g_array_set_size(reader->pairs, 0);
         g_array_set_size(reader->draft->links, 0);
+        g_ptr_array_set_size(reader->draft->columns, 0);
     } else if (count != reader->columns) {
         return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error, "this line has %u fields, but the first "
                           "link has %u; use the same number in all lines", count, reader->columns);

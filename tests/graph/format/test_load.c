@@ -97,6 +97,15 @@ static double value(const Topology *topology, const char *name, NodeId a, NodeId
     return topology_column(topology, name)->values[graph_find(topology->graph, a, b)];
 }
 
+static void an_edge_list_can_have_weights_and_attributes(void)
+{
+    g_autoptr(Topology) twice = written_good("0 1 5 {'weight': 3}\n", FORMAT_EDGELIST);
+    g_assert_cmpfloat(value(twice, "weight", 0, 1), ==, 5);
+    g_autoptr(Topology) header = written_good("3 2 {'x': 1}\n0 1 5\n1 2 7\n", FORMAT_EDGELIST);
+    g_assert_cmpfloat(value(header, "weight", 1, 2), ==, 7);
+    g_assert_null(topology_column(header, "x"));
+}
+
 static void parallel_links_keep_the_lowest_value_of_each_direction(void)
 {
     g_autoptr(Topology) topology = written_good("0 1 5\n0 1 3\n1 0 9\n1 2 4\n0 0 1\n0 1 8\n", FORMAT_EDGELIST);
@@ -325,6 +334,7 @@ int main(int argc, char **argv)
     }
     CASE(names_and_coordinates_are_read);
     CASE(nodes_are_numbered_by_ascending_ids);
+    CASE(an_edge_list_can_have_weights_and_attributes);
     CASE(parallel_links_keep_the_lowest_value_of_each_direction);
     CASE(undirected_parallel_links_keep_the_shortest_text);
     CASE(graphml_with_rare_syntax_is_read);
