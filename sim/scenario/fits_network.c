@@ -47,12 +47,12 @@ void fits_network(Making *making)
     check_rate(keys, "download", &network->download);
     check_rate(keys, "rate", &network->rate);
     check_classes(keys, network);
-    check_links(making, network);
     uint32_t nodes = making->scenario->nodes;
     g_autoptr(GError) error = NULL;
     if (network->overrides && nodes)
         network->override_list = network_overrides_read(network->overrides, nodes, &network->override_count, &error);
     if (error) keys_fault(keys, "overrides", "%s", error->message);
+    check_links(making, network);
     bool rate = network->rate.kind != LAW_ABSENT, burst = network->burst != UINT64_MAX;
     if (rate && !burst) keys_fault(keys, "rate", "size of the token bucket missing; add 'burst'");
     if (burst && !rate) keys_fault(keys, "burst", "rate of the token bucket missing; add 'rate'");

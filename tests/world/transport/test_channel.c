@@ -220,6 +220,18 @@ static void a_file_of_latency_overrides(void)
     g_assert_cmpint(unlink(path), ==, 0);
 }
 
+static void link_sections_have_priority_over_the_file_of_overrides(void)
+{
+    g_autofree char *path = write_file("0, 1, 7 ms\n1, 2, 9 ms\n");
+    g_autofree char *text = g_strdup_printf("[network]\nlatency = 50 ms\noverrides = %s\n[link 0-1]\nlatency = 2 ms\n"
+        "[overlay]\nkind = chain\nnodes = 3\n[protocol]\nkind = flood\n"
+        "[workload w]\nkind = publish\npublications = 1\nsource = 0\n", path);
+    g_autoptr(RunResult) result = run_text(text, 0);
+    g_assert_cmpint(delivered(result, 0), ==, 2 * SIM_MS);
+    g_assert_cmpint(delivered(result, 1), ==, 11 * SIM_MS);
+    g_assert_cmpint(unlink(path), ==, 0);
+}
+
 static void errors_in_a_file_of_overrides(void)
 {
     static const struct { const char *text; int code; } rows[] = {
@@ -310,6 +322,7 @@ int main(int argc, char **argv)
     CASE(a_file_of_classes);
     CASE(errors_in_a_file_of_classes);
     CASE(a_file_of_latency_overrides);
+    CASE(link_sections_have_priority_over_the_file_of_overrides);
     CASE(errors_in_a_file_of_overrides);
     CASE(errors_in_the_section);
     for (guint i = 0; protocols[i]; i++) {
