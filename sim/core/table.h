@@ -21,6 +21,7 @@ typedef struct {
 /* Starts to read a table at the current position of the text. */
 void table_start(Table *table, Text *text);
 void table_clear(Table *table);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Table, table_clear)
 
 /* Reads the fields of the next line.  After the last line, `fields` is empty.  Returns false and sets *error if a
  * closing quote is missing. */

@@ -20,6 +20,7 @@ typedef struct {
  * SYNTAX for a NUL byte). */
 bool text_open(Text *text, const char *path, GError **error);
 void text_clear(Text *text);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Text, text_clear)
 
 /* Returns false and sets *error if the text is not valid UTF-8. */
 bool text_check_encoding(Text *text, GError **error);

@@ -28,6 +28,7 @@ typedef struct {
  * entities.  Call xml_clear() in both cases. */
 bool xml_parse(Xml *xml, Text *text, GError **error);
 void xml_clear(Xml *xml);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Xml, xml_clear)
 
 /* The value of an attribute, or NULL. */
 const char *xml_attribute(const XmlElement *element, const char *name);

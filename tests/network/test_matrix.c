@@ -306,8 +306,8 @@ static void published_files_have_the_expected_size(void)
             "latencies.txt: 227 rows; 51 of 51302 ordered "
           "pairs had no latency; 47 copied from the reverse direction; 4 estimated from paths of two hops", 183605500 },
         { "matrix(" DATA "latency/ripe-atlas-country/country_rtt_stat.csv.gz, ms, rtt, cty1, cty2, rtt_avg)", 173,
-          "country_rtt_stat.csv.gz: 173 rows, 6827 pairs from 6827 lines, each value is used for both directions; 16332 of "
-          "29756 ordered pairs had no latency; 16076 estimated from paths of two hops; "
+          "country_rtt_stat.csv.gz: 173 rows, 6827 pairs from 6827 lines, each value is used for both directions; "
+          "16332 of 29756 ordered pairs had no latency; 16076 estimated from paths of two hops; "
           "256 estimated from longer paths", 18767997 },
     };
     if (!g_file_test(DATA "latency", G_FILE_TEST_IS_DIR)) {

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+enum { ATTRIBUTES_MOST = 500 };
+
 static void column_free(gpointer data)
 {
     DraftColumn *column = data;
@@ -12,10 +14,11 @@ static void column_free(gpointer data)
     g_free(column);
 }
 
-Draft *draft_new(Text *text)
+Draft *draft_new(Text *text, GError **error)
 {
     Draft *draft = g_new0(Draft, 1);
     draft->text = text;
+    draft->error = error;
     draft->ids = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     draft->by_id = g_hash_table_new(NULL, NULL);
     draft->by_name = g_hash_table_new(g_str_hash, g_str_equal);
@@ -46,58 +49,58 @@ void draft_free(Draft *draft)
     g_free(draft);
 }
 
-bool draft_node(Draft *draft, uint64_t id, GError **error)
+bool draft_read_count(const Draft *draft, const char *field, const char *what, uint64_t most, uint64_t *out)
+{
+    return text_count(draft->text, field, what, most, out, draft->error);
+}
+
+bool draft_read_number(const Draft *draft, const char *field, const char *what, double *out)
+{
+    return text_number(draft->text, field, what, out, draft->error);
+}
+
+bool draft_read_id(const Draft *draft, const char *field, uint64_t *out)
+{
+    return draft_read_count(draft, field, "node id", G_MAXUINT64, out);
+}
+
+bool draft_node(Draft *draft, uint64_t id)
 {
     gpointer key = (gpointer)(guintptr)id;
     if (draft->ids->len == NODE_NONE - 1)
-        return text_fault(draft->text, SIM_ERROR_RANGE, error, "more than 4294967294 nodes");
+        return text_fault(draft->text, SIM_ERROR_RANGE, draft->error, "more than 4294967294 nodes");
     g_array_append_val(draft->ids, id);
     if (g_hash_table_insert(draft->by_id, key, (gpointer)(guintptr)draft->ids->len)) return true;
-    return text_fault(draft->text, SIM_ERROR_TOPOLOGY, error,
+    return text_fault(draft->text, SIM_ERROR_TOPOLOGY, draft->error,
                       "repeated node id %" G_GUINT64_FORMAT "; use a different id for each node", id);
-}
-
-static void add_named(Draft *draft, const char *id)
-{
-    uint64_t number = draft->ids->len;
-    g_array_append_val(draft->ids, number);
-    g_ptr_array_add(draft->names, g_strdup(id));
-    g_hash_table_insert(draft->by_name, g_string_chunk_insert_const(draft->strings, id),
-                        GUINT_TO_POINTER(draft->ids->len));
-}
-
-bool draft_named_node(Draft *draft, const char *id, GError **error)
-{
-    if (g_hash_table_contains(draft->by_name, id))
-        return text_fault(draft->text, SIM_ERROR_TOPOLOGY, error,
-                          "repeated node id '%s'; use a different id for each node", id);
-    add_named(draft, id);
-    return true;
 }
 
 NodeId draft_mention(Draft *draft, const char *id)
 {
     guint found = GPOINTER_TO_UINT(g_hash_table_lookup(draft->by_name, id));
     if (found) return found - 1;
-    add_named(draft, id);
-    return draft->ids->len - 1;
+    uint64_t node = draft->ids->len;
+    g_array_append_val(draft->ids, node);
+    g_ptr_array_add(draft->names, g_strdup(id));
+    g_hash_table_insert(draft->by_name, g_string_chunk_insert_const(draft->strings, id), GUINT_TO_POINTER(node + 1));
+    return (NodeId)node;
 }
 
-bool draft_find_id(const Draft *draft, uint64_t id, NodeId *out, GError **error)
+bool draft_named_node(Draft *draft, const char *id)
 {
-    guintptr found = (guintptr)g_hash_table_lookup(draft->by_id, (gpointer)(guintptr)id);
-    if (!found)
-        return text_fault(draft->text, SIM_ERROR_TOPOLOGY, error, "a link uses node %" G_GUINT64_FORMAT
-                          ", which is not in the list of nodes; add this node", id);
-    *out = (NodeId)(found - 1);
+    if (!id) return draft_fault(draft, "a node without an id");
+    if (g_hash_table_contains(draft->by_name, id))
+        return text_fault(draft->text, SIM_ERROR_TOPOLOGY, draft->error,
+                          "repeated node id '%s'; use a different id for each node", id);
+    draft_mention(draft, id);
     return true;
 }
 
-bool draft_find_name(const Draft *draft, const char *id, NodeId *out, GError **error)
+bool draft_find_name(const Draft *draft, const char *id, NodeId *out)
 {
     guint found = GPOINTER_TO_UINT(g_hash_table_lookup(draft->by_name, id));
     if (!found)
-        return text_fault(draft->text, SIM_ERROR_TOPOLOGY, error,
+        return text_fault(draft->text, SIM_ERROR_TOPOLOGY, draft->error,
                           "a link uses node '%s', which is not in the list of nodes; add this node", id);
     *out = found - 1;
     return true;
@@ -115,14 +118,30 @@ void draft_link(Draft *draft, NodeId a, NodeId b)
     g_array_append_val(draft->links, link);
 }
 
-bool draft_named_link(Draft *draft, const char *from, const char *to, GError **error)
+bool draft_id_link(Draft *draft, uint64_t from, uint64_t to)
+{
+    guint a = GPOINTER_TO_UINT(g_hash_table_lookup(draft->by_id, (gpointer)(guintptr)from));
+    guint b = GPOINTER_TO_UINT(g_hash_table_lookup(draft->by_id, (gpointer)(guintptr)to));
+    if (!a || !b)
+        return text_fault(draft->text, SIM_ERROR_TOPOLOGY, draft->error, "a link uses node %" G_GUINT64_FORMAT
+                          ", which is not in the list of nodes; add this node", a ? to : from);
+    draft_link(draft, a - 1, b - 1);
+    return true;
+}
+
+bool draft_named_link(Draft *draft, const char *from, const char *to)
 {
     NodeId a, b;
-    if (!from || !to)
-        return text_fault(draft->text, SIM_ERROR_SYNTAX, error, "an edge without a %s", from ? "target" : "source");
-    if (!draft_find_name(draft, from, &a, error) || !draft_find_name(draft, to, &b, error)) return false;
+    if (!from || !to) return draft_fault(draft, "an edge without a %s", from ? "target" : "source");
+    if (!draft_find_name(draft, from, &a) || !draft_find_name(draft, to, &b)) return false;
     draft_link(draft, a, b);
     return true;
+}
+
+void draft_mention_link(Draft *draft, const char *from, const char *to)
+{
+    NodeId a = draft_mention(draft, from);
+    draft_link(draft, a, draft_mention(draft, to));
 }
 
 /* Returns the column with this name, and creates it if necessary.  Returns NULL if there are too many columns. */
@@ -142,28 +161,28 @@ static DraftColumn *find_column(Draft *draft, GPtrArray *columns, const char *na
     return column;
 }
 
-static bool set_text(Draft *draft, GPtrArray *columns, guint item, const char *name, const char *value)
+/* Returns the address of the text for one node or link; NULL if the column is missing or contains numbers. */
+static gpointer *find_cell(DraftColumn *column, guint item)
 {
-    DraftColumn *column = find_column(draft, columns, name);
-    if (!column) return true;
-    if (column->values) return false;
+    if (!column || !column->texts) return NULL;
     if (column->texts->len <= item) g_ptr_array_set_size(column->texts, (gint)item + 1);
-    if (column->texts->pdata[item]) return false;
-    column->texts->pdata[item] = g_string_chunk_insert_const(draft->strings, value);
-    return true;
+    return &column->texts->pdata[item];
 }
 
 bool draft_text(Draft *draft, bool node, const char *name, const char *value)
 {
-    return node ? set_text(draft, draft->attributes, draft->ids->len - 1, name, value)
-                : set_text(draft, draft->columns, draft->links->len - 1, name, value);
+    if (!name || !value) return true;
+    DraftColumn *column = find_column(draft, node ? draft->attributes : draft->columns, name);
+    gpointer *cell = find_cell(column, (node ? draft->ids : draft->links)->len - 1);
+    if (!cell || *cell) return !column;
+    *cell = g_string_chunk_insert_const(draft->strings, value);
+    return true;
 }
 
 void draft_replace_text(Draft *draft, NodeId node, const char *name, const char *value)
 {
-    DraftColumn *column = find_column(draft, draft->attributes, name);
-    if (column && column->texts->len > node) column->texts->pdata[node] = NULL;
-    (void)set_text(draft, draft->attributes, node, name, value);
+    gpointer *cell = find_cell(find_column(draft, draft->attributes, name), node);
+    if (cell) *cell = g_string_chunk_insert_const(draft->strings, value);
 }
 
 DraftColumn *draft_column(Draft *draft, const char *name)

@@ -2,7 +2,7 @@
 /* A topology that is being read: nodes and links in the order of the file.
  *
  * Used only by the readers of graph/format/.  A reader adds nodes and links with their
- * attributes; draft_finish() turns them into a topology.
+ * attributes; draft_finish() turns them into a topology.  Functions that fail return false and set the draft's error.
  */
 #pragma once
 #include "core/text.h"
@@ -21,6 +21,7 @@ typedef struct { NodeId a, b; } DraftLink;
 
 typedef struct {
     Text *text;                 /* the file; owned by the caller */
+    GError **error;             /* receives the error if reading fails */
     GArray *ids;                /* array of uint64_t: the id of each node; its length is the number of nodes */
     GHashTable *by_id;          /* maps an id to the index of its node + 1; for draft_node() */
     GHashTable *by_name;        /* maps an id that is a text to the index of its node + 1; for draft_named_node() */
@@ -38,35 +39,46 @@ typedef struct {
     GString *notes;
 } Draft;
 
-/* One function per format, such as format_gml().  It reads the whole text into a draft.  Returns false and sets *error
- * for a text in another format. */
-#define FORMAT_FUNCTION(constant, function, name) bool format_##function(Text *text, Draft *draft, GError **error);
+/* One function per format, such as format_gml().  It reads the whole text into the draft. */
+#define FORMAT_FUNCTION(constant, function, name) bool format_##function(Draft *draft);
 TOPOLOGY_FORMAT_LIST(FORMAT_FUNCTION)
 
-Draft *draft_new(Text *text);
+Draft *draft_new(Text *text, GError **error);
 void draft_free(Draft *draft);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Draft, draft_free)
 
-/* Adds a node whose id is a number.  Returns false and sets *error if the id is repeated. */
-bool draft_node(Draft *draft, uint64_t id, GError **error);
-bool draft_named_node(Draft *draft, const char *id, GError **error);
+/* Reports a syntax error in the current line, and returns false.  The arguments are those of printf(). */
+#define draft_fault(draft, ...) text_fault((draft)->text, SIM_ERROR_SYNTAX, (draft)->error, __VA_ARGS__)
+
+/* These functions parse a field of the current line.  `what` describes the field in the error message. */
+bool draft_read_count(const Draft *draft, const char *field, const char *what, uint64_t most, uint64_t *out);
+bool draft_read_number(const Draft *draft, const char *field, const char *what, double *out);
+bool draft_read_id(const Draft *draft, const char *field, uint64_t *out);
+
+/* These functions add a node whose id is a number or a text.  They fail if the id is repeated or NULL. */
+bool draft_node(Draft *draft, uint64_t id);
+bool draft_named_node(Draft *draft, const char *id);
 
 /* Returns the node with this text id.  Adds the node if it is new. */
 NodeId draft_mention(Draft *draft, const char *id);
 
-/* Find a node by its id, which is a number or a text.  Return false and set *error if there is none. */
-bool draft_find_id(const Draft *draft, uint64_t id, NodeId *out, GError **error);
-bool draft_find_name(const Draft *draft, const char *id, NodeId *out, GError **error);
+/* Sets *out to the node with this text id.  Fails if there is none. */
+bool draft_find_name(const Draft *draft, const char *id, NodeId *out);
 
 /* Adds the coordinates of the node that was added last. */
 void draft_place(Draft *draft, double x, double y);
 
 void draft_link(Draft *draft, NodeId a, NodeId b);
-/* Adds a link between two nodes whose ids are texts.  Returns false and sets *error if an id is NULL or unknown. */
-bool draft_named_link(Draft *draft, const char *from, const char *to, GError **error);
+
+/* These functions add a link between the nodes with two ids.  They fail if an id is unknown or NULL. */
+bool draft_id_link(Draft *draft, uint64_t from, uint64_t to);
+bool draft_named_link(Draft *draft, const char *from, const char *to);
+
+/* Adds a link between the nodes with two text ids, and adds these nodes if they are new. */
+void draft_mention_link(Draft *draft, const char *from, const char *to);
 
 /* Sets an attribute of the last node if `node` is true, else of the last link.  If the attribute already has a value,
- * keeps this value and returns false.  Only the first ATTRIBUTES_MOST attributes are stored. */
-enum { ATTRIBUTES_MOST = 500 };
+ * keeps this value and returns false.  Does nothing if `name` or `value` is NULL. */
 bool draft_text(Draft *draft, bool node, const char *name, const char *value);
 
 /* Sets an attribute of any node; a new value replaces the old one. */
@@ -80,15 +92,14 @@ void draft_note(Draft *draft, const char *format, ...) G_GNUC_PRINTF(2, 3);
 /* A link between numbered nodes, for formats without a list of nodes. */
 typedef struct { uint64_t a, b; } IdPair;
 
-/* Adds a node for each id in `pairs` (an array of IdPair), in ascending order, and a link for each pair.  The ids can
- * be large numbers. */
+/* Adds a node for each id in `pairs` (an array of IdPair), in ascending order.  Replaces the links of the draft by one
+ * link per pair.  So a reader can first add temporary links to store their attributes. */
 void links_number(Draft *draft, const GArray *pairs);
 
 /* Sets names and coordinates from the attributes of the nodes, for example `label`, `Longitude`
  * and `Latitude`, and converts columns of texts to numbers.  Part of draft_finish(). */
 void draft_interpret(Draft *draft);
 
-/* Converts the draft to a topology; afterwards only draft_free() is allowed.  Returns NULL and sets *error
- * (SIM_ERROR_TOPOLOGY) if there are no nodes or too many links.  The time is
- * O(links log(degree)). */
-Topology *draft_finish(Draft *draft, GError **error);
+/* Converts the draft to a topology; afterwards only draft_free() is allowed.  Fails and returns NULL if there are no
+ * nodes or too many links.  The time is O(links log(degree)). */
+Topology *draft_finish(Draft *draft);

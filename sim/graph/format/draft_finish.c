@@ -21,33 +21,19 @@ static Graph *make_graph(const Draft *draft)
     return edges_graph(&edges, draft->ids->len);
 }
 
-/* The indices in graph->links of the two directions of a link.  Not set for a link from a node to itself, because the
- * graph does not contain such links. */
+/* The indices in graph->links of the two directions of a link.  Both are UINT32_MAX for a link from a node to itself,
+ * because the graph does not contain such links. */
 typedef struct { uint32_t there, back; } Place;
 
-static Place *find_places(const Draft *draft, const Graph *graph)
-{
-    Place *places = g_new(Place, (gsize)draft->links->len + 1);
-    for (guint i = 0; i < draft->links->len; i++) {
-        const DraftLink *link = &g_array_index(draft->links, DraftLink, i);
-        if (link->a == link->b) continue;
-        places[i] = (Place){ graph_find(graph, link->a, link->b), graph_find(graph, link->b, link->a) };
-    }
-    return places;
-}
-
-static bool is_loop(const Draft *draft, guint i)
-{
-    const DraftLink *link = &g_array_index(draft->links, DraftLink, i);
-    return link->a == link->b;
-}
-
-/* Counts the links that are removed or merged.  Sets listed[i] to true if the file contains graph->links[i]. */
-static LinksFound count_links(const Draft *draft, const Place *places, bool *listed)
+/* Finds each link of the draft in the graph, and sets `places`.  Sets listed[i] to true if the file contains
+ * graph->links[i].  Counts the links that are removed or merged. */
+static LinksFound find_links(const Draft *draft, const Graph *graph, Place *places, bool *listed)
 {
     LinksFound found = { .links = draft->links->len };
     for (guint i = 0; i < draft->links->len; i++) {
-        if (is_loop(draft, i)) {
+        const DraftLink *link = &g_array_index(draft->links, DraftLink, i);
+        places[i] = (Place){ graph_find(graph, link->a, link->b), graph_find(graph, link->b, link->a) };
+        if (link->a == link->b) {
             found.loops++;
             continue;
         }
@@ -73,33 +59,23 @@ static void keep(LinkColumn *column, uint32_t place, double value, char *text)
         *slot = text;
 }
 
-/* If the file contains only one direction of a link, copies the value of this direction to the opposite one. */
-static void fill_unlisted(LinkColumn *column, const Graph *graph, const bool *listed)
+/* Converts a column to `count` values, one per direction.  If the file contains only one direction of a link, its value
+ * applies to both. */
+static LinkColumn *make_column(const Draft *draft, const DraftColumn *from, uint32_t count, const Place *places,
+                               const bool *listed)
 {
-    for (NodeId node = 0; node < graph->nodes; node++)
-        for (uint32_t i = graph->first[node]; i < graph->first[node + 1]; i++) {
-            if (listed[i]) continue;
-            uint32_t back = graph_reverse(graph, node, i);
-            if (column->values) column->values[i] = column->values[back];
-            else column->texts[i] = column->texts[back];
-        }
-}
-
-static LinkColumn *make_column(const Draft *draft, const DraftColumn *from, const Graph *graph, const Place *places)
-{
-    uint32_t count = graph->first[graph->nodes];
     LinkColumn *column = g_new0(LinkColumn, 1);
     column->name = g_strdup(from->name);
     if (from->values) column->values = g_new(double, (gsize)count + 1);
     else column->texts = g_new0(char *, (gsize)count + 1);
     for (uint32_t i = 0; column->values && i < count; i++) column->values[i] = NAN;
     for (guint i = 0; i < draft->links->len; i++) {
-        if (is_loop(draft, i)) continue;
+        if (places[i].there == UINT32_MAX) continue;
         double value = from->values ? g_array_index(from->values, double, i) : NAN;
         char *text = from->texts && i < from->texts->len ? from->texts->pdata[i] : NULL;
         if (text && !*text) text = NULL;
         keep(column, places[i].there, value, text);
-        if (!draft->directed) keep(column, places[i].back, value, text);
+        if (!draft->directed || !listed[places[i].back]) keep(column, places[i].back, value, text);
     }
     return column;
 }
@@ -158,24 +134,33 @@ static void note_inner_latency(Draft *draft)
     }
 }
 
-Topology *draft_finish(Draft *draft, GError **error)
+static void take_places(Draft *draft, Topology *topology)
+{
+    uint32_t unknown = 0, nodes = draft->x->len;
+    topology->x = g_memdup2(draft->x->data, nodes * sizeof(double));
+    topology->y = g_memdup2(draft->y->data, nodes * sizeof(double));
+    topology->geographic = draft->geographic;
+    for (NodeId v = 0; v < nodes; v++) unknown += isnan(topology->x[v]) || isnan(topology->y[v]);
+    if (unknown) draft_note(draft, "%u of %u nodes %s no coordinates", unknown, nodes, unknown == 1 ? "has" : "have");
+}
+
+Topology *draft_finish(Draft *draft)
 {
     const char *wrong = !draft->ids->len ? "no nodes found; use a file with at least one node"
                       : draft->links->len > LINKS_MOST ? "more than 2147483647 links" : NULL;
-    if (wrong) return text_fault(draft->text, SIM_ERROR_TOPOLOGY, error, "%s", wrong), NULL;
+    if (wrong) return text_fault(draft->text, SIM_ERROR_TOPOLOGY, draft->error, "%s", wrong), NULL;
     draft_interpret(draft);
-    Graph *graph = make_graph(draft);
-    Topology *topology = topology_new(draft->ids->len, graph);
-    g_autofree bool *listed = g_new0(bool, (gsize)graph->first[graph->nodes] + 1);
-    g_autofree Place *places = find_places(draft, graph);
-    topology->found = count_links(draft, places, listed);
-    uint64_t most = CELLS_MOST / ((uint64_t)graph->first[graph->nodes] + 1) + 1;
+    Topology *topology = topology_new(draft->ids->len, make_graph(draft));
+    uint32_t count = topology->graph->first[topology->nodes];
+    g_autofree bool *listed = g_new0(bool, count);
+    g_autofree Place *places = g_new(Place, draft->links->len);
+    topology->found = find_links(draft, topology->graph, places, listed);
+    uint64_t most = CELLS_MOST / ((uint64_t)count + 1) + 1;
     if (draft->columns->len > most)
         draft_note(draft, "the first %" G_GUINT64_FORMAT " of %u columns are used; remove columns that you do not need",
                    most, draft->columns->len);
     for (guint i = 0; i < draft->columns->len && i < most; i++) {
-        LinkColumn *column = make_column(draft, draft->columns->pdata[i], graph, places);
-        fill_unlisted(column, graph, listed);
+        LinkColumn *column = make_column(draft, draft->columns->pdata[i], count, places, listed);
         /* The first column with texts owns the texts of all columns. */
         if (column->texts) column->owner = g_steal_pointer(&draft->strings);
         g_ptr_array_add(topology->columns, column);
@@ -186,17 +171,7 @@ Topology *draft_finish(Draft *draft, GError **error)
     note_count(draft, topology->found.parallel, "parallel link", "merged; the lowest values are used");
     note_count(draft, topology->found.opposite, "link", "listed in both directions; each direction has its own values");
     note_names(draft, topology->names);
-    if (draft->x->len) {
-        uint32_t unknown = 0;
-        for (guint i = 0; i < draft->x->len; i++)
-            unknown += isnan(g_array_index(draft->x, double, i)) || isnan(g_array_index(draft->y, double, i));
-        if (unknown)
-            draft_note(draft, "%u of %u nodes %s no coordinates", unknown, draft->x->len,
-                       unknown == 1 ? "has" : "have");
-        topology->x = g_memdup2(draft->x->data, draft->x->len * sizeof(double));
-        topology->y = g_memdup2(draft->y->data, draft->y->len * sizeof(double));
-        topology->geographic = draft->geographic;
-    }
+    if (draft->x->len) take_places(draft, topology);
     g_string_append(topology->notes, draft->notes->str);
     return topology;
 }

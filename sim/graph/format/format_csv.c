@@ -13,7 +13,6 @@ typedef struct {
     char **titles;                  /* column names, NULL-terminated; NULL if the first line is a link */
     guint width;                    /* number of columns */
     guint from, to;                 /* indices of the two columns that contain the ends of a link */
-    GError **error;
 } Reader;
 
 /* Names of the columns with the ends of a link, in lower case. */
@@ -46,8 +45,8 @@ static bool find_ends(Reader *reader)
     reader->to = first + 1;
     if (reader->titles && reader->width - first > 3) {
         g_autofree char *names = g_strjoinv(", ", reader->titles);
-        return text_fault(reader->table.text, SIM_ERROR_SYNTAX, reader->error,
-                          "the columns are %s; rename the two with the nodes of a link to source and target", names);
+        return draft_fault(reader->draft,
+                           "the columns are %s; rename the two with the nodes of a link to source and target", names);
     }
     if (reader->titles)
         draft_note(reader->draft, "the columns %s and %s are read as the ends of a link", reader->titles[first],
@@ -60,8 +59,8 @@ static bool is_header(const Reader *reader)
     double value;
     for (guint i = 0; i < reader->table.fields->len; i++)
         if (table_is_number(&reader->table, table_field(&reader->table, i), &value)) return false;
+    /* Ignore titles of one letter, such as "a": they can also be names of nodes. */
     for (guint i = 0; i < reader->table.fields->len; i++)
-        /* Ignore titles of one letter, such as "a": they can also be names of nodes. */
         for (size_t e = 0; e < G_N_ELEMENTS(ends); e++)
             if (ends[e].from[1] && g_ascii_strcasecmp(table_field(&reader->table, i), ends[e].from) == 0) return true;
     return reader->table.fields->len > 2;       /* three or more fields without any number are column names */
@@ -70,24 +69,22 @@ static bool is_header(const Reader *reader)
 static bool read_rows(Reader *reader)
 {
     const GPtrArray *fields = reader->table.fields;
-    if (!table_next(&reader->table, reader->error)) return false;
+    if (!table_next(&reader->table, reader->draft->error)) return false;
     reader->width = fields->len;
-    if (reader->width < 2)
-        return text_fault(reader->table.text, SIM_ERROR_SYNTAX, reader->error,
-                          "1 column; write at least 'source,target'");
+    if (reader->width < 2) return draft_fault(reader->draft, "1 column; write at least 'source,target'");
     if (is_header(reader)) {
         reader->titles = g_new0(char *, reader->width + 2);
         char **titles = reader->titles + 1;
         memcpy(titles, fields->pdata, reader->width * sizeof *titles);
-        if (!table_next(&reader->table, reader->error)) return false;
+        if (!table_next(&reader->table, reader->draft->error)) return false;
         /* The program R writes no title above the row names, so the first line has one field less than the others. */
         if (fields->len == reader->width + 1) reader->titles[0] = (char *)"", reader->width++;
         else memmove(reader->titles, titles, (reader->width + 1) * sizeof *titles);
     }
     while (fields->len) {
-        if (!table_check_width(&reader->table, reader->width, reader->error)) return false;
+        if (!table_check_width(&reader->table, reader->width, reader->draft->error)) return false;
         for (guint i = 0; i < fields->len; i++) g_ptr_array_add(reader->cells, fields->pdata[i]);
-        if (!table_next(&reader->table, reader->error)) return false;
+        if (!table_next(&reader->table, reader->draft->error)) return false;
     }
     return true;
 }
@@ -101,10 +98,8 @@ static bool check_ends(const Reader *reader)
         uint64_t id;
         double value;
         if (!table_is_number(&reader->table, field, &value) || parse_count(field, &id, NULL)) continue;
-        return text_fault(reader->table.text, SIM_ERROR_SYNTAX, reader->error,
-                          "'%s' in column %u is not a node id; rename the two columns "
-                          "with the nodes of a link to source and target", field,
-                          (end ? reader->to : reader->from) + 1);
+        return draft_fault(reader->draft, "'%s' in column %u is not a node id; rename the two columns with the nodes "
+                           "of a link to source and target", field, (end ? reader->to : reader->from) + 1);
     }
     return true;
 }
@@ -129,7 +124,7 @@ static bool set_value(Reader *reader, guint column, char *field)
     double value;
     if (!*field || !*title) return true;
     if (table_is_number(&reader->table, field, &value)) {
-        if (!table_number(&reader->table, field, title, &value, reader->error)) return false;
+        if (!table_number(&reader->table, field, title, &value, reader->draft->error)) return false;
         g_strdelimit(field, ",", '.');
     }
     draft_text(reader->draft, false, title, field);
@@ -138,36 +133,33 @@ static bool set_value(Reader *reader, guint column, char *field)
 
 static bool add_links(Reader *reader)
 {
-    g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(IdPair)), links = NULL;
+    Draft *draft = reader->draft;
+    g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(IdPair));
     bool numbered = read_numbers(reader, pairs);
-    guint type = reader->titles ? find_title(reader, "type") : reader->width, undirected = 0;
-    if (numbered) links_number(reader->draft, pairs);
-    links = g_array_copy(reader->draft->links);
-    g_array_set_size(reader->draft->links, 0);
-    for (guint i = 0, row = 0; i < reader->cells->len; i += reader->width, row++) {
+    guint type = reader->titles ? find_title(reader, "type") : reader->width;
+    draft->directed = true;
+    for (guint i = 0; i < reader->cells->len; i += reader->width) {
         char **cells = (char **)reader->cells->pdata + i;
-        const DraftLink *link = numbered ? &g_array_index(links, DraftLink, row) : NULL;
         if (!*cells[reader->from] || !*cells[reader->to])
-            return text_fault(reader->table.text, SIM_ERROR_SYNTAX, reader->error, "link %u has an end without a name",
-                              row + 1);
-        NodeId a = link ? link->a : draft_mention(reader->draft, cells[reader->from]);
-        draft_link(reader->draft, a, link ? link->b : draft_mention(reader->draft, cells[reader->to]));
+            return draft_fault(draft, "link %u has an end without a name", draft->links->len + 1);
+        if (numbered) draft_link(draft, 0, 0);          /* links_number() replaces this link */
+        else draft_mention_link(draft, cells[reader->from], cells[reader->to]);
         for (guint c = 0; c < reader->width; c++)
             if (c != reader->from && c != reader->to && c != type && !set_value(reader, c, cells[c])) return false;
-        undirected += type < reader->width && g_ascii_strcasecmp(cells[type], "undirected") == 0;
+        if (type < reader->width && g_ascii_strcasecmp(cells[type], "undirected") == 0) draft->directed = false;
     }
-    reader->draft->directed = !undirected;
+    if (numbered) links_number(draft, pairs);
     return true;
 }
 
-bool format_csv(Text *text, Draft *draft, GError **error)
+bool format_csv(Draft *draft)
 {
-    Reader reader = { .draft = draft, .cells = g_ptr_array_new(), .error = error };
-    table_start(&reader.table, text);
+    g_autoptr(GPtrArray) cells = g_ptr_array_new();
+    Reader reader = { .draft = draft, .cells = cells };
+    table_start(&reader.table, draft->text);
     bool ok = read_rows(&reader) && find_ends(&reader) && check_ends(&reader) && add_links(&reader);
     if (ok && reader.table.commas) draft_note(draft, "numbers have decimal commas");
     g_free(reader.titles);
-    g_ptr_array_unref(reader.cells);
     table_clear(&reader.table);
     return ok;
 }

@@ -8,18 +8,11 @@
 enum { DEPTH_MOST = 64, LINKS_MOST = 100000000 };
 
 typedef struct {
-    Text *text;
     Draft *draft;
     const char *p;
     GString *word;                  /* the identifier that was read last */
     GHashTable *of_nodes, *of_edges;    /* default attributes of nodes and edges */
-    GError **error;
 } Dot;
-
-static bool fault(const Dot *dot, const char *what)
-{
-    return text_fault(dot->text, SIM_ERROR_SYNTAX, dot->error, "%s", what);
-}
 
 /* Skips blanks and comments.  A line that starts with # is also a comment. */
 static void skip(Dot *dot)
@@ -29,8 +22,8 @@ static void skip(Dot *dot)
         if (*dot->p == '#' || strncmp(dot->p, "//", 2) == 0) end = dot->p + strcspn(dot->p, "\n");
         else if (strncmp(dot->p, "/*", 2) == 0)
             end = strstr(dot->p, "*/") ? strstr(dot->p, "*/") + 1 : dot->p + strlen(dot->p);
-        for (; end && dot->p < end; dot->p++) dot->text->line += *dot->p == '\n';
-        if (*dot->p == '\n') dot->text->line++;
+        for (; end && dot->p < end; dot->p++) dot->draft->text->line += *dot->p == '\n';
+        if (*dot->p == '\n') dot->draft->text->line++;
         else if (!*dot->p || (!end && !g_ascii_isspace(*dot->p))) return;
     }
 }
@@ -48,12 +41,12 @@ static bool take_quoted(Dot *dot)
 {
     do {
         skip(dot);
-        if (*dot->p++ != '"') return fault(dot, "quoted text missing after '+'");
+        if (*dot->p++ != '"') return draft_fault(dot->draft, "quoted text missing after '+'");
         for (; *dot->p != '"'; dot->p++) {
-            if (!*dot->p) return fault(dot, "closing quote missing");
+            if (!*dot->p) return draft_fault(dot->draft, "closing quote missing");
             bool escaped = *dot->p == '\\' && dot->p[1];
             if (escaped && strchr("\"\\\n", dot->p[1])) dot->p++;
-            dot->text->line += *dot->p == '\n';
+            dot->draft->text->line += *dot->p == '\n';
             /* A \ at the end of a line continues the text in the next line.  Leave out both the \ and the line end. */
             if (!escaped || *dot->p != '\n') g_string_append_c(dot->word, *dot->p);
         }
@@ -67,10 +60,10 @@ static bool take_html(Dot *dot)
 {
     unsigned depth = 0;
     do {
-        if (!*dot->p) return fault(dot, "'>' missing");
+        if (!*dot->p) return draft_fault(dot->draft, "'>' missing");
         depth += *dot->p == '<';
         depth -= *dot->p == '>';
-        dot->text->line += *dot->p == '\n';
+        dot->draft->text->line += *dot->p == '\n';
         g_string_append_c(dot->word, *dot->p++);
     } while (depth);
     return true;
@@ -87,8 +80,7 @@ static bool take_word(Dot *dot)
     if (*dot->p == '-') dot->p++;
     while (g_ascii_isalnum(*dot->p) || *dot->p == '_' || *dot->p == '.' || (guchar)*dot->p >= 0x80) dot->p++;
     g_string_append_len(dot->word, start, dot->p - start);
-    return dot->p > start || text_fault(dot->text, SIM_ERROR_SYNTAX, dot->error, "unexpected '%.1s'; write a name",
-                                        *start ? start : "}");
+    return dot->p > start || draft_fault(dot->draft, "unexpected '%.1s'; write a name", *start ? start : "}");
 }
 
 /* Reads all following lists of attributes, such as "[name=value, …]", into `out`. */
@@ -112,20 +104,21 @@ static int by_name(gconstpointer a, gconstpointer b) { return strcmp(a, b); }
  * the order of the columns does not depend on the hash table. */
 static void set_attributes(Dot *dot, GHashTable *attributes, NodeId node)
 {
-    GList *names = g_list_sort(g_hash_table_get_keys(attributes), by_name);
+    g_autoptr(GList) names = g_list_sort(g_hash_table_get_keys(attributes), by_name);
     for (GList *at = names; at; at = at->next) {
         const char *value = g_hash_table_lookup(attributes, at->data);
         if (node == NODE_NONE) draft_text(dot->draft, false, at->data, value);
         else draft_replace_text(dot->draft, node, at->data, value);
     }
-    g_list_free(names);
 }
 
-static GHashTable *copy(GHashTable *from)
+/* Creates a table of attributes with a copy of those in `from`, which can be NULL. */
+static GHashTable *attributes_new(GHashTable *from)
 {
     GHashTable *to = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     GHashTableIter iter;
     gpointer name, value;
+    if (!from) return to;
     g_hash_table_iter_init(&iter, from);
     while (g_hash_table_iter_next(&iter, &name, &value)) g_hash_table_insert(to, g_strdup(name), g_strdup(value));
     return to;
@@ -133,17 +126,20 @@ static GHashTable *copy(GHashTable *from)
 
 static bool statements(Dot *dot, GArray *nodes, unsigned depth);
 
+/* Reads what follows the word "graph" or "subgraph": an optional name, and statements in brackets. */
+static bool take_body(Dot *dot, GArray *nodes, unsigned depth, const char *after)
+{
+    skip(dot);
+    if (*dot->p != '{' && !take_word(dot)) return false;
+    return take(dot, "{") ? statements(dot, nodes, depth + 1) : draft_fault(dot->draft, "'{' missing after %s", after);
+}
+
 /* Reads a node or a subgraph, and appends its nodes to `nodes`. */
 static bool take_ends(Dot *dot, GArray *nodes, unsigned depth)
 {
-    skip(dot);
     if (take(dot, "{")) return statements(dot, nodes, depth + 1);
     if (!take_word(dot)) return false;
-    if (g_ascii_strcasecmp(dot->word->str, "subgraph") == 0) {
-        skip(dot);
-        if (*dot->p != '{' && !take_word(dot)) return false;
-        return take(dot, "{") ? statements(dot, nodes, depth + 1) : fault(dot, "'{' missing after subgraph");
-    }
+    if (g_ascii_strcasecmp(dot->word->str, "subgraph") == 0) return take_body(dot, nodes, depth, "subgraph");
     guint before = dot->draft->ids->len;
     NodeId node = draft_mention(dot->draft, dot->word->str);
     if (dot->draft->ids->len > before) set_attributes(dot, dot->of_nodes, node);
@@ -158,18 +154,18 @@ static bool edges(Dot *dot, GArray *from, GArray *all, unsigned depth)
 {
     g_autoptr(GArray) links = g_array_new(FALSE, FALSE, sizeof(DraftLink));
     g_autoptr(GArray) left = g_array_copy(from);
-    g_autoptr(GHashTable) attributes = copy(dot->of_edges);
+    g_autoptr(GHashTable) attributes = attributes_new(dot->of_edges);
     while (take(dot, "--") || take(dot, "->")) {
         g_autoptr(GArray) right = g_array_new(FALSE, FALSE, sizeof(NodeId));
         if (!take_ends(dot, right, depth)) return false;
         if ((guint64)left->len * right->len + links->len + dot->draft->links->len > LINKS_MOST)
-            return fault(dot, "more than 100000000 links; use an edge list");
+            return draft_fault(dot->draft, "more than 100000000 links; use an edge list");
         for (guint i = 0; i < left->len; i++)
             for (guint j = 0; j < right->len; j++) {
                 DraftLink link = { g_array_index(left, NodeId, i), g_array_index(right, NodeId, j) };
                 g_array_append_val(links, link);
             }
-        if (right->len) g_array_append_vals(all, right->data, right->len);
+        g_array_append_vals(all, right->data, right->len);
         g_array_unref(left);
         left = g_steal_pointer(&right);
     }
@@ -185,24 +181,23 @@ static bool statement(Dot *dot, GArray *nodes, unsigned depth)
 {
     static const char *const defaults[] = { "node", "edge", "graph", NULL };
     const char *start = dot->p;
-    unsigned line = dot->text->line;
+    unsigned line = dot->draft->text->line;
     if (*start != '{') {
         if (!take_word(dot)) return false;
-        bool quoted = *start == '"', other = !quoted && g_ascii_strcasecmp(dot->word->str, "graph") == 0;
         if (take(dot, "=")) return take_word(dot);          /* skip an attribute of the graph */
-        if (!quoted && g_strv_contains(defaults, dot->word->str) && (skip(dot), *dot->p == '[')) {
-            g_autoptr(GHashTable) unused = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-            return take_attributes(dot, other ? unused : *start == 'n' ? dot->of_nodes : dot->of_edges);
+        if (*start != '"' && g_strv_contains(defaults, dot->word->str) && (skip(dot), *dot->p == '[')) {
+            g_autoptr(GHashTable) unused = attributes_new(NULL);
+            return take_attributes(dot, *start == 'g' ? unused : *start == 'n' ? dot->of_nodes : dot->of_edges);
         }
         dot->p = start;
-        dot->text->line = line;
+        dot->draft->text->line = line;
     }
     g_autoptr(GArray) from = g_array_new(FALSE, FALSE, sizeof(NodeId));
     if (!take_ends(dot, from, depth)) return false;
-    if (from->len) g_array_append_vals(nodes, from->data, from->len);
+    g_array_append_vals(nodes, from->data, from->len);
     skip(dot);
     if (strncmp(dot->p, "--", 2) == 0 || strncmp(dot->p, "->", 2) == 0) return edges(dot, from, nodes, depth);
-    g_autoptr(GHashTable) attributes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    g_autoptr(GHashTable) attributes = attributes_new(NULL);
     if (!take_attributes(dot, attributes)) return false;
     if (from->len == 1) set_attributes(dot, attributes, g_array_index(from, NodeId, 0));
     return true;
@@ -212,42 +207,27 @@ static bool statement(Dot *dot, GArray *nodes, unsigned depth)
  * attributes, these apply only up to this bracket. */
 static bool statements(Dot *dot, GArray *nodes, unsigned depth)
 {
-    if (depth > DEPTH_MOST) return fault(dot, "more than 64 nested subgraphs");
-    GHashTable *of_nodes = dot->of_nodes, *of_edges = dot->of_edges;
-    dot->of_nodes = copy(of_nodes);
-    dot->of_edges = copy(of_edges);
-    bool ok = true, closed;
-    while (!(closed = take(dot, "}")) && ok) {
-        if (!*dot->p) ok = fault(dot, "'}' missing at the end of the file");
-        else if (!take(dot, ";") && !take(dot, ",")) ok = statement(dot, nodes, depth);
+    if (depth > DEPTH_MOST) return draft_fault(dot->draft, "more than 64 nested subgraphs");
+    g_autoptr(GHashTable) of_nodes = attributes_new(dot->of_nodes), of_edges = attributes_new(dot->of_edges);
+    Dot inner = { dot->draft, dot->p, dot->word, of_nodes, of_edges };
+    while (!take(&inner, "}")) {
+        if (!*inner.p) return draft_fault(dot->draft, "'}' missing at the end of the file");
+        if (!take(&inner, ";") && !take(&inner, ",") && !statement(&inner, nodes, depth)) return false;
     }
-    g_hash_table_unref(dot->of_nodes);
-    g_hash_table_unref(dot->of_edges);
-    dot->of_nodes = of_nodes;
-    dot->of_edges = of_edges;
-    return ok;
+    dot->p = inner.p;
+    return true;
 }
 
-static bool read_graph(Dot *dot)
+bool format_dot(Draft *draft)
 {
     g_autoptr(GArray) nodes = g_array_new(FALSE, FALSE, sizeof(NodeId));
-    if (!take_word(dot)) return false;
-    if (g_ascii_strcasecmp(dot->word->str, "strict") == 0 && !take_word(dot)) return false;
-    dot->draft->directed = g_ascii_strcasecmp(dot->word->str, "digraph") == 0;
-    if (!dot->draft->directed && g_ascii_strcasecmp(dot->word->str, "graph") != 0)
-        return fault(dot, "no 'graph { … }' or 'digraph { … }' found; use a DOT file");
-    skip(dot);
-    if (*dot->p != '{' && !take_word(dot)) return false;
-    return take(dot, "{") ? statements(dot, nodes, 1) : fault(dot, "'{' missing after the name of the graph");
-}
-
-bool format_dot(Text *text, Draft *draft, GError **error)
-{
-    g_autoptr(GHashTable) of_nodes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    g_autoptr(GHashTable) of_edges = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    Dot dot = { text, draft, text->data, g_string_new(NULL), of_nodes, of_edges, error };
-    text->line = 1;
-    bool ok = read_graph(&dot);
-    g_string_free(dot.word, TRUE);
-    return ok;
+    g_autoptr(GString) word = g_string_new(NULL);
+    Dot dot = { .draft = draft, .p = draft->text->data, .word = word };
+    draft->text->line = 1;
+    if (!take_word(&dot)) return false;
+    if (g_ascii_strcasecmp(word->str, "strict") == 0 && !take_word(&dot)) return false;
+    draft->directed = g_ascii_strcasecmp(word->str, "digraph") == 0;
+    if (!draft->directed && g_ascii_strcasecmp(word->str, "graph") != 0)
+        return draft_fault(draft, "no 'graph { … }' or 'digraph { … }' found; use a DOT file");
+    return take_body(&dot, nodes, 0, "the name of the graph");
 }

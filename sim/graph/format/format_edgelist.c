@@ -6,15 +6,14 @@
 #include "graph/format/draft.h"
 
 typedef struct {
-    Text *text;
     Draft *draft;
     GArray *pairs;                  /* array of IdPair; empty if the nodes have names */
     unsigned columns;               /* fields of the first link: 2, or 3 with a weight */
     bool named;
     IdPair header;                  /* the first line, if it has only two numbers and the next line has three */
     unsigned header_end;            /* number of the line after `header`; 0 if `header` is not set */
-    char *comment;                  /* in files from SNAP: the comment line with the numbers of nodes and links */
-    GError **error;
+    const char *comment;            /* a comment line with the numbers of nodes and links, as in the data sets of
+                                     * SNAP */
 } Reader;
 
 static bool is_name(const char *field)
@@ -55,15 +54,14 @@ static char *unquoted(char *text)
 }
 
 /* Reads the attributes of the last link, such as {'weight': 5, 'delay': '3 ms'}. */
-static bool read_attributes(const Reader *reader, char *p)
+static bool read_attributes(Draft *draft, char *p)
 {
     for (p += strspn(p, " {"); *p && *p != '}'; p += strspn(p, " ,")) {
         char *colon = strchr(p, ':'), *end = colon ? value_end(colon + 1) : NULL;
-        if (!colon || !*end)
-            return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error, "'}' missing after the attributes");
+        if (!colon || !*end) return draft_fault(draft, "'}' missing after the attributes");
         bool last = *end == '}';
         *colon = *end = '\0';
-        draft_text(reader->draft, false, unquoted(p), unquoted(colon + 1));
+        draft_text(draft, false, unquoted(p), unquoted(colon + 1));
         if (last) return true;
         p = end + 1;
     }
@@ -72,66 +70,53 @@ static bool read_attributes(const Reader *reader, char *p)
 
 static bool add_link(Reader *reader, char **fields)
 {
+    Draft *draft = reader->draft;
     IdPair pair;
     if (reader->pairs->len == G_MAXINT32)
-        return text_fault(reader->text, SIM_ERROR_RANGE, reader->error, "more than 2147483647 links");
+        return text_fault(draft->text, SIM_ERROR_RANGE, draft->error, "more than 2147483647 links");
     if (reader->named) {
-        NodeId from = draft_mention(reader->draft, fields[0]);
-        draft_link(reader->draft, from, draft_mention(reader->draft, fields[1]));
+        draft_mention_link(draft, fields[0], fields[1]);
         return true;
     }
-    if (!text_count(reader->text, fields[0], "node id", G_MAXUINT64, &pair.a, reader->error) ||
-        !text_count(reader->text, fields[1], "node id", G_MAXUINT64, &pair.b, reader->error)) return false;
+    if (!draft_read_id(draft, fields[0], &pair.a) || !draft_read_id(draft, fields[1], &pair.b)) return false;
     g_array_append_val(reader->pairs, pair);
-    draft_link(reader->draft, 0, 0);            /* temporary link, which stores the attributes; links_number() adds
-                                                 * the real one */
+    draft_link(draft, 0, 0);            /* links_number() replaces this link */
     return true;
+}
+
+static bool wrong_width(const Draft *draft, unsigned here, unsigned first)
+{
+    return draft_fault(draft, "this line has %u fields, but the first link has %u; use the same number in all lines",
+                       here, first);
 }
 
 static bool read_line(Reader *reader, char *line)
 {
+    Draft *draft = reader->draft;
     char *fields[4], *attributes = strchr(line, '{');
-    g_autofree char *copy = attributes ? g_strdup(attributes) : NULL;
-    if (attributes) *attributes = '\0';
+    if (attributes) *attributes++ = '\0';
     unsigned count = drop_arrow(fields, text_fields(line, fields, 4));
     if (count < 2 || count > 3)
-        return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error, "%u field%s; write 'a b' or 'a b weight'",
-                          count, count == 1 ? "" : "s");
+        return draft_fault(draft, "%u field%s; write 'a b' or 'a b weight'", count, count == 1 ? "" : "s");
     if (!reader->columns) {
         reader->columns = count;
         reader->named = is_name(fields[0]) || is_name(fields[1]);
-    } else if (count == 3 && reader->columns == 2 && reader->pairs->len == 1 && !reader->header_end) {
+    } else if (count == 3 && reader->columns == 2 && reader->pairs->len == 1) {
         reader->header = g_array_index(reader->pairs, IdPair, 0);
-        reader->header_end = reader->text->line;
+        reader->header_end = draft->text->line;
         reader->columns = 3;
         g_array_set_size(reader->pairs, 0);
-        g_array_set_size(reader->draft->links, 0);
-        g_ptr_array_set_size(reader->draft->columns, 0);
-    } else if (count != reader->columns) {
-        return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error, "this line has %u fields, but the first "
-                          "link has %u; use the same number in all lines", count, reader->columns);
+        g_array_set_size(draft->links, 0);
+        g_ptr_array_set_size(draft->columns, 0);
     }
+    if (count != reader->columns) return wrong_width(draft, count, reader->columns);
     if (!add_link(reader, fields)) return false;
     if (count == 3) {
         double weight;
-        if (!text_number(reader->text, fields[2], "weight", &weight, reader->error)) return false;
-        if (!reader->draft->columns->len) draft_column(reader->draft, "weight");
-        draft_value(reader->draft->columns->pdata[0], weight);
+        if (!draft_read_number(draft, fields[2], "weight", &weight)) return false;
+        draft_value(draft->columns->len ? draft->columns->pdata[0] : draft_column(draft, "weight"), weight);
     }
-    return !copy || read_attributes(reader, copy);
-}
-
-static bool read_lines(Reader *reader)
-{
-    for (char *line; (line = text_filled_line(reader->text)); ) {
-        const char *start = line + strspn(line, " \t");
-        if (*start != '#' && *start != '%') {
-            if (!read_line(reader, line)) return false;
-        } else if (!reader->comment && strstr(start, "Nodes:")) {
-            reader->comment = g_strdup(start);
-        }
-    }
-    return true;
+    return !attributes || read_attributes(draft, attributes);
 }
 
 /* Detects a header: a first line that looks like a link, but contains the numbers of nodes and links. */
@@ -161,36 +146,36 @@ static bool find_header(Reader *reader)
         draft_note(reader->draft, "the first line is read as a header: %" G_GUINT64_FORMAT " nodes and %u links",
                    first.a, links);
     if (found || !reader->header_end) return true;
-    reader->text->line = reader->header_end;
-    return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error,
-                      "this line has 3 fields, but the first link has 2; use the same number in all lines");
+    reader->draft->text->line = reader->header_end;
+    return wrong_width(reader->draft, 3, 2);
 }
 
 /* Adds a note if the comment at the start of the file gives another number of nodes or links than the list has.  In
  * files from SNAP, these numbers are often wrong. */
 static void note_comment(const Reader *reader, const char *word, guint counted)
 {
-    const char *at = strstr(reader->comment, word);
+    const char *at = reader->comment ? strstr(reader->comment, word) : NULL;
     guint64 declared = at ? g_ascii_strtoull(at + strlen(word), NULL, 10) : counted;
     if (declared != counted)
         draft_note(reader->draft, "the header says %s %" G_GUINT64_FORMAT ", but the list has %u", word, declared,
                    counted);
 }
 
-bool format_edgelist(Text *text, Draft *draft, GError **error)
+bool format_edgelist(Draft *draft)
 {
     g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(IdPair));
-    Reader reader = { .text = text, .draft = draft, .pairs = pairs, .error = error };
+    Reader reader = { .draft = draft, .pairs = pairs };
     draft->directed = true;
-    bool ok = read_lines(&reader) && (reader.named || find_header(&reader));
-    if (ok && !reader.named) {
-        g_array_set_size(draft->links, 0);
+    for (char *line; (line = text_filled_line(draft->text)); ) {
+        bool comment = strchr("#%", line[strspn(line, " \t")]);
+        if (!comment && !read_line(&reader, line)) return false;
+        if (comment && !reader.comment && strstr(line, "Nodes:")) reader.comment = line;
+    }
+    if (!reader.named) {
+        if (!find_header(&reader)) return false;
         links_number(draft, pairs);
     }
-    if (ok && reader.comment) {
-        note_comment(&reader, "Nodes:", draft->ids->len);
-        note_comment(&reader, "Edges:", draft->links->len);
-    }
-    g_free(reader.comment);
-    return ok;
+    note_comment(&reader, "Nodes:", draft->ids->len);
+    note_comment(&reader, "Edges:", draft->links->len);
+    return true;
 }

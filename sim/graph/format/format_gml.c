@@ -20,35 +20,28 @@ struct Item {
 };
 
 typedef struct {
-    Text *text;
     Draft *draft;
     const char *p;                  /* the next character to read */
-    GPtrArray *items;               /* array of Item *: all items of the file, so that they can be freed at the end */
+    GPtrArray *memory;              /* all items with their keys and values, so that they can be freed at the end */
     unsigned lists;                 /* number of lists in nodes and edges; these lists are ignored */
     unsigned repeated;              /* number of repeated keys in nodes and edges */
-    GError **error;
 } Gml;
-
-static void item_free(gpointer data)
-{
-    g_free(((Item *)data)->key);
-    g_free(((Item *)data)->value);
-    g_free(data);
-}
-
-static bool fault(const Gml *gml, unsigned line, const char *what)
-{
-    gml->text->line = line;
-    return text_fault(gml->text, SIM_ERROR_SYNTAX, gml->error, "%s", what);
-}
 
 static void skip_blanks(Gml *gml)
 {
     for (; *gml->p; gml->p++) {
         if (*gml->p == '#') gml->p += strcspn(gml->p, "\n");
-        if (*gml->p == '\n') gml->text->line += gml->p[1] != '\0';     /* the last line break starts no new line */
+        if (*gml->p == '\n') gml->draft->text->line += gml->p[1] != '\0';  /* the last \n starts no new line */
         else if (!g_ascii_isspace(*gml->p)) return;
     }
+}
+
+/* Returns a copy of the text from `start` to the current position. */
+static char *copy_from(Gml *gml, const char *start)
+{
+    char *copy = g_strndup(start, (gsize)(gml->p - start));
+    g_ptr_array_add(gml->memory, copy);
+    return copy;
 }
 
 static bool take_key(Gml *gml, Item *item)
@@ -56,9 +49,8 @@ static bool take_key(Gml *gml, Item *item)
     const char *start = gml->p;
     if (g_ascii_isalpha(*start) || *start == '_')
         while (g_ascii_isalnum(*gml->p) || *gml->p == '_') gml->p++;
-    item->key = g_strndup(start, (gsize)(gml->p - start));
-    return gml->p > start || text_fault(gml->text, SIM_ERROR_SYNTAX, gml->error, "'%.1s' is not a key; use a GML file",
-                                        *start && *start > 0 ? start : "?");
+    item->key = copy_from(gml, start);
+    return gml->p > start || draft_fault(gml->draft, "'%.1s' is not a key; use a GML file", *start > 0 ? start : "?");
 }
 
 /* Reads a number or a quoted string. */
@@ -66,33 +58,29 @@ static bool take_value(Gml *gml, Item *item)
 {
     const char *start = gml->p, *end = *start == '"' ? strchr(start + 1, '"') : start + strcspn(start, " \t\r\n[]\"#");
     double value;
-    if (!end) return fault(gml, gml->text->line, "closing quote missing");
-    for (const char *p = start; p < end; p++) gml->text->line += *p == '\n';
+    if (!end) return draft_fault(gml->draft, "closing quote missing");
+    for (const char *p = start; p < end; p++) gml->draft->text->line += *p == '\n';
     gml->p = end + (*start == '"');
-    item->value = g_strndup(start, (gsize)(gml->p - start));
-    item->line = gml->text->line;
+    item->value = copy_from(gml, start);
+    item->line = gml->draft->text->line;
     const char *magnitude = item->value + (*start == '-' || *start == '+');
     if (*start == '"' || text_is_number(item->value, &value) || g_ascii_strcasecmp(magnitude, "nan") == 0 ||
         g_ascii_strcasecmp(magnitude, "inf") == 0) return true;
-    return *item->value ? text_fault(gml->text, SIM_ERROR_SYNTAX, gml->error,
-                                     "wrong value '%.40s'; write texts in quotes", item->value)
-                        : fault(gml, item->line, "a key without a value");
+    if (!*item->value) return draft_fault(gml->draft, "a key without a value");
+    return draft_fault(gml->draft, "wrong value '%.40s'; write texts in quotes", item->value);
 }
 
 /* Reads the entries of a list up to its closing bracket.  If `depth` is 0, reads up to the end of the file. */
 static bool take_list(Gml *gml, Item *list, unsigned depth)
 {
-    if (depth > DEPTH_MOST) return fault(gml, gml->text->line, "more than 64 nested lists");
+    if (depth > DEPTH_MOST) return draft_fault(gml->draft, "more than 64 nested lists");
     for (Item **end = &list->first;; end = &(*end)->next) {
         skip_blanks(gml);
         if (*gml->p == ']' && depth) return gml->p++, true;
-        if (!*gml->p && depth)
-            return text_fault(gml->text, SIM_ERROR_SYNTAX, gml->error, "']' missing for the list in line %u",
-                              list->line);
-        if (!*gml->p) return true;
+        if (!*gml->p) return !depth || draft_fault(gml->draft, "']' missing for the list in line %u", list->line);
         Item *item = *end = g_new0(Item, 1);
-        g_ptr_array_add(gml->items, item);
-        item->line = gml->text->line;
+        g_ptr_array_add(gml->memory, item);
+        item->line = gml->draft->text->line;
         if (!take_key(gml, item)) return false;
         skip_blanks(gml);
         bool is_list = *gml->p == '[';
@@ -102,17 +90,18 @@ static bool take_list(Gml *gml, Item *list, unsigned depth)
 }
 
 /* Sets *id to the value of `key`, a whole number.  `missing` is the error message for a list without this key. */
-static bool read_id(const Gml *gml, const Item *list, const char *key, const char *missing, uint64_t *id)
+static bool read_id(Draft *draft, const Item *list, const char *key, const char *missing, uint64_t *id)
 {
     bool found = false;
     for (const Item *i = list->first; i; i = i->next) {
         if (!i->value || strcmp(i->key, key) != 0) continue;
-        gml->text->line = i->line;
-        if (found) return text_fault(gml->text, SIM_ERROR_SYNTAX, gml->error, "repeated key '%s'", key);
-        if (!text_count(gml->text, i->value, key, G_MAXUINT64, id, gml->error)) return false;
+        draft->text->line = i->line;
+        if (found) return draft_fault(draft, "repeated key '%s'", key);
+        if (!draft_read_count(draft, i->value, key, G_MAXUINT64, id)) return false;
         found = true;
     }
-    return found || fault(gml, list->line, missing);
+    draft->text->line = list->line;
+    return found || draft_fault(draft, "%s", missing);
 }
 
 static char *text_of(const Item *item)
@@ -141,62 +130,46 @@ static void read_attributes(Gml *gml, const Item *list, bool node)
     }
 }
 
-static bool read_node(Gml *gml, const Item *node)
-{
-    uint64_t id;
-    if (!read_id(gml, node, "id", "a node without an id", &id)) return false;
-    gml->text->line = node->line;
-    if (!draft_node(gml->draft, id, gml->error)) return false;
-    read_attributes(gml, node, true);
-    return true;
-}
-
-static bool read_edge(Gml *gml, const Item *edge)
-{
-    uint64_t source, target;
-    NodeId a, b;
-    if (!read_id(gml, edge, "source", "an edge without a source", &source) ||
-        !read_id(gml, edge, "target", "an edge without a target", &target)) return false;
-    gml->text->line = edge->line;
-    if (!draft_find_id(gml->draft, source, &a, gml->error) || !draft_find_id(gml->draft, target, &b, gml->error))
-        return false;
-    draft_link(gml->draft, a, b);
-    read_attributes(gml, edge, false);
-    return true;
-}
-
 static bool read_graph(Gml *gml, const Item *graph)
 {
+    Draft *draft = gml->draft;
+    uint64_t id, source, target;
     for (const Item *i = graph->first; i; i = i->next) {
-        bool item = strcmp(i->key, "node") == 0 || strcmp(i->key, "edge") == 0;
-        gml->text->line = i->line;
-        if (item && i->value)
-            return text_fault(gml->text, SIM_ERROR_SYNTAX, gml->error, "'%s' without a list; write %s [ … ]", i->key,
-                              i->key);
-        if (strcmp(i->key, "node") == 0 && !read_node(gml, i)) return false;
-        if (strcmp(i->key, "directed") != 0 || !i->value) continue;
-        if (strcmp(i->value, "0") != 0 && strcmp(i->value, "1") != 0)
-            return text_fault(gml->text, SIM_ERROR_SYNTAX, gml->error, "directed '%.40s' is out of range; use 0 or 1",
-                              i->value);
-        gml->draft->directed = *i->value == '1';
+        bool node = strcmp(i->key, "node") == 0;
+        draft->text->line = i->line;
+        if (i->value && (node || strcmp(i->key, "edge") == 0))
+            return draft_fault(draft, "'%s' without a list; write %s [ … ]", i->key, i->key);
+        if (node) {
+            if (!read_id(draft, i, "id", "a node without an id", &id) || !draft_node(draft, id)) return false;
+            read_attributes(gml, i, true);
+        } else if (i->value && strcmp(i->key, "directed") == 0) {
+            if (strcmp(i->value, "0") != 0 && strcmp(i->value, "1") != 0)
+                return draft_fault(draft, "directed '%.40s' is out of range; use 0 or 1", i->value);
+            draft->directed = *i->value == '1';
+        }
     }
-    for (const Item *i = graph->first; i; i = i->next)
-        if (strcmp(i->key, "edge") == 0 && !read_edge(gml, i)) return false;
+    for (const Item *i = graph->first; i; i = i->next) {
+        if (strcmp(i->key, "edge") != 0) continue;
+        if (!read_id(draft, i, "source", "an edge without a source", &source) ||
+            !read_id(draft, i, "target", "an edge without a target", &target) ||
+            !draft_id_link(draft, source, target)) return false;
+        read_attributes(gml, i, false);
+    }
     return true;
 }
 
-bool format_gml(Text *text, Draft *draft, GError **error)
+bool format_gml(Draft *draft)
 {
-    g_autoptr(GPtrArray) items = g_ptr_array_new_with_free_func(item_free);
-    Gml gml = { .text = text, .draft = draft, .p = text->data, .items = items, .error = error };
+    g_autoptr(GPtrArray) memory = g_ptr_array_new_with_free_func(g_free);
+    Gml gml = { .draft = draft, .p = draft->text->data, .memory = memory };
     Item file = { .first = NULL };
     const Item *graph = NULL;
     unsigned graphs = 0;
-    text->line = 1;
+    draft->text->line = 1;
     if (!take_list(&gml, &file, 0)) return false;
     for (const Item *i = file.first; i; i = i->next)
         if (!i->value && strcmp(i->key, "graph") == 0 && !graphs++) graph = i;
-    if (!graph) return fault(&gml, text->line, "no 'graph [ … ]' found");
+    if (!graph) return draft_fault(draft, "no 'graph [ … ]' found");
     if (graphs > 1) draft_note(draft, "%u graphs in the file; only the first is used", graphs);
     if (!read_graph(&gml, graph)) return false;
     if (gml.repeated) draft_note(draft, "%u repeated key%s; only the first value is used", gml.repeated,

@@ -9,28 +9,27 @@ enum { DEPTH_MOST = 100 };
 
 /* Reports an error if too many brackets are nested.  Otherwise, the recursive parser of json-glib could exhaust the
  * stack. */
-static bool check_depth(Text *text, GError **error)
+static bool check_depth(const Draft *draft)
 {
     unsigned depth = 0, line = 1;
     bool quoted = false;
-    for (const char *p = text->data; *p; p++) {
+    for (const char *p = draft->text->data; *p; p++) {
         if (*p == '\n') line++;
         if (*p == '\\' && quoted && p[1]) p++;
         else if (*p == '"') quoted = !quoted;
         else if (!quoted && (*p == '[' || *p == '{')) depth++;
         else if (!quoted && (*p == ']' || *p == '}') && depth) depth--;
         if (depth <= DEPTH_MOST) continue;
-        text->line = line;
-        return text_fault(text, SIM_ERROR_SYNTAX, error, "more than %d nested brackets; use a node-link file",
-                          DEPTH_MOST);
+        draft->text->line = line;
+        return draft_fault(draft, "more than %d nested brackets; use a node-link file", DEPTH_MOST);
     }
     return true;
 }
 
-/* Returns a value as text, or NULL for null.  Free the result. */
+/* Returns a value as text; NULL if it is null or missing.  Free the result. */
 static char *text_of(JsonNode *node)
 {
-    if (json_node_is_null(node)) return NULL;
+    if (!node || json_node_is_null(node)) return NULL;
     if (!JSON_NODE_HOLDS_VALUE(node)) return json_to_string(node, FALSE);
     GType type = json_node_get_value_type(node);
     if (type == G_TYPE_STRING) return json_node_dup_string(node);
@@ -39,26 +38,17 @@ static char *text_of(JsonNode *node)
     return format_number(json_node_get_double(node));
 }
 
-static char *member(JsonObject *object, const char *name)
-{
-    JsonNode *node = json_object_get_member(object, name);
-    return node ? text_of(node) : NULL;
-}
-
-static JsonArray *array_of(JsonObject *object, const char *name)
-{
-    JsonNode *node = json_object_get_member(object, name);
-    return node && JSON_NODE_HOLDS_ARRAY(node) ? json_node_get_array(node) : NULL;
-}
+/* These three functions return NULL if their argument is NULL, or does not contain what is wanted. */
+static JsonNode *member(JsonObject *from, const char *name) { return from ? json_object_get_member(from, name) : NULL; }
+static JsonArray *array_of(JsonNode *n) { return n && JSON_NODE_HOLDS_ARRAY(n) ? json_node_get_array(n) : NULL; }
+static JsonObject *object_of(JsonNode *n) { return n && JSON_NODE_HOLDS_OBJECT(n) ? json_node_get_object(n) : NULL; }
 
 /* Returns element `i` of a list, or NULL if it is not an object.  If the element contains an object `data`, as in files
  * from Cytoscape, returns this inner object. */
 static JsonObject *item(JsonArray *list, guint i)
 {
-    JsonNode *node = json_array_get_element(list, i);
-    if (!JSON_NODE_HOLDS_OBJECT(node)) return NULL;
-    JsonNode *data = json_object_get_member(json_node_get_object(node), "data");
-    return json_node_get_object(data && JSON_NODE_HOLDS_OBJECT(data) ? data : node);
+    JsonObject *object = object_of(json_array_get_element(list, i)), *data = object_of(member(object, "data"));
+    return data ? data : object;
 }
 
 static void set_texts(Draft *draft, JsonObject *object, bool node)
@@ -71,18 +61,18 @@ static void set_texts(Draft *draft, JsonObject *object, bool node)
         static const char *const ends[] = { "id", "source", "target", "from", "to", NULL };
         if (g_strv_contains(ends, name)) continue;
         g_autofree char *text = text_of(value);
-        if (text) draft_text(draft, node, name, text);
+        draft_text(draft, node, name, text);
     }
 }
 
-static bool read_nodes(Draft *draft, JsonArray *nodes, GError **error)
+static bool read_nodes(Draft *draft, JsonArray *nodes)
 {
     for (guint i = 0; i < json_array_get_length(nodes); i++) {
         JsonObject *object = item(nodes, i);
-        g_autofree char *id = object ? member(object, "id") : NULL;
-        if (!id && object) id = member(object, "name");
-        if (!id) return text_fault(draft->text, SIM_ERROR_SYNTAX, error, "node %u of the list has no id", i);
-        if (!draft_named_node(draft, id, error)) return false;
+        g_autofree char *id = text_of(member(object, "id"));
+        if (!id) id = text_of(member(object, "name"));
+        if (!id) return draft_fault(draft, "node %u of the list has no id", i);
+        if (!draft_named_node(draft, id)) return false;
         set_texts(draft, object, true);
     }
     return true;
@@ -92,27 +82,27 @@ static bool read_nodes(Draft *draft, JsonArray *nodes, GError **error)
  * as in D3 files without ids.  WITHOUT_LIST: by id, but the file has no list of nodes. */
 typedef enum { BY_ID, BY_POSITION, WITHOUT_LIST } Naming;
 
-static bool find_end(Draft *draft, const char *id, Naming naming, NodeId *out, GError **error)
+static bool find_end(Draft *draft, const char *id, Naming naming, NodeId *out)
 {
     uint64_t position;
     if (naming == WITHOUT_LIST) return *out = draft_mention(draft, id), true;
-    if (naming == BY_ID || g_hash_table_contains(draft->by_name, id)) return draft_find_name(draft, id, out, error);
-    if (!text_count(draft->text, id, "position", draft->ids->len - 1, &position, error)) return false;
+    if (naming == BY_ID || g_hash_table_contains(draft->by_name, id)) return draft_find_name(draft, id, out);
+    if (!draft_read_count(draft, id, "position", draft->ids->len - 1, &position)) return false;
     *out = (NodeId)position;
     return true;
 }
 
-static bool read_links(Draft *draft, JsonArray *links, Naming naming, GError **error)
+static bool read_links(Draft *draft, JsonArray *links, Naming naming)
 {
     for (guint i = 0; i < json_array_get_length(links); i++) {
         JsonObject *object = item(links, i);
         /* Files of vis.js have `from` and `to` instead of `source` and `target`. */
-        bool source = object && json_object_has_member(object, "source");
-        g_autofree char *from = object ? member(object, source ? "source" : "from") : NULL;
-        g_autofree char *to = object ? member(object, source ? "target" : "to") : NULL;
+        bool source = member(object, "source");
+        g_autofree char *from = text_of(member(object, source ? "source" : "from"));
+        g_autofree char *to = text_of(member(object, source ? "target" : "to"));
         NodeId a, b;
-        if (!from || !to) return text_fault(draft->text, SIM_ERROR_SYNTAX, error, "link %u has no source or target", i);
-        if (!find_end(draft, from, naming, &a, error) || !find_end(draft, to, naming, &b, error)) return false;
+        if (!from || !to) return draft_fault(draft, "link %u has no source or target", i);
+        if (!find_end(draft, from, naming, &a) || !find_end(draft, to, naming, &b)) return false;
         draft_link(draft, a, b);
         set_texts(draft, object, false);
     }
@@ -121,17 +111,16 @@ static bool read_links(Draft *draft, JsonArray *links, Naming naming, GError **e
 
 /* Reads the output of networkx.adjacency_data(): for each node, a list of its neighbors with the attributes of the
  * links. */
-static bool read_neighbors(Draft *draft, JsonArray *lists, GError **error)
+static bool read_neighbors(Draft *draft, JsonArray *lists)
 {
     for (NodeId a = 0; a < MIN(draft->ids->len, json_array_get_length(lists)); a++) {
-        JsonNode *node = json_array_get_element(lists, a);
-        JsonArray *list = JSON_NODE_HOLDS_ARRAY(node) ? json_node_get_array(node) : NULL;
+        JsonArray *list = array_of(json_array_get_element(lists, a));
         for (guint i = 0; list && i < json_array_get_length(list); i++) {
             JsonObject *object = item(list, i);
-            g_autofree char *id = object ? member(object, "id") : NULL;
+            g_autofree char *id = text_of(member(object, "id"));
             NodeId b;
-            if (!id) return text_fault(draft->text, SIM_ERROR_SYNTAX, error, "a neighbor of node %u has no id", a);
-            if (!draft_find_name(draft, id, &b, error)) return false;
+            if (!id) return draft_fault(draft, "a neighbor of node %u has no id", a);
+            if (!draft_find_name(draft, id, &b)) return false;
             if (!draft->directed && b < a) continue;            /* the list of node b has the same link */
             draft_link(draft, a, b);
             set_texts(draft, object, false);
@@ -140,36 +129,31 @@ static bool read_neighbors(Draft *draft, JsonArray *lists, GError **error)
     return true;
 }
 
-static bool read_graph(Draft *draft, JsonNode *root, GError **error)
+static bool read_graph(Draft *draft, JsonNode *root)
 {
-    if (root && JSON_NODE_HOLDS_ARRAY(root)) return read_links(draft, json_node_get_array(root), WITHOUT_LIST, error);
-    JsonObject *object = root && JSON_NODE_HOLDS_OBJECT(root) ? json_node_get_object(root) : NULL;
-    JsonNode *elements = object ? json_object_get_member(object, "elements") : NULL;
-    if (elements && JSON_NODE_HOLDS_OBJECT(elements)) object = json_node_get_object(elements);
-    JsonArray *nodes = object ? array_of(object, "nodes") : NULL, *links = object ? array_of(object, "links") : NULL;
+    if (array_of(root)) return read_links(draft, array_of(root), WITHOUT_LIST);
+    JsonObject *elements = object_of(member(object_of(root), "elements"));
+    JsonObject *object = elements ? elements : object_of(root);
+    JsonArray *nodes = array_of(member(object, "nodes")), *links = array_of(member(object, "links"));
+    JsonArray *neighbors = array_of(member(object, "adjacency"));
     draft->text->line = 1;
-    if (!nodes)
-        return text_fault(draft->text, SIM_ERROR_SYNTAX, error,
-                          "no list 'nodes' found; export the graph with networkx.node_link_data()");
-    if (!links) links = array_of(object, "edges");
-    JsonArray *neighbors = array_of(object, "adjacency");
-    if (!links && !neighbors)
-        return text_fault(draft->text, SIM_ERROR_SYNTAX, error, "no list 'links' or 'edges' found");
-    g_autofree char *directed = member(object, "directed");
-    JsonObject *first = json_array_get_length(nodes) ? item(nodes, 0) : NULL;
+    if (!nodes) return draft_fault(draft, "no list 'nodes' found; export the graph with networkx.node_link_data()");
+    if (!links) links = array_of(member(object, "edges"));
+    if (!links && !neighbors) return draft_fault(draft, "no list 'links' or 'edges' found");
+    g_autofree char *directed = text_of(member(object, "directed"));
     draft->directed = g_strcmp0(directed, "true") == 0;
-    if (!read_nodes(draft, nodes, error)) return false;
-    Naming naming = first && !json_object_has_member(first, "id") ? BY_POSITION : BY_ID;
-    return links ? read_links(draft, links, naming, error) : read_neighbors(draft, neighbors, error);
+    if (!read_nodes(draft, nodes)) return false;
+    Naming naming = draft->ids->len && !member(item(nodes, 0), "id") ? BY_POSITION : BY_ID;
+    return links ? read_links(draft, links, naming) : read_neighbors(draft, neighbors);
 }
 
-bool format_json(Text *text, Draft *draft, GError **error)
+bool format_json(Draft *draft)
 {
     g_autoptr(JsonParser) parser = json_parser_new();
     g_autoptr(GError) reason = NULL;
-    if (!check_depth(text, error)) return false;
-    if (json_parser_load_from_data(parser, text->data, (gssize)text->size, &reason))
-        return read_graph(draft, json_parser_get_root(parser), error);
-    text->line = json_parser_get_current_line(parser);
-    return text_fault(text, SIM_ERROR_SYNTAX, error, "invalid JSON: %s", reason->message);
+    if (!check_depth(draft)) return false;
+    if (json_parser_load_from_data(parser, draft->text->data, (gssize)draft->text->size, &reason))
+        return read_graph(draft, json_parser_get_root(parser));
+    draft->text->line = json_parser_get_current_line(parser);
+    return draft_fault(draft, "invalid JSON: %s", reason->message);
 }

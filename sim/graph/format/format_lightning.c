@@ -9,32 +9,29 @@
 #include "graph/format/draft.h"
 
 /* Reads the first line and sets places[i] to the position of the column titles[i]. */
-static bool find_titles(Table *table, const char *const *titles, unsigned *places, unsigned *width, GError **error)
+static bool find_titles(const Draft *draft, Table *table, const char *const *titles, guint *places)
 {
-    if (!table_next(table, error)) return false;
-    *width = table->fields->len;
-    for (unsigned t = 0; titles[t]; t++) {
-        for (places[t] = 0; places[t] < *width && strcmp(table_field(table, places[t]), titles[t]) != 0;) places[t]++;
-        if (places[t] == *width)
-            return text_fault(table->text, SIM_ERROR_SYNTAX, error, "column '%s' missing in the first line", titles[t]);
-    }
+    if (!table_next(table, draft->error)) return false;
+    for (unsigned t = 0; titles[t]; t++)
+        if (!g_ptr_array_find_with_equal_func(table->fields, titles[t], g_str_equal, &places[t]))
+            return draft_fault(draft, "column '%s' missing in the first line", titles[t]);
     return true;
 }
 
-static bool read_nodes(Text *text, Draft *draft, GError **error)
+static bool read_nodes(Draft *draft)
 {
     static const char *const titles[] = { "id", NULL };
-    Table table;
-    unsigned place, width;
+    g_auto(Table) table = { 0 };
+    guint place;
     uint64_t id;
-    table_start(&table, text);
-    bool ok = find_titles(&table, titles, &place, &width, error) && table_next(&table, error);
-    while (ok && table.fields->len)
-        ok = table_check_width(&table, width, error) &&
-             text_count(text, table_field(&table, place), "node id", G_MAXUINT64, &id, error) &&
-             draft_node(draft, id, error) && table_next(&table, error);
-    table_clear(&table);
-    return ok;
+    table_start(&table, draft->text);
+    if (!find_titles(draft, &table, titles, &place)) return false;
+    for (guint width = table.fields->len; table_next(&table, draft->error); ) {
+        if (!table.fields->len) return true;
+        if (!table_check_width(&table, width, draft->error) ||
+            !draft_read_id(draft, table_field(&table, place), &id) || !draft_node(draft, id)) return false;
+    }
+    return false;
 }
 
 /* Returns the path of the file with the nodes, or NULL if it does not exist.  Its name has "nodes" instead of
@@ -50,63 +47,46 @@ static char *nodes_path(const char *path)
     return found;
 }
 
-static bool read_nodes_file(Draft *draft, const char *path, GError **error)
+static bool read_nodes_file(Draft *draft, const char *path)
 {
-    Text text, *channels = draft->text;
-    if (!text_open(&text, path, error)) return false;
+    g_auto(Text) text = { 0 };
+    Text *channels = draft->text;
     draft->text = &text;
-    bool ok = text_check_encoding(&text, error) && read_nodes(&text, draft, error);
+    bool ok = text_open(&text, path, draft->error) && text_check_encoding(&text, draft->error) && read_nodes(draft);
     draft->text = channels;
-    text_clear(&text);
     return ok;
 }
 
-/* Reads the channels.  Appends their ends to `pairs` and their line numbers to `lines`. */
-static bool read_channels(Text *text, Draft *draft, GArray *pairs, GArray *lines, GError **error)
+/* Reads the channels.  If `pairs` is NULL, adds them as links between known nodes; else appends them to `pairs`. */
+static bool read_channels(Draft *draft, GArray *pairs)
 {
     static const char *const titles[] = { "node1_id", "node2_id", "capacity", NULL };
     DraftColumn *capacities = draft_column(draft, "capacity");
-    Table table;
-    unsigned places[3], width;
-    table_start(&table, text);
-    bool ok = find_titles(&table, titles, places, &width, error) && table_next(&table, error);
-    while (ok && table.fields->len) {
-        IdPair pair;
-        double capacity;
-        ok = table_check_width(&table, width, error) &&
-             text_count(text, table_field(&table, places[0]), "node id", G_MAXUINT64, &pair.a, error) &&
-             text_count(text, table_field(&table, places[1]), "node id", G_MAXUINT64, &pair.b, error) &&
-             text_number(text, table_field(&table, places[2]), "capacity", &capacity, error);
-        if (!ok) break;
-        g_array_append_val(pairs, pair);
-        g_array_append_val(lines, text->line);
+    g_auto(Table) table = { 0 };
+    guint places[3];
+    IdPair pair;
+    double capacity;
+    table_start(&table, draft->text);
+    if (!find_titles(draft, &table, titles, places)) return false;
+    for (guint width = table.fields->len; table_next(&table, draft->error); ) {
+        if (!table.fields->len) return true;
+        if (!table_check_width(&table, width, draft->error) ||
+            !draft_read_id(draft, table_field(&table, places[0]), &pair.a) ||
+            !draft_read_id(draft, table_field(&table, places[1]), &pair.b) ||
+            !draft_read_number(draft, table_field(&table, places[2]), "capacity", &capacity)) return false;
+        if (pairs) g_array_append_val(pairs, pair);
+        else if (!draft_id_link(draft, pair.a, pair.b)) return false;
         draft_value(capacities, capacity);
-        ok = table_next(&table, error);
     }
-    table_clear(&table);
-    return ok;
+    return false;
 }
 
-/* Adds the links between nodes that are already in the draft. */
-static bool add_links(Text *text, Draft *draft, const GArray *pairs, const GArray *lines, GError **error)
+bool format_lightning(Draft *draft)
 {
-    for (guint i = 0; i < pairs->len; i++) {
-        const IdPair *pair = &g_array_index(pairs, IdPair, i);
-        NodeId a, b;
-        text->line = g_array_index(lines, unsigned, i);
-        if (!draft_find_id(draft, pair->a, &a, error) || !draft_find_id(draft, pair->b, &b, error)) return false;
-        draft_link(draft, a, b);
-    }
-    return true;
-}
-
-bool format_lightning(Text *text, Draft *draft, GError **error)
-{
+    g_autofree char *nodes = nodes_path(draft->text->file);
+    if (nodes) return read_nodes_file(draft, nodes) && read_channels(draft, NULL);
     g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(IdPair));
-    g_autoptr(GArray) lines = g_array_new(FALSE, FALSE, sizeof(unsigned));
-    g_autofree char *nodes = nodes_path(text->file);
-    if (!read_channels(text, draft, pairs, lines, error)) return false;
-    if (nodes) return read_nodes_file(draft, nodes, error) && add_links(text, draft, pairs, lines, error);
+    if (!read_channels(draft, pairs)) return false;
     links_number(draft, pairs);
     draft_note(draft, "there is no file of nodes, so nodes without a channel are missing");
     return true;

@@ -6,16 +6,16 @@
 #include "dataset/latencies.h"
 #include "graph/format/draft.h"
 
-bool format_matrix(Text *text, Draft *draft, GError **error)
+bool format_matrix(Draft *draft)
 {
     const LatencyFile form = { .form = FORM_MATRIX };
-    g_autoptr(Latencies) matrix = latencies_read(text, &form, error);
+    g_autoptr(Latencies) matrix = latencies_read(draft->text, &form, draft->error);
     if (!matrix) return false;
     DraftColumn *weight = draft_column(draft, "weight");
     draft->directed = true;
     for (uint32_t i = 0; i < matrix->rows; i++) {
         g_autofree char *number = g_strdup_printf("%u", i);
-        if (!draft_named_node(draft, matrix->names ? matrix->names[i] : number, error)) return false;
+        if (!draft_named_node(draft, matrix->names ? matrix->names[i] : number)) return false;
     }
     for (uint32_t i = 0; i < matrix->rows; i++)
         for (uint32_t j = 0; j < matrix->rows; j++) {

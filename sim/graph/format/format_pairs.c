@@ -11,17 +11,15 @@
 
 #include "graph/format/draft.h"
 
-bool format_orbis(Text *text, Draft *draft, GError **error)
+bool format_orbis(Draft *draft)
 {
     g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(IdPair));
-    for (char *line, *fields[2]; (line = text_filled_line(text)); ) {
+    for (char *line, *fields[2]; (line = text_filled_line(draft->text)); ) {
         IdPair pair;
         unsigned count = text_fields(line, fields, 2);
         if (count != 2)
-            return text_fault(text, SIM_ERROR_SYNTAX, error, "%u fields; write %s", count,
-                              pairs->len ? "'a b'" : "a header with two numbers");
-        if (!text_count(text, fields[0], "node id", G_MAXUINT64, &pair.a, error) ||
-            !text_count(text, fields[1], "node id", G_MAXUINT64, &pair.b, error)) return false;
+            return draft_fault(draft, "%u fields; write %s", count, pairs->len ? "'a b'" : "a header with two numbers");
+        if (!draft_read_id(draft, fields[0], &pair.a) || !draft_read_id(draft, fields[1], &pair.b)) return false;
         g_array_append_val(pairs, pair);
     }
     IdPair header = g_array_index(pairs, IdPair, 0);
@@ -33,27 +31,25 @@ bool format_orbis(Text *text, Draft *draft, GError **error)
     return true;
 }
 
-bool format_rocketfuel(Text *text, Draft *draft, GError **error)
+bool format_rocketfuel(Draft *draft)
 {
     DraftColumn *weight = draft_column(draft, "weight");
     draft->directed = true;
-    for (char *line, *fields[3]; (line = text_filled_line(text)); ) {
+    for (char *line, *fields[3]; (line = text_filled_line(draft->text)); ) {
         double value;
         unsigned count = text_fields(line, fields, 3);
-        if (count != 3) return text_fault(text, SIM_ERROR_SYNTAX, error, "%u fields; write 'from to weight'", count);
-        if (!text_number(text, fields[2], "weight", &value, error)) return false;
-        NodeId from = draft_mention(draft, fields[0]);
-        draft_link(draft, from, draft_mention(draft, fields[1]));
+        if (count != 3) return draft_fault(draft, "%u fields; write 'from to weight'", count);
+        if (!draft_read_number(draft, fields[2], "weight", &value)) return false;
+        draft_mention_link(draft, fields[0], fields[1]);
         draft_value(weight, value);
     }
     return true;
 }
 
 /* If a line contains TABs, they separate its fields; otherwise blanks do. */
-bool format_sif(Text *text, Draft *draft, GError **error)
+bool format_sif(Draft *draft)
 {
-    (void)error;
-    for (char *line; (line = text_filled_line(text)); ) {
+    for (char *line; (line = text_filled_line(draft->text)); ) {
         g_auto(GStrv) fields = g_strsplit_set(line, strchr(line, '\t') ? "\t" : " ", -1);
         const char *relation = NULL;
         NodeId from = NODE_NONE;

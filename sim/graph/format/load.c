@@ -7,7 +7,7 @@
 
 static const struct {
     const char *name;
-    bool (*read)(Text *text, Draft *draft, GError **error);
+    bool (*read)(Draft *draft);
 } formats[] = { TOPOLOGY_FORMAT_LIST(FORMAT_ROW) };
 
 const char *topology_format_name(TopologyFormat format)
@@ -17,18 +17,14 @@ const char *topology_format_name(TopologyFormat format)
 
 Topology *topology_load(const char *path, TopologyFormat format, GError **error)
 {
-    Text text;
+    g_auto(Text) text = { 0 };
     g_autofree char *guess = NULL;
     if (format == FORMAT_AUTO && !topology_guess(path, &format, &guess, error)) return NULL;
     if (!text_open(&text, path, error)) return NULL;
-    Draft *draft = draft_new(&text);
-    Topology *topology = NULL;
     /* If an XML file declares its encoding, do not check the encoding here: the XML parser converts the text. */
-    bool xml = g_strstr_len(text.data, 200, "encoding=") != NULL;
-    if ((xml || text_check_encoding(&text, error)) && formats[format].read(&text, draft, error))
-        topology = draft_finish(draft, error);
-    draft_free(draft);
-    text_clear(&text);
+    if (!g_strstr_len(text.data, 200, "encoding=") && !text_check_encoding(&text, error)) return NULL;
+    g_autoptr(Draft) draft = draft_new(&text, error);
+    Topology *topology = formats[format].read(draft) ? draft_finish(draft) : NULL;
     if (topology && guess) g_string_append_printf(topology->notes, "%s\n", guess);
     return topology;
 }

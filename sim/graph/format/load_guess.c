@@ -13,11 +13,10 @@ static const struct { const char *suffix; unsigned formats; } suffixes[] = {
     { ".edges", BIT(FORMAT_EDGELIST) }, { ".net", BIT(FORMAT_PAJEK) }, { ".paj", BIT(FORMAT_PAJEK) },
     { ".brite", BIT(FORMAT_BRITE) }, { ".inet", BIT(FORMAT_INET) }, { ".rocketfuel", BIT(FORMAT_ROCKETFUEL) },
     { ".orbis", BIT(FORMAT_ORBIS) }, { ".alt", BIT(FORMAT_GT_ITM) }, { ".graph", BIT(FORMAT_REPETITA) },
-    { ".json", BIT(FORMAT_JSON) }, { ".cyjs", BIT(FORMAT_JSON) }, { ".gexf", BIT(FORMAT_GEXF) }, { ".dot",
-        BIT(FORMAT_DOT) },
-    { ".gv", BIT(FORMAT_DOT) }, { ".sif", BIT(FORMAT_SIF) }, { ".matrix", BIT(FORMAT_MATRIX) },
+    { ".json", BIT(FORMAT_JSON) }, { ".cyjs", BIT(FORMAT_JSON) }, { ".gexf", BIT(FORMAT_GEXF) },
+    { ".dot", BIT(FORMAT_DOT) }, { ".gv", BIT(FORMAT_DOT) }, { ".sif", BIT(FORMAT_SIF) },
+    { ".matrix", BIT(FORMAT_MATRIX) }, { ".tsv", BIT(FORMAT_CSV) | BIT(FORMAT_MATRIX) },
     { ".csv", BIT(FORMAT_CSV) | BIT(FORMAT_MATRIX) | BIT(FORMAT_LIGHTNING) },
-    { ".tsv", BIT(FORMAT_CSV) | BIT(FORMAT_MATRIX) },
 };
 
 static unsigned fits_name(const char *path)
@@ -127,17 +126,16 @@ static Shape shape_of(Text *text)
     enum { LINES = 200 };
     Shape shape = { .least = UINT_MAX };
     uint64_t links = G_MAXUINT64;
-    unsigned n = 0, lines = 0;
+    unsigned lines = 0;
     for (char *line; (line = text_filled_line(text)); ) {
         if (strchr("#%", line[strspn(line, " \t")])) {
-            shape.comments = shape.comments || n < LINES;
+            shape.comments = shape.comments || lines < LINES;
             continue;
         }
         const char *second = line + strspn(line, " \t");
         second += strcspn(second, " \t");
-        if (!n) parse_count(second, &links, NULL);
-        if (n < LINES) add_line(&shape, line, !n);
-        n += n < LINES;
+        if (!lines) parse_count(second, &links, NULL);
+        if (lines < LINES) add_line(&shape, line, !lines);
         lines++;
     }
     shape.counts = shape.first == 2 && links + 1 == lines && lines > 2;
@@ -165,17 +163,15 @@ static unsigned fits_content(Text *text, unsigned name)
     unsigned fits = fits_opening(text->data);
     if (fits || *text->data == '<') return fits;
     Text copy = *text;
-    Table table;
+    g_auto(Table) table = { 0 };
     table_start(&table, &copy);
-    char separator = table.separator;
-    bool matrix = latencies_is_matrix(text);
-    table_clear(&table);
+    bool matrix = latencies_is_matrix(text), blanks = table.separator == ' ' || table.separator == '\t';
     Shape shape = shape_of(text);
-    bool commas = separator == ',' && (shape.weights || (shape.attributes && shape.first == 2));
-    if (matrix && (shape.titles || (separator != ' ' && separator != '\t'))) return BIT(FORMAT_MATRIX);
-    if (separator != ' ' && separator != '\t' && !commas) return BIT(FORMAT_CSV);
+    bool commas = table.separator == ',' && (shape.weights || (shape.attributes && shape.first == 2));
+    if (matrix && (shape.titles || !blanks)) return BIT(FORMAT_MATRIX);
+    if (!blanks && !commas) return BIT(FORMAT_CSV);
     fits = fits_shape(&shape) | (matrix ? BIT(FORMAT_MATRIX) : 0);
-    if (separator == '\t' && shape.names && !matrix) fits = BIT(FORMAT_CSV);
+    if (table.separator == '\t' && shape.names && !matrix) fits = BIT(FORMAT_CSV);
     /* SIF files and some lists of links cannot be recognized by their content.  For them, the ending of the file name
      * decides. */
     return fits | (name & BIT(FORMAT_SIF)) | (fits && !matrix ? name & (BIT(FORMAT_CSV) | BIT(FORMAT_EDGELIST)) : 0);
@@ -193,29 +189,23 @@ static bool undecided(const char *path, unsigned name, unsigned content, GError 
 {
     g_autofree char *by_name = names_of(name), *by_content = names_of(content), *shown = error_text(path);
     if (name && content)
-        error_set(error, SIM_ERROR_UNKNOWN,
-                  "%s: the file name suggests %s, but the content looks like %s; add format=NAME",
-                  shown, by_name, by_content);
-    else if (content)
-        error_set(error, SIM_ERROR_UNKNOWN, "%s: the format can be %s; add format=NAME", shown, by_content);
-    else
-        error_set(error, SIM_ERROR_UNKNOWN,
-                  "%s: unknown format; export the graph as GraphML or as CSV with the columns source and target",
-                  shown);
-    return false;
+        return error_set(error, SIM_ERROR_UNKNOWN, "%s: the file name suggests %s, but the content looks like %s; "
+                         "add format=NAME", shown, by_name, by_content);
+    if (content)
+        return error_set(error, SIM_ERROR_UNKNOWN, "%s: the format can be %s; add format=NAME", shown, by_content);
+    return error_set(error, SIM_ERROR_UNKNOWN,
+                     "%s: unknown format; export the graph as GraphML or as CSV with the columns source and target",
+                     shown);
 }
 
 bool topology_guess(const char *path, TopologyFormat *format, char **reason, GError **error)
 {
-    Text text;
+    g_auto(Text) text = { 0 };
     if (!text_open(&text, path, error)) return false;
     unsigned name = fits_name(path), content = fits_content(&text, name);
-    text_clear(&text);
     unsigned both = name ? name & content : content;
     if (!both || (both & (both - 1))) return undecided(path, name, content, error);
-    int found = 0;
-    while (both != BIT(found)) found++;
-    *format = (TopologyFormat)found;
+    *format = (TopologyFormat)g_bit_nth_lsf(both, -1);
     *reason = g_strdup_printf("read as %s, by its %s", topology_format_name(*format),
                               name ? "name and content" : "content");
     return true;

@@ -69,11 +69,9 @@ static bool find_unit(const char *unit, double *factor, GError **error)
 {
     *factor = 0;
     if (!unit || !*unit) return true;
-    for (size_t i = 0; i < G_N_ELEMENTS(units) && !*factor; i++)
+    for (size_t i = 0; i < G_N_ELEMENTS(units); i++)
         if (strcmp(units[i].name, unit) == 0) *factor = units[i].ns;
-    if (!*factor)
-        error_set(error, SIM_ERROR_SYNTAX, "unknown unit '%s'; use ns, us, ms, s, or km of fibre", unit);
-    return *factor != 0;
+    return *factor || error_set(error, SIM_ERROR_SYNTAX, "unknown unit '%s'; use ns, us, ms, s, or km of fibre", unit);
 }
 
 /* Sets *ns to the latency of one direction and returns NULL.  If the value is wrong, returns the error as

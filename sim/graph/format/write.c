@@ -81,8 +81,6 @@ static void graphml_head(const Out *out)
 
 static void graphml_attribute(const Out *out, const char *id, const char *name, const char *value, bool is_number)
 {
-    (void)name;
-    (void)is_number;
     g_autofree char *valid = clean(value), *safe = g_markup_escape_text(valid, -1);
     fprintf(out->file, "<data key=\"%s\">%s</data>", id, safe);
 }
@@ -95,7 +93,6 @@ static void gml_head(const Out *out)
 
 static void gml_attribute(const Out *out, const char *id, const char *name, const char *value, bool is_number)
 {
-    (void)id;
     g_autofree char *valid = clean(value), *encoded = entities_encode(valid);
     /* Write the name as a key.  A key must start with a letter.  Characters except letters and digits become "_". */
     fputs(g_ascii_isalpha(*name) ? " " : " column", out->file);
@@ -122,8 +119,6 @@ static void dot_quoted(const Out *out, const char *value)
 
 static void dot_attribute(const Out *out, const char *id, const char *name, const char *value, bool is_number)
 {
-    (void)id;
-    (void)is_number;
     fputs(out->attributes ? ", " : " [", out->file);
     dot_quoted(out, name);
     fputc('=', out->file);
@@ -301,11 +296,9 @@ static bool write_or_nothing(Out *out, const char *path, GError **error)
     if (g_file_test(path, G_FILE_TEST_EXISTS) && !g_file_test(path, G_FILE_TEST_IS_REGULAR))
         return write_file(out, path, error);
     g_autofree char *beside = g_strconcat(path, ".part", NULL);
-    if (!write_file(out, beside, error)) {
-        (void)g_unlink(beside);
-        return false;
-    }
-    return g_rename(beside, path) == 0 || fail(path, errno, error);
+    if (write_file(out, beside, error)) return g_rename(beside, path) == 0 || fail(path, errno, error);
+    (void)g_unlink(beside);
+    return false;
 }
 
 bool topology_write(const Topology *topology, const char *path, GError **error)
