@@ -2,7 +2,6 @@
 #include "graph/analyse.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "core/memory.h"
 #include "core/random.h"
@@ -70,22 +69,21 @@ uint32_t graph_largest(const uint32_t *labels, uint32_t nodes, uint32_t componen
 static void analyse_degrees(const Graph *graph, Figures *out)
 {
     out->links = graph_links(graph);
-    out->degree_least = graph->nodes ? UINT32_MAX : 0;
+    out->degree_least = UINT32_MAX;
     for (NodeId v = 0; v < graph->nodes; v++) {
         out->degree_least = MIN(out->degree_least, graph_degree(graph, v));
         out->degree_most = MAX(out->degree_most, graph_degree(graph, v));
     }
-    out->degree_mean = graph->nodes ? 2.0 * (double)out->links / graph->nodes : 0;
+    out->degree_mean = 2.0 * (double)out->links / graph->nodes;
 }
 
 /* Analyses the components, and sets *within to a node of the largest one. */
 static void analyse_components(const Graph *graph, Figures *out, NodeId *within)
 {
-    uint32_t *labels = big_new(graph->nodes, sizeof *labels);
+    g_autofree uint32_t *labels = g_new(uint32_t, graph->nodes);
     out->components = graph_components(graph, labels);
     uint32_t largest = graph_largest(labels, graph->nodes, out->components, &out->largest);
     while (labels[*within] != largest) ++*within;
-    big_free(labels, graph->nodes, sizeof *labels);
     out->tree = out->components == 1 && out->links + 1 == graph->nodes;
 }
 
@@ -93,22 +91,19 @@ static void analyse_components(const Graph *graph, Figures *out, NodeId *within)
  * farthest from `start`.  A second search measures the largest distance from this node. */
 static uint32_t double_sweep(const Graph *graph, NodeId start)
 {
-    uint32_t *hops = big_new(graph->nodes, sizeof *hops);
-    NodeId *queue = big_new(graph->nodes, sizeof *queue);
+    g_autofree uint32_t *hops = g_new(uint32_t, graph->nodes);
+    g_autofree NodeId *queue = g_new(NodeId, graph->nodes);
     uint32_t reached = graph_hops(graph, start, hops, queue);
     reached = graph_hops(graph, queue[reached - 1], hops, queue);
-    uint32_t most = hops[queue[reached - 1]];
-    big_free(queue, graph->nodes, sizeof *queue);
-    big_free(hops, graph->nodes, sizeof *hops);
-    return most;
+    return hops[queue[reached - 1]];
 }
 
 /* Returns the mean distance between two nodes of a tree.  It counts how many paths use each link: the number of nodes
  * on one side of the link times the number on the other side. */
 static double tree_mean_path(const Graph *graph)
 {
-    uint32_t *hops = big_new(graph->nodes, sizeof *hops), *below = big_new(graph->nodes, sizeof *below);
-    NodeId *queue = big_new(graph->nodes, sizeof *queue);
+    g_autofree uint32_t *hops = g_new(uint32_t, graph->nodes), *below = g_new0(uint32_t, graph->nodes);
+    g_autofree NodeId *queue = g_new(NodeId, graph->nodes);
     double sum = 0, nodes = graph->nodes;
     uint32_t reached = graph_hops(graph, 0, hops, queue);
     for (uint32_t i = reached - 1; i > 0; i--) {
@@ -118,9 +113,6 @@ static double tree_mean_path(const Graph *graph)
             if (hops[graph->links[l].to] < hops[v]) below[graph->links[l].to] += below[v];
         sum += below[v] * (nodes - below[v]);
     }
-    big_free(queue, graph->nodes, sizeof *queue);
-    big_free(below, graph->nodes, sizeof *below);
-    big_free(hops, graph->nodes, sizeof *hops);
     return nodes > 1 ? sum / (nodes * (nodes - 1) / 2) : NAN;
 }
 
@@ -217,15 +209,13 @@ static bool analyse_with_igraph(const Graph *graph, uint64_t seed, Figures *out,
 {
     igraph_t copy;
     igraph_vector_int_t points;
-    igraph_real_t clustering = NAN;
     door_enter(seed);
     if (!door_to_igraph(graph, &copy, error)) return false;
     bool done = igraph_vector_int_init(&points, 0) == IGRAPH_SUCCESS;
     if (done) {
         done = igraph_articulation_points(&copy, &points) == IGRAPH_SUCCESS &&
-               igraph_transitivity_undirected(&copy, &clustering, IGRAPH_TRANSITIVITY_NAN) == IGRAPH_SUCCESS;
+               igraph_transitivity_undirected(&copy, &out->clustering, IGRAPH_TRANSITIVITY_NAN) == IGRAPH_SUCCESS;
         out->articulation_points = (uint32_t)igraph_vector_int_size(&points);
-        out->clustering = clustering;
         igraph_vector_int_destroy(&points);
     }
     igraph_destroy(&copy);
@@ -234,10 +224,9 @@ static bool analyse_with_igraph(const Graph *graph, uint64_t seed, Figures *out,
 
 static void analyse_complete(uint32_t nodes, Figures *out)
 {
+    uint32_t degree = nodes ? nodes - 1 : 0;
     *out = (Figures){
-        .links = nodes ? (uint64_t)nodes * (nodes - 1) / 2 : 0,
-        .degree_least = nodes ? nodes - 1 : 0, .degree_most = nodes ? nodes - 1 : 0,
-        .degree_mean = nodes ? nodes - 1 : 0,
+        .links = (uint64_t)nodes * degree / 2, .degree_least = degree, .degree_most = degree, .degree_mean = degree,
         .components = nodes > 0, .largest = nodes, .tree = nodes == 1 || nodes == 2,
         .diameter = nodes > 1, .diameter_exact = true,
         .mean_path = nodes > 1 ? 1 : NAN, .mean_path_sources = nodes,

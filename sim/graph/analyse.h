@@ -6,8 +6,6 @@
  * articulation points and clustering.
  */
 #pragma once
-#include <stdbool.h>
-
 #include "graph/topology.h"
 
 /* Sets labels[0..nodes-1] to the number of each node's component.  Components are

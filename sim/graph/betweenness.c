@@ -26,17 +26,16 @@ static uint32_t search(const Graph *graph, NodeId source, Reached *of, NodeId *q
     return reached;
 }
 
-/* Adds to the score of each node its share of the shortest paths from `source`.  Starts with the most distant nodes. */
-static void collect(const Graph *graph, NodeId source, Reached *of, const NodeId *queue, uint32_t reached,
-                    double *score)
+/* Adds the result of one search to the score of each node except the source.  Starts with the most distant nodes. */
+static void collect(const Graph *graph, Reached *of, const NodeId *queue, uint32_t reached, double *score)
 {
-    for (uint32_t at = reached; at-- > 0; ) {
+    for (uint32_t at = reached - 1; at > 0; at--) {
         NodeId v = queue[at];
         for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
             const Reached *child = &of[graph->links[i].to];
             if (child->hops == of[v].hops + 1) of[v].share += of[v].paths / child->paths * (1 + child->share);
         }
-        if (v != source) score[v] += of[v].share;
+        score[v] += of[v].share;
     }
 }
 
@@ -50,9 +49,6 @@ void graph_betweenness(const Graph *graph, Random *random, double *score)
     g_autofree NodeId *queue = g_new(NodeId, nodes + 1);
     random_sample(random, nodes, sources, source);
     memset(score, 0, nodes * sizeof *score);
-    for (uint32_t s = 0; s < sources; s++) {
-        uint32_t reached = search(graph, source[s], of, queue);
-        collect(graph, source[s], of, queue, reached, score);
-    }
+    for (uint32_t s = 0; s < sources; s++) collect(graph, of, queue, search(graph, source[s], of, queue), score);
     for (NodeId v = 0; sources && v < nodes; v++) score[v] *= (double)nodes / sources;
 }

@@ -9,8 +9,6 @@ static char reason[512];
  * function on its call stack.  Only the first message is useful. */
 static void note_error(const char *why, const char *file, int line, igraph_error_t code)
 {
-    (void)file;
-    (void)line;
     if (!*reason) g_strlcpy(reason, *why ? why : igraph_strerror(code), sizeof reason);
     IGRAPH_FINALLY_FREE();
 }

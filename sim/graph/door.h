@@ -7,7 +7,6 @@
  */
 #pragma once
 #include <igraph.h>
-#include <stdbool.h>
 
 #include "graph/graph.h"
 

@@ -2,7 +2,6 @@
 #include "graph/graph.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "core/compare.h"
 #include "core/memory.h"
@@ -19,11 +18,6 @@ static void sort_short(Link *row, uint32_t count)
     }
 }
 
-static int by_neighbor(const void *a, const void *b)
-{
-    return compare_u32(&((const Link *)a)->to, &((const Link *)b)->to);
-}
-
 static void sort_rows(Graph *graph)
 {
     for (uint32_t v = 0; v < graph->nodes; v++) {
@@ -32,7 +26,7 @@ static void sort_rows(Graph *graph)
         while (sorted < count && row[sorted - 1].to <= row[sorted].to) sorted++;
         if (sorted >= count) continue;
         if (count <= SHORT_ROW) sort_short(row, count);
-        else qsort(row, count, sizeof *row, by_neighbor);
+        else qsort(row, count, sizeof *row, compare_u32);       /* `to` is the first member of a Link */
     }
 }
 
@@ -71,15 +65,21 @@ static void fill_rows(Graph *graph, const NodeId *a, const NodeId *b, uint64_t c
     big_free(cursor, (size_t)graph->nodes + 1, sizeof *cursor);
 }
 
+/* Allocates a graph with space for `room` directed links. */
+static Graph *graph_allocate(uint32_t nodes, uint64_t room)
+{
+    g_assert(room < UINT32_MAX);
+    Graph *graph = g_new(Graph, 1);
+    *graph = (Graph){ .nodes = nodes, .room = (uint32_t)room };
+    graph->first = big_new((size_t)nodes + 1, sizeof *graph->first);
+    graph->links = big_new(room + 1, sizeof *graph->links);
+    return graph;
+}
+
 Graph *graph_new_loose(uint32_t nodes, const NodeId *a, const NodeId *b, uint64_t count)
 {
-    g_assert(count < (uint64_t)1 << 31);
-    Graph *graph = g_new0(Graph, 1);
-    graph->nodes = nodes;
-    graph->first = big_new((size_t)nodes + 1, sizeof *graph->first);
+    Graph *graph = graph_allocate(nodes, 2 * count);
     count_degrees(nodes, a, b, count, graph->first);
-    graph->room = graph->first[nodes];
-    graph->links = big_new((size_t)graph->room + 1, sizeof *graph->links);
     fill_rows(graph, a, b, count);
     sort_rows(graph);
     return graph;
@@ -110,12 +110,7 @@ Graph *graph_new(uint32_t nodes, const NodeId *a, const NodeId *b, uint64_t coun
 
 Graph *graph_new_complete(uint32_t nodes)
 {
-    uint64_t total = nodes ? (uint64_t)nodes * (nodes - 1) : 0;
-    g_assert(total < UINT32_MAX);
-    Graph *graph = g_new0(Graph, 1);
-    *graph = (Graph){ .nodes = nodes, .room = (uint32_t)total };
-    graph->first = big_new((size_t)nodes + 1, sizeof *graph->first);
-    graph->links = big_new((size_t)total + 1, sizeof *graph->links);
+    Graph *graph = graph_allocate(nodes, (uint64_t)nodes * (nodes - 1));
     uint32_t place = 0;
     for (uint32_t v = 0; v < nodes; v++) {
         for (uint32_t u = 0; u < nodes; u++)
@@ -127,20 +122,17 @@ Graph *graph_new_complete(uint32_t nodes)
 
 Graph *graph_copy(const Graph *graph)
 {
-    Graph *copy = g_new0(Graph, 1);
-    *copy = (Graph){ .nodes = graph->nodes, .room = graph->first[graph->nodes] };
-    copy->first = big_new((size_t)copy->nodes + 1, sizeof *copy->first);
-    copy->links = big_new((size_t)copy->room + 1, sizeof *copy->links);
+    Graph *copy = graph_allocate(graph->nodes, graph->first[graph->nodes]);
     memcpy(copy->first, graph->first, ((size_t)copy->nodes + 1) * sizeof *copy->first);
     memcpy(copy->links, graph->links, (size_t)copy->room * sizeof *copy->links);
-    if (graph->slow) copy->slow = g_array_copy(graph->slow);
+    copy->long_latencies = g_memdup2(graph->long_latencies, copy->room * sizeof(SimTime));
     return copy;
 }
 
 void graph_free(Graph *graph)
 {
     if (!graph) return;
-    if (graph->slow) g_array_unref(graph->slow);
+    g_free(graph->long_latencies);
     big_free(graph->links, (size_t)graph->room + 1, sizeof *graph->links);
     big_free(graph->first, (size_t)graph->nodes + 1, sizeof *graph->first);
     g_free(graph);
@@ -167,35 +159,11 @@ void graph_relink(Graph *graph, NodeId node, NodeId old, NodeId new)
     graph->links[i] = (Link){ .to = new };
 }
 
-/* Returns the index in the sorted list `slow` of the entry for links[place], or the index at which to insert it. */
-static guint slow_position(const GArray *slow, uint32_t place)
-{
-    const SlowLink *list = (const SlowLink *)(const void *)slow->data;
-    if (slow->len && list[slow->len - 1].place < place) return slow->len;
-    return list_place(list, slow->len, place, place);
-}
-
 void graph_set_latency(Graph *graph, uint32_t i, SimTime latency)
 {
     g_assert(latency >= 0);
-    if (latency < LATENCY_ESCAPED) {
-        graph->links[i].latency = (uint32_t)latency;
-        return;
-    }
-    if (!graph->slow) graph->slow = g_array_new(FALSE, FALSE, sizeof(SlowLink));
-    SlowLink entry = { i, latency };
-    guint at = slow_position(graph->slow, i);
-    if (at < graph->slow->len && g_array_index(graph->slow, SlowLink, at).place == i)
-        g_array_index(graph->slow, SlowLink, at) = entry;
-    else
-        g_array_insert_val(graph->slow, at, entry);
-    graph->links[i].latency = LATENCY_ESCAPED;
-}
-
-SimTime graph_slow_latency(const Graph *graph, uint32_t i)
-{
-    g_assert(graph->slow);
-    guint at = slow_position(graph->slow, i);
-    g_assert(at < graph->slow->len && g_array_index(graph->slow, SlowLink, at).place == i);
-    return g_array_index(graph->slow, SlowLink, at).latency;
+    graph->links[i].latency = (uint32_t)MIN(latency, LATENCY_ESCAPED);
+    if (latency < LATENCY_ESCAPED) return;
+    if (!graph->long_latencies) graph->long_latencies = g_new0(SimTime, graph->room);
+    graph->long_latencies[i] = latency;
 }

@@ -11,7 +11,7 @@ typedef struct {
                                  * values above 32 bits */
 } Link;
 
-#define LATENCY_ESCAPED UINT32_MAX
+#define LATENCY_ESCAPED UINT32_MAX      /* value of Link.latency if the latency is stored elsewhere */
 
 /* An undirected graph without loops and parallel links.  The neighbors of a node are in ascending order. */
 typedef struct {
@@ -19,11 +19,8 @@ typedef struct {
     uint32_t *first;            /* nodes + 1 elements: the links of node i are links[first[i]] .. links[first[i+1]-1] */
     Link *links;                /* first[nodes] elements, two per undirected link */
     uint32_t room;              /* allocated elements of `links`, >= first[nodes] */
-    GArray *slow;               /* array of SlowLink, sorted by `place`; NULL if all latencies fit in 32 bits */
+    SimTime *long_latencies;    /* one per link, for latencies above 32 bits; NULL until there is such a latency */
 } Graph;
-
-/* A latency that needs more than 32 bits; `place` is the index in `links`. */
-typedef struct { uint32_t place; SimTime latency; } SlowLink;
 
 /* Builds a graph of `nodes` nodes from `count` edges a[i]-b[i].  Loops are left out and
  * parallel edges merged.  Linear time: 40,000,000 random edges in 3.2 s.  At most 2^31-1 edges. */
@@ -57,13 +54,11 @@ uint32_t graph_find(const Graph *graph, NodeId a, NodeId b);
 /* Returns the index of the opposite direction of links[i].  `a` is the node at which links[i] starts. */
 uint32_t graph_reverse(const Graph *graph, NodeId a, uint32_t i);
 
-/* Sets the latency of links[i] in ns, >= 0.  Latencies above 32 bits are slow to set, unless `i` increases
- * from call to call. */
+/* Sets the latency of links[i] in ns, >= 0. */
 void graph_set_latency(Graph *graph, uint32_t i, SimTime latency);
 
-SimTime graph_slow_latency(const Graph *graph, uint32_t i);
 static inline SimTime graph_latency(const Graph *graph, uint32_t i)
 {
     uint32_t latency = graph->links[i].latency;
-    return latency != LATENCY_ESCAPED ? latency : graph_slow_latency(graph, i);
+    return latency != LATENCY_ESCAPED ? latency : graph->long_latencies[i];
 }

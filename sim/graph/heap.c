@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "graph/heap.h"
 
+#include "core/memory.h"
+
 enum { WAYS = 4 };              /* children per node; the heap has half the depth of a binary heap */
 
 static bool before(const HeapItem *a, const HeapItem *b)
@@ -12,10 +14,7 @@ static bool before(const HeapItem *a, const HeapItem *b)
 
 void heap_push(Heap *heap, HeapItem item)
 {
-    if (heap->count == heap->room) {
-        heap->room = heap->room ? 2 * heap->room : 64;
-        heap->items = g_renew(HeapItem, heap->items, heap->room);
-    }
+    list_grow(heap->items, heap->count, heap->room);
     size_t i = heap->count++;
     for (; i && before(&item, &heap->items[(i - 1) / WAYS]); i = (i - 1) / WAYS)
         heap->items[i] = heap->items[(i - 1) / WAYS];

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A priority queue for shortest paths and spanning trees. */
 #pragma once
-#include <stdbool.h>
-
 #include "graph/graph.h"
 
 /* Items are ordered by `key`, then `low`, then `high`. */

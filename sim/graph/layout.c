@@ -61,7 +61,6 @@ static void stretch_tree(uint32_t nodes, uint32_t levels, const double *x, doubl
 
 bool graph_layout(const Graph *graph, uint64_t seed, double *x, double *y, GError **error)
 {
-    static const char doing[] = "the graph cannot be drawn";
     if (graph->nodes > LAYOUT_NODES_MOST)
         return error_set(error, SIM_ERROR_TOPOLOGY, "%u nodes are too many for a drawing; use at most %d", graph->nodes,
                          LAYOUT_NODES_MOST);
@@ -82,7 +81,7 @@ bool graph_layout(const Graph *graph, uint64_t seed, double *x, double *y, GErro
         igraph_matrix_destroy(&places);
     }
     igraph_destroy(&copy);
-    return placed || door_fail(error, doing);
+    return placed || door_fail(error, "the graph cannot be drawn");
 }
 
 static bool is_placed(const Topology *topology, NodeId v)

@@ -12,8 +12,6 @@
  * VDA 2011 (DrL); all implemented in igraph.
  */
 #pragma once
-#include <stdbool.h>
-
 #include "graph/topology.h"
 
 enum { LAYOUT_NODES_MOST = 50000 };

@@ -23,7 +23,7 @@ struct Paths {
     bool symmetric;                     /* true if both directions of every link have the same latency */
     uint32_t *row_of;                   /* for each node: index of its row in `rows`, or NO_ROW */
     Row *rows;                          /* a ring buffer: the oldest row is replaced first */
-    uint32_t room, count, oldest;
+    uint32_t room, next;                /* number of elements in `rows`, and the one that is replaced next */
     SimTime *distance;                  /* distances from the last search() */
     NodeId *before;                     /* for each node, the previous node on the path that the last search() found */
     Heap heap;
@@ -31,6 +31,13 @@ struct Paths {
      * a finished row without the lock. */
     GMutex lock;
 };
+
+static void row_clear(Row *row)
+{
+    g_free(row->narrow);
+    g_free(row->wide);
+    g_free(row->before);
+}
 
 static bool is_symmetric(const Paths *paths)
 {
@@ -65,11 +72,7 @@ Paths *paths_new(const Graph *graph, const double *ns, size_t memory)
 void paths_free(Paths *paths)
 {
     if (!paths) return;
-    for (uint32_t i = 0; i < paths->count; i++) {
-        g_free(paths->rows[i].narrow);
-        g_free(paths->rows[i].wide);
-        g_free(paths->rows[i].before);
-    }
+    for (uint32_t i = 0; i < paths->room; i++) row_clear(&paths->rows[i]);
     g_free(paths->rows);
     g_free(paths->row_of);
     g_free(paths->distance);
@@ -104,25 +107,15 @@ static SimTime search(Paths *paths, NodeId source)
     return longest;
 }
 
-/* Returns an unused row, or clears and returns the oldest one. */
-static Row *free_row(Paths *paths)
-{
-    if (paths->count < paths->room) return &paths->rows[paths->count++];
-    Row *row = &paths->rows[paths->oldest];
-    paths->oldest = (paths->oldest + 1) % paths->room;
-    paths->row_of[row->source] = NO_ROW;
-    g_clear_pointer(&row->narrow, g_free);
-    g_clear_pointer(&row->wide, g_free);
-    g_clear_pointer(&row->before, g_free);
-    return row;
-}
-
 static Row *add_row(Paths *paths, NodeId source)
 {
     uint32_t nodes = paths->graph->nodes;
     bool wide = search(paths, source) >= NO_PATH;
-    Row *row = free_row(paths);
-    row->source = source;
+    Row *row = &paths->rows[paths->next];
+    paths->next = (paths->next + 1) % paths->room;
+    if (row->narrow || row->wide) paths->row_of[row->source] = NO_ROW;
+    row_clear(row);
+    *row = (Row){ .source = source };
     if (wide) row->wide = g_memdup2(paths->distance, nodes * sizeof *paths->distance);
     else row->narrow = g_new(uint32_t, nodes);
     for (NodeId v = 0; !wide && v < nodes; v++)
@@ -175,12 +168,6 @@ NodeId paths_before(Paths *paths, NodeId from, NodeId to)
     if (!row->before)
         g_atomic_pointer_set(&row->before, g_memdup2(paths->before, paths->graph->nodes * sizeof(NodeId)));
     return row->before[to];
-}
-
-void paths_walk(Paths *paths, NodeId from, NodeId to, PathsVisit visit, void *data)
-{
-    for (NodeId before; to != from && (before = paths_before(paths, from, to)) != NODE_NONE; to = before)
-        visit(data, graph_find(paths->graph, MIN(before, to), MAX(before, to)));
 }
 
 SimTime paths_link(const Paths *paths, uint32_t i)

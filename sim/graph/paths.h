@@ -31,10 +31,5 @@ SimTime paths_between(Paths *paths, NodeId from, NodeId to);
  * `from`. */
 NodeId paths_before(Paths *paths, NodeId from, NodeId to);
 
-/* Calls visit(data, place) for each link of a shortest path, beginning with the last link.  `place` is the index of the
- * link in graph->links, for the direction from its lower to its higher node. */
-typedef void (*PathsVisit)(void *data, uint32_t place);
-void paths_walk(Paths *paths, NodeId from, NodeId to, PathsVisit visit, void *data);
-
 /* Returns the smallest latency of a link in ns; 0 if there are no links. */
 SimTime paths_shortest_link(const Paths *paths);

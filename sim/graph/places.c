@@ -15,13 +15,10 @@ static Vector to_vector(const Topology *topology, NodeId node)
     return (Vector){ cos(y * DEGREE) * cos(x * DEGREE), cos(y * DEGREE) * sin(x * DEGREE), sin(y * DEGREE) };
 }
 
-static void from_vector(const Topology *topology, Vector mean, double *x, double *y)
+static void set_place(Topology *topology, NodeId node, Vector v)
 {
-    *x = mean.x;
-    *y = mean.y;
-    if (!topology->geographic) return;
-    *x = atan2(mean.y, mean.x) / DEGREE;
-    *y = atan2(mean.z, sqrt(mean.x * mean.x + mean.y * mean.y)) / DEGREE;
+    topology->x[node] = topology->geographic ? atan2(v.y, v.x) / DEGREE : v.x;
+    topology->y[node] = topology->geographic ? atan2(v.z, sqrt(v.x * v.x + v.y * v.y)) / DEGREE : v.y;
 }
 
 /* Computes the mean of the neighbors' coordinates.  Returns false if they have none. */
@@ -52,8 +49,7 @@ uint32_t places_fill(Topology *topology)
         for (NodeId v = 0; v < topology->nodes; v++)
             if ((isnan(topology->x[v]) || isnan(topology->y[v])) && middle(topology, v, &means[count]))
                 found[count++] = v;
-        for (uint32_t i = 0; i < count; i++)
-            from_vector(topology, means[i], &topology->x[found[i]], &topology->y[found[i]]);
+        for (uint32_t i = 0; i < count; i++) set_place(topology, found[i], means[i]);
         filled += count;
     } while (count);
     return filled;

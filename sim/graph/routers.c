@@ -35,9 +35,13 @@ SimTime routers_latency(const void *routers, uint32_t a, uint32_t b)
     return a == b ? 0 : paths_between(((const Routers *)routers)->paths, a, b);
 }
 
-void routers_path(const void *routers, uint32_t a, uint32_t b, PathsVisit visit, void *data)
+/* Visits the links from the last to the first.  Both directions of a link have the number of the direction from the
+ * lower to the higher router. */
+void routers_path(const void *routers, uint32_t a, uint32_t b, void (*visit)(void *data, uint32_t link), void *data)
 {
-    paths_walk(((const Routers *)routers)->paths, a, b, visit, data);
+    const Routers *all = routers;
+    for (NodeId before; b != a && (before = paths_before(all->paths, a, b)) != NODE_NONE; b = before)
+        visit(data, graph_find(all->graph, MIN(before, b), MAX(before, b)));
 }
 
 uint32_t routers_links(const void *routers)

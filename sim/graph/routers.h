@@ -18,6 +18,6 @@ Routers *routers_new(uint32_t count, const GArray *links);
  * not connected is PATHS_NONE. */
 void routers_free(void *routers);
 SimTime routers_latency(const void *routers, uint32_t a, uint32_t b);
-void routers_path(const void *routers, uint32_t a, uint32_t b, PathsVisit visit, void *data);
+void routers_path(const void *routers, uint32_t a, uint32_t b, void (*visit)(void *data, uint32_t link), void *data);
 uint32_t routers_links(const void *routers);
 bool routers_position(const void *routers, uint32_t router, double *x, double *y);

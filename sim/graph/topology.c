@@ -45,10 +45,8 @@ Topology *topology_copy(const Topology *topology)
     Topology *copy = topology_new(nodes, topology->graph ? graph_copy(topology->graph) : NULL);
     for (uint32_t i = 0; i < topology->trees; i++)
         topology_add_tree(copy, g_memdup2(topology->parents[i], nodes * sizeof(NodeId)));
-    if (topology->names) {
-        copy->names = g_new(char *, nodes);
-        for (uint32_t i = 0; i < nodes; i++) copy->names[i] = g_strdup(topology->names[i]);
-    }
+    if (topology->names) copy->names = g_new(char *, nodes);
+    for (uint32_t i = 0; copy->names && i < nodes; i++) copy->names[i] = g_strdup(topology->names[i]);
     copy->x = g_memdup2(topology->x, nodes * sizeof(double));
     copy->y = g_memdup2(topology->y, nodes * sizeof(double));
     copy->geographic = topology->geographic;

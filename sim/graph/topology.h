@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A graph with its names, coordinates, link attributes and trees. */
 #pragma once
-#include <stdbool.h>
-
 #include "graph/graph.h"
 
 /* An attribute of the links in a file. */

@@ -36,8 +36,6 @@ uint32_t graph_hops(const Graph *graph, NodeId source, uint32_t *hops, NodeId *q
     return reached;
 }
 
-/* The parent of a node is the neighbor with the lowest number among those that are one hop closer to `source`.  To
- * find it, all distances must be known. */
 uint32_t graph_bfs_tree(const Graph *graph, NodeId source, NodeId *parents)
 {
     uint32_t *hops = big_new(graph->nodes, sizeof *hops);
@@ -56,8 +54,11 @@ uint32_t graph_bfs_tree(const Graph *graph, NodeId source, NodeId *parents)
 /* Dijkstra's algorithm.  A node is added to the heap again when a shorter path is found, and
  * its older entries are ignored.  Only nodes whose distance is final (`settled`) become
  * parents of other nodes, so links with latency 0 cannot form a cycle. */
-static uint32_t settle(const Graph *graph, NodeId source, NodeId *parents, SimTime *distance, bool *settled)
+uint32_t graph_shortest_tree(const Graph *graph, NodeId source, NodeId *parents, SimTime *distances)
 {
+    g_assert(source < graph->nodes);
+    bool *settled = big_new(graph->nodes, sizeof *settled);
+    SimTime *distance = distances ? distances : big_new(graph->nodes, sizeof *distance);
     uint32_t reached = 0;
     Heap heap = { 0 };
     HeapItem item;
@@ -73,57 +74,38 @@ static uint32_t settle(const Graph *graph, NodeId source, NodeId *parents, SimTi
             NodeId u = graph->links[i].to;
             SimTime way = distance[v] + graph_latency(graph, i);
             if (settled[u] || way > distance[u]) continue;
-            if (way == distance[u]) {
-                parents[u] = MIN(parents[u], v);
-                continue;
-            }
+            if (way < distance[u]) heap_push(&heap, (HeapItem){ .key = way, .low = u, .node = u });
+            parents[u] = way < distance[u] ? v : MIN(parents[u], v);
             distance[u] = way;
-            parents[u] = v;
-            heap_push(&heap, (HeapItem){ .key = way, .low = u, .node = u });
         }
     }
     heap_clear(&heap);
-    return reached;
-}
-
-uint32_t graph_shortest_tree(const Graph *graph, NodeId source, NodeId *parents, SimTime *distances)
-{
-    g_assert(source < graph->nodes);
-    bool *settled = big_new(graph->nodes, sizeof *settled);
-    SimTime *distance = distances ? distances : big_new(graph->nodes, sizeof *distance);
-    uint32_t reached = settle(graph, source, parents, distance, settled);
     if (!distances) big_free(distance, graph->nodes, sizeof *distance);
     big_free(settled, graph->nodes, sizeof *settled);
     return reached;
-}
-
-static void offer_links(const Graph *graph, NodeId v, const bool *joined, Heap *heap)
-{
-    for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
-        NodeId u = graph->links[i].to;
-        if (joined[u]) continue;
-        SimTime both = graph_latency(graph, i) + graph_latency(graph, graph_reverse(graph, v, i));
-        heap_push(heap, (HeapItem){ .key = both, .low = MIN(u, v), .high = MAX(u, v), .node = u, .from = v });
-    }
 }
 
 uint32_t graph_spanning_tree(const Graph *graph, NodeId source, NodeId *parents)
 {
     g_assert(source < graph->nodes);
     bool *joined = big_new(graph->nodes, sizeof *joined);
-    uint32_t reached = 1;
+    uint32_t reached = 0;
     Heap heap = { 0 };
-    HeapItem item;
+    HeapItem item = { .node = source, .from = NODE_NONE };
     for (uint32_t v = 0; v < graph->nodes; v++) parents[v] = NODE_NONE;
-    joined[source] = true;
-    offer_links(graph, source, joined, &heap);
-    while (heap_pop(&heap, &item)) {
-        if (joined[item.node]) continue;
-        joined[item.node] = true;
-        parents[item.node] = item.from;
+    do {
+        NodeId v = item.node;
+        if (joined[v]) continue;
+        joined[v] = true;
+        parents[v] = item.from;
         reached++;
-        offer_links(graph, item.node, joined, &heap);
-    }
+        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
+            NodeId u = graph->links[i].to;
+            if (joined[u]) continue;
+            SimTime both = graph_latency(graph, i) + graph_latency(graph, graph_reverse(graph, v, i));
+            heap_push(&heap, (HeapItem){ .key = both, .low = MIN(u, v), .high = MAX(u, v), .node = u, .from = v });
+        }
+    } while (heap_pop(&heap, &item));
     heap_clear(&heap);
     big_free(joined, graph->nodes, sizeof *joined);
     return reached;

@@ -103,7 +103,6 @@ static void latencies_of_any_length_are_stored_exactly(void)
         if (i != 1) g_assert_cmpint(graph_latency(graph, order[i]), ==, times[i]);
     graph_set_latency(graph, 0, 10 * SIM_S);
     g_assert_cmpint(graph_latency(graph, 0), ==, 10 * SIM_S);
-    g_assert_cmpuint(graph->slow->len, ==, 3);
     g_autoptr(Graph) copy = graph_copy(graph);
     g_assert_cmpint(graph_latency(copy, 2), ==, 3600 * SIM_S);
     graph_set_latency(graph, 2, 5);

@@ -12,8 +12,6 @@
  * written as a directed graph with both directions.  Control characters in texts are replaced.
  */
 #pragma once
-#include <stdbool.h>
-
 #include "graph/topology.h"
 
 /* Writes the topology to the file `path`, whose ending determines the format.  On failure returns false, sets *error,
