@@ -4,17 +4,10 @@
  * Source: I. Baumgart, B. Heep, S. Krause, "OverSim: a flexible overlay network simulation framework", Global Internet
  * 2007. */
 #pragma once
-#include <stdint.h>
-
 #include "core/error.h"
 
-typedef struct {
-    uint32_t count;
-    double *x, *y;              /* coordinates of each point, ms */
-} Coordinates;
+typedef struct { double x, y; } Coordinates;        /* ms */
 
-/* Reads OverSim's <nodelist dimensions="2">, or lines "x y" with blanks, a comma or a semicolon between the
- * numbers.  Returns NULL and sets *error (SIM_ERROR_FILE, SYNTAX, RANGE or TOPOLOGY). */
-Coordinates *coordinates_load(const char *path, GError **error);
-void coordinates_free(Coordinates *coordinates);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC(Coordinates, coordinates_free)
+/* Reads OverSim's <nodelist dimensions="2">, or lines "x y" with blanks, a comma or a semicolon between the numbers.
+ * Returns an array of Coordinates, or returns NULL and sets *error (SIM_ERROR_FILE, SYNTAX, RANGE or TOPOLOGY). */
+GArray *coordinates_load(const char *path, GError **error);

@@ -2,9 +2,6 @@
 #include "dataset/latencies.h"
 
 #include <math.h>
-#include <string.h>
-
-#include "core/error.h"
 
 #define WORK_MOST 2e10              /* maximum number of steps to estimate missing values; they take about 20 s */
 
@@ -22,14 +19,12 @@ void latencies_free(Latencies *latencies)
     if (!latencies) return;
     g_free(latencies->cells);
     g_strfreev(latencies->names);
-    if (latencies->notes) g_string_free(latencies->notes, TRUE);
+    g_string_free(latencies->notes, TRUE);
     g_free(latencies);
 }
 
-static bool is_hole(const Latencies *l, uint32_t from, uint32_t to)
-{
-    return from != to && isnan(l->cells[(size_t)from * l->rows + to]);
-}
+static double *cell(const Latencies *l, uint32_t from, uint32_t to) { return &l->cells[(size_t)from * l->rows + to]; }
+static bool is_hole(const Latencies *l, uint32_t from, uint32_t to) { return from != to && isnan(*cell(l, from, to)); }
 
 uint64_t latencies_holes(const Latencies *l)
 {
@@ -51,13 +46,13 @@ static char *first_hole(const Latencies *l)
     g_assert_not_reached();
 }
 
-static uint64_t fill_reverse(Latencies *l)
+uint64_t latencies_fill_reverse(Latencies *l)
 {
     uint64_t filled = 0;
     for (uint32_t i = 0; i < l->rows; i++)
         for (uint32_t j = 0; j < l->rows; j++) {
             if (!is_hole(l, i, j) || is_hole(l, j, i)) continue;
-            l->cells[(size_t)i * l->rows + j] = l->cells[(size_t)j * l->rows + i];
+            *cell(l, i, j) = *cell(l, j, i);
             filled++;
         }
     return filled;
@@ -99,15 +94,15 @@ static uint64_t fill_row(Latencies *l, const Known *known, uint32_t i, double *b
     for (uint32_t j = 0; j < l->rows; j++) best[j] = INFINITY;
     for (size_t a = known->first[i]; a < known->first[i + 1]; a++) {
         uint32_t k = column(known, a);
-        double there = l->cells[(size_t)i * l->rows + k];
+        double there = *cell(l, i, k);
         for (size_t b = known->first[k]; b < known->first[k + 1]; b++) {
             double *sum = &best[column(known, b)];
-            *sum = fmin(*sum, there + l->cells[(size_t)k * l->rows + column(known, b)]);
+            *sum = fmin(*sum, there + *cell(l, k, column(known, b)));
         }
     }
     for (uint32_t j = 0; j < l->rows; j++) {
         if (!is_hole(l, i, j) || !isfinite(best[j])) continue;
-        l->cells[(size_t)i * l->rows + j] = best[j];
+        *cell(l, i, j) = best[j];
         filled++;
     }
     return filled;
@@ -121,7 +116,7 @@ static void find_each(const Latencies *l, uint32_t i, GArray *found)
         if (!is_hole(l, i, j)) continue;
         Filled filled = { i, j, INFINITY };
         for (uint32_t k = 0; k < l->rows; k++) {
-            double sum = l->cells[(size_t)i * l->rows + k] + l->cells[(size_t)k * l->rows + j];
+            double sum = *cell(l, i, k) + *cell(l, k, j);
             if (k != i && k != j && sum < filled.value) filled.value = sum;         /* no effect if `sum` is NaN */
         }
         if (isfinite(filled.value)) g_array_append_val(found, filled);
@@ -134,8 +129,8 @@ static int64_t fill_two_hop(Latencies *l)
 {
     Known known = find_known(l);
     g_autofree double *best = g_new(double, l->rows);
-    g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(uint32_t)), found = NULL;
-    found = g_array_new(FALSE, FALSE, sizeof(Filled));
+    g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(uint32_t));
+    g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(Filled));
     double work = 0, n = l->rows;
     int64_t filled = 0;
     for (uint32_t i = 0; i < l->rows; i++) {
@@ -148,31 +143,22 @@ static int64_t fill_two_hop(Latencies *l)
         filled += (int64_t)fill_row(l, &known, g_array_index(rows, uint32_t, r), best);
     for (guint i = 0; i < found->len && work <= WORK_MOST; i++, filled++) {
         const Filled *one = &g_array_index(found, Filled, i);
-        l->cells[(size_t)one->from * l->rows + one->to] = one->value;
+        *cell(l, one->from, one->to) = one->value;
     }
     g_array_unref(known.columns);
     g_free(known.first);
     return work <= WORK_MOST ? filled : -1;
 }
 
-/* Counts the missing values in the row and column of each place.  Ignores places that are already removed. */
-static void count_holes(const Latencies *l, const bool *gone, uint64_t *holes)
-{
-    memset(holes, 0, l->rows * sizeof *holes);
-    for (uint32_t i = 0; i < l->rows; i++)
-        for (uint32_t j = 0; j < l->rows; j++)
-            if (!gone[i] && !gone[j] && is_hole(l, i, j)) holes[i]++, holes[j]++;
-}
-
 static void keep_rows(Latencies *l, const bool *gone)
 {
     uint32_t kept = 0;
-    size_t cell = 0;
+    size_t next = 0;
     for (uint32_t i = 0; i < l->rows; i++) {
         if (gone[i] && l->names) g_free(l->names[i]);
         if (gone[i]) continue;
         for (uint32_t j = 0; j < l->rows; j++)
-            if (!gone[j]) l->cells[cell++] = l->cells[(size_t)i * l->rows + j];
+            if (!gone[j]) l->cells[next++] = *cell(l, i, j);
         if (l->names) l->names[kept] = l->names[i];
         kept++;
     }
@@ -183,10 +169,13 @@ static void keep_rows(Latencies *l, const bool *gone)
 static bool drop_rows(Latencies *l, GError **error)
 {
     g_autofree bool *gone = g_new0(bool, l->rows);
-    g_autofree uint64_t *holes = g_new(uint64_t, l->rows);
+    g_autofree uint64_t *holes = g_new0(uint64_t, l->rows);       /* missing values per place, in its row and column */
     g_autoptr(GString) list = g_string_new(NULL);
     uint32_t dropped = 0;
-    for (count_holes(l, gone, holes); ; dropped++) {
+    for (uint32_t i = 0; i < l->rows; i++)
+        for (uint32_t j = 0; j < l->rows; j++)
+            if (is_hole(l, i, j)) holes[i]++, holes[j]++;
+    for (;; dropped++) {
         uint32_t worst = 0;
         for (uint32_t i = 1; i < l->rows; i++)
             if (holes[i] >= holes[worst]) worst = i;
@@ -210,7 +199,7 @@ static bool drop_rows(Latencies *l, GError **error)
 
 static bool fill_from_others(Latencies *l, Missing policy, uint64_t pairs, GError **error)
 {
-    uint64_t reversed = policy == MISSING_REVERSE ? fill_reverse(l) : 0, left;
+    uint64_t reversed = policy == MISSING_REVERSE ? latencies_fill_reverse(l) : 0, left;
     int64_t hops = fill_two_hop(l), more = 0, round = hops;
     while ((left = latencies_holes(l)) && round > 0 && (round = fill_two_hop(l)) > 0) more += round;
     if (left) {

@@ -61,6 +61,9 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Latencies, latencies_free)
 /* Returns the number of missing values.  The two directions of a pair count separately. */
 uint64_t latencies_holes(const Latencies *latencies);
 
+/* Replaces each missing value by the value of the reverse direction, if that exists.  Returns how many it replaced. */
+uint64_t latencies_fill_reverse(Latencies *latencies);
+
 /* Handles all missing values as `policy` says, and adds their number to the notes.  Returns false and sets
  * *error (SIM_ERROR_TOPOLOGY) if missing values are not allowed or cannot be estimated, or if the estimate would take
  * too long. */

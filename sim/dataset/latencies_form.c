@@ -47,6 +47,7 @@ static void clear_sample(Sample *sample)
     table_clear(&sample->table);
     g_free(sample->text.data);
 }
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Sample, clear_sample)
 
 /* True if all fields from column `from` to the end of the row are latencies or missing values, and at least one is a
  * number. */
@@ -131,28 +132,21 @@ static LatencyForm judge(const Sample *sample, const Text *text, const LatencyFi
 
 LatencyForm latency_form(const Text *text, const LatencyFile *file, GError **error)
 {
-    Sample sample;
+    g_auto(Sample) sample = { 0 };
     Text at = *text;
-    LatencyForm form = FORM_WRONG;
     at.line++;
     take_sample(&sample, text);
-    if (sample.count) form = judge(&sample, &at, file, error);
-    else text_fault(&at, SIM_ERROR_SYNTAX, error, "no lines with data found");
-    clear_sample(&sample);
-    return form;
+    if (!sample.count) return text_fault(&at, SIM_ERROR_SYNTAX, error, "no lines with data found"), FORM_WRONG;
+    return judge(&sample, &at, file, error);
 }
 
 bool latencies_is_matrix(const Text *text)
 {
-    Sample sample;
-    bool matrix = false;
+    g_auto(Sample) sample = { 0 };
     take_sample(&sample, text);
-    if (sample.count > 1) {
-        guint width = sample.rows[0]->len, titles = !has_values(&sample, 0, 0);
-        bool square = width > 2 && sample.lines == width + titles && has_values(&sample, titles, 0);
-        matrix = has_row_labels(&sample) ? sample.lines == sample.rows[1]->len
-                                         : square && (width > 3 || has_empty_diagonal(&sample, titles));
-    }
-    clear_sample(&sample);
-    return matrix;
+    if (sample.count < 2) return false;
+    if (has_row_labels(&sample)) return sample.lines == sample.rows[1]->len;
+    guint width = sample.rows[0]->len, titles = !has_values(&sample, 0, 0);
+    bool square = width > 2 && sample.lines == width + titles && has_values(&sample, titles, 0);
+    return square && (width > 3 || has_empty_diagonal(&sample, titles));
 }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/compare.h"
 #include "core/suggest.h"
 #include "dataset/latencies_form.h"
 
@@ -18,7 +19,10 @@ typedef struct {
     uint32_t listed;            /* number of lines, with or without a value */
 } Reader;
 
-typedef struct { uint32_t from, to; double value; } Sample;
+typedef struct { double value; uint32_t from, to; } Sample;         /* `value` is first, for compare_doubles() */
+
+/* Reports a syntax error in the current line, and returns false.  The arguments are those of printf(). */
+#define fault(reader, ...) text_fault((reader)->text, SIM_ERROR_SYNTAX, (reader)->error, __VA_ARGS__)
 
 static const char *field(const Reader *reader, guint i) { return table_field(&reader->table, i); }
 
@@ -26,19 +30,18 @@ static const char *field(const Reader *reader, guint i) { return table_field(&re
 static bool read_value(Reader *reader, guint i, double *out)
 {
     if (!latency_value(&reader->table, field(reader, i), out))
-        return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error,
-                          "value '%s' in column %u is not a finite number; "
-                          "write NaN if there is no value", field(reader, i), i + 1);
+        return fault(reader, "value '%s' in column %u is not a finite number; write NaN if there is no value",
+                     field(reader, i), i + 1);
     return isnan(*out) || table_number(&reader->table, field(reader, i), "value", out, reader->error);
 }
 
 static bool next(Reader *reader) { return table_next(&reader->table, reader->error); }
 
-/* Returns the column labels in the current line, starting with column `from`. */
-static char **read_labels(const Reader *reader, guint from)
+/* Returns a copy of the fields in the current line. */
+static char **read_labels(const Reader *reader)
 {
     GPtrArray *labels = g_ptr_array_new();
-    for (guint i = from; i < reader->table.fields->len; i++) g_ptr_array_add(labels, g_strdup(field(reader, i)));
+    for (guint i = 0; i < reader->table.fields->len; i++) g_ptr_array_add(labels, g_strdup(field(reader, i)));
     g_ptr_array_add(labels, NULL);
     return (char **)g_ptr_array_free(labels, FALSE);
 }
@@ -51,13 +54,11 @@ static Latencies *read_rows(Reader *reader, guint columns, guint from, GPtrArray
     uint32_t rows = 0;
     if (columns < 2 || columns > LATENCIES_MOST_ROWS)
         return text_fault(reader->text, SIM_ERROR_RANGE, reader->error,
-                          "%u values in the first line; use a matrix with 2 to %u "
-                          "columns", columns, LATENCIES_MOST_ROWS), NULL;
+                          "%u values in the first line; use a matrix with 2 to %u columns", columns,
+                          LATENCIES_MOST_ROWS), NULL;
     for (const GPtrArray *fields = reader->table.fields; fields->len; rows++) {
         if (!table_check_width(&reader->table, columns + from, reader->error)) return NULL;
-        if (rows == columns)
-            return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error,
-                              "more lines than the %u columns; use a square matrix", columns), NULL;
+        if (rows == columns) return fault(reader, "more lines than the %u columns; use a square matrix", columns), NULL;
         if (labels) g_ptr_array_add(labels, g_strdup(field(reader, 0)));
         for (guint i = from; i < columns + from; i++) {
             double value;
@@ -67,8 +68,7 @@ static Latencies *read_rows(Reader *reader, guint columns, guint from, GPtrArray
         if (!next(reader)) return NULL;
     }
     if (rows < columns)
-        return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error,
-                          "%u lines, but %u columns; use a square matrix, or add form = pairs", rows, columns), NULL;
+        return fault(reader, "%u lines, but %u columns; use a square matrix, or add form = pairs", rows, columns), NULL;
     Latencies *l = latencies_new(rows, (double *)g_array_free(g_steal_pointer(&cells), FALSE));
     g_string_append_printf(l->notes, "%u rows", rows);
     return l;
@@ -93,7 +93,7 @@ static Latencies *read_matrix(Reader *reader, LatencyForm form)
     guint columns = reader->table.fields->len;
     if (form != FORM_PLAIN) {
         guint titles = columns;
-        labels = read_labels(reader, 0);
+        labels = read_labels(reader);
         if (!next(reader)) return NULL;
         columns = reader->table.fields->len - (form == FORM_LABELLED);
         if (titles > columns) g_free(labels[0]), memmove(labels, labels + 1, titles * sizeof *labels);
@@ -118,14 +118,7 @@ static uint32_t row_of(Reader *reader, const char *name)
 static int by_pair(const void *a, const void *b)
 {
     const Sample *x = a, *y = b;
-    if (x->from != y->from) return x->from < y->from ? -1 : 1;
-    return (x->to > y->to) - (x->to < y->to);
-}
-
-static int by_value(const void *a, const void *b)
-{
-    double x = ((const Sample *)a)->value, y = ((const Sample *)b)->value;
-    return (x > y) - (x < y);
+    return x->from != y->from ? compare_u32(&x->from, &y->from) : compare_u32(&x->to, &y->to);
 }
 
 static double reduce(Sample *samples, guint count, Repeats repeats)
@@ -134,7 +127,7 @@ static double reduce(Sample *samples, guint count, Repeats repeats)
     double sum = 0;
     for (guint i = 0; i < count; i++) sum += samples[i].value;
     if (repeats == REPEATS_MEAN) return sum / count;
-    qsort(samples, count, sizeof *samples, by_value);
+    qsort(samples, count, sizeof *samples, compare_doubles);
     if (repeats == REPEATS_MIN) return samples->value;
     return (samples[(count - 1) / 2].value + samples[count / 2].value) / 2;
 }
@@ -145,8 +138,7 @@ typedef struct { uint64_t id; char *name; uint32_t old; } Row;
 static int by_id(const void *a, const void *b)
 {
     const Row *x = a, *y = b;
-    if (x->id != y->id) return x->id < y->id ? -1 : 1;
-    return (x->old > y->old) - (x->old < y->old);
+    return x->id != y->id ? compare_u64(&x->id, &y->id) : compare_u32(&x->old, &y->old);
 }
 
 /* If the names of all places are whole numbers, sorts the places by these numbers. */
@@ -171,74 +163,52 @@ static void sort_rows(Reader *reader)
     }
 }
 
-/* If no pair has values for both directions, uses each value for both directions and returns true. */
-static bool mirror(double *cells, uint32_t rows)
+/* True if some pair has values for both directions. */
+static bool has_both_directions(const Latencies *l)
 {
-    for (uint32_t i = 0; i < rows; i++)
-        for (uint32_t j = 0; j < i; j++)
-            if (!isnan(cells[(size_t)i * rows + j]) && !isnan(cells[(size_t)j * rows + i])) return false;
-    for (uint32_t i = 0; i < rows; i++)
-        for (uint32_t j = 0; j < i; j++) {
-            double *low = &cells[(size_t)i * rows + j], *high = &cells[(size_t)j * rows + i];
-            if (isnan(*low)) *low = *high;
-            else *high = *low;
-        }
-    return true;
-}
-
-/* Sets the matrix cell of each pair.  Returns the number of pairs; or returns 0 and sets *error. */
-static guint set_cells(Reader *reader, double *cells)
-{
-    uint32_t rows = reader->names->len;
-    GArray *samples = reader->samples;
-    Repeats repeats = reader->file->repeats;
-    guint joined = 0;
-    g_array_sort(samples, by_pair);             /* stable: the values of a pair stay in the order of the file */
-    for (guint i = 0, count; i < samples->len; i += count, joined++) {
-        Sample *first = &g_array_index(samples, Sample, i);
-        for (count = 1; i + count < samples->len; count++)
-            if (first[count].from != first->from || first[count].to != first->to) break;
-        const char *from = reader->names->pdata[first->from], *to = reader->names->pdata[first->to];
-        if (count > 1 && repeats == REPEATS_REFUSE) {
-            error_set(reader->error, SIM_ERROR_SYNTAX,
-                      "%s: the pair from %s to %s has %u values; add repeats = min, mean or median",
-                      reader->text->file, from, to, count);
-            return 0;
-        }
-        cells[(size_t)first->from * rows + first->to] = reduce(first, count, repeats);
-    }
-    return joined;
+    for (size_t i = 0; i < l->rows; i++)
+        for (size_t j = 0; j < i; j++)
+            if (!isnan(l->cells[i * l->rows + j]) && !isnan(l->cells[j * l->rows + i])) return true;
+    return false;
 }
 
 /* Makes a matrix of all pairs that were read.  The matrix takes the names of the places from the reader. */
 static Latencies *join_pairs(Reader *reader)
 {
-    uint32_t rows = reader->names->len;
+    uint32_t rows = reader->names->len, pairs = 0;
+    GArray *samples = reader->samples;
     if (rows < 2)
         return error_set(reader->error, SIM_ERROR_SYNTAX, "%s: only %u place%s; add at least 2 places",
                          reader->text->file, rows, rows == 1 ? "" : "s"), NULL;
     sort_rows(reader);
-    g_autofree double *cells = g_new(double, (size_t)rows * rows);
-    for (size_t i = 0; i < (size_t)rows * rows; i++) cells[i] = NAN;
-    guint joined = set_cells(reader, cells);
-    if (!joined && reader->samples->len) return NULL;
-    bool mirrored = mirror(cells, rows);
-    Latencies *l = latencies_new(rows, g_steal_pointer(&cells));
+    g_autoptr(Latencies) l = latencies_new(rows, g_new(double, (size_t)rows * rows));
+    for (size_t i = 0; i < (size_t)rows * rows; i++) l->cells[i] = NAN;
     g_ptr_array_add(reader->names, NULL);
-    l->names = (char **)g_ptr_array_free(g_steal_pointer(&reader->names), FALSE);
-    g_string_append_printf(l->notes, "%u rows, %u pairs from %u lines", rows, joined, reader->listed);
-    if (joined < reader->samples->len) g_string_append(l->notes, ", repeated pairs combined");
-    if (mirrored) g_string_append(l->notes, ", each value is used for both directions");
-    return l;
+    l->names = (char **)g_ptr_array_steal(reader->names, NULL);
+    g_array_sort(samples, by_pair);             /* stable: the values of a pair stay in the order of the file */
+    for (guint i = 0, count; i < samples->len; i += count, pairs++) {
+        Sample *first = &g_array_index(samples, Sample, i);
+        for (count = 1; i + count < samples->len && by_pair(first, first + count) == 0; ) count++;
+        if (count > 1 && reader->file->repeats == REPEATS_REFUSE)
+            return error_set(reader->error, SIM_ERROR_SYNTAX,
+                             "%s: the pair from %s to %s has %u values; add repeats = min, mean or median",
+                             reader->text->file, l->names[first->from], l->names[first->to], count), NULL;
+        l->cells[(size_t)first->from * rows + first->to] = reduce(first, count, reader->file->repeats);
+    }
+    g_string_append_printf(l->notes, "%u rows, %u pairs from %u lines", rows, pairs, reader->listed);
+    if (pairs < samples->len) g_string_append(l->notes, ", repeated pairs combined");
+    if (!has_both_directions(l)) {
+        latencies_fill_reverse(l);
+        g_string_append(l->notes, ", each value is used for both directions");
+    }
+    return g_steal_pointer(&l);
 }
 
 static bool add_pair(Reader *reader, const guint *columns)
 {
     const char *from = field(reader, columns[0]), *to = field(reader, columns[1]);
     Sample sample;
-    if (!*from || !*to)
-        return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error, "a place of the pair has no name; write "
-                                                                         "both names");
+    if (!*from || !*to) return fault(reader, "a place of the pair has no name; write both names");
     if (!read_value(reader, columns[2], &sample.value)) return false;
     sample.from = row_of(reader, from);
     sample.to = row_of(reader, to);
@@ -250,9 +220,8 @@ static bool add_pair(Reader *reader, const guint *columns)
 
 static bool find_column(const Reader *reader, const char *name, guint *out)
 {
-    for (guint i = 0; i < reader->table.fields->len; i++)
-        if (strcmp(field(reader, i), name) == 0) return *out = i, true;
-    g_auto(GStrv) names = read_labels(reader, 0);
+    if (g_ptr_array_find_with_equal_func(reader->table.fields, name, g_str_equal, out)) return true;
+    g_auto(GStrv) names = read_labels(reader);
     g_autofree char *hint = suggest(name, (const char *const *)names);
     return text_fault(reader->text, SIM_ERROR_UNKNOWN, reader->error, "unknown column '%s'%s", name, hint);
 }
@@ -268,15 +237,13 @@ static bool read_titles(Reader *reader, guint *columns)
         return find_column(reader, file->from, &columns[0]) && find_column(reader, file->to, &columns[1]) &&
                find_column(reader, file->value, &columns[2]);
     if (width < 3)
-        return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error,
-                          "the first line has fewer than three column names; "
-                          "use a matrix, or a table with the columns from, to and value");
+        return fault(reader, "the first line has fewer than three column names; "
+                     "use a matrix, or a table with the columns from, to and value");
     for (guint i = 0; i < 3; i++) columns[i] = i + index;
     if (width == 3 + index) return true;
-    g_auto(GStrv) names = read_labels(reader, 0);
+    g_auto(GStrv) names = read_labels(reader);
     g_autofree char *all = g_strjoinv(", ", names);
-    return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error,
-                      "the columns are %s; set 'from', 'to' and 'value' to three of them", all);
+    return fault(reader, "the columns are %s; set 'from', 'to' and 'value' to three of them", all);
 }
 
 static Latencies *read_list(Reader *reader, bool titles)
@@ -286,8 +253,7 @@ static Latencies *read_list(Reader *reader, bool titles)
     guint width = reader->table.fields->len;
     if (titles && (!read_titles(reader, columns) || !next(reader))) return NULL;
     if (width < 3 && !titles)
-        return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error, "%u column%s; write 'from to value'", width,
-                          width == 1 ? "" : "s"), NULL;
+        return fault(reader, "%u column%s; write 'from to value'", width, width == 1 ? "" : "s"), NULL;
     while (reader->table.fields->len)
         if (!table_check_width(&reader->table, width, reader->error) || !add_pair(reader, columns) || !next(reader))
             return NULL;
@@ -323,8 +289,7 @@ static Latencies *read_pairs(Reader *reader)
     for (char *line; (line = text_data_line(reader->text)); ) {
         if (is_king(line)) continue;
         if (!split_pair(line, reader->table.fields))
-            return text_fault(reader->text, SIM_ERROR_SYNTAX, reader->error,
-                              "wrong line '%s'; write 'i,j value' as in the first line", line), NULL;
+            return fault(reader, "wrong line '%s'; write 'i,j value' as in the first line", line), NULL;
         if (!add_pair(reader, columns)) return NULL;
     }
     return join_pairs(reader);
@@ -333,41 +298,33 @@ static Latencies *read_pairs(Reader *reader)
 /* True if the first line with data has the form "i,j value", or is a header line as in is_king(). */
 static bool has_pairs(const Text *text)
 {
-    Text copy = *text;
     const char *p = text->next;
-    while (p && (*p == '#' || *p == '\n' || g_ascii_isspace(*p))) p = strchr(p, '\n') ? strchr(p, '\n') + 1 : NULL;
-    copy.data = copy.next = g_strndup(p ? p : "", p ? strcspn(p, "\r\n") : 0);
+    while (p && (*p == '#' || g_ascii_isspace(*p))) p = strchr(p, '\n') ? strchr(p, '\n') + 1 : NULL;
+    g_autofree char *line = g_strndup(p ? p : "", p ? strcspn(p, "\r\n") : 0);
     g_autoptr(GPtrArray) fields = g_ptr_array_new();
-    bool pairs = is_king(copy.data) || split_pair(copy.data, fields);
-    g_free(copy.data);
-    return pairs;
+    return is_king(line) || split_pair(line, fields);
 }
 
 Latencies *latencies_read(Text *text, const LatencyFile *file, GError **error)
 {
-    Reader reader = { .file = file, .text = text, .error = error };
     bool pairs = !file->from && has_pairs(text);
     LatencyForm form = pairs ? FORM_LIST : latency_form(text, file, error);
     if (form == FORM_WRONG) return NULL;
+    g_autoptr(GHashTable) ids = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GArray) samples = g_array_new(FALSE, FALSE, sizeof(Sample));
+    Reader reader = { .file = file, .text = text, .error = error, .ids = ids, .names = names, .samples = samples };
     table_start(&reader.table, text);
-    reader.ids = g_hash_table_new(g_str_hash, g_str_equal);
-    reader.names = g_ptr_array_new_with_free_func(g_free);
-    reader.samples = g_array_new(FALSE, FALSE, sizeof(Sample));
     Latencies *l = pairs ? read_pairs(&reader)
                  : form == FORM_LIST || form == FORM_TABLE ? read_list(&reader, form == FORM_TABLE)
                  : read_matrix(&reader, form);
-    g_hash_table_unref(reader.ids);
-    if (reader.names) g_ptr_array_unref(reader.names);
-    g_array_unref(reader.samples);
     table_clear(&reader.table);
     return l;
 }
 
 Latencies *latencies_load(const LatencyFile *file, GError **error)
 {
-    Text text;
-    if (!text_open(&text, file->path, error)) return NULL;
-    Latencies *l = text_check_encoding(&text, error) ? latencies_read(&text, file, error) : NULL;
-    text_clear(&text);
-    return l;
+    g_auto(Text) text = { 0 };
+    if (!text_open(&text, file->path, error) || !text_check_encoding(&text, error)) return NULL;
+    return latencies_read(&text, file, error);
 }

@@ -25,10 +25,15 @@ static bool read_time(const Text *text, const char *field, SimTime *out, GError 
     return true;
 }
 
-static bool read_line(const Text *text, Profile *profile, Loop *loop, char **fields, GError **error)
+static bool read_line(const Text *text, Profile *profile, Loop *loop, char *line, GError **error)
 {
+    char *fields[2];
     GArray *steps = profile->steps;
     ProfileStep step = { 0 }, *last = steps->len ? &g_array_index(steps, ProfileStep, steps->len - 1) : NULL;
+    if (g_str_has_prefix(line, "STOCHASTIC"))
+        return text_fault(text, SIM_ERROR_SYNTAX, error, "random profiles are not supported; write fixed times");
+    if (text_fields(line, fields, 2) != 2)
+        return text_fault(text, SIM_ERROR_SYNTAX, error, "wrong line; write 'TIME VALUE'");
     if (strcmp(fields[0], "LOOPAFTER") == 0) return read_time(text, fields[1], &loop->after, error);
     if (strcmp(fields[0], "PERIODICITY") == 0) return read_time(text, fields[1], &loop->period, error);
     if (!read_time(text, fields[0], &step.from, error) || !text_number(text, fields[1], "value", &step.value, error))
@@ -60,32 +65,19 @@ static bool set_period(const Text *text, Profile *profile, const Loop *loop, GEr
 
 Profile *profile_read(Text *text, GError **error)
 {
-    Profile *profile = g_new0(Profile, 1);
+    g_autoptr(Profile) profile = g_new0(Profile, 1);
     Loop loop = { -1, -1 };
     profile->steps = g_array_new(FALSE, FALSE, sizeof(ProfileStep));
-    bool ok = true;
-    for (char *line; ok && (line = text_data_line(text)); ) {
-        char *fields[2];
-        if (*line == '%') continue;
-        if (g_str_has_prefix(line, "STOCHASTIC"))
-            ok = text_fault(text, SIM_ERROR_SYNTAX, error, "random profiles are not supported; write fixed times");
-        else if (text_fields(line, fields, 2) != 2)
-            ok = text_fault(text, SIM_ERROR_SYNTAX, error, "wrong line; write 'TIME VALUE'");
-        else ok = read_line(text, profile, &loop, fields, error);
-    }
-    if (ok && !profile->steps->len) ok = text_fault(text, SIM_ERROR_SYNTAX, error, "no lines 'TIME VALUE' found");
-    if (ok && set_period(text, profile, &loop, error)) return profile;
-    profile_free(profile);
-    return NULL;
+    for (char *line; (line = text_data_line(text)); )
+        if (*line != '%' && !read_line(text, profile, &loop, line, error)) return NULL;
+    if (!profile->steps->len) return text_fault(text, SIM_ERROR_SYNTAX, error, "no lines 'TIME VALUE' found"), NULL;
+    return set_period(text, profile, &loop, error) ? g_steal_pointer(&profile) : NULL;
 }
 
 Profile *profile_load(const char *path, GError **error)
 {
-    Text text;
-    if (!text_open(&text, path, error)) return NULL;
-    Profile *profile = profile_read(&text, error);
-    text_clear(&text);
-    return profile;
+    g_auto(Text) text = { 0 };
+    return text_open(&text, path, error) ? profile_read(&text, error) : NULL;
 }
 
 void profile_free(Profile *profile)

@@ -16,6 +16,7 @@ typedef struct { SimTime from, until; double value; } ProfileStep;
 Profile *profile_load(const char *path, GError **error);
 Profile *profile_read(Text *text, GError **error);
 void profile_free(Profile *profile);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Profile, profile_free)
 
 uint32_t profile_length(const Profile *profile);        /* number of steps until the profile ends or starts again */
 SimTime profile_period(const Profile *profile);         /* time after which the profile starts again, ns; 0: never */

@@ -4,28 +4,23 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/compare.h"
 #include "dataset/trace_reader.h"
 
-uint32_t trace_node_new(TraceDraft *draft)
+uint32_t trace_node(TraceDraft *draft, const char *name, bool up)
 {
-    TraceSpan span = { 0, -1, false };
-    g_array_append_val(draft->spans, span);
+    uint32_t number = name ? GPOINTER_TO_UINT(g_hash_table_lookup(draft->numbers, name)) : 0;
+    if (number) return number - 1;
+    g_array_append_val(draft->up_first, up);
+    if (name) g_hash_table_insert(draft->numbers, g_strdup(name), GUINT_TO_POINTER(draft->up_first->len));
     return draft->trace->nodes++;
 }
 
-uint32_t trace_node(TraceDraft *draft, const char *name, bool *fresh)
+void trace_line(TraceDraft *draft, SimTime first, SimTime last)
 {
-    uint32_t number = GPOINTER_TO_UINT(g_hash_table_lookup(draft->numbers, name));
-    *fresh = !number;
-    if (number) return number - 1;
-    number = trace_node_new(draft);
-    g_hash_table_insert(draft->numbers, g_strdup(name), GUINT_TO_POINTER(number + 1));
-    return number;
-}
-
-TraceSpan *trace_span(TraceDraft *draft, uint32_t node)
-{
-    return &g_array_index(draft->spans, TraceSpan, node);
+    Trace *trace = draft->trace;
+    trace->first = trace->lines++ ? MIN(trace->first, first) : first;
+    trace->last = MAX(trace->last, last);
 }
 
 void trace_change(TraceDraft *draft, SimTime time, uint32_t node, bool up)
@@ -34,12 +29,12 @@ void trace_change(TraceDraft *draft, SimTime time, uint32_t node, bool up)
     g_array_append_val(draft->changes, change);
 }
 
-bool trace_time(TraceDraft *draft, const char *field, double unit, SimTime *out, GError **error)
+bool trace_time(TraceDraft *draft, const char *field, double unit, SimTime *out)
 {
     double value;
-    if (!text_number(&draft->text, field, "time", &value, error)) return false;
+    if (!text_number(draft->text, field, "time", &value, draft->error)) return false;
     if (value < 0 || value * unit >= 0x1p63)
-        return text_fault(&draft->text, SIM_ERROR_RANGE, error, "time '%s' is out of range; use 0 to 292 years", field);
+        return trace_fault(draft, SIM_ERROR_RANGE, "time '%s' is out of range; use 0 to 292 years", field);
     /* Convert whole seconds separately: a double cannot store a time since 1970 exactly to the ns. */
     *out = value == floor(value) ? (SimTime)value * (SimTime)unit : (SimTime)llround(value * unit);
     return true;
@@ -48,8 +43,7 @@ bool trace_time(TraceDraft *draft, const char *field, double unit, SimTime *out,
 static int by_node_and_time(gconstpointer a, gconstpointer b)
 {
     const TraceChange *x = a, *y = b;
-    if (x->node != y->node) return x->node < y->node ? -1 : 1;
-    return (x->time > y->time) - (x->time < y->time);
+    return x->node != y->node ? compare_u32(&x->node, &y->node) : compare_u64(&x->time, &y->time);
 }
 
 /* Sorts the changes by node and time.  Changes at the same time keep the order of the file, because g_array_sort() is
@@ -73,47 +67,9 @@ static void keep_changes(TraceDraft *draft)
     trace->first_change[trace->nodes] = trace->changes->len;
 }
 
-static void count_sessions(TraceDraft *draft)
-{
-    Trace *trace = draft->trace;
-    for (uint32_t v = 0; v < trace->nodes; v++) {
-        const TraceSpan *span = trace_span(draft, v);
-        SimTime since = span->from;
-        bool up = trace->up_first[v];
-        for (uint32_t i = trace->first_change[v]; i <= trace->first_change[v + 1]; i++) {
-            bool ends = i == trace->first_change[v + 1];
-            const TraceChange *change = ends ? NULL : &g_array_index(trace->changes, TraceChange, i);
-            SimTime until = ends ? MAX(span->until, since) : MAX(change->time, span->from);
-            *(up ? &trace->up_s : &trace->down_s) += (double)(until - since) / 1e9;
-            trace->sessions += up && until > since;
-            if (!ends) up = change->up, since = until;
-        }
-    }
-}
-
-static int by_time(gconstpointer a, gconstpointer b)
-{
-    SimTime x = ((const TraceReach *)a)->time, y = ((const TraceReach *)b)->time;
-    return (x > y) - (x < y);
-}
-
-static void finish(TraceDraft *draft)
-{
-    Trace *trace = draft->trace;
-    g_array_sort(trace->reaches, by_time);
-    trace->up_first = g_new0(bool, trace->nodes + 1);
-    for (uint32_t v = 0; v < trace->nodes; v++) {
-        TraceSpan *span = trace_span(draft, v);
-        if (span->until < 0) span->from = trace->first, span->until = trace->last;
-        trace->up_first[v] = span->up;
-    }
-    keep_changes(draft);
-    count_sessions(draft);
-}
-
 static TraceFormat guess(const TraceDraft *draft)
 {
-    g_auto(GStrv) lines = g_strsplit(draft->text.data, "\n", 12);
+    g_auto(GStrv) lines = g_strsplit(draft->text->data, "\n", 12);
     for (int i = 0; lines[i] && i < 11; i++) {
         char *fields[16];
         double number;
@@ -130,33 +86,24 @@ static TraceFormat guess(const TraceDraft *draft)
     return TRACE_FTA;
 }
 
-static bool read_all(TraceDraft *draft, TraceFormat format, GError **error)
-{
-    static bool (*const readers[])(TraceDraft *, GError **) = {
-        [TRACE_FTA] = trace_read_fta, [TRACE_PHONE] = trace_read_phone, [TRACE_VIEWER] = trace_read_viewer,
-        [TRACE_SIMGRID] = trace_read_simgrid, [TRACE_OVERSIM] = trace_read_oversim, [TRACE_LIST] = trace_read_list,
-    };
-    draft->trace->format = format ? format : guess(draft);
-    if (!readers[draft->trace->format](draft, error)) return false;
-    if (!draft->trace->lines) return text_fault(&draft->text, SIM_ERROR_SYNTAX, error, "no lines with data found");
-    finish(draft);
-    return true;
-}
-
 Trace *trace_load(const char *path, TraceFormat format, GError **error)
 {
+    g_auto(Text) text = { 0 };
+    if (!text_open(&text, path, error)) return NULL;
     g_autoptr(Trace) trace = g_new0(Trace, 1);
-    TraceDraft draft = { .trace = trace, .changes = g_array_new(FALSE, FALSE, sizeof(TraceChange)),
-                         .spans = g_array_new(FALSE, FALSE, sizeof(TraceSpan)),
-                         .numbers = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL) };
+    g_autoptr(GArray) changes = g_array_new(FALSE, FALSE, sizeof(TraceChange));
+    g_autoptr(GArray) up_first = g_array_new(FALSE, FALSE, sizeof(bool));
+    g_autoptr(GHashTable) numbers = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    TraceDraft draft = { &text, trace, changes, up_first, numbers, error };
     trace->changes = g_array_new(FALSE, FALSE, sizeof(TraceChange));
     trace->reaches = g_array_new(FALSE, FALSE, sizeof(TraceReach));
-    bool ok = text_open(&draft.text, path, error) && read_all(&draft, format, error);
-    text_clear(&draft.text);
-    g_array_unref(draft.changes);
-    g_array_unref(draft.spans);
-    g_hash_table_unref(draft.numbers);
-    return ok ? g_steal_pointer(&trace) : NULL;
+    trace->format = format ? format : guess(&draft);
+    if (!trace_read(&draft, trace->format)) return NULL;
+    if (!trace->lines) return trace_fault(&draft, SIM_ERROR_SYNTAX, "no lines with data found"), NULL;
+    g_array_sort(trace->reaches, compare_u64);          /* by `time`, the first member */
+    trace->up_first = g_array_steal(up_first, NULL);
+    keep_changes(&draft);
+    return g_steal_pointer(&trace);
 }
 
 void trace_free(Trace *trace)
@@ -172,6 +119,7 @@ void trace_free(Trace *trace)
 /* Converts a time of the trace to a time of the run. */
 static SimTime replayed(const TraceWindow *window, SimTime since_origin)
 {
+    if (since_origin <= 0) return window->at;
     double time = (double)window->at + (double)since_origin / window->speed;
     return time < 0x1p62 ? (SimTime)llround(time) : SIM_NEVER;
 }
@@ -186,7 +134,7 @@ GArray *trace_absences(const Trace *trace, uint32_t node, const TraceWindow *win
     for (uint64_t i = 0; count && (trace->period || i < count); i++) {
         const TraceChange *change = &g_array_index(trace->changes, TraceChange, first + i % count);
         SimTime since = change->time - from + (SimTime)(i / count) * trace->period;
-        SimTime time = since <= 0 ? window->at : replayed(window, since);
+        SimTime time = replayed(window, since);
         if (time > window->end || (window->length >= 0 && since > window->length && up)) break;
         /* The node can already be in this state when the trace starts again. */
         if (change->up == up) continue;
@@ -209,7 +157,7 @@ GArray *trace_cuts(const Trace *trace, const TraceWindow *window)
     for (guint i = 0; i < trace->reaches->len; i++) {
         const TraceReach *reach = &g_array_index(trace->reaches, TraceReach, i);
         SimTime since = reach->time - trace->first - window->origin;
-        SimTime time = since <= 0 ? window->at : replayed(window, since);
+        SimTime time = replayed(window, since);
         if (window->length >= 0 && since > window->length && !reach->connected) continue;
         guint open = 0;                 /* index in `cuts` of the current partition between these two node types */
         for (; open < cuts->len; open++) {

@@ -11,9 +11,6 @@
  * If a node has several states at the same time, the last one in the file counts.
  */
 #pragma once
-#include <glib.h>
-#include <stdbool.h>
-
 #include "core/units.h"
 
 #define TRACE_FORMATS "guess|fta|phone|viewer|simgrid|oversim|list"
@@ -35,13 +32,7 @@ typedef struct {
     bool *up_first;             /* true if the node is up before its first change */
     SimTime first, last;        /* start and end of the trace, ns */
     SimTime period;             /* the trace repeats after this time, ns; 0: it does not repeat */
-
-    /* Numbers that the user can compare with the description of the file. */
-    uint64_t lines;             /* lines with data */
-    uint64_t intervals;         /* number of intervals; 0 if the format has none */
-    uint64_t empty;             /* intervals of length 0, which have no effect */
-    uint64_t sessions;          /* periods without interruption in which a node was up */
-    double up_s, down_s;        /* total time in s that the nodes were up, and that they were down */
+    uint64_t lines;             /* number of lines with data */
 } Trace;
 
 /* Reads a file; TRACE_GUESS detects the format from the first lines.  Returns NULL and sets *error (SIM_ERROR:

@@ -5,52 +5,32 @@
 #include "dataset/profile.h"
 #include "dataset/trace_reader.h"
 
-/* Passes each line with data to read(). */
-static bool read_lines(TraceDraft *draft, bool (*read)(TraceDraft *, char *line, GError **), GError **error)
-{
-    for (char *line; (line = text_data_line(&draft->text)); )
-        if (!read(draft, line, error)) return false;
-    return true;
-}
-
 /* Event traces of the Failure Trace Archive: 9 columns, separated by blanks and TABs
  *     event_id component_id node_id platform_id node_name type start stop reason
  * Times are in UNIX seconds; type 1 is available, 0 unavailable.  The intervals of a node have
  * no gaps between them.  Before its first interval, a node is down if this interval has type 1, and up if it has
  * type 0. */
-static bool read_interval(TraceDraft *draft, char *line, GError **error)
+static bool read_interval(TraceDraft *draft, char *line)
 {
     SimTime start, stop;
     char *fields[9];
     if (g_str_has_prefix(line, "event_id")) return true;
     if (text_fields(line, fields, 9) < 8)
-        return text_fault(&draft->text, SIM_ERROR_SYNTAX, error,
-                          "fewer than 8 columns; write all columns from event_id to event_stop_time");
-    bool fresh, up = strcmp(fields[5], "1") == 0;
+        return trace_fault(draft, SIM_ERROR_SYNTAX,
+                           "fewer than 8 columns; write all columns from event_id to event_stop_time");
+    bool up = strcmp(fields[5], "1") == 0;
     if (!up && strcmp(fields[5], "0") != 0)
-        return text_fault(&draft->text, SIM_ERROR_SYNTAX, error, "event type '%s' is out of range; use 0 or 1",
-                          fields[5]);
-    if (!trace_time(draft, fields[6], 1e9, &start, error) || !trace_time(draft, fields[7], 1e9, &stop, error))
-        return false;
+        return trace_fault(draft, SIM_ERROR_SYNTAX, "event type '%s' is out of range; use 0 or 1", fields[5]);
+    if (!trace_time(draft, fields[6], 1e9, &start) || !trace_time(draft, fields[7], 1e9, &stop)) return false;
     if (stop < start)
-        return text_fault(&draft->text, SIM_ERROR_RANGE, error, "stop time %s is before the start time; exchange them",
-                          fields[7]);
-    Trace *trace = draft->trace;
-    uint32_t node = trace_node(draft, fields[2], &fresh);
-    TraceSpan *span = trace_span(draft, node);
-    if (fresh) *span = (TraceSpan){ start, stop, !up };
-    else span->from = MIN(span->from, start), span->until = MAX(span->until, stop);
-    trace->first = trace->lines ? MIN(trace->first, start) : start;
-    trace->last = MAX(trace->last, stop);
-    trace->lines++, trace->intervals++;
-    trace->empty += start == stop;
+        return trace_fault(draft, SIM_ERROR_RANGE, "stop time %s is before the start time; exchange them", fields[7]);
+    uint32_t node = trace_node(draft, fields[2], !up);
+    trace_line(draft, start, stop);
     trace_change(draft, start, node, up);
     if (!up) trace_change(draft, stop, node, true);     /* a later interval that starts at `stop` replaces this
                                                          * change */
     return true;
 }
-
-bool trace_read_fta(TraceDraft *draft, GError **error) { return read_lines(draft, read_interval, error); }
 
 /* Removes the first field from the line and returns it; NULL if there is none. */
 static char *take(char **line)
@@ -65,38 +45,31 @@ static char *take(char **line)
  * node, and all weeks start at the same time.  After its last state a phone stays offline.
  *
  * Source: A. Berta, V. Bilicki, M. Jelasity, P2P 2014. */
-static bool read_week(TraceDraft *draft, char *line, GError **error)
+static bool read_week(TraceDraft *draft, char *line)
 {
     char *fields[4], *field;
     for (int i = 0; i < 4; i++)
         if (!(fields[i] = take(&line)))
-            return text_fault(&draft->text, SIM_ERROR_SYNTAX, error,
-                              "fewer than 4 columns; write user, state, start, time zone, then the state lengths");
+            return trace_fault(draft, SIM_ERROR_SYNTAX,
+                               "fewer than 4 columns; write user, state, start, time zone, then the state lengths");
     bool up = strcmp(fields[1], "1") == 0;
     if (!up && strcmp(fields[1], "0") != 0)
-        return text_fault(&draft->text, SIM_ERROR_SYNTAX, error, "state '%s' is out of range; use 0 or 1", fields[1]);
-    uint32_t node = trace_node_new(draft);
+        return trace_fault(draft, SIM_ERROR_SYNTAX, "state '%s' is out of range; use 0 or 1", fields[1]);
+    uint32_t node = trace_node(draft, NULL, up);
     SimTime time = 0, length;
-    trace_span(draft, node)->up = up;
     while ((field = take(&line))) {
-        if (!trace_time(draft, field, 1e6, &length, error)) return false;
-        draft->trace->intervals++;
-        draft->trace->empty += length == 0;
+        if (!trace_time(draft, field, 1e6, &length)) return false;
         if (length > SIM_NEVER / 2 - time)
-            return text_fault(&draft->text, SIM_ERROR_RANGE, error,
-                              "the states in this line last more than 146 years; correct their lengths");
+            return trace_fault(draft, SIM_ERROR_RANGE,
+                               "the states in this line last more than 146 years; correct their lengths");
         time += length;
         up = !up;
         trace_change(draft, time, node, up);
     }
     trace_change(draft, time, node, false);
-    trace_span(draft, node)->until = time;
-    draft->trace->last = MAX(draft->trace->last, time);
-    draft->trace->lines++;
+    trace_line(draft, 0, time);
     return true;
 }
-
-bool trace_read_phone(TraceDraft *draft, GError **error) { return read_lines(draft, read_week, error); }
 
 /* Actions of viewers of a video service: lines
  *     time client object action [position comment]
@@ -104,33 +77,28 @@ bool trace_read_phone(TraceDraft *draft, GError **error) { return read_lines(dra
  * action after a `stop`; it leaves with `stop`.  Clients without a `stop` stay until the end.
  *
  * Source: A. Brampton et al., NOSSDAV 2007. */
-static bool read_action(TraceDraft *draft, char *line, GError **error)
+static bool read_action(TraceDraft *draft, char *line)
 {
-    bool fresh;
     SimTime time;
     g_auto(GStrv) fields = g_strsplit(line, "\t", -1);
     if (g_strv_length(fields) < 4)
-        return text_fault(&draft->text, SIM_ERROR_SYNTAX, error,
-                          "fewer than 4 columns; write time, client, object, action");
+        return trace_fault(draft, SIM_ERROR_SYNTAX, "fewer than 4 columns; write time, client, object, action");
     char *action = g_strstrip(fields[3]);
     bool stop = strcmp(action, "stop") == 0;
     if (!stop && strcmp(action, "seek") != 0 && strcmp(action, "pause") != 0)
-        return text_fault(&draft->text, SIM_ERROR_UNKNOWN, error, "unknown action '%s'; use seek, pause or stop",
-                          action);
-    if (!trace_time(draft, fields[0], 1e9, &time, error)) return false;
-    trace_change(draft, time, trace_node(draft, fields[1], &fresh), !stop);
-    draft->trace->last = MAX(draft->trace->last, time);
-    draft->trace->lines++;
+        return trace_fault(draft, SIM_ERROR_UNKNOWN, "unknown action '%s'; use seek, pause or stop", action);
+    if (!trace_time(draft, fields[0], 1e9, &time)) return false;
+    trace_change(draft, time, trace_node(draft, fields[1], false), !stop);
+    trace_line(draft, 0, time);
     return true;
 }
 
-bool trace_read_viewer(TraceDraft *draft, GError **error)
+/* Skips the header of a file with actions of viewers.  Some files have no header. */
+static void skip_header(Text *text)
 {
-    /* Skip the header, which ends with this line.  Some files have no header. */
-    static const char start[] = "# Start of actions";
-    for (const char *line = strstr(draft->text.data, start) ? "" : NULL; line && !g_str_has_prefix(line, start); )
-        line = text_filled_line(&draft->text);
-    return read_lines(draft, read_action, error);
+    static const char end[] = "# Start of actions";
+    for (const char *line = strstr(text->data, end) ? "" : NULL; line && !g_str_has_prefix(line, end); )
+        line = text_filled_line(text);
 }
 
 /* Traces of OverSim: `time node COMMAND [arguments]`, with times in seconds.  With JOIN and LEAVE, a node comes up
@@ -144,62 +112,63 @@ static const char *const commands[] = {
     "JOIN", "LEAVE", "PUT", "GET", "CONNECT_NODETYPES", "DISCONNECT_NODETYPES", "MERGE_BOOTSTRAPNODES", NULL
 };
 
-static bool read_reach(TraceDraft *draft, SimTime time, char *const *fields, unsigned count, GError **error)
+static bool read_reach(TraceDraft *draft, SimTime time, char *const *fields, unsigned count)
 {
     uint64_t from, to;
-    if (count < 5)
-        return text_fault(&draft->text, SIM_ERROR_SYNTAX, error, "node types missing; write %s FROM TO", fields[2]);
-    if (!text_count(&draft->text, fields[3], "type of node", MOST_TYPES, &from, error)) return false;
-    if (!text_count(&draft->text, fields[4], "type of node", MOST_TYPES, &to, error)) return false;
+    if (count < 5) return trace_fault(draft, SIM_ERROR_SYNTAX, "node types missing; write %s FROM TO", fields[2]);
+    if (!text_count(draft->text, fields[3], "type of node", MOST_TYPES, &from, draft->error)) return false;
+    if (!text_count(draft->text, fields[4], "type of node", MOST_TYPES, &to, draft->error)) return false;
     TraceReach reach = { time, (uint32_t)from, (uint32_t)to, strcmp(fields[2], "CONNECT_NODETYPES") == 0 };
     g_array_append_val(draft->trace->reaches, reach);
     return true;
 }
 
-static bool read_command(TraceDraft *draft, char *line, GError **error)
+static bool read_command(TraceDraft *draft, char *line)
 {
-    Trace *trace = draft->trace;
     char *fields[5];
     SimTime time;
-    bool fresh;
     unsigned count = text_fields(line, fields, G_N_ELEMENTS(fields));
-    if (count < 3)
-        return text_fault(&draft->text, SIM_ERROR_SYNTAX, error, "fewer than 3 columns; write time, node, command");
+    if (count < 3) return trace_fault(draft, SIM_ERROR_SYNTAX, "fewer than 3 columns; write time, node, command");
     if (!g_strv_contains(commands, fields[2])) {
         g_autofree char *hint = suggest(fields[2], commands);
-        return text_fault(&draft->text, SIM_ERROR_UNKNOWN, error, "unknown command '%s'%s", fields[2], hint);
+        return trace_fault(draft, SIM_ERROR_UNKNOWN, "unknown command '%s'%s", fields[2], hint);
     }
-    if (!trace_time(draft, fields[0], 1e9, &time, error)) return false;
+    if (!trace_time(draft, fields[0], 1e9, &time)) return false;
     bool join = strcmp(fields[2], "JOIN") == 0;
-    trace->lines++;
-    trace->last = MAX(trace->last, time);
-    if (join || strcmp(fields[2], "LEAVE") == 0) trace_change(draft, time, trace_node(draft, fields[1], &fresh), join);
-    return !g_str_has_suffix(fields[2], "CONNECT_NODETYPES") || read_reach(draft, time, fields, count, error);
+    trace_line(draft, 0, time);
+    if (join || strcmp(fields[2], "LEAVE") == 0) trace_change(draft, time, trace_node(draft, fields[1], false), join);
+    return !g_str_has_suffix(fields[2], "CONNECT_NODETYPES") || read_reach(draft, time, fields, count);
 }
-
-bool trace_read_oversim(TraceDraft *draft, GError **error) { return read_lines(draft, read_command, error); }
 
 /* Reads a state profile of SimGrid, which says when one host is up.  Each line is `TIME 1` (up) or `TIME 0` (down).
  * The host is up before the first line. */
-bool trace_read_simgrid(TraceDraft *draft, GError **error)
+static bool read_simgrid(TraceDraft *draft)
 {
-    Trace *trace = draft->trace;
-    uint32_t node = trace_node_new(draft);
-    Profile *profile = profile_read(&draft->text, error);
+    g_autoptr(Profile) profile = profile_read(draft->text, draft->error);
+    if (!profile) return false;
+    uint32_t node = trace_node(draft, NULL, true);
     ProfileStep step;
-    bool ok = profile != NULL;
-    for (uint32_t i = 0; ok && i < profile_length(profile) && profile_step(profile, i, &step); i++) {
-        ok = step.value == 0 || step.value == 1;
+    draft->trace->period = profile_period(profile);
+    for (uint32_t i = 0; i < profile_length(profile) && profile_step(profile, i, &step); i++) {
+        if (step.value != 0 && step.value != 1)
+            return trace_fault(draft, SIM_ERROR_SYNTAX, "a state is not 0 or 1; for a profile of speed or latency, use "
+                               "a failure of kind slow or spike");
         trace_change(draft, step.from, node, step.value == 1);
-        trace->last = step.from;
-        trace->lines++;
+        trace_line(draft, 0, MAX(step.from, draft->trace->period));
     }
-    if (profile && !ok)
-        text_fault(&draft->text, SIM_ERROR_SYNTAX, error,
-                   "a state is not 0 or 1; for a profile of speed or latency, use a failure of kind slow or spike");
-    if (ok) trace->period = profile_period(profile);
-    trace->last = MAX(trace->last, trace->period);
-    *trace_span(draft, node) = (TraceSpan){ 0, trace->last, true };
-    profile_free(profile);
-    return ok;
+    return true;
+}
+
+bool trace_read(TraceDraft *draft, TraceFormat format)
+{
+    static bool (*const read_line[])(TraceDraft *, char *line) = {
+        [TRACE_FTA] = read_interval, [TRACE_PHONE] = read_week, [TRACE_VIEWER] = read_action,
+        [TRACE_OVERSIM] = read_command,
+    };
+    if (format == TRACE_LIST) return trace_read_list(draft);
+    if (format == TRACE_SIMGRID) return read_simgrid(draft);
+    if (format == TRACE_VIEWER) skip_header(draft->text);
+    for (char *line; (line = text_data_line(draft->text)); )
+        if (!read_line[format](draft, line)) return false;
+    return true;
 }

@@ -15,8 +15,7 @@ static const char *const ups[] = {
 };
 static const char *const downs[] = {
     "leave", "down", "offline", "off", "stop", "disconnect", "disconnected", "depart", "departure", "exit", "crash",
-        "fail",
-    "failure", "logout", "dead", "0", "false", "remove", "die", "end", NULL
+    "fail", "failure", "logout", "dead", "0", "false", "remove", "die", "end", NULL
 };
 
 typedef struct {
@@ -58,21 +57,18 @@ static bool read_titles(const Table *table, Columns *columns)
 
 bool trace_list_is(const char *start)
 {
-    Text text = { .data = g_strndup(start, strcspn(start, "\n")) };
-    Table table;
+    g_auto(Text) text = { .data = g_strndup(start, strcspn(start, "\n")) };
+    g_auto(Table) table = { 0 };
     Columns columns;
     bool up;
     double number;
     text.next = text.data;
     table_start(&table, &text);
-    bool ok = table_next(&table, NULL) && table.fields->len >= 3;
-    if (ok && !read_titles(&table, &columns))
-        ok = table.fields->len == 3 && is_event(table_field(&table, 2), &up) &&
-             (table.separator != ' ' || !text_is_number(table_field(&table, 2), &number)) &&
-             strcmp(table_field(&table, 2), "JOIN") != 0 && strcmp(table_field(&table, 2), "LEAVE") != 0;
-    table_clear(&table);
-    g_free(text.data);
-    return ok;
+    if (!table_next(&table, NULL) || table.fields->len < 3) return false;
+    if (read_titles(&table, &columns)) return true;
+    const char *event = table_field(&table, 2);
+    if (table.fields->len != 3 || strcmp(event, "JOIN") == 0 || strcmp(event, "LEAVE") == 0) return false;
+    return is_event(event, &up) && (table.separator != ' ' || !text_is_number(event, &number));
 }
 
 /* Reads "2024-01-31 12:00:00" or "2024-01-31T12:00:00Z", by default in UTC. */
@@ -86,45 +82,38 @@ static bool read_date(const char *field, SimTime *time)
     return true;
 }
 
-static bool read_time(TraceDraft *draft, const Table *table, const Columns *columns, SimTime *time, GError **error)
+static bool read_time(TraceDraft *draft, const Table *table, const Columns *columns, SimTime *time)
 {
     const char *field = table_field(table, columns->time);
     double number;
     if (parse_duration(field, time, NULL) || read_date(field, time)) return true;
     g_autofree char *point = table_is_number(table, field, &number) ? format_number(number) : g_strdup(field);
-    return trace_time(draft, point, columns->unit, time, error);
+    return trace_time(draft, point, columns->unit, time);
 }
 
-static bool read_event(TraceDraft *draft, const Table *table, const Columns *columns, GError **error)
+static bool read_event(TraceDraft *draft, const Table *table, const Columns *columns)
 {
     SimTime time;
-    bool up, fresh;
+    bool up;
     if (table->fields->len <= MAX(columns->time, MAX(columns->node, columns->event)))
-        return text_fault(&draft->text, SIM_ERROR_SYNTAX, error, "%u columns; write 'time,node,event'",
-                          table->fields->len);
+        return trace_fault(draft, SIM_ERROR_SYNTAX, "%u columns; write 'time,node,event'", table->fields->len);
     const char *event = table_field(table, columns->event);
     if (!is_event(event, &up))
-        return text_fault(&draft->text, SIM_ERROR_UNKNOWN, error,
-                          "unknown event '%s'; use join and leave, or up and down", event);
-    if (!read_time(draft, table, columns, &time, error)) return false;
-    uint32_t node = trace_node(draft, table_field(table, columns->node), &fresh);
-    if (fresh) trace_span(draft, node)->up = !up;           /* the state before the first event */
-    trace_change(draft, time, node, up);
-    draft->trace->first = draft->trace->lines ? MIN(draft->trace->first, time) : time;
-    draft->trace->last = MAX(draft->trace->last, time);
-    draft->trace->lines++;
+        return trace_fault(draft, SIM_ERROR_UNKNOWN, "unknown event '%s'; use join and leave, or up and down", event);
+    if (!read_time(draft, table, columns, &time)) return false;
+    trace_change(draft, time, trace_node(draft, table_field(table, columns->node), !up), up);
+    trace_line(draft, time, time);
     return true;
 }
 
-bool trace_read_list(TraceDraft *draft, GError **error)
+bool trace_read_list(TraceDraft *draft)
 {
-    Table table;
+    g_auto(Table) table = { 0 };
     Columns columns = { 0, 1, 2, 1e9 };
-    table_start(&table, &draft->text);
-    bool ok = table_next(&table, error);
-    if (ok && table.fields->len && read_titles(&table, &columns)) ok = table_next(&table, error);
-    while (ok && table.fields->len) ok = read_event(draft, &table, &columns, error) && table_next(&table, error);
-    table_clear(&table);
+    table_start(&table, draft->text);
+    bool ok = table_next(&table, draft->error);
+    if (ok && table.fields->len && read_titles(&table, &columns)) ok = table_next(&table, draft->error);
+    while (ok && table.fields->len) ok = read_event(draft, &table, &columns) && table_next(&table, draft->error);
     if (draft->trace->first < UNIX_TIME) draft->trace->first = 0;
     return ok;
 }

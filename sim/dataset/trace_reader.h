@@ -5,35 +5,32 @@
 #include "dataset/trace.h"
 
 typedef struct {
-    Text text;
+    Text *text;
     Trace *trace;
     GArray *changes;            /* array of TraceChange, in the order of the file */
-    GArray *spans;              /* array of TraceSpan, one per node */
+    GArray *up_first;           /* array of bool, one per node: true if it is up before its first change */
     GHashTable *numbers;        /* maps the name of a node to its number + 1 */
+    GError **error;             /* receives the error if reading fails */
 } TraceDraft;
 
-/* The trace has data about a node between `from` and `until`; an `until` of -1 means the whole trace.  `up` is the
- * first state of the node. */
-typedef struct { SimTime from, until; bool up; } TraceSpan;
+/* Reports an error in the current line, and returns false.  The arguments after `code` are those of printf(). */
+#define trace_fault(draft, code, ...) text_fault((draft)->text, code, (draft)->error, __VA_ARGS__)
 
-/* Returns the number of the node with this name.  If the name is new, adds a node and sets *fresh to true. */
-uint32_t trace_node(TraceDraft *draft, const char *name, bool *fresh);
-
-/* Adds a node without a name and returns its number.  The caller sets its TraceSpan. */
-uint32_t trace_node_new(TraceDraft *draft);
-TraceSpan *trace_span(TraceDraft *draft, uint32_t node);
+/* Returns the number of the node with this name.  If the name is new or NULL, adds a node that starts in the state
+ * `up`. */
+uint32_t trace_node(TraceDraft *draft, const char *name, bool up);
 void trace_change(TraceDraft *draft, SimTime time, uint32_t node, bool up);
 
-/* Parses a time and converts it to ns.  `unit` is the time unit of the file, in ns.  Returns false and sets *error
- * if the time is not a number, is negative, or is longer than 292 years. */
-bool trace_time(TraceDraft *draft, const char *field, double unit, SimTime *out, GError **error);
+/* Counts a line with data, and extends the trace so that it includes the times `first` and `last`. */
+void trace_line(TraceDraft *draft, SimTime first, SimTime last);
 
-bool trace_read_fta(TraceDraft *draft, GError **error);
-bool trace_read_phone(TraceDraft *draft, GError **error);
-bool trace_read_viewer(TraceDraft *draft, GError **error);
-bool trace_read_simgrid(TraceDraft *draft, GError **error);
-bool trace_read_oversim(TraceDraft *draft, GError **error);
-bool trace_read_list(TraceDraft *draft, GError **error);
+/* Parses a time and converts it to ns.  `unit` is the time unit of the file, in ns.  Fails if the time is not a
+ * number, is negative, or is longer than 292 years. */
+bool trace_time(TraceDraft *draft, const char *field, double unit, SimTime *out);
+
+/* Reads the whole text in one format. */
+bool trace_read(TraceDraft *draft, TraceFormat format);
+bool trace_read_list(TraceDraft *draft);
 
 /* True if the first line of `start` has the column names of a list of events, or the form `time,node,event`. */
 bool trace_list_is(const char *start);

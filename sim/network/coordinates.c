@@ -8,7 +8,7 @@
 
 typedef struct {
     char *path;
-    Coordinates *coordinates;           /* set by check() */
+    GArray *points;                     /* array of Coordinates; set by check() */
     char *notes;
 } Config;
 
@@ -22,27 +22,27 @@ static void check(void *data, const Keys *keys)
 {
     Config *config = data;
     g_autoptr(GError) error = NULL;
-    config->coordinates = coordinates_load(config->path, &error);
-    if (!config->coordinates) {
+    config->points = coordinates_load(config->path, &error);
+    if (!config->points) {
         keys_fault(keys, "latency", "%s", error->message);
         return;
     }
     g_autofree char *name = g_path_get_basename(config->path);
-    config->notes = g_strdup_printf("%s: %u places", name, config->coordinates->count);
+    config->notes = g_strdup_printf("%s: %u places", name, config->points->len);
 }
 
 static void clear(void *data)
 {
     Config *config = data;
-    g_clear_pointer(&config->coordinates, coordinates_free);
+    g_clear_pointer(&config->points, g_array_unref);
     g_clear_pointer(&config->notes, g_free);
 }
 
 static bool position(const void *config, uint32_t place, double *x, double *y)
 {
-    const Coordinates *coordinates = ((const Config *)config)->coordinates;
-    *x = coordinates->x[place];
-    *y = coordinates->y[place];
+    const Coordinates *point = &g_array_index(((const Config *)config)->points, Coordinates, place);
+    *x = point->x;
+    *y = point->y;
     return true;
 }
 
@@ -56,7 +56,7 @@ static SimTime latency(const void *config, uint32_t a, uint32_t b)
     return (SimTime)llround(fmin(ms * 1e6, 0x1p60));
 }
 
-static uint32_t places(const void *config) { return ((const Config *)config)->coordinates->count; }
+static uint32_t places(const void *config) { return ((const Config *)config)->points->len; }
 static const char *notes(const void *config) { return ((const Config *)config)->notes; }
 
 const Network network_coordinates = {

@@ -2,12 +2,12 @@
 #include "dataset/coordinates.h"
 #include "graph/written.h"
 
-static Coordinates *read_text(const char *text, GError **error)
+static GArray *read_text(const char *text, GError **error)
 {
     char *directory = written_directory();
     g_autofree char *path = g_build_filename(directory, "x", NULL);
     written_file(path, text, -1);
-    Coordinates *read = coordinates_load(path, error);
+    GArray *read = coordinates_load(path, error);
     written_away(directory);
     return read;
 }
@@ -22,13 +22,13 @@ static void all_forms_give_the_same_points(void)
     };
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         g_autoptr(GError) error = NULL;
-        g_autoptr(Coordinates) read = read_text(texts[i], &error);
+        g_autoptr(GArray) read = read_text(texts[i], &error);
         g_assert_no_error(error);
-        g_assert_cmpuint(read->count, ==, 2);
-        g_assert_cmpfloat(read->x[0], ==, 1.5);
-        g_assert_cmpfloat(read->y[0], ==, -2);
-        g_assert_cmpfloat(read->x[1], ==, 3);
-        g_assert_cmpfloat(read->y[1], ==, 40);
+        g_assert_cmpuint(read->len, ==, 2);
+        g_assert_cmpfloat(g_array_index(read, Coordinates, 0).x, ==, 1.5);
+        g_assert_cmpfloat(g_array_index(read, Coordinates, 0).y, ==, -2);
+        g_assert_cmpfloat(g_array_index(read, Coordinates, 1).x, ==, 3);
+        g_assert_cmpfloat(g_array_index(read, Coordinates, 1).y, ==, 40);
     }
 }
 
@@ -71,7 +71,7 @@ static void incomplete_files_do_not_crash_the_reader(void)
     for (size_t cut = 1; cut < sizeof text; cut++) {
         g_autofree char *part = g_strndup(text, cut);
         g_autoptr(GError) error = NULL;
-        g_autoptr(Coordinates) read = read_text(part, &error);
+        g_autoptr(GArray) read = read_text(part, &error);
         g_assert_true((read != NULL) == (cut == sizeof text - 1));
     }
 }

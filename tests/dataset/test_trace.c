@@ -48,14 +48,35 @@ static void assert_absences(const Trace *trace, uint32_t node, TraceWindow windo
     g_assert_cmpstr(seen, ==, expected);
 }
 
+typedef struct { uint64_t count; double seconds; } Periods;
+
+/* Sums the periods in which the nodes are in the state `up`.  Counts only periods between two changes of a node,
+ * unless `whole` is true. */
+static Periods periods(const Trace *trace, bool up, bool whole)
+{
+    Periods sum = { 0 };
+    for (uint32_t v = 0; v < trace->nodes; v++) {
+        const TraceChange *changes = (const TraceChange *)trace->changes->data;
+        uint32_t first = trace->first_change[v], end = trace->first_change[v + 1];
+        for (uint32_t i = first + !whole; i < end + whole; i++) {
+            SimTime from = i == first ? trace->first : changes[i - 1].time;
+            SimTime until = i == end ? trace->last : changes[i].time;
+            if (until == from || (i == first ? trace->up_first[v] : changes[i - 1].up) != up) continue;
+            sum.count++;
+            sum.seconds += (double)(until - from) / 1e9;
+        }
+    }
+    return sum;
+}
+
 static void nodes_are_up_between_join_and_leave(void)
 {
     g_autoptr(Trace) trace = load_well("1 7 JOIN\n5 9 JOIN\n11 7 LEAVE\n15 7 JOIN\n20 9 PUT a b\n\n", TRACE_GUESS);
     g_assert_cmpint(trace->format, ==, TRACE_OVERSIM);
     g_assert_cmpuint(trace->nodes, ==, 2);
     g_assert_cmpuint(trace->lines, ==, 5);
-    g_assert_cmpuint(trace->sessions, ==, 3);
-    g_assert_cmpfloat(trace->up_s, ==, 10 + 5 + 15);
+    g_assert_cmpuint(periods(trace, true, true).count, ==, 3);
+    g_assert_cmpfloat(periods(trace, true, true).seconds, ==, 10 + 5 + 15);
     assert_absences(trace, 0, WHOLE, "0-1 11-15");
     assert_absences(trace, 1, WHOLE, "0-5");
 }
@@ -74,10 +95,9 @@ static void intervals_of_length_0_have_no_effect(void)
     g_autoptr(Trace) trace = load_well("event_id a node b c type start stop reason\n0 0 5 3 x 0 100 200 NULL\n"
                                        "1 0 5 3 x 1\t 200 200 7\n2 0 5 3 x 0 200 260 NULL\n3 0 5 3 x 1 260 300 1\n",
                                            TRACE_GUESS);
-    g_assert_cmpuint(trace->empty, ==, 1);
-    g_assert_cmpuint(trace->intervals, ==, 4);
-    g_assert_cmpuint(trace->sessions, ==, 1);
-    g_assert_cmpfloat(trace->down_s, ==, 160);
+    g_assert_cmpuint(trace->lines, ==, 4);
+    g_assert_cmpuint(periods(trace, true, true).count, ==, 1);
+    g_assert_cmpfloat(periods(trace, false, false).seconds, ==, 160);
     assert_absences(trace, 0, WHOLE, "0-160");
     g_assert_true(trace->up_first[0]);
 }
@@ -99,7 +119,7 @@ static void a_viewer_leaves_with_the_action_stop(void)
                                        "40\tb\tfilm\tseek\t0\t\n", TRACE_GUESS);
     g_assert_cmpuint(trace->nodes, ==, 2);
     g_assert_cmpuint(trace->lines, ==, 5);
-    g_assert_cmpuint(trace->sessions, ==, 2);                   /* that of b starts with the last action */
+    g_assert_cmpuint(periods(trace, true, true).count, ==, 2);                   /* that of b starts with the last action */
     assert_absences(trace, 0, WHOLE, "0-10 20-30.5");
 }
 
@@ -169,18 +189,17 @@ static void wrong_traces_are_refused(void)
 /* The counts are in data/README.md. */
 static void shared_files_have_the_documented_counts(void)
 {
-    static const struct { const char *name; TraceFormat format; uint32_t nodes; uint64_t lines, intervals, empty,
-        sessions; } rows[] = {
-        { "fta-lanl/event_trace.tab", TRACE_FTA, 2504, 30452, 30452, 93, 13942 },
-        { "smartphone/peersim_session_100.txt", TRACE_PHONE, 2688, 2688, 207674, 0, 103228 },
-        { "vod-actions/eurovision.actions", TRACE_VIEWER, 126, 3238, 0, 0, 136 },
-        { "vod-actions/kerrang.actions", TRACE_VIEWER, 137, 1569, 0, 0, 144 },
-        { "simgrid-profiles/faulty_host.profile", TRACE_SIMGRID, 1, 7, 0, 0, 3 },
-        { "simgrid-profiles/fafard_state.profile", TRACE_SIMGRID, 1, 3, 0, 0, 1 },
-        { "simgrid-profiles/jupiter_state.profile", TRACE_SIMGRID, 1, 2, 0, 0, 1 },
-        { "simgrid-profiles/link3_state.profile", TRACE_SIMGRID, 1, 6, 0, 0, 3 },
-        { "oversim/dht.trace", TRACE_OVERSIM, 4, 8, 0, 0, 4 },          /* and an empty line */
-        { "oversim/partition.trace", TRACE_OVERSIM, 0, 5, 0, 0, 0 },
+    static const struct { const char *name; TraceFormat format; uint32_t nodes; uint64_t lines, sessions; } rows[] = {
+        { "fta-lanl/event_trace.tab", TRACE_FTA, 2504, 30452, 13942 },
+        { "smartphone/peersim_session_100.txt", TRACE_PHONE, 2688, 2688, 103228 },
+        { "vod-actions/eurovision.actions", TRACE_VIEWER, 126, 3238, 136 },
+        { "vod-actions/kerrang.actions", TRACE_VIEWER, 137, 1569, 144 },
+        { "simgrid-profiles/faulty_host.profile", TRACE_SIMGRID, 1, 7, 3 },
+        { "simgrid-profiles/fafard_state.profile", TRACE_SIMGRID, 1, 3, 1 },
+        { "simgrid-profiles/jupiter_state.profile", TRACE_SIMGRID, 1, 2, 1 },
+        { "simgrid-profiles/link3_state.profile", TRACE_SIMGRID, 1, 6, 3 },
+        { "oversim/dht.trace", TRACE_OVERSIM, 4, 8, 4 },          /* and an empty line */
+        { "oversim/partition.trace", TRACE_OVERSIM, 0, 5, 0 },
     };
     if (!g_file_test("../shared/data/churn", G_FILE_TEST_IS_DIR)) {
         g_test_skip("../shared/data/churn is not there");
@@ -195,12 +214,10 @@ static void shared_files_have_the_documented_counts(void)
         g_assert_cmpint(trace->format, ==, rows[i].format);
         g_assert_cmpuint(trace->nodes, ==, rows[i].nodes);
         g_assert_cmpuint(trace->lines, ==, rows[i].lines);
-        g_assert_cmpuint(trace->intervals, ==, rows[i].intervals);
-        g_assert_cmpuint(trace->empty, ==, rows[i].empty);
-        g_assert_cmpuint(trace->sessions, ==, rows[i].sessions);
+        g_assert_cmpuint(periods(trace, true, trace->format != TRACE_FTA).count, ==, rows[i].sessions);
         if (i) continue;
-        g_assert_cmpfloat_with_epsilon(trace->down_s / 16478 / 3600, 6.0, 0.05);      /* mean of type 0 */
-        g_assert_cmpfloat_with_epsilon(trace->up_s / (30452 - 16478) / 3600, 1833, 10);
+        g_assert_cmpfloat_with_epsilon(periods(trace, false, false).seconds / 16478 / 3600, 6.0, 0.05);      /* mean of type 0 */
+        g_assert_cmpfloat_with_epsilon(periods(trace, true, false).seconds / (30452 - 16478) / 3600, 1833, 10);
         g_assert_cmpint(trace->first, ==, 852712800 * SIM_S);
         g_assert_cmpint(trace->last, ==, 1126266900 * SIM_S);
     }

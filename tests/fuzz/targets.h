@@ -97,7 +97,7 @@ static void feed_latencies(const Input *input)
 static void feed_coordinates(const Input *input)
 {
     GError *error = NULL;
-    g_autoptr(Coordinates) coordinates = coordinates_load(input->path, &error);
+    g_autoptr(GArray) coordinates = coordinates_load(input->path, &error);
     expect_answer(coordinates, error);
 }
 

@@ -215,16 +215,16 @@ static void sparse_ids_keep_the_order_of_the_file(void)
 static void oversim_coordinates_are_read(void)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(Coordinates) read = coordinates_load(DATA "overlay/oversim-coords/nodes_2d_15000.xml", &error);
+    g_autoptr(GArray) read = coordinates_load(DATA "overlay/oversim-coords/nodes_2d_15000.xml", &error);
     g_assert_no_error(error);
     double least = INFINITY, most = -INFINITY;
-    for (uint32_t i = 0; i < read->count; i++) {
-        least = fmin(least, fmin(read->x[i], read->y[i]));
-        most = fmax(most, fmax(read->x[i], read->y[i]));
+    for (uint32_t i = 0; i < read->len; i++) {
+        least = fmin(least, fmin(g_array_index(read, Coordinates, i).x, g_array_index(read, Coordinates, i).y));
+        most = fmax(most, fmax(g_array_index(read, Coordinates, i).x, g_array_index(read, Coordinates, i).y));
     }
-    g_assert_cmpuint(read->count, ==, 15000);
-    g_assert_cmpfloat(read->x[0], ==, -24.1991);
-    g_assert_cmpfloat(read->y[0], ==, -12.7714);
+    g_assert_cmpuint(read->len, ==, 15000);
+    g_assert_cmpfloat(g_array_index(read, Coordinates, 0).x, ==, -24.1991);
+    g_assert_cmpfloat(g_array_index(read, Coordinates, 0).y, ==, -12.7714);
     g_assert_cmpfloat_with_epsilon(least, -371.8, 0.05);
     g_assert_cmpfloat_with_epsilon(most, 330.3, 0.05);
 }
