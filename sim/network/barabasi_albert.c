@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Hosts on a network of routers that grows by preferential attachment: new routers prefer
  * routers with many links, so a few hubs are part of most paths, as in the internet. */
+#include "core/node.h"
 #include "graph/routers.h"
 #include "network/network.h"
 
@@ -27,34 +28,27 @@ static void check(void *data, const Keys *keys)
 /* Adds the routers one after the other.  The first routers are all linked to each other.  Each later router links to
  * random elements of `ends`.  This list contains each router once per link, so routers with many links are
  * preferred. */
-static void grow(const Config *config, Random *random, GArray *links)
-{
-    g_autoptr(GArray) ends = g_array_new(FALSE, FALSE, sizeof(NodeId));
-    g_autofree NodeId *chosen = g_new(NodeId, config->links + 1);
-    for (NodeId joiner = 1; joiner < config->routers; joiner++) {
-        uint32_t wanted = MIN(config->links, joiner), count = 0;
-        guint known = ends->len;
-        while (count < wanted) {
-            NodeId pick = joiner <= config->links ? count : g_array_index(ends, NodeId, random_below(random, known));
-            bool fresh = true;
-            for (uint32_t i = 0; i < count; i++) fresh &= chosen[i] != pick;
-            if (fresh) chosen[count++] = pick;
-        }
-        for (uint32_t i = 0; i < count; i++) {
-            RouterLink link = { joiner, chosen[i], MIN(distribution_time(&config->latency, random), PATHS_NONE / 2) };
-            g_array_append_val(links, link);
-            g_array_append_val(ends, joiner);
-            g_array_append_val(ends, chosen[i]);
-        }
-    }
-}
-
 static void *build(const void *data, const NetworkScope *scope, GError **error)
 {
     const Config *config = data;
     Random random = random_stream(scope->seed, "network/barabasi-albert", 0);
     g_autoptr(GArray) links = g_array_new(FALSE, FALSE, sizeof(RouterLink));
-    grow(config, &random, links);
+    g_autoptr(GArray) ends = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    g_autofree NodeId *chosen = g_new(NodeId, config->links);
+    for (NodeId joiner = 1; joiner < config->routers; joiner++) {
+        uint32_t count = 0;
+        while (count < MIN(config->links, joiner)) {
+            NodeId pick = count;
+            if (joiner > config->links) pick = g_array_index(ends, NodeId, random_below(&random, ends->len));
+            if (node_find(chosen, count, pick) == count) chosen[count++] = pick;
+        }
+        for (uint32_t i = 0; i < count; i++) {
+            RouterLink link = { joiner, chosen[i], MIN(distribution_time(&config->latency, &random), PATHS_NONE / 2) };
+            g_array_append_val(links, link);
+            g_array_append_val(ends, joiner);
+            g_array_append_val(ends, chosen[i]);
+        }
+    }
     return routers_new(config->routers, links);
 }
 

@@ -8,13 +8,9 @@
 
 static bool read_rate(const char *text, double *rate, GError **error)
 {
-    if (strcmp(text, "unlimited") == 0) {
-        *rate = INFINITY;
-        return true;
-    }
-    if (!parse_quantity(text, UNIT_BANDWIDTH, rate, error)) return false;
-    if (*rate >= 1) return true;
-    return error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use 1 bit/s or more", text);
+    *rate = INFINITY;
+    if (strcmp(text, "unlimited") != 0 && !parse_quantity(text, UNIT_BANDWIDTH, rate, error)) return false;
+    return *rate >= 1 || error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use 1 bit/s or more", text);
 }
 
 /* Reads which nodes belong to the class: a share, "node N" or "nodes A..B". */
@@ -30,15 +26,11 @@ static bool read_who(const char *text, double before, NetworkClass *class, GErro
     }
     Nodes nodes = { 0 };
     const char *blank = strpbrk(text, " \t");
-    if (!blank || !nodes_parse(blank, &nodes, NULL) || nodes.kind != NODES_LISTED || nodes.count != 1) {
-        error_set(error, SIM_ERROR_SYNTAX, "'%s' selects no nodes; use a share, 'node N' or 'nodes A..B'", text);
-        nodes_clear(&nodes);
-        return false;
-    }
-    class->first = nodes.ranges[0].first;
-    class->last = nodes.ranges[0].last;
+    bool ok = blank && nodes_parse(blank, &nodes, NULL) && nodes.kind == NODES_LISTED && nodes.count == 1;
+    if (ok) class->first = nodes.ranges[0].first, class->last = nodes.ranges[0].last;
     nodes_clear(&nodes);
-    return true;
+    return ok || error_set(error, SIM_ERROR_SYNTAX, "'%s' selects no nodes; use a share, 'node N' or 'nodes A..B'",
+                           text);
 }
 
 /* Appends the class that one line describes.  If the line has no name, the number of the class becomes its name.
@@ -62,14 +54,13 @@ static bool read_line(const char *line, GArray *classes, GError **error)
 
 NetworkClass *network_classes_read(const char *path, uint32_t *count, GError **error)
 {
-    Text text;
+    g_auto(Text) text = { 0 };
     g_autoptr(GError) reason = NULL;
     g_autoptr(GArray) classes = g_array_new(FALSE, FALSE, sizeof(NetworkClass));
     if (!text_open(&text, path, error)) return NULL;
-    for (char *line; !reason && (line = text_data_line(&text)); )
-        if (!read_line(line, classes, &reason)) text_fault(&text, reason->code, error, "%s", reason->message);
-    text_clear(&text);
-    if (reason) return NULL;
+    for (char *line; (line = text_data_line(&text)); )
+        if (!read_line(line, classes, &reason))
+            return text_fault(&text, reason->code, error, "%s", reason->message), NULL;
     double sum = classes->len ? g_array_index(classes, NetworkClass, classes->len - 1).up_to : 0;
     if (fabs(sum - 1) > 1e-6) {
         g_autofree char *percent = format_number(round(sum * 1e8) / 1e6);

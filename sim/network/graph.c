@@ -42,13 +42,13 @@ static const Param params[] = {
 static char *notes_new(const Config *config, const Topology *all, uint32_t used, uint32_t filled)
 {
     g_autofree char *name = g_path_get_basename(config->path), *told = g_strdup(all->notes->str);
-    g_autoptr(GString) text = g_string_new(NULL);
+    GString *text = g_string_new(NULL);
     g_string_printf(text, "%s: %u routers, %" G_GUINT64_FORMAT " links", name, all->nodes, graph_links(all->graph));
     if (used < all->nodes) g_string_append_printf(text, "; only the largest component is used, %u routers", used);
     if (filled) g_string_append_printf(text, "; %u routers without coordinates placed between their neighbors", filled);
     g_strdelimit(g_strstrip(told), "\n", ';');
     if (*told) g_string_append_printf(text, "; %s", told);
-    return g_string_free(g_steal_pointer(&text), FALSE);
+    return g_string_free(text, FALSE);
 }
 
 static void check(void *data, const Keys *keys)

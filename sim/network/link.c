@@ -14,10 +14,7 @@ typedef struct {
     int unit, direction, missing;
 } Config;
 
-typedef struct {
-    const Topology *overlay;
-    Paths *paths;
-} Links;
+typedef struct { const Graph *graph; Paths *paths; } Links;
 
 static const Param params[] = {
     { "attribute", PARAM_TEXT, FIELD(attribute), NULL, 0, 0,
@@ -51,7 +48,7 @@ static void *build(const void *data, const NetworkScope *scope, GError **error)
         return error_set(error, reason->code, "latency = link(%s): %s", config->attribute, reason->message), NULL;
     for (uint32_t i = 0; config->direction && i < graph->first[graph->nodes]; i++) ns[i] /= 2;
     Links *links = g_new(Links, 1);
-    *links = (Links){ scope->overlay, paths_new(graph, ns, ROWS_MEMORY) };
+    *links = (Links){ graph, paths_new(graph, ns, ROWS_MEMORY) };
     return links;
 }
 
@@ -64,7 +61,7 @@ static void unbuild(void *network)
 static SimTime latency(const void *network, NodeId a, NodeId b)
 {
     const Links *links = network;
-    uint32_t link = graph_find(links->overlay->graph, a, b);
+    uint32_t link = graph_find(links->graph, a, b);
     return link != UINT32_MAX ? paths_link(links->paths, link) : paths_between(links->paths, a, b);
 }
 

@@ -80,16 +80,12 @@ static void check(void *data, const Keys *keys)
                          (LatencyLayout)config->form };
     g_autoptr(GError) error = NULL;
     g_autoptr(Latencies) l = latencies_load(&file, &error);
-    if (!l) {
-        keys_fault(keys, "latency", "%s", error->message);
-        return;
-    }
-    if (!latencies_fill(l, (Missing)config->missing, &error)) {
-        keys_fault(keys, "latency", "%s: %s", config->path, error->message);
-        return;
-    }
     double factor = ns[config->unit] * (config->direction == DIRECTION_RTT ? 0.5 : 1);
-    if (!convert(config, l, factor))
+    if (!l)
+        keys_fault(keys, "latency", "%s", error->message);
+    else if (!latencies_fill(l, (Missing)config->missing, &error))
+        keys_fault(keys, "latency", "%s: %s", config->path, error->message);
+    else if (!convert(config, l, factor))
         keys_fault(keys, "latency", "%s: a latency is above 36 years; check the unit", config->path);
 }
 

@@ -33,14 +33,13 @@ static bool read_line(const char *line, uint32_t nodes, GArray *list, GError **e
 
 LatencyOverride *network_overrides_read(const char *path, uint32_t nodes, uint32_t *count, GError **error)
 {
-    Text text;
+    g_auto(Text) text = { 0 };
     g_autoptr(GError) reason = NULL;
     g_autoptr(GArray) list = g_array_new(FALSE, FALSE, sizeof(LatencyOverride));
     if (!text_open(&text, path, error)) return NULL;
-    for (char *line; !reason && (line = text_data_line(&text)); )
-        if (!read_line(line, nodes, list, &reason)) text_fault(&text, reason->code, error, "%s", reason->message);
-    text_clear(&text);
-    if (reason) return NULL;
+    for (char *line; (line = text_data_line(&text)); )
+        if (!read_line(line, nodes, list, &reason))
+            return text_fault(&text, reason->code, error, "%s", reason->message), NULL;
     g_array_sort(list, compare_u64);
     for (guint i = 1; i < list->len; i++) {
         uint64_t pair = g_array_index(list, LatencyOverride, i).pair;

@@ -5,6 +5,8 @@
  * Each domain is a random graph in which each possible link exists with the same probability.  It is drawn again until
  * it is connected.  Unlike in the generator GT-ITM, latencies come from distributions, and domains have equal sizes. */
 #include "core/error.h"
+#include "graph/analyse.h"
+#include "graph/edges.h"
 #include "graph/routers.h"
 #include "network/network.h"
 
@@ -16,8 +18,6 @@ typedef struct {
     Distribution backbone, transit, uplink, local;
     double domain_links, transit_links, stub_links;
 } Config;
-
-typedef struct { uint32_t a, b; } Pair;
 
 /* A generated network.  Hosts are placed on stub routers.  The stub routers are numbered domain by domain, and the stub
  * domains are numbered in the order of their transit routers. */
@@ -66,78 +66,48 @@ static void check(void *data, const Keys *keys)
                    "use fewer or smaller stub domains", stub_count(config), config->size);
 }
 
-static bool connected(uint32_t size, const GArray *pairs)
-{
-    g_autofree uint32_t *label = g_new(uint32_t, size);
-    uint32_t parts = size;
-    for (uint32_t i = 0; i < size; i++) label[i] = i;
-    for (guint p = 0; p < pairs->len && parts > 1; p++) {
-        const Pair *pair = &g_array_index(pairs, Pair, p);
-        uint32_t from = label[pair->a], to = label[pair->b];
-        if (from == to) continue;
-        for (uint32_t i = 0; i < size; i++)
-            if (label[i] == from) label[i] = to;
-        parts--;
-    }
-    return parts == 1;
-}
-
 /* Sets `pairs` to the links of a connected random graph with `size` nodes; `share` is the probability of each link.
  * Returns false and sets *error if none is found. */
-static bool draw_domain(Random *random, uint32_t size, double share, GArray *pairs, GError **error)
+static bool draw_domain(Random *random, uint32_t size, double share, Edges *pairs, GError **error)
 {
+    g_autofree uint32_t *labels = g_new(uint32_t, size);
     for (unsigned t = 0; t < TRIES; t++) {
-        g_array_set_size(pairs, 0);
+        pairs->count = 0;
         for (uint32_t a = 0; a < size; a++)
-            for (uint32_t b = a + 1; b < size; b++) {
-                Pair pair = { a, b };
-                if (random_unit(random) < share) g_array_append_val(pairs, pair);
-            }
-        if (connected(size, pairs)) return true;
+            for (uint32_t b = a + 1; b < size; b++)
+                if (random_unit(random) < share) edges_add(pairs, a, b);
+        g_autoptr(Graph) graph = graph_new(size, pairs->a, pairs->b, pairs->count);
+        if (graph_components(graph, labels) == 1) return true;
     }
     g_autofree char *text = format_number(share * 100);
     return error_set(error, SIM_ERROR_TOPOLOGY, "no connected domain of %u routers found in %d tries with link "
                      "probability %s %%; use a larger probability", size, TRIES, text);
 }
 
-/* Adds the links within transit domain `domain`. */
-static bool add_domain(const Config *config, Random *random, uint32_t domain, GArray *links, GError **error)
+/* Draws the links between the transit domains, each between two random routers, and then the links within them. */
+static bool draw_transit(Internet *net, Random random, Edges *pairs, GError **error)
 {
-    g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(Pair));
-    if (!draw_domain(random, config->routers, config->transit_links, pairs, error)) return false;
-    for (guint p = 0; p < pairs->len; p++) {
-        Pair pair = g_array_index(pairs, Pair, p);
-        RouterLink link = { domain * config->routers + pair.a, domain * config->routers + pair.b,
-                            distribution_time(&config->transit, random) };
-        g_array_append_val(links, link);
-    }
-    return true;
-}
-
-/* Adds one link between random routers for each pair of connected transit domains. */
-static bool add_backbone(const Config *config, Random *random, GArray *links, GError **error)
-{
-    g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(Pair));
-    if (!draw_domain(random, config->domains, config->domain_links, pairs, error)) return false;
-    for (guint p = 0; p < pairs->len; p++) {
-        Pair pair = g_array_index(pairs, Pair, p);
-        RouterLink link;
-        link.a = pair.a * config->routers + (uint32_t)random_below(random, config->routers);
-        link.b = pair.b * config->routers + (uint32_t)random_below(random, config->routers);
-        link.ns = distribution_time(&config->backbone, random);
-        g_array_append_val(links, link);
-    }
-    return true;
-}
-
-static bool draw_transit(Internet *net, uint64_t seed, GError **error)
-{
-    Random random = random_stream(seed, "network/transit-stub/transit", 0);
+    const Config *config = net->config;
+    uint32_t size = config->routers;
     g_autoptr(GArray) links = g_array_new(FALSE, FALSE, sizeof(RouterLink));
-    if (!add_backbone(net->config, &random, links, error)) return false;
-    for (uint32_t d = 0; d < net->config->domains; d++)
-        if (!add_domain(net->config, &random, d, links, error)) return false;
-    net->transit = routers_new(transit_count(net->config), links);
+    RouterLink link;
+    if (!draw_domain(&random, config->domains, config->domain_links, pairs, error)) return false;
+    for (size_t p = 0; p < pairs->count; p++) {
+        link.a = pairs->a[p] * size + (uint32_t)random_below(&random, size);
+        link.b = pairs->b[p] * size + (uint32_t)random_below(&random, size);
+        link.ns = distribution_time(&config->backbone, &random);
+        g_array_append_val(links, link);
+    }
+    for (uint32_t first = 0; first < transit_count(config); first += size) {
+        if (!draw_domain(&random, size, config->transit_links, pairs, error)) return false;
+        for (size_t p = 0; p < pairs->count; p++) {
+            link.a = first + pairs->a[p];
+            link.b = first + pairs->b[p];
+            link.ns = distribution_time(&config->transit, &random);
+            g_array_append_val(links, link);
+        }
+    }
+    net->transit = routers_new(transit_count(config), links);
     return true;
 }
 
@@ -150,17 +120,16 @@ static void close_paths(SimTime *d, uint32_t size)
                 d[i * size + j] = MIN(d[i * size + j], d[i * size + k] + d[k * size + j]);
 }
 
-static bool draw_stub(Internet *net, uint64_t stub, Random random, GArray *pairs, GError **error)
+static bool draw_stub(Internet *net, uint64_t stub, Random random, Edges *pairs, GError **error)
 {
     const Config *config = net->config;
     uint32_t size = config->size;
     SimTime *within = net->within + stub * size * size;
     if (!draw_domain(&random, size, config->stub_links, pairs, error)) return false;
     for (uint32_t i = 0; i < size * size; i++) within[i] = i % (size + 1) ? PATHS_NONE : 0;
-    for (guint p = 0; p < pairs->len; p++) {
-        Pair pair = g_array_index(pairs, Pair, p);
+    for (size_t p = 0; p < pairs->count; p++) {
         SimTime time = MIN(distribution_time(&config->local, &random), PATHS_NONE);
-        within[pair.a * size + pair.b] = within[pair.b * size + pair.a] = time;
+        within[pairs->a[p] * size + pairs->b[p]] = within[pairs->b[p] * size + pairs->a[p]] = time;
     }
     close_paths(within, size);
     uint32_t gateway = (uint32_t)random_below(&random, size);
@@ -186,13 +155,11 @@ static void *build(const void *data, const NetworkScope *scope, GError **error)
     uint32_t size = net->config->size;
     net->within = g_new(SimTime, stubs * size * size);
     net->out = g_new(SimTime, stubs * size);
-    g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(Pair));
-    bool ok = draw_transit(net, scope->seed, error);
-    for (uint64_t s = 0; s < stubs && ok; s++) ok = draw_stub(net, s, random_keyed(key, s), pairs, error);
-    if (!ok) {
-        unbuild(net);
-        return NULL;
-    }
+    Edges pairs = { 0 };
+    bool ok = draw_transit(net, random_stream(scope->seed, "network/transit-stub/transit", 0), &pairs, error);
+    for (uint64_t s = 0; s < stubs && ok; s++) ok = draw_stub(net, s, random_keyed(key, s), &pairs, error);
+    edges_clear(&pairs);
+    if (!ok) g_clear_pointer(&net, unbuild);
     return net;
 }
 

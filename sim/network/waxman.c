@@ -14,7 +14,6 @@ typedef struct {
     double degree, beta;
 } Config;
 
-
 /* The position of a router.  The distance of two routers is the latency between them, in ns. */
 typedef struct { double x, y; } Point;
 
@@ -34,12 +33,6 @@ static double distance(const Point *at, NodeId a, NodeId b)
     return sqrt(x * x + y * y);                 /* not hypot(), whose last digit differs between machines */
 }
 
-static void link_add(const Point *at, GArray *links, NodeId a, NodeId b)
-{
-    RouterLink link = { a, b, (SimTime)llround(distance(at, a, b)) };
-    g_array_append_val(links, link);
-}
-
 static void draw_links(const Config *config, const Point *at, Random *random, GArray *links)
 {
     double reach = config->beta * sqrt(2) * (double)config->width, sum = 0;
@@ -48,8 +41,11 @@ static void draw_links(const Config *config, const Point *at, Random *random, GA
         for (NodeId b = a + 1; b < n; b++) sum += exp(-distance(at, a, b) / reach);
     double scale = config->degree * n / 2 / sum;
     for (NodeId a = 0; a < n; a++)
-        for (NodeId b = a + 1; b < n; b++)
-            if (random_unit(random) < scale * exp(-distance(at, a, b) / reach)) link_add(at, links, a, b);
+        for (NodeId b = a + 1; b < n; b++) {
+            if (!(random_unit(random) < scale * exp(-distance(at, a, b) / reach))) continue;
+            RouterLink link = { a, b, (SimTime)llround(distance(at, a, b)) };
+            g_array_append_val(links, link);
+        }
 }
 
 /* Connects each smaller component to the largest by the shortest possible link. */
