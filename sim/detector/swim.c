@@ -26,8 +26,7 @@ enum { MESSAGE_BYTES = 12, NEWS_BYTES = 9, NEWS_MOST = 64 + 2, ASKED_MOST = 64 }
 typedef enum { ALIVE, SUSPECT, DOWN } Status;
 
 typedef struct { NodeId node; uint32_t incarnation, status; } News;
-typedef struct { News news; SimTime until; } Record;        /* `until` is the time at which a suspected node is
-                                                             * declared failed */
+typedef struct { News news; SimTime until; } Record;        /* a suspected node is declared failed at `until` */
 typedef struct { News news; uint32_t sent; } Rumour;
 
 typedef struct {
@@ -59,10 +58,8 @@ static Record *record_of(const State *state, NodeId node)
 
 static void rumour_drop(State *state, NodeId node)
 {
-    uint32_t kept = 0;
-    for (uint32_t i = 0; i < state->rumour_count; i++)
-        if (state->rumours[i].news.node != node) state->rumours[kept++] = state->rumours[i];
-    state->rumour_count = kept;
+    uint32_t at = list_find(state->rumours, state->rumour_count, news.node, node);
+    if (at < state->rumour_count) list_remove(state->rumours, state->rumour_count, at);
 }
 
 /* Adds an update at the start of the list, so that it is sent first. */
@@ -200,11 +197,8 @@ static void expire(Node *self)
 {
     const State *state = detector_state(self);
     for (uint32_t i = 0; i < state->record_count; ) {
-        const Record *record = &state->records[i];
-        if (record->news.status != SUSPECT || record->until > node_now(self)) {
-            i++;
-            continue;
-        }
+        const Record *record = &state->records[i++];
+        if (record->news.status != SUSPECT || record->until > node_now(self)) continue;
         learn(self, (News){ record->news.node, record->news.incarnation, DOWN });
         i = 0;
     }

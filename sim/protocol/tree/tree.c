@@ -4,7 +4,6 @@
  * On a tree overlay, this tree consists of all links.  On a mesh, each source has its own spanning tree, computed
  * before the run.  Without `repair`, a failed inner node disconnects all nodes below it. */
 #include <math.h>
-#include <string.h>
 
 #include "graph/tree.h"
 #include "protocol/measured.h"
@@ -84,14 +83,13 @@ static void random_tree(const Graph *graph, NodeId root, Random *random, NodeId 
             Edge edge = { joined, graph->links[i].to };
             if (!in[edge.to]) g_array_append_val(edges, edge);
         }
-        Edge next = { NODE_NONE, NODE_NONE };
-        while (edges->len && next.to == NODE_NONE) {
+        Edge next;
+        do {
+            if (!edges->len) return;
             guint pick = (guint)random_below(random, edges->len);
-            Edge edge = g_array_index(edges, Edge, pick);
+            next = g_array_index(edges, Edge, pick);
             g_array_remove_index_fast(edges, pick);
-            if (!in[edge.to]) next = edge;
-        }
-        if (next.to == NODE_NONE) return;
+        } while (in[next.to]);
         parents[next.to] = next.from;
         joined = next.to;
     }
@@ -170,17 +168,20 @@ static void push(Node *self, NodeId except, Message message)
     }
 }
 
-static void start_tree(Node *self, Message message)
+/* Forwards a publication towards the root.  Returns false if this node is the root. */
+static bool climb(Node *self, Message message)
 {
     const TreeShared *shared = node_shared(self);
-    const TreeConfig *config = node_config(self);
     NodeId parent = shared->parents[message.word][node_id(self)];
-    if (!config->via_root || parent == NODE_NONE) {
-        push(self, NODE_NONE, message);
-        return;
-    }
     message.kind = TREE_CLIMBING;
-    node_send(self, parent, &message);
+    if (parent != NODE_NONE) node_send(self, parent, &message);
+    return parent != NODE_NONE;
+}
+
+static void start_tree(Node *self, Message message)
+{
+    const TreeConfig *config = node_config(self);
+    if (!config->via_root || !climb(self, message)) push(self, NODE_NONE, message);
 }
 
 void tree_each(Node *self, const Message *publication, void (*begin)(Node *self, Message message))
@@ -201,31 +202,17 @@ void tree_each(Node *self, const Message *publication, void (*begin)(Node *self,
 
 static void publish(Node *self, const Message *publication) { tree_each(self, publication, start_tree); }
 
-/* Forwards a publication towards the root, but does not deliver it on the way.  The root sends it down the tree to all
- * nodes. */
-static void climb(Node *self, const Message *message)
-{
-    const TreeShared *shared = node_shared(self);
-    NodeId parent = shared->parents[message->word][node_id(self)];
-    if (parent != NODE_NONE) {
-        node_send(self, parent, message);
-        return;
-    }
-    node_deliver(self, message);
-    push(self, NODE_NONE, *message);
-}
-
 static void receive(Node *self, NodeId from, const Message *message)
 {
     const TreeShared *shared = node_shared(self);
     const TreeConfig *config = node_config(self);
-    if (message->kind == TREE_CLIMBING) {
-        climb(self, message);
-        return;
-    }
+    /* A publication is not delivered on its way to the root.  The root sends it down the tree to all nodes. */
+    bool climbing = message->kind == TREE_CLIMBING;
+    if (climbing && climb(self, *message)) return;
     /* If a publication uses all trees, a node receives one copy per tree.  It forwards each copy in its tree. */
     bool fresh = node_deliver(self, message);
-    if (fresh || config->via_root || (config->use == USE_ALL && shared->trees > 1)) push(self, from, *message);
+    if (fresh || config->via_root || (config->use == USE_ALL && shared->trees > 1))
+        push(self, climbing ? NODE_NONE : from, *message);
 }
 
 /* If a publication uses all trees, a node sends about one copy per tree.  Each tree gives a node two neighbors on

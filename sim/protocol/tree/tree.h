@@ -104,8 +104,9 @@ typedef struct {
  * other trees.  `since` is the start time of the node. */
 typedef struct { TreeView first, *more; uint32_t since; } TreeState;
 
-static inline TreeView *tree_view(TreeState *state, uint32_t tree)
+static inline TreeView *tree_view(Node *self, uint32_t tree)
 {
+    TreeState *state = node_state(self);
     return tree ? &state->more[tree - 1] : &state->first;
 }
 
@@ -135,7 +136,6 @@ enum { TREE_TICK, TREE_WATCH, TREE_WATCH_CHILDREN, TREE_RETRY, TREE_ASKING, TREE
 
 void tree_tell(Node *self, NodeId to, uint8_t kind, uint32_t tree);   /* sends a message without further data */
 bool tree_is_root(Node *self, uint32_t tree);
-bool tree_is_linked(const TreeView *view, NodeId node);       /* true if `node` is the parent or a child */
 TreeChild *tree_child(const TreeView *view, NodeId node);     /* NULL if it is not a child */
 TreeChild *tree_child_add(TreeView *view, NodeId node);
 
@@ -156,7 +156,7 @@ bool tree_is_tied(Node *self, uint32_t tree);                  /* true if this n
 
 /* Handles the messages of repair and joining.  Returns false for all other messages. */
 bool tree_repair_receive(Node *self, NodeId from, const Message *message);
-void tree_repair_timer(Node *self, uint32_t tag);
+void tree_timer(Node *self, uint32_t tag);                     /* handles all timers */
 
 /* Functions in tree_join.c. */
 
@@ -185,11 +185,8 @@ bool tree_take(Node *self, NodeId from, const Message *message);
 /* Returns the kind with which a publication is forwarded: TREE_DOWN or TREE_AFTER_GAP. */
 uint8_t tree_kind_of(Node *self, const Message *message);
 
-/* Stores a publication to answer later requests, if `recover` is set. */
-void tree_keep(Node *self, const Message *message);
-
-/* Stores a publication that this node forwards towards the root, if `recover` is set. */
-void tree_climb_keep(Node *self, const Message *message);
+/* Stores a publication in `held`, which is `kept` or `climbing` of its tree.  Does nothing without `recover`. */
+void tree_keep(Node *self, Held *held, const Message *message);
 
 /* Sends publications to a new parent: those that this node forwarded towards the root, and that have not come back from
  * the root yet. */

@@ -1,19 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The protocol `tree` with repair or recovery.  A node forwards a publication over all current links of the tree except
  * the one on which the publication arrived. */
-#include <string.h>
-
 #include "core/error.h"
-#include "core/memory.h"
 #include "protocol/tree/tree.h"
 
 enum { SINCE_MASK = (1 << TREE_NUMBER_BITS) - 1 };
 #define ANCESTORS_MOST 2.5e8        /* maximum number of nodes on all paths to the root; needs 1 GB of memory */
 
+/* Stores a publication for later requests, and sends it to the parent and the children, but not to `except`. */
 static void push(Node *self, NodeId except, Message message)
 {
-    const TreeView *view = tree_view(node_state(self), tree_of(&message));
+    TreeView *view = tree_view(self, tree_of(&message));
     NodeId parent = view->parent;
+    tree_keep(self, &view->kept, &message);
     message.kind = tree_kind_of(self, &message);
     for (uint32_t i = 0; i < view->count; i++) {
         NodeId child = view->children[i].node;
@@ -26,11 +25,11 @@ static void push(Node *self, NodeId except, Message message)
     if (parent != NODE_NONE && parent != except) node_send(self, parent, &message);
 }
 
+/* Forwards a publication towards the root. */
 static void climb(Node *self, const Message *message)
 {
-    uint32_t tree = tree_of(message);
-    const TreeView *view = tree_view(node_state(self), tree);
-    tree_climb_keep(self, message);
+    TreeView *view = tree_view(self, tree_of(message));
+    tree_keep(self, &view->climbing, message);
     if (view->parent != NODE_NONE) node_send(self, view->parent, message);
 }
 
@@ -46,7 +45,6 @@ static void begin(Node *self, Message message)
         return;
     }
     (void)tree_take(self, NODE_NONE, &message);
-    tree_keep(self, &message);
     push(self, NODE_NONE, message);
 }
 
@@ -59,9 +57,7 @@ static void receive_payload(Node *self, NodeId from, const Message *message)
         return;
     }
     bool delivered = node_deliver(self, message), fresh = tree_take(self, from, message);
-    if (!delivered && !fresh) return;
-    tree_keep(self, message);
-    push(self, message->kind == TREE_CLIMBING ? NODE_NONE : from, *message);
+    if (delivered || fresh) push(self, message->kind == TREE_CLIMBING ? NODE_NONE : from, *message);
 }
 
 static void receive(Node *self, NodeId from, const Message *message)
@@ -71,26 +67,18 @@ static void receive(Node *self, NodeId from, const Message *message)
     else receive_payload(self, from, message);
 }
 
-static void timer(Node *self, uint32_t tag)
-{
-    if (tag % TREE_TAGS == TREE_ASKING) tree_ask_again(self, tag / TREE_TAGS);
-    else tree_repair_timer(self, tag);
-}
-
 /* Adds the children that the node has in the initial tree. */
 static void children_laid_out(Node *self, uint32_t tree)
 {
     const TreeShared *shared = node_shared(self);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     bool complete = !shared->links[tree] && shared->by_source;
     if (complete && !tree_is_root(self, tree)) return;
     for (uint32_t i = 0; i < node_degree(self); i++) {
         NodeId other = node_neighbor(self, i);
-        if (shared->parents[tree][other] == node_id(self)) tree_child_add(view, other);
-    }
-    for (uint32_t i = 0; i < view->count; i++) {
-        view->children[i].heard = node_now(self);
-        view->children[i].kept = UINT64_MAX;       /* initial children may request all stored publications */
+        if (shared->parents[tree][other] != node_id(self)) continue;
+        /* Initial children may request all stored publications. */
+        *tree_child_add(view, other) = (TreeChild){ other, .heard = node_now(self), .kept = UINT64_MAX };
     }
 }
 
@@ -99,9 +87,8 @@ static void view_begin(Node *self, uint32_t tree)
     const TreeConfig *config = node_config(self);
     const TreeShared *shared = node_shared(self);
     const NodeId *parents = shared->parents[tree];
-    TreeView *view = tree_view(node_state(self), tree);
-    view->parent = view->lost = view->asked = view->backup = view->sibling = NODE_NONE;
-    view->moving = NODE_NONE;
+    TreeView *view = tree_view(self, tree);
+    view->parent = view->lost = view->asked = view->backup = view->sibling = view->moving = NODE_NONE;
     view->asked_rest = view->distance = view->probed = -1;
     view->heard = node_now(self);
     if (config->join == TREE_JOIN_LATENCY) {
@@ -152,7 +139,7 @@ static void stop(Node *self)
     const TreeShared *shared = node_shared(self);
     TreeState *state = node_state(self);
     for (uint32_t t = 0; t < shared->trees; t++) {
-        TreeView *view = tree_view(state, t);
+        TreeView *view = tree_view(self, t);
         tree_forget(self, view);
         tree_seek_end(self, view);
         g_free(view->path);
@@ -242,6 +229,6 @@ const Protocol tree_with_repair = {
     .variant = { .name = "tree", .summary = "a tree with repair", .config_size = sizeof(TreeConfig) },
     .state_size = sizeof(TreeState), .shared_size = sizeof(TreeShared), .heap = heap,
     .fixed_overlay = true, .detects = true, .idle = idle, .copies = tree_copies, .counters = tree_counters,
-    .prepare = prepare, .release = tree_release, .start = start, .publish = publish, .receive = receive, .timer = timer,
-    .stop = stop, .fetch = fetch,
+    .prepare = prepare, .release = tree_release, .start = start, .publish = publish, .receive = receive,
+    .timer = tree_timer, .stop = stop, .fetch = fetch,
 };

@@ -64,7 +64,7 @@ static bool is_refused(const TreeSearch *search, NodeId node)
 static void seek_fail(Node *self, uint32_t tree, bool full)
 {
     const TreeShared *shared = node_shared(self);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     bool improving = view->search->improving;
     tree_seek_end(self, view);
     if (improving) return;
@@ -74,7 +74,7 @@ static void seek_fail(Node *self, uint32_t tree, bool full)
 
 static void look(Node *self, uint32_t tree, NodeId at)
 {
-    TreeSearch *search = tree_view(node_state(self), tree)->search;
+    TreeSearch *search = tree_view(self, tree)->search;
     if (search->steps++ == STEPS_MOST) {
         seek_fail(self, tree, true);
         return;
@@ -89,7 +89,7 @@ static void look(Node *self, uint32_t tree, NodeId at)
 
 void tree_seek(Node *self, uint32_t tree, NodeId from, bool improving)
 {
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     tree_seek_end(self, view);
     if (view->retry) (void)node_cancel(self, view->retry);
     view->retry = 0;
@@ -104,7 +104,7 @@ void tree_seek(Node *self, uint32_t tree, NodeId from, bool improving)
 /* Asks the closest member, search->at, to become the parent, unless the present parent is at least as close. */
 static void settle(Node *self, uint32_t tree)
 {
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     TreeSearch *search = view->search;
     search->phase = ASKING;
     if (!search->improving) {
@@ -125,7 +125,7 @@ static void settle(Node *self, uint32_t tree)
  * are full, goes back up. */
 static void decide(Node *self, uint32_t tree)
 {
-    TreeSearch *search = tree_view(node_state(self), tree)->search;
+    TreeSearch *search = tree_view(self, tree)->search;
     bool here = !is_refused(search, search->at);
     NodeId best = here ? search->at : NODE_NONE;
     SimTime distance = here ? search->distance : SIM_NEVER;
@@ -158,7 +158,7 @@ static void refuse(TreeSearch *search, NodeId node)
 
 bool tree_seek_refused(Node *self, uint32_t tree, NodeId from)
 {
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     TreeSearch *search = view->search;
     if (!search || search->phase != ASKING || search->at != from) return false;
     view->moving = NODE_NONE;
@@ -170,7 +170,7 @@ bool tree_seek_refused(Node *self, uint32_t tree, NodeId from)
 /* Sends the list of the children of this node, and whether this node is connected to the root. */
 static void show(Node *self, NodeId to, uint32_t tree)
 {
-    const TreeView *view = tree_view(node_state(self), tree);
+    const TreeView *view = tree_view(self, tree);
     g_autofree NodeId *ids = g_new(NodeId, view->count + 1);
     uint32_t count = 0;
     for (uint32_t i = 0; i < view->count; i++)
@@ -183,7 +183,7 @@ static void show(Node *self, NodeId to, uint32_t tree)
 static void receive_shown(Node *self, NodeId from, const Message *message)
 {
     uint32_t tree = tree_of(message);
-    TreeSearch *search = tree_view(node_state(self), tree)->search;
+    TreeSearch *search = tree_view(self, tree)->search;
     if (!search || search->phase != LOOKING || search->at != from) return;
     if (!(message->word >> TIED_BIT & 1)) {
         seek_fail(self, tree, false);
@@ -207,7 +207,7 @@ static void receive_shown(Node *self, NodeId from, const Message *message)
 
 static void receive_probed(Node *self, NodeId from, uint32_t tree)
 {
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     TreeSearch *search = view->search;
     if (from == view->parent && view->probed >= 0) {
         view->distance = node_now(self) - view->probed;
@@ -240,7 +240,7 @@ bool tree_join_receive(Node *self, NodeId from, const Message *message)
  * the search fails. */
 void tree_seek_on(Node *self, uint32_t tree)
 {
-    TreeSearch *search = tree_view(node_state(self), tree)->search;
+    TreeSearch *search = tree_view(self, tree)->search;
     if (!search) return;
     search->timer = 0;
     if (search->phase == PROBING) decide(self, tree);
@@ -250,7 +250,7 @@ void tree_seek_on(Node *self, uint32_t tree)
 void tree_improve(Node *self, uint32_t tree)
 {
     const TreeConfig *config = node_config(self);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     node_after(self, config->improve, tree * TREE_TAGS + TREE_IMPROVE);
     if (view->parent == NODE_NONE || !view->rooted || view->search) return;
     view->probed = node_now(self);

@@ -12,9 +12,6 @@
  *
  * Source: the negative acknowledgements of S. Floyd et al., "A reliable multicast framework for light-weight sessions",
  * ToN 5(6), 1997, sent up the tree as in S. Paul et al., "Reliable Multicast Transport Protocol", JSAC 15(3), 1997. */
-#include <string.h>
-
-#include "core/memory.h"
 #include "protocol/tree/tree.h"
 
 enum { TRIES_MOST = 5, STREAM_BYTES = 12, NUMBER_BYTES = 4, STREAM_WORDS = 4 };
@@ -29,8 +26,8 @@ static bool later(uint32_t a, uint32_t b) { return a != b && ((a - b) & NUMBER_M
 
 uint64_t tree_number(Node *self, uint32_t tree)
 {
-    TreeState *state = node_state(self);
-    uint64_t number = tree_view(state, tree)->made++ & NUMBER_MASK;
+    const TreeState *state = node_state(self);
+    uint64_t number = tree_view(self, tree)->made++ & NUMBER_MASK;
     return tree | (uint64_t)state->since << SINCE_SHIFT | number << NUMBER_SHIFT;
 }
 
@@ -113,14 +110,14 @@ static void ask_for(Node *self, uint32_t tree, NodeId to, const TreeStream *stre
 static void ask_later(Node *self, uint32_t tree)
 {
     const TreeConfig *config = node_config(self);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     if (!view->ask) view->ask = node_after(self, config->retry, tree * TREE_TAGS + TREE_ASKING);
 }
 
 void tree_ask_rest(Node *self, uint32_t tree)
 {
     const TreeConfig *config = node_config(self);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     if (!config->recover) return;
     g_autoptr(GArray) words = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     for (uint32_t i = 0; i < view->stream_count; i++) {
@@ -134,7 +131,7 @@ void tree_ask_rest(Node *self, uint32_t tree)
 
 void tree_ask_again(Node *self, uint32_t tree)
 {
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     view->ask = 0;
     for (uint32_t i = 0; i < view->stream_count; i++) {
         TreeStream *stream = &view->streams[i];
@@ -143,7 +140,7 @@ void tree_ask_again(Node *self, uint32_t tree)
             stream->missing_count = stream->tries = 0;          /* give up: probably no neighbor stores them any more */
             continue;
         }
-        NodeId to = tree_is_linked(view, stream->from) ? stream->from : view->parent;
+        NodeId to = tree_child(view, stream->from) ? stream->from : view->parent;
         if (to != NODE_NONE) ask_for(self, tree, to, stream);
         ask_later(self, tree);
     }
@@ -154,7 +151,7 @@ bool tree_take(Node *self, NodeId from, const Message *message)
     const TreeConfig *config = node_config(self);
     const TreeShared *shared = node_shared(self);
     uint32_t tree = tree_of(message), number = number_of(message->word);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     if (!config->recover && !config->via_root && (config->use != USE_ALL || shared->trees == 1)) return false;
     bool fresh;
     NodeId source = node_publication(self, message->publication)->source;
@@ -178,28 +175,18 @@ uint8_t tree_kind_of(Node *self, const Message *message)
 {
     const TreeConfig *config = node_config(self);
     if (!config->recover) return TREE_DOWN;
-    const TreeView *view = tree_view(node_state(self), tree_of(message));
+    const TreeView *view = tree_view(self, tree_of(message));
     const TreeStream *stream = stream_find(view, node_publication(self, message->publication)->source);
     bool gap = stream && stream->missing_count && stream->missing[0] < number_of(message->word);
     return gap ? TREE_AFTER_GAP : TREE_DOWN;
 }
 
-static void keep(Node *self, Held *held, const Message *message)
+void tree_keep(Node *self, Held *held, const Message *message)
 {
     const TreeConfig *config = node_config(self);
     if (!config->recover) return;
     if (held->count == config->buffer) held_drop(self, held);
     held_add(self, held, message, (int64_t)message->word);
-}
-
-void tree_keep(Node *self, const Message *message)
-{
-    keep(self, &tree_view(node_state(self), tree_of(message))->kept, message);
-}
-
-void tree_climb_keep(Node *self, const Message *message)
-{
-    keep(self, &tree_view(node_state(self), tree_of(message))->climbing, message);
 }
 
 static void kept_send(Node *self, NodeId to, const HeldOne *kept, uint8_t kind)
@@ -221,7 +208,7 @@ static bool has_come_down(Node *self, const TreeView *view, const HeldOne *kept)
 
 void tree_climb_again(Node *self, uint32_t tree)
 {
-    const TreeView *view = tree_view(node_state(self), tree);
+    const TreeView *view = tree_view(self, tree);
     for (uint32_t i = 0; i < view->climbing.count; i++) {
         const HeldOne *kept = held_at(&view->climbing, i);
         if (!has_come_down(self, view, kept)) kept_send(self, view->parent, kept, TREE_CLIMBING);
@@ -251,7 +238,7 @@ static void ask_back(Node *self, NodeId from, const Message *message)
 {
     const TreeConfig *config = node_config(self);
     uint32_t tree = tree_of(message);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     const uint32_t *at = message->data, *end = at + message->data_size / sizeof *at;
     for (; at < end; at += STREAM_WORDS + at[3]) {
         bool fresh;
@@ -265,7 +252,7 @@ static void ask_back(Node *self, NodeId from, const Message *message)
 
 void tree_answer(Node *self, NodeId from, const Message *message)
 {
-    const TreeView *view = tree_view(node_state(self), tree_of(message));
+    const TreeView *view = tree_view(self, tree_of(message));
     const TreeChild *child = tree_child(view, from);
     bool rest = message->kind == TREE_ASK_REST;
     uint64_t oldest = view->kept.total - view->kept.count;

@@ -16,14 +16,9 @@
  * Sources: S. Banerjee, B. Bhattacharjee, C. Kommareddy, "Scalable application layer multicast", SIGCOMM 2002
  * (heartbeats); B. Zhang, S. Jamin, L. Zhang, "Host Multicast", INFOCOM 2002 (root paths, loops); M. Yang, Z. Fei, "A
  * proactive approach to reconstructing overlay multicast trees", INFOCOM 2004 (parents chosen in advance). */
-#include <string.h>
-
-#include "core/memory.h"
 #include "protocol/tree/tree.h"
 
 enum { REDIRECTS_MOST = 64, ROOTED_BIT = TREE_BITS, SIBLING_SHIFT = 32 };
-
-bool tree_is_linked(const TreeView *view, NodeId node) { return view->parent == node || tree_child(view, node); }
 
 bool tree_is_root(Node *self, uint32_t tree)
 {
@@ -33,7 +28,7 @@ bool tree_is_root(Node *self, uint32_t tree)
 
 bool tree_is_tied(Node *self, uint32_t tree)
 {
-    const TreeView *view = tree_view(node_state(self), tree);
+    const TreeView *view = tree_view(self, tree);
     return tree_is_root(self, tree) || (view->parent != NODE_NONE && view->rooted);
 }
 
@@ -74,14 +69,14 @@ static void tell_path(Node *self, uint32_t tree, uint32_t number, uint8_t kind)
 {
     enum { FEW = 64 };
     const TreeConfig *config = node_config(self);
-    const TreeView *view = tree_view(node_state(self), tree);
+    const TreeView *view = tree_view(self, tree);
     bool backup = config->repair == REPAIR_BACKUP, attached = view->parent != NODE_NONE;
     uint32_t count = attached ? view->path_count : 0;
     NodeId few[FEW], *ids = count < FEW ? few : g_new(NodeId, count + 1);
     ids[0] = backup ? view->sibling : NODE_NONE;
     if (count) memcpy(&ids[1], view->path, count * sizeof *ids);
     uint64_t sibling = backup && view->count > 1 ? view->children[(number + 1) % view->count].node : NODE_NONE;
-    bool rooted = tree_is_root(self, tree) || (attached && view->rooted);
+    bool rooted = tree_is_tied(self, tree);
     Message message = message_list(kind, tree | (uint64_t)rooted << ROOTED_BIT | sibling << SIBLING_SHIFT,
                                    TREE_CONTROL_BYTES + TREE_ID_BYTES * (count + (backup ? 2 : 0)), ids,
                                    (count + 1) * sizeof *ids);
@@ -91,7 +86,7 @@ static void tell_path(Node *self, uint32_t tree, uint32_t number, uint8_t kind)
 
 static void beat(Node *self, uint32_t tree)
 {
-    const TreeView *view = tree_view(node_state(self), tree);
+    const TreeView *view = tree_view(self, tree);
     for (uint32_t i = 0; i < view->count; i++) tell_path(self, tree, i, TREE_HEARTBEAT);
 }
 
@@ -123,7 +118,7 @@ static bool candidate_at(Node *self, uint32_t tree, uint32_t i, NodeId *node)
 {
     const TreeConfig *config = node_config(self);
     const TreeShared *shared = node_shared(self);
-    const TreeView *view = tree_view(node_state(self), tree);
+    const TreeView *view = tree_view(self, tree);
     bool ancestors = config->repair != REPAIR_ROOT;
     uint32_t known = ancestors ? view->path_count : 0;
     *node = NODE_NONE;
@@ -139,7 +134,7 @@ static bool candidate_at(Node *self, uint32_t tree, uint32_t i, NodeId *node)
 void tree_ask(Node *self, uint32_t tree, NodeId node)
 {
     const TreeConfig *config = node_config(self);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     view->asked = node;
     if (view->retry) (void)node_cancel(self, view->retry);
     view->retry = node_after(self, config->retry, tree * TREE_TAGS + TREE_RETRY);
@@ -151,7 +146,7 @@ void tree_ask(Node *self, uint32_t tree, NodeId node)
 void tree_ask_next(Node *self, uint32_t tree, bool waited)
 {
     const TreeConfig *config = node_config(self);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     NodeId node;
     view->redirects = 0;
     for (int rounds = 0; rounds < 2; rounds++) {
@@ -170,7 +165,7 @@ void tree_ask_next(Node *self, uint32_t tree, bool waited)
 
 void tree_orphan(Node *self, uint32_t tree, bool parent_answers)
 {
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     tree_seek_end(self, view);
     view->parent = NODE_NONE;
     view->parent_answers = parent_answers;
@@ -183,7 +178,7 @@ void tree_orphan(Node *self, uint32_t tree, bool parent_answers)
  * because only the root is certainly outside the loop. */
 static void break_loop(Node *self, uint32_t tree)
 {
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     tree_tell(self, view->parent, TREE_LEAVE, tree);
     view->lost = NODE_NONE;
     view->path_count = 0;
@@ -194,7 +189,7 @@ static void break_loop(Node *self, uint32_t tree)
 void tree_watch(Node *self, uint32_t tree)
 {
     const TreeConfig *config = node_config(self);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     if (view->watch || config->repair == REPAIR_NONE) return;
     view->watch = node_after(self, view->heard + config->timeout - node_now(self), tree * TREE_TAGS + TREE_WATCH);
 }
@@ -203,7 +198,7 @@ void tree_watch(Node *self, uint32_t tree)
 static void watch_ends(Node *self, uint32_t tree)
 {
     const TreeConfig *config = node_config(self);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     view->watch = 0;
     if (view->parent == NODE_NONE) return;
     if (node_now(self) < view->heard + config->timeout) {
@@ -218,10 +213,10 @@ static void watch_ends(Node *self, uint32_t tree)
 void tree_watch_children(Node *self, uint32_t tree)
 {
     const TreeConfig *config = node_config(self);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
+    if (view->watch_children || !view->count) return;
     SimTime longest = SIM_NEVER;
     for (uint32_t i = 0; i < view->count; i++) longest = MIN(longest, view->children[i].heard);
-    if (view->watch_children || !view->count) return;
     SimTime wait = longest + config->timeout - node_now(self);
     view->watch_children = node_after(self, wait, tree * TREE_TAGS + TREE_WATCH_CHILDREN);
 }
@@ -230,7 +225,7 @@ void tree_watch_children(Node *self, uint32_t tree)
 static void watch_children_ends(Node *self, uint32_t tree)
 {
     const TreeConfig *config = node_config(self);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     uint32_t left = 0;
     view->watch_children = 0;
     for (uint32_t i = 0; i < view->count; i++) {
@@ -244,7 +239,7 @@ static void watch_children_ends(Node *self, uint32_t tree)
 static void receive_heartbeat(Node *self, NodeId from, const Message *message)
 {
     uint32_t tree = tree_of(message);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     if (view->parent != from) {
         tree_tell(self, from, TREE_LEAVE, tree);
         return;
@@ -258,7 +253,7 @@ static void receive_heartbeat(Node *self, NodeId from, const Message *message)
 static void receive_attach(Node *self, NodeId from, uint32_t tree)
 {
     const TreeConfig *config = node_config(self);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     TreeChild *child = tree_child(view, from);
     if (!tree_is_tied(self, tree) || on_path(view, from)) {
         tree_tell(self, from, TREE_REJECT, tree);
@@ -274,14 +269,14 @@ static void receive_attach(Node *self, NodeId from, uint32_t tree)
     if (!child) child = tree_child_add(view, from);
     child->heard = node_now(self);
     child->kept = view->kept.total;
-    if (!view->watch_children) tree_watch_children(self, tree);
+    tree_watch_children(self, tree);
     tell_path(self, tree, (uint32_t)(child - view->children), TREE_ACCEPT);
 }
 
 static void receive_accept(Node *self, NodeId from, const Message *message)
 {
     uint32_t tree = tree_of(message);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     if (view->parent == from) return;
     bool moves = view->parent != NODE_NONE;
     if ((moves ? view->moving : view->asked) != from) {
@@ -312,7 +307,7 @@ static void receive_accept(Node *self, NodeId from, const Message *message)
 static void receive_refusal(Node *self, NodeId from, const Message *message)
 {
     uint32_t tree = tree_of(message);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     if (tree_seek_refused(self, tree, from) || view->parent != NODE_NONE || view->asked != from) return;
     NodeId named = (NodeId)(message->word >> SIBLING_SHIFT);
     bool follow = message->kind == TREE_REDIRECT && named != node_id(self) && view->redirects++ < REDIRECTS_MOST;
@@ -322,7 +317,7 @@ static void receive_refusal(Node *self, NodeId from, const Message *message)
 
 static void receive_alive(Node *self, NodeId from, uint32_t tree)
 {
-    TreeChild *child = tree_child(tree_view(node_state(self), tree), from);
+    TreeChild *child = tree_child(tree_view(self, tree), from);
     if (child) child->heard = node_now(self);
     else tree_tell(self, from, TREE_GONE, tree);
 }
@@ -333,7 +328,7 @@ static void tick(Node *self)
     const TreeConfig *config = node_config(self);
     const TreeShared *shared = node_shared(self);
     for (uint32_t t = 0; t < shared->trees; t++) {
-        const TreeView *view = tree_view(node_state(self), t);
+        const TreeView *view = tree_view(self, t);
         beat(self, t);
         if (view->parent != NODE_NONE) tree_tell(self, view->parent, TREE_ALIVE, t);
     }
@@ -343,7 +338,7 @@ static void tick(Node *self)
 bool tree_repair_receive(Node *self, NodeId from, const Message *message)
 {
     uint32_t tree = tree_of(message);
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     switch (message->kind) {
     case TREE_HEARTBEAT: receive_heartbeat(self, from, message); return true;
     case TREE_ALIVE: receive_alive(self, from, tree); return true;
@@ -358,16 +353,17 @@ bool tree_repair_receive(Node *self, NodeId from, const Message *message)
     }
 }
 
-void tree_repair_timer(Node *self, uint32_t tag)
+void tree_timer(Node *self, uint32_t tag)
 {
     uint32_t tree = tag / TREE_TAGS;
-    TreeView *view = tree_view(node_state(self), tree);
+    TreeView *view = tree_view(self, tree);
     switch (tag % TREE_TAGS) {
     case TREE_TICK: tick(self); break;
     case TREE_WATCH: watch_ends(self, tree); break;
     case TREE_SEEKING: tree_seek_on(self, tree); break;
     case TREE_IMPROVE: tree_improve(self, tree); break;
     case TREE_WATCH_CHILDREN: watch_children_ends(self, tree); break;
+    case TREE_ASKING: tree_ask_again(self, tree); break;
     default:
         view->retry = 0;
         if (view->parent == NODE_NONE) tree_ask_next(self, tree, true);
