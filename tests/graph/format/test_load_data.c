@@ -60,7 +60,7 @@ static const Row rows[] = {
     { "topology/ns3-samples/Inet_toposample.txt", FORMAT_INET, 3037, 4788, 0, 0, 1, 3037, NULL, 684 },
     { "topology/ns3-samples/Inet_small_toposample.txt", FORMAT_INET, 10, 9, 0, 0, 1, 10, NULL, 0 },
     { "topology/ns3-samples/Orbis_toposample.txt", FORMAT_ORBIS, 1423, 2768, 0, 0, 1, 1423,
-      "header says 956 1413", 276 },
+      "header says 956 nodes and 1413 links", 276 },
     { "topology/ns3-samples/RocketFuel_toposample_1239_weights.txt", FORMAT_ROCKETFUEL, 315, 1944, 0, 972, 1, 315,
       "972 links listed in both", 0 },
     { "topology/inet-3.0/inet-10", FORMAT_INET, 10, 10, 0, 0, 1, 10, "10 nodes have the mark R (router), 0 the", 0 },
