@@ -238,7 +238,7 @@ static void wrong_start(Node *self)
 
 static void wrong_turn(Node *self)
 {
-    TreeView *view = tree_view(node_state(self), 0);
+    TreeView *view = tree_view(self, 0);
     if (node_id(self) == 7 && !only_asks) tree_child_add(view, 1)->heard = node_now(self);
     if (node_id(self) != 1) return;
     view->parent = only_asks ? NODE_NONE : 7;
@@ -251,7 +251,7 @@ static void wrong_timer(Node *self, uint32_t tag)
 {
     if (tag == WRONG) wrong_turn(self);
     else if (tag != LOOK) tree_with_repair.timer(self, tag);
-    else if (only_asks && node_id(self) == 7) g_assert_null(tree_child(tree_view(node_state(self), 0), 1));
+    else if (only_asks && node_id(self) == 7) g_assert_null(tree_child(tree_view(self, 0), 1));
 }
 
 static void a_loop_is_detected_and_removed(void)

@@ -117,11 +117,9 @@ bool tree_prepare(const void *data, const ProtocolScope *scope, void *data_share
     TreeShared *shared = data_shared;
     shared->by_source = overlay->trees == 0;
     shared->trees = shared->by_source ? scope->source_count : overlay->trees;
-    shared->nodes = overlay->nodes;
     shared->parents = g_new0(NodeId *, shared->trees + 1);
     shared->links = g_new0(uint64_t *, shared->trees + 1);
     shared->roots = g_new(NodeId, shared->trees + 1);
-    shared->sources = g_memdup2(scope->sources, scope->source_count * sizeof(NodeId));
     for (uint32_t t = 0; t < shared->trees; t++) {
         shared->parents[t] = g_new(NodeId, overlay->nodes);
         if (shared->by_source) tree_of_source(config, scope, scope->sources[t], shared->parents[t]);
@@ -144,7 +142,6 @@ void tree_release(void *data)
     g_free(shared->siblings);
     g_free(shared->parents);
     g_free(shared->links);
-    g_free(shared->sources);
     g_free(shared->roots);
 }
 
@@ -190,7 +187,7 @@ void tree_each(Node *self, const Message *publication, void (*begin)(Node *self,
     const TreeConfig *config = node_config(self);
     Message message = *publication;
     if (shared->by_source) {
-        while (shared->sources[message.word] != node_id(self)) message.word++;
+        while (shared->roots[message.word] != node_id(self)) message.word++;
         begin(self, message);
     } else if (config->use == USE_TURN) {
         message.word = node_publication(self, publication->publication)->number % shared->trees;

@@ -29,14 +29,12 @@ enum { TREE_CLOCK_PERIODIC, TREE_CLOCK_SYNCHRONOUS };
 /* The trees at the start of a run. */
 typedef struct {
     uint32_t trees;
-    bool by_source;             /* true: tree t is for the source sources[t]; false: all sources share the trees */
+    bool by_source;             /* true: each source is the root of its own tree; false: the trees are shared */
     NodeId **parents;           /* parents[t][v] is the parent of node v in tree t */
     uint64_t **links;           /* bit i of links[t] is 1 if link i of the overlay is in tree t.  links[t] is NULL if
                                  * the tree has all links, or if the overlay is complete */
-    NodeId *sources;            /* source of each tree, ascending; only set if `by_source` is true */
     NodeId *roots;
     NodeId **siblings;          /* siblings[t][v]: backup parent for the children of node v in tree t; NULL: not used */
-    uint32_t nodes;
 } TreeShared;
 
 /* Kinds of messages.  The lowest TREE_BITS bits of Message.word are the number of the tree.  With repair or recovery,

@@ -202,17 +202,18 @@ static bool prepare(const void *data, const ProtocolScope *scope, void *data_sha
 {
     const TreeConfig *config = data;
     TreeShared *shared = data_shared;
+    uint32_t nodes = scope->overlay->nodes;
     double ancestors = 0;
     if (!tree_prepare(config, scope, shared, error)) return false;
     for (uint32_t t = 0; config->join == TREE_JOIN_GIVEN && t < shared->trees; t++)
-        ancestors += ancestors_of(shared->parents[t], shared->nodes);
+        ancestors += ancestors_of(shared->parents[t], nodes);
     if (shared->trees > TREES_MOST || ancestors > ANCESTORS_MOST)
         return error_set(error, SIM_ERROR_RANGE, "%u trees, and paths to the root with %.3g nodes in total, are too "
                          "many for repair; use at most %d trees and %.3g nodes", shared->trees, ancestors, TREES_MOST,
                          ANCESTORS_MOST);
     if (config->repair != REPAIR_BACKUP) return true;
     shared->siblings = g_new0(NodeId *, shared->trees + 1);
-    for (uint32_t t = 0; t < shared->trees; t++) shared->siblings[t] = siblings_of(shared->parents[t], shared->nodes);
+    for (uint32_t t = 0; t < shared->trees; t++) shared->siblings[t] = siblings_of(shared->parents[t], nodes);
     return true;
 }
 

@@ -147,22 +147,13 @@ static void decide(Node *self, uint32_t tree)
     }
 }
 
-static void refuse(TreeSearch *search, NodeId node)
-{
-    g_array_append_val(search->refused, node);
-    for (guint i = 0; i < search->near->len; i++) {
-        Near *near = &g_array_index(search->near, Near, i);
-        if (near->node == node) near->distance = -1;
-    }
-}
-
 bool tree_seek_refused(Node *self, uint32_t tree, NodeId from)
 {
     TreeView *view = tree_view(self, tree);
     TreeSearch *search = view->search;
     if (!search || search->phase != ASKING || search->at != from) return false;
     view->moving = NODE_NONE;
-    refuse(search, from);
+    g_array_append_val(search->refused, from);
     decide(self, tree);
     return true;
 }
