@@ -37,15 +37,6 @@ static bool read_value(Reader *reader, guint i, double *out)
 
 static bool next(Reader *reader) { return table_next(&reader->table, reader->error); }
 
-/* Returns a copy of the fields in the current line. */
-static char **read_labels(const Reader *reader)
-{
-    GPtrArray *labels = g_ptr_array_new();
-    for (guint i = 0; i < reader->table.fields->len; i++) g_ptr_array_add(labels, g_strdup(field(reader, i)));
-    g_ptr_array_add(labels, NULL);
-    return (char **)g_ptr_array_free(labels, FALSE);
-}
-
 /* Reads the rows of a matrix, starting with the current line.  `from` is the first column with a value: 1 if the rows
  * have labels, else 0.  Appends the row labels to `labels`, unless it is NULL. */
 static Latencies *read_rows(Reader *reader, guint columns, guint from, GPtrArray *labels)
@@ -69,38 +60,28 @@ static Latencies *read_rows(Reader *reader, guint columns, guint from, GPtrArray
     }
     if (rows < columns)
         return fault(reader, "%u lines, but %u columns; use a square matrix, or add form = pairs", rows, columns), NULL;
-    Latencies *l = latencies_new(rows, (double *)g_array_free(g_steal_pointer(&cells), FALSE));
-    g_string_append_printf(l->notes, "%u rows", rows);
-    return l;
-}
-
-static Latencies *read_row_labels(Reader *reader)
-{
-    g_autoptr(GPtrArray) labels = g_ptr_array_new_with_free_func(g_free);
-    Latencies *l = next(reader) ? read_rows(reader, reader->table.fields->len - 1, 1, labels) : NULL;
-    if (!l) return NULL;
-    g_string_append(l->notes, " with row labels");
-    g_ptr_array_add(labels, NULL);
-    l->names = (char **)g_ptr_array_steal(labels, NULL);
-    return l;
+    return latencies_new(rows, g_array_steal(cells, NULL));
 }
 
 static Latencies *read_matrix(Reader *reader, LatencyForm form)
 {
-    g_auto(GStrv) labels = NULL;
-    if (form == FORM_ROW_LABELS) return read_row_labels(reader);
+    static const char *const notes[] = {
+        [FORM_PLAIN] = "", [FORM_TITLED] = " with column labels", [FORM_LABELLED] = " with labels",
+        [FORM_ROW_LABELS] = " with row labels",
+    };
+    bool titles = form == FORM_TITLED || form == FORM_LABELLED;
+    guint from = form == FORM_LABELLED || form == FORM_ROW_LABELS;
+    g_autoptr(GPtrArray) labels = g_ptr_array_new_with_free_func(g_free);
     if (!next(reader)) return NULL;
-    guint columns = reader->table.fields->len;
-    if (form != FORM_PLAIN) {
-        guint titles = columns;
-        labels = read_labels(reader);
-        if (!next(reader)) return NULL;
-        columns = reader->table.fields->len - (form == FORM_LABELLED);
-        if (titles > columns) g_free(labels[0]), memmove(labels, labels + 1, titles * sizeof *labels);
-    }
-    Latencies *l = read_rows(reader, columns, form == FORM_LABELLED, NULL);
-    if (l && labels) g_string_append(l->notes, form == FORM_LABELLED ? " with labels" : " with column labels");
-    if (l) l->names = g_steal_pointer(&labels);
+    for (guint i = 0; titles && i < reader->table.fields->len; i++) g_ptr_array_add(labels, g_strdup(field(reader, i)));
+    if (titles && !next(reader)) return NULL;
+    guint columns = reader->table.fields->len - from;
+    if (labels->len > columns) g_ptr_array_remove_index(labels, 0);         /* the title of the row labels */
+    Latencies *l = read_rows(reader, columns, from, form == FORM_ROW_LABELS ? labels : NULL);
+    if (!l) return NULL;
+    g_string_append_printf(l->notes, "%u rows%s", columns, notes[form]);
+    g_ptr_array_add(labels, NULL);
+    if (form != FORM_PLAIN) l->names = (char **)g_ptr_array_steal(labels, NULL);
     return l;
 }
 
@@ -221,8 +202,7 @@ static bool add_pair(Reader *reader, const guint *columns)
 static bool find_column(const Reader *reader, const char *name, guint *out)
 {
     if (g_ptr_array_find_with_equal_func(reader->table.fields, name, g_str_equal, out)) return true;
-    g_auto(GStrv) names = read_labels(reader);
-    g_autofree char *hint = suggest(name, (const char *const *)names);
+    g_autofree char *hint = suggest_from(name, reader->table.fields);
     return text_fault(reader->text, SIM_ERROR_UNKNOWN, reader->error, "unknown column '%s'%s", name, hint);
 }
 
@@ -241,8 +221,8 @@ static bool read_titles(Reader *reader, guint *columns)
                      "use a matrix, or a table with the columns from, to and value");
     for (guint i = 0; i < 3; i++) columns[i] = i + index;
     if (width == 3 + index) return true;
-    g_auto(GStrv) names = read_labels(reader);
-    g_autofree char *all = g_strjoinv(", ", names);
+    g_ptr_array_add(reader->table.fields, NULL);
+    g_autofree char *all = g_strjoinv(", ", (char **)reader->table.fields->pdata);
     return fault(reader, "the columns are %s; set 'from', 'to' and 'value' to three of them", all);
 }
 

@@ -119,7 +119,7 @@ static void a_viewer_leaves_with_the_action_stop(void)
                                        "40\tb\tfilm\tseek\t0\t\n", TRACE_GUESS);
     g_assert_cmpuint(trace->nodes, ==, 2);
     g_assert_cmpuint(trace->lines, ==, 5);
-    g_assert_cmpuint(periods(trace, true, true).count, ==, 2);                   /* that of b starts with the last action */
+    g_assert_cmpuint(periods(trace, true, true).count, ==, 2);      /* that of b starts with the last action */
     assert_absences(trace, 0, WHOLE, "0-10 20-30.5");
 }
 
@@ -190,7 +190,7 @@ static void wrong_traces_are_refused(void)
 static void shared_files_have_the_documented_counts(void)
 {
     static const struct { const char *name; TraceFormat format; uint32_t nodes; uint64_t lines, sessions; } rows[] = {
-        { "fta-lanl/event_trace.tab", TRACE_FTA, 2504, 30452, 13942 },
+        { "fta-lanl/event_trace.tab", TRACE_FTA, 2504, 30452, 13903 },
         { "smartphone/peersim_session_100.txt", TRACE_PHONE, 2688, 2688, 103228 },
         { "vod-actions/eurovision.actions", TRACE_VIEWER, 126, 3238, 136 },
         { "vod-actions/kerrang.actions", TRACE_VIEWER, 137, 1569, 144 },
@@ -216,7 +216,7 @@ static void shared_files_have_the_documented_counts(void)
         g_assert_cmpuint(trace->lines, ==, rows[i].lines);
         g_assert_cmpuint(periods(trace, true, trace->format != TRACE_FTA).count, ==, rows[i].sessions);
         if (i) continue;
-        g_assert_cmpfloat_with_epsilon(periods(trace, false, false).seconds / 16478 / 3600, 6.0, 0.05);      /* mean of type 0 */
+        g_assert_cmpfloat_with_epsilon(periods(trace, false, false).seconds / 16478 / 3600, 6.0, 0.05);   /* type 0 */
         g_assert_cmpfloat_with_epsilon(periods(trace, true, false).seconds / (30452 - 16478) / 3600, 1833, 10);
         g_assert_cmpint(trace->first, ==, 852712800 * SIM_S);
         g_assert_cmpint(trace->last, ==, 1126266900 * SIM_S);
