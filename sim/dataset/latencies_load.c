@@ -76,6 +76,9 @@ static Latencies *read_matrix(Reader *reader, LatencyForm form)
     for (guint i = 0; titles && i < reader->table.fields->len; i++) g_ptr_array_add(labels, g_strdup(field(reader, i)));
     if (titles && !next(reader)) return NULL;
     guint columns = reader->table.fields->len - from;
+    if (titles && reader->table.fields->len && labels->len < columns)
+        return fault(reader, "%u values, but only %u column labels; add a label for each column", columns,
+                     labels->len), NULL;
     if (labels->len > columns) g_ptr_array_remove_index(labels, 0);         /* the title of the row labels */
     Latencies *l = read_rows(reader, columns, from, form == FORM_ROW_LABELS ? labels : NULL);
     if (!l) return NULL;

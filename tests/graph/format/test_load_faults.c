@@ -17,6 +17,7 @@ static const struct { TopologyFormat format; const char *text; int code; const c
     { FORMAT_EDGELIST, "0 1\n\n# c\n-1 2\n", SIM_ERROR_SYNTAX, "4: node id '-1' is not a whole number" },
     { FORMAT_EDGELIST, "0 1\n1\n", SIM_ERROR_SYNTAX, "2: 1 field" },
     { FORMAT_EDGELIST, "0 1\n1 2 3\n", SIM_ERROR_SYNTAX, "2: this line has 3 fields, but the first link has 2" },
+    { FORMAT_MATRIX, "a,b\n0,1,2\n1,0,2\n2,2,0\n", SIM_ERROR_SYNTAX, "2: 3 values, but only 2 column labels" },
     { FORMAT_EDGELIST, "0,1\n", SIM_ERROR_SYNTAX, "1: 1 field" },
     { FORMAT_EDGELIST, "0 1 nan\n", SIM_ERROR_SYNTAX, "1: weight 'nan' is not a finite number" },
     { FORMAT_EDGELIST, "0 1 0x10\n", SIM_ERROR_SYNTAX, "1: weight '0x10' is not a finite number" },
