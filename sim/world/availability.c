@@ -6,8 +6,8 @@
 #include "world/publications.h"
 #include "world/transport/access.h"
 
-/* Finds out which changes really take a node down or bring it up, and sets their member `acts`.  If several failures
- * keep a node down, only the end of the last one brings it up.  Counts the outages of node v in first[v + 1]. */
+/* Sets `acts` in each change that takes a node down or brings it up.  If several failures keep a node down, it comes up
+ * when the last one ends.  Counts the outages of node v in first[v + 1]. */
 static void outages_count(World *world, uint32_t *first)
 {
     const Changes *changes = world->changes;

@@ -14,7 +14,7 @@ typedef struct {
 typedef struct Availability {
     Outage *outages;            /* sorted by node, then by time */
     uint32_t *first;            /* for each node: index of its first outage.  NULL if no node is ever down. */
-    uint32_t count;             /* length of `outages` */
+    uint32_t count;             /* number of outages */
 } Availability;
 
 void availability_prepare(World *world);                    /* call after the failures are planned */
@@ -25,7 +25,7 @@ void node_change(World *world, const Change *change);
 
 static inline bool availability_changes(const World *world) { return world->availability->first != NULL; }
 
-/* Returns how long each node was up until now, summed over all nodes, ns. */
+/* Returns the total time that all nodes have been up so far, ns. */
 unsigned __int128 availability_total(const World *world);
 
 /* Returns how many members of a group are up.  `up` has one bit per node: set if the node is up. */
@@ -40,5 +40,5 @@ static inline bool up_at(const World *world, NodeId node, SimTime time) { return
 /* Whether the node was up from `from` to `to` without a break. */
 bool up_during(const World *world, NodeId node, SimTime from, SimTime to);
 
-/* Returns the time at which the node had last come up before `time`.  If it was down at `time`, returns `time`. */
+/* Returns the time of the node's last start before `time`.  If the node is down at `time`, returns `time`. */
 SimTime up_since(const World *world, NodeId node, SimTime time);

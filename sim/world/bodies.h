@@ -21,15 +21,15 @@ typedef struct {
     Body *list;
     uint32_t size;              /* number of elements of `list` */
     uint32_t free;              /* index + 1 of the first free body; 0: none */
-    GPtrArray *replaced;        /* old copies of `list`, which other threads may still read; NULL: only one thread */
-    uint32_t recent[BODY_RECENT];   /* for each hash value of a message: index + 1 of the last body with this value */
+    GPtrArray *replaced;        /* arrays that `list` has replaced, kept for other threads; NULL with one thread */
+    uint32_t recent[BODY_RECENT];   /* hash table of recently sent messages: index + 1 of the body; 0: empty */
 } Bodies;
 
 void bodies_grow(Bodies *bodies);
 void bodies_clear(Bodies *bodies);
 
-/* Compares the members one by one.  Otherwise gcc would write `b` to memory and read several members at once, and the
- * processor would wait until all earlier writes are complete. */
+/* Compares the fields one by one.  A comparison of the whole structs would force gcc to write `b` to memory first,
+ * which is slow. */
 static inline bool message_equal(const Message *a, const Message *b)
 {
     uint32_t small = (uint32_t)((a->hops ^ b->hops) + (a->kind ^ b->kind) + (a->flags ^ b->flags));
@@ -38,8 +38,8 @@ static inline bool message_equal(const Message *a, const Message *b)
     return a->data && b->data ? memcmp(a->data, b->data, a->data_size) == 0 : a->data == b->data;
 }
 
-/* Returns the index of a body that contains `message`.  If an equal message was sent recently, this is its body.
- * Otherwise it is a new body.  Sets *fresh to true if the body is new, else to false. */
+/* Returns the index of a body that contains `message`.  Reuses the body of an equal, recent message if there is one,
+ * and otherwise creates a body.  Sets *fresh to true if the body is new. */
 static inline uint32_t bodies_find(Bodies *bodies, const Message *message, bool *fresh)
 {
     uint32_t hash = (message->publication * 16u + message->hops + message->kind * 5u) % BODY_RECENT;

@@ -5,7 +5,7 @@
 #include "world/availability.h"
 
 #define DEPTHS_MOST ((uint64_t)100 << 20)   /* maximum memory for the distances from all sources, bytes */
-enum { BINS = 96, BIN_NONE = 255, DEPTH_SINGLE = 64 };      /* each distance below DEPTH_SINGLE has its own bin */
+enum { BINS = 96, BIN_NONE = 255, DEPTH_SINGLE = 64 };      /* hop counts below DEPTH_SINGLE have one bin each */
 
 typedef struct { uint64_t expected[BINS], delivered[BINS]; } Bins;
 typedef struct Breakdown { Bins by_depth, by_age; } Breakdown;
@@ -18,8 +18,8 @@ static uint32_t depth_bin(uint32_t depth)
 }
 static uint32_t age_bin(SimTime age) { return age < SIM_S ? 0 : 1 + log2_of((uint64_t)(age / SIM_S)); }
 
-/* Returns an array with the histogram bin of each node, which depends on the node's distance from the source in hops.
- * Returns NULL if the overlay has no graph, or if the arrays of all sources would need too much memory. */
+/* Returns for each node the histogram bin of its hop count from the source `node`.  Returns NULL if the overlay has no
+ * graph, or if these arrays would need too much memory. */
 static const uint8_t *depths_of(World *world, NodeId node)
 {
     Source *source = &world->publishing->sources[node];
@@ -34,8 +34,8 @@ static const uint8_t *depths_of(World *world, NodeId node)
     return source->depths;
 }
 
-/* Fast way to count a publication that all nodes received, in a run where no node is ever down.  All such publications
- * of one source add the same numbers.  Returns false and counts nothing in all other cases. */
+/* A shortcut for a publication that all nodes received in a run without node failures.  In this case, the counts depend
+ * only on the source, and are computed once.  Returns false if the shortcut does not apply. */
 static bool count_complete(World *world, const PublicationState *publication, Source *source)
 {
     const Members *members = &world->groups[publication->public.group];
@@ -76,7 +76,8 @@ void breakdown_count(World *world, const PublicationState *publication)
     }
 }
 
-/* Writes a histogram.  The first `single` bins have width 1.  Each later bin ends at twice its start. */
+/* Writes a histogram.  The first `single` bins have width 1.  The upper limit of each later bin is twice its lower
+ * limit. */
 static void rows_add(World *world, const char *name, const uint64_t *counts, uint64_t single)
 {
     for (uint32_t b = 0; b < BINS; b++) {

@@ -37,9 +37,9 @@ static bool is_at(const GArray *list, guint i, SimTime time)
     return i < list->len && g_array_index(list, Change, i).time == time;
 }
 
-/* Adds the planned changes to the engines.  If world->any_order is set, the crash or restart of a node is an
- * EVENT_NODE, which affects only this node.  Several changes at the same time do not use EVENT_NODE.  They must keep
- * their order, because a node that restarts can contact only the nodes that restarted before it. */
+/* Adds an event for each planned change.  If possible, the crash or restart of a node is an EVENT_NODE, which can be
+ * handled independently of other nodes.  This is not possible for simultaneous changes: their order matters, because a
+ * restarting node can contact only the nodes that restarted before it. */
 void changes_schedule(World *world)
 {
     const GArray *list = world->changes->list;

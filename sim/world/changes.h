@@ -7,15 +7,15 @@ typedef enum { CHANGE_NODE, CHANGE_LINK, CHANGE_PARTITION, CHANGE_DISTURBANCE, C
 
 typedef struct {
     SimTime time;
-    NodeId node;                /* the affected node, or one end of the affected link; NODE_NONE: neither */
+    NodeId node;                /* the affected node, or one end of the affected link; otherwise NODE_NONE */
     NodeId other;               /* the other end of the affected link; NODE_NONE if the change does not affect a link */
-    uint32_t index;             /* index of the partition, disturbance, spam or control, if `type` is one of these */
+    uint32_t index;             /* index in the list of partitions, disturbances, spams or controls (see `type`) */
     ChangeType type;
     bool up;                    /* true for a repair, false for a failure */
     bool graceful;              /* true if the node leaves and notifies its neighbors */
     bool of_other;              /* true if this repair ends a failure that another section of the scenario began */
-    bool acts;                  /* true if a node goes down or comes up.  False if another failure still keeps it down,
-                                 * or if the change does not concern a node. */
+    bool acts;                  /* true if the change takes a node down or brings it up.  A repair does not bring a node
+                                 * up while another failure keeps it down. */
     const char *failure;        /* name of the section in the scenario that planned this change */
     const char *kind;           /* value for the column `kind` of the table `event`: down, up, leave, cut, … */
 } Change;
@@ -26,8 +26,8 @@ typedef struct { NodeId node; const char *failure; } Absence;
 typedef struct Changes {
     GArray *list;               /* array of Change; sorted by time after availability_prepare() */
     GArray *absences;           /* array of Absence: the nodes that are down at the start */
-    GPtrArray *controls;        /* array of char *: the target and the value of each CHANGE_CONTROL */
-    SimTime last_of_node;       /* time of the last CHANGE_NODE; -1: none */
+    GPtrArray *controls;        /* array of char *: two texts per CHANGE_CONTROL, its target and its value */
+    SimTime last_of_node;       /* last time at which a node goes down or comes up; -1: never */
     bool of_links;              /* true if at least one change is a CHANGE_LINK */
 } Changes;
 

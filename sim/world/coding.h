@@ -11,8 +11,8 @@
 #pragma once
 #include "world/publications.h"
 
-void coding_expand(World *world);                           /* adds a publication for each packet of each block */
-void coding_send(World *world, uint32_t index);             /* the source sends all packets of a block */
+void coding_expand(World *world);                           /* adds a PublicationState for each packet */
+void coding_send(World *world, uint32_t index);             /* sends all packets of a coded publication */
 
-/* Counts a packet that a node has received; true if it completes the block. */
+/* Counts a packet that a node has received.  Returns true if the node can now restore the coded publication. */
 bool coding_receive(World *world, const PublicationState *packet, NodeId node);

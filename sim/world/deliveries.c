@@ -164,7 +164,7 @@ bool node_deliver(Node *self, const Message *message)
 {
     World *world = self->world;
     PublicationState *publication = &world->publications[message->publication];
-    g_assert(publication->seen);                /* fails if the protocol has not called node_hold() */
+    g_assert(publication->seen);                /* a protocol that stores a publication must call node_hold() */
     if (bit_get(publication->seen, self->id)) return false;
     deliver(world, publication, self->id, message);
     return true;
@@ -298,12 +298,12 @@ void deliveries_end(World *world)
         parts->classes[c].publications = all->publications;
         parts->classes[c].skipped = all->skipped;
     }
-    /* For the whole run, use the counters of the world.  They include messages that belong to no publication. */
+    /* The totals of the run also include messages that belong to no publication. */
     memcpy(all->sent, world->seen.counters.sent, sizeof all->sent);
     memcpy(all->bytes, world->seen.counters.bytes, sizeof all->bytes);
 }
 
-/* Adds up `count` cells: cells[0], cells[step], cells[2 * step], …  Reports the sum unless all these cells are NULL. */
+/* Reports the sum of `count` cells: cells[0], cells[step], cells[2 * step], …  Reports nothing if all are NULL. */
 static void part_pass(Deliveries *const *cells, uint32_t count, uint32_t step, const PartUser *user, const char *kind,
                       const char *name)
 {

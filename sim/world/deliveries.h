@@ -19,7 +19,7 @@ Deliveries *deliveries_part(const World *world, const PublicationState *publicat
  * more members. */
 void deliveries_evaluate(World *world, const PublicationState *publication);
 
-/* Computes seen.all, the sum for the whole run.  Call it after the run, when seen.counters are final. */
+/* Adds up the deliveries of the whole run in world->seen.all.  Call it after world->seen.counters is set. */
 void deliveries_end(World *world);
 
 void deliveries_add(World *world, const World *shard);      /* adds the counts of a shard to the whole run */
@@ -35,7 +35,7 @@ void class_count_sent(World *world, NodeId from, const Message *message, int cop
 /* Counts an arrived payload message for the class of its receiver. */
 void class_count_arrived(World *world, NodeId to, const PublicationState *publication, bool duplicate);
 
-/* Counts the copies of a message that a node sends.  If `copies` is -1, it removes a copy that was counted before. */
+/* Counts the copies of a message that a node sends.  A negative `copies` undoes an earlier count. */
 static ALWAYS_INLINE void count_sent(World *world, NodeId from, const Message *message, int copies)
 {
     uint32_t payload = message->flags & MESSAGE_PAYLOAD;

@@ -6,10 +6,10 @@
 #include "world/live/live_overlay.h"
 #include "world/stress.h"
 
-/* Memory in bytes and processor time in seconds, as measured with the files in scenarios/. */
+/* Costs that were measured with the files in scenarios/. BYTES_… is memory, and SECONDS_… is processor time. */
 enum { BYTES_FIXED = 15 << 20, BYTES_NODE = 40, BYTES_LINK = 8, BYTES_PENDING = 32, BYTES_ROW = 72, LIVE_AT_ONCE = 16 };
 enum { BYTES_OPEN = 7500 };     /* memory for the histograms of a publication that is not evaluated yet */
-/* BYTES_WAITING is twice the size of Waiting, because up to half of the array of waiting messages can be free. */
+/* BYTES_WAITING: memory per queued message, including the unused part of the array */
 enum { BYTES_STATION = 64, BYTES_WAITING = 48 };
 #define NS_WAY 50e6             /* assumed one-way latency, ns */
 #define SECONDS_RUN 0.5e-3
@@ -19,7 +19,7 @@ enum { BYTES_STATION = 64, BYTES_WAITING = 48 };
 #define SECONDS_MESSAGE 55e-9
 #define SECONDS_CONTROL 500e-9  /* processor time for one control message of a live overlay */
 
-/* The value of a key in the base unit; for a distribution, its mean.  0 if the section does not have the key. */
+/* Returns the value of a key in ns, bytes or without unit; for a distribution, its mean; 0 if the key is missing. */
 static double value_of(const Part *part, const char *key)
 {
     const Param *param = part->variant ? params_find(part->variant->params, key) : NULL;
@@ -118,12 +118,12 @@ static double reach_guess(const Scenario *scenario, const RunSize *run)
     const Protocol *protocol = scenario_protocol(scenario);
     double failed = 1 - run->up, cut = failed;
     if (overlay->live || protocol->detects || failed <= 0) return 1;
-    /* copies() already takes failed nodes into account. */
+    /* The protocol's own estimate, copies(), already considers failed nodes. */
     if (protocol->copies && !protocol->fixed_overlay) return 1;
     if (overlay->depth) return pow(run->up, fmax(0, overlay->depth(scenario->overlay.config, run->nodes) - 1));
     if (run->degree <= 2) return 1;
-    /* Compute the share of nodes in the largest component of a random regular graph.  The square of this share is the
-     * result, because both the source and the receiver must be in this component. */
+    /* The source and the receiver must both be in the largest component.  Compute the share of nodes in this component
+     * for a random regular graph, and square it. */
     for (int i = 0; i < 100; i++) cut = failed + run->up * pow(cut, run->degree - 1);
     return pow(1 - pow(cut, run->degree), 2);
 }
@@ -161,7 +161,7 @@ static double messages_guess(const Scenario *scenario, double since)
     double seconds = duration_guess(scenario), alive = alive_guess(scenario), first = seconds;
     for (guint i = 0; i < scenario->failures->len; i++)
         first = fmin(first, value_of(scenario->failures->pdata[i], "at") / SIM_S);
-    double healthy = idle_guess(scenario, fmax(first, since)) - idle_guess(scenario, since);    /* before any failure */
+    double healthy = idle_guess(scenario, fmax(first, since)) - idle_guess(scenario, since);
     double later = idle_guess(scenario, seconds) - idle_guess(scenario, fmax(first, since));
     return publications_guess(scenario, since * SIM_S) * copies_guess(scenario) * alive + healthy + later * alive;
 }
@@ -202,9 +202,8 @@ static Stream stream_of(const Scenario *scenario, const Part *part)
     return stream;
 }
 
-/* Largest number of waiting messages if each takes `tau` ns to send.  Messages wait at a source that publishes
- * faster than it can send, at other nodes that receive more than they can forward, and at every node
- * while it sends the copies of one message. */
+/* Largest number of queued messages if sending one message takes `tau` ns.  Queues grow at a source that publishes too
+ * fast, at nodes that cannot forward fast enough, and at each node that sends several copies of a message. */
 static double queue_guess(const Scenario *scenario, const Stream *stream, double tau)
 {
     double nodes = scenario->nodes, copies = copies_guess(scenario) * alive_guess(scenario);
@@ -241,8 +240,8 @@ static double queues_guess(const Scenario *scenario)
     return (stations + (processing > 0)) * scenario->nodes * BYTES_STATION + waiting * BYTES_WAITING;
 }
 
-/* Largest number of publications that wait for their evaluation at the same time.  A publication must wait as long as
- * nodes can still go down, but at most until its deadline. */
+/* Largest number of publications that are in memory at the same time.  A publication stays in memory until no node can
+ * fail any more, or until its deadline. */
 static double open_guess(const Scenario *scenario, const RunSize *run)
 {
     double last = -1, deadline = (double)scenario->settings.deadline / SIM_S;
@@ -257,8 +256,7 @@ static double open_guess(const Scenario *scenario, const RunSize *run)
     return fmax(open, fmin(run->publications, LIVE_AT_ONCE));
 }
 
-/* Memory of a network with routers: the distances from each router with hosts, and the paths if `stress` is
- * measured. */
+/* Memory for the distances between routers.  If `stress` is true, the paths are stored, too. */
 static double routers_guess(const Scenario *scenario, bool stress)
 {
     const Network *network = scenario_network(scenario);
@@ -268,7 +266,7 @@ static double routers_guess(const Scenario *scenario, bool stress)
     return used * routers * sizeof(uint32_t) * (1 + stress);
 }
 
-/* Memory of the publications that are not evaluated yet, and of the latencies from their sources. */
+/* Memory for the publications that are not evaluated yet, and for the stored latencies from sources to nodes. */
 static double unfinished_guess(const Scenario *scenario, const RunSize *run, bool stress)
 {
     const Network *network = scenario_network(scenario);
@@ -281,7 +279,7 @@ static double unfinished_guess(const Scenario *scenario, const RunSize *run, boo
     return open_guess(scenario, run) * each + direct;
 }
 
-/* Memory of the communication model that carries the protocol's messages, from measured values per link. */
+/* Memory for the communication model that carries the protocol's messages.  The table has measured bytes per link. */
 static double carrier_guess(const Scenario *scenario)
 {
     static const double per_link[] = {

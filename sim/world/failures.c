@@ -152,7 +152,7 @@ void failure_spam(FailureScope *scope, NodeId node, double interval, uint32_t si
 void failure_control(FailureScope *scope, const char *kind, const char *target, const char *value, SimTime at)
 {
     GPtrArray *controls = scope->world->changes->controls;
-    /* If several changes have the same time, those with `up` come last.  So a process restarts after its host. */
+    /* Restarts (`up`) are sorted after other changes at the same time, so that a process restarts after its host. */
     Change change = { .type = CHANGE_CONTROL, .kind = kind, .index = controls->len,
                       .up = g_str_has_suffix(kind, "restart") };
     g_ptr_array_add(controls, g_strdup(target));
@@ -184,9 +184,9 @@ static void joins_plan(World *world)
     }
 }
 
-/* Adds metrics of the node failures that one section has planned: the number of affected nodes, the number of
- * failures, and the average share of nodes that these failures keep down.  The changes and absences of this section
- * start at the indexes `first_change` and `first_absence`. */
+/* Adds three metrics for one [failure] section: the number of affected nodes, the number of node failures, and the
+ * average share of nodes that are down.  `first_change` and `first_absence` are the indexes of the section's first
+ * entries in Changes.list and Changes.absences. */
 static void nodes_report(FailureScope *scope, guint first_change, guint first_absence)
 {
     const World *world = scope->world;

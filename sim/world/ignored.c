@@ -24,7 +24,7 @@ void ignored_count(World *world, uint32_t publication, uint32_t copies)
     if (world->protocol->once) world->publications[publication].duplicates += copies;
 }
 
-/* Clears the `up` bits of all nodes that go down or come up in `events`.  Returns the nodes whose bits were set. */
+/* Temporarily marks as down each node that goes down or comes up in `events`.  Returns the nodes that it marked. */
 static GArray *changing_nodes(const World *world, const Chunk *events)
 {
     GArray *nodes = g_array_new(FALSE, FALSE, sizeof(NodeId));
@@ -37,9 +37,8 @@ static GArray *changing_nodes(const World *world, const Chunk *events)
     return nodes;
 }
 
-/* Copies the events of a chunk to `kept`, except ignored copies, and returns the end of the copied events.  `up` is
- * NULL if all nodes are up.  `once` is that of the protocol.  An ignored copy is copied, too, but the next event
- * overwrites it.  This is faster than a branch, which the processor could not predict. */
+/* Copies the events of a chunk to `kept`, except the messages that the protocol ignores.  Returns the position after
+ * the last kept event.  `up` is NULL if all nodes are up.  `once` is Protocol.once. */
 static ALWAYS_INLINE Pending *chunk_filter(World *world, const Chunk *chunk, const uint64_t *up, bool once,
                                            Pending *kept)
 {
@@ -69,9 +68,9 @@ static ALWAYS_INLINE Pending *chunk_filter(World *world, const Chunk *chunk, con
 uint32_t ignored_remove(void *data, const Chunk *events, Pending *kept)
 {
     World *world = data;
-    if (!world->publishing->running->len) return chunks_copy(events, kept);        /* no message has a publication */
-    /* Some nodes go down or come up in `events`.  Keep all messages to them, because a message can arrive before or
-     * after the change. */
+    if (!world->publishing->running->len) return chunks_copy(events, kept);        /* no publication is in use */
+    /* Keep all messages to nodes that go down or come up in `events`.  The events are not sorted yet, so it is unknown
+     * whether such a node is up when the message arrives. */
     g_autoptr(GArray) changing = world->incarnations ? changing_nodes(world, events) : NULL;
     Pending *end = kept;
     uint32_t count = 0;

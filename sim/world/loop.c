@@ -36,7 +36,8 @@ static void trace_event(World *world, const Event *event)
     fputc('\n', world->trace);
 }
 
-/* Handles an event that is neither a message nor a timer.  Returns false if this thread must wait for a sample. */
+/* Handles an event that is neither a message nor a timer.  Returns false if this thread must pause, so that the metrics
+ * of all threads can be sampled. */
 static bool event_handle(World *world, const Event *event)
 {
     switch (event->class) {

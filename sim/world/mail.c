@@ -38,14 +38,14 @@ void mail_post(const World *sender, Mail *mail, SimTime until)
     mail->letter_of = g_new0(uint32_t, mail->body_room = sender->bodies.size);
 }
 
-/* One call of mail_read(). */
+/* The arguments that mail_read() passes to its helper functions. */
 typedef struct {
     World *reader;
     Mail *mail;
-    bool removes;               /* true if ignored copies (ignored.h) are removed */
+    bool removes;               /* true if messages that the protocol would ignore are removed */
 } Reading;
 
-/* Copies a body of the sender to the reader.  Returns the index of its letter. */
+/* Copies a message body from the sending to the receiving shard.  Returns the index of the new Letter. */
 static G_GNUC_NO_INLINE uint32_t letter_add(const Reading *reading, uint32_t body)
 {
     World *reader = reading->reader;
@@ -53,7 +53,7 @@ static G_GNUC_NO_INLINE uint32_t letter_add(const Reading *reading, uint32_t bod
     const Message *message = &reading->mail->bodies[body].message;
     bool fresh;
     Letter letter = { .sent = body, .received = bodies_find(&reader->bodies, message, &fresh) };
-    reader->bodies.list[letter.received].copies++;              /* keeps the body until letters_close() */
+    reader->bodies.list[letter.received].copies++;              /* prevents freeing until letters_close() */
     if (fresh && message->publication != PUBLICATION_NONE) publication_use(reader, message->publication);
     if (reading->removes && is_ignorable(reader->protocol, message))
         letter.ignoring = reader->publications[message->publication].seen;
@@ -73,7 +73,7 @@ static inline void bodies_fetch(const Reading *reading, const Chunk *chunk, uint
     line_fetch(&reading->mail->letter_of[body]);
 }
 
-/* Adds the messages of a chunk to the engine of the reader, except ignored copies. */
+/* Adds the messages of a chunk to the engine of the receiving shard, except those that the protocol would ignore. */
 static void chunk_read(const Reading *reading, const Chunk *chunk, bool fetches)
 {
     Mail *mail = reading->mail;
@@ -101,7 +101,7 @@ static void chunk_read(const Reading *reading, const Chunk *chunk, bool fetches)
     }
 }
 
-/* Counts the messages of all letters: the kept ones as copies in flight, the others as ignored copies. */
+/* Updates the counters after reading: kept messages are now in flight, and removed messages count as arrived. */
 static void letters_close(World *reader, const Mail *mail)
 {
     for (const Letter *letter = mail->letters; letter < mail->letters + mail->letter_count; letter++) {
@@ -119,7 +119,7 @@ void mail_read(World *reader, Mail *mail, SimTime until)
     SimTime start = mail->bucket << mail->calendar->width_bits;
     bool whole = until - start == mail->calendar->width_mask && !calendar_is_wide(reader->calendar, start, until);
     Reading reading = { reader, mail, whole && ignored_can_remove(reader) && !reader->incarnations };
-    uint32_t added = MANY_LETTERS;      /* number of letters that the previous chunk added */
+    uint32_t added = MANY_LETTERS;      /* number of message bodies copied for the previous chunk */
     for (const Chunk *chunk = mail->posted.head; chunk; chunk = chunk->next) {
         uint32_t before = mail->letter_count;
         chunk_read(&reading, chunk, added >= MANY_LETTERS);

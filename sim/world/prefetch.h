@@ -15,7 +15,7 @@
 #include "world/transport/access.h"
 #include "world/transport/channel.h"
 
-/* The four steps.  Each number says how many events earlier the step is taken. */
+/* Prefetching has four steps.  AHEAD_… says how many events before its use the memory of a step is requested. */
 enum { AHEAD_CONTENT = 24, AHEAD_STATE = 17, AHEAD_LISTS = 11, AHEAD_LAST = 5, PLANS = 32 };
 
 enum { FETCH_MOST = 4 * CACHE_LINE };   /* at most this number of bytes of each state or list is prefetched */
@@ -33,22 +33,22 @@ static PrefetchMode prefetch_mode(const World *world)
     return world->graph && !world->state_size && !world->queued ? PREFETCH_LINKS : PREFETCH_ALL;
 }
 
-/* A part of the nodes that handles events: the protocol or the live overlay. */
+/* Describes the protocol or the live overlay for prefetching. */
 typedef struct {
     const char *states;
     size_t size;                /* bytes per state */
-    size_t first_bytes;         /* step 2 loads this number of bytes of the state */
+    size_t first_bytes;         /* number of bytes at the start of a state that are prefetched */
     unsigned (*fetch)(const Upcoming *event);
-    unsigned needs;             /* used instead of the result of fetch() if this function is NULL */
+    unsigned needs;             /* FETCH_… flags to use if `fetch` is NULL */
     const NodeStreams *randoms;
 } Handler;
 
-/* What step 2 has found out about an event. */
+/* What to prefetch for one event.  states_fetch() fills it in. */
 typedef struct {
-    const Handler *handler;     /* NULL: the event needs no further steps */
-    bool both;                  /* true if the protocol handles the event, and needs the state of the overlay, too */
-    bool message;               /* true if a message arrives */
-    uint8_t needs;              /* the result of fetch() in step 3 */
+    const Handler *handler;     /* the code that will handle the event; NULL: prefetch nothing more */
+    bool both;                  /* true if the protocol also needs the state of the overlay */
+    bool message;               /* true for a message, false for a timer */
+    uint8_t needs;              /* FETCH_… flags that Handler.fetch has returned */
     uint32_t tag;               /* tag of the timer */
 } FetchPlan;
 
@@ -60,8 +60,8 @@ typedef struct {
     const View *views;          /* NULL if the overlay is static */
     const NodeLoad *load;
     Handler protocol, overlay;
-    bool begun;                 /* true if `plans` is valid */
-    FetchPlan plans[PLANS];     /* a ring with the plans of the next events; see plan_of() */
+    bool begun;                 /* true after prefetch_begin() has filled `plans` */
+    FetchPlan plans[PLANS];     /* ring buffer with one entry per upcoming event; see plan_of() */
 } Prefetch;
 
 static Handler handler_of(const char *states, size_t size, unsigned (*fetch)(const Upcoming *),
@@ -92,13 +92,13 @@ static inline FetchPlan *plan_of(Prefetch *prefetch, const Pending *event)
     return &prefetch->plans[(uintptr_t)event / sizeof *event % PLANS];
 }
 
-/* Step 1: the message or timer of the event, and the position of the node's links. */
+/* Step 1: prefetches the message or timer of the event, and the index of the node's first link. */
 static inline void content_fetch(const Prefetch *prefetch, const Pending *event)
 {
     const World *world = prefetch->world;
     uintptr_t body = (uintptr_t)world->bodies.list + event->word * sizeof(Body);
     uintptr_t timer = (uintptr_t)engine_timer_slots(world->engine) + event->word * sizeof(Slot);
-    uintptr_t is_timer = -(uintptr_t)(pending_class(event) == EVENT_TIMER);     /* a mask, to avoid a branch */
+    uintptr_t is_timer = -(uintptr_t)(pending_class(event) == EVENT_TIMER);     /* all bits 1 for a timer, else 0 */
     line_fetch((const void *)((timer & is_timer) | (body & ~is_timer)));
     line_fetch((const void *)((body + sizeof(Body) - 1) & ~is_timer));
     if (prefetch->first) line_fetch(&prefetch->first[event->to]);
@@ -134,7 +134,7 @@ static inline void state_fetch(const Handler *handler, NodeId node)
     memory_fetch(handler->states + node * handler->size, handler->first_bytes);
 }
 
-/* Step 2: the state of the node, and the data of the message. */
+/* Step 2: prefetches the state of the node and the data of the message. */
 static ALWAYS_INLINE void states_fetch(Prefetch *prefetch, const Pending *event)
 {
     const World *world = prefetch->world;
@@ -147,7 +147,7 @@ static ALWAYS_INLINE void states_fetch(Prefetch *prefetch, const Pending *event)
     if (prefetch->views && world->network->fetch) world->network->fetch(world->network_state, event->to);
 }
 
-/* Calls fetch() of a protocol or overlay, if it has this function.  Returns what else the event needs. */
+/* Lets the protocol or overlay prefetch its own data.  Returns FETCH_… flags for the other data that it will use. */
 static inline unsigned handler_ask(Prefetch *prefetch, const Handler *handler, const Pending *event, bool again)
 {
     if (!handler->fetch) return handler->needs;
@@ -158,7 +158,7 @@ static inline unsigned handler_ask(Prefetch *prefetch, const Handler *handler, c
     });
 }
 
-/* Step 3: the memory to which the state points, and what the node needs to send messages. */
+/* Step 3: prefetches the lists to which the node's state points, and the data that the node needs for sending. */
 static ALWAYS_INLINE void lists_fetch(Prefetch *prefetch, const Pending *event)
 {
     FetchPlan *plan = plan_of(prefetch, event);
@@ -177,7 +177,7 @@ static ALWAYS_INLINE void lists_fetch(Prefetch *prefetch, const Pending *event)
     memory_fetch(&prefetch->links[first[0]], MIN((first[1] - first[0]) * sizeof(Link), FETCH_MOST));
 }
 
-/* Step 4: the memory to which the lists of step 3 point. */
+/* Step 4: prefetches the memory whose addresses were loaded in step 3. */
 static inline void last_fetch(Prefetch *prefetch, const Pending *event)
 {
     const FetchPlan *plan = plan_of(prefetch, event);
@@ -187,7 +187,7 @@ static inline void last_fetch(Prefetch *prefetch, const Pending *event)
     if (view->size > VIEW_FEW) memory_fetch(view->links, MIN(view->count * sizeof(Link), FETCH_MOST));
 }
 
-/* Prefetches the queues (stations) of the nodes of three later events, and the messages that wait there. */
+/* Prefetches the queues of the nodes that will handle three upcoming events, and the messages in these queues. */
 static void stations_fetch(const World *world, const Pending *first, const Pending *second, const Pending *next)
 {
     const Random *randoms = world->channel->randoms.list;
@@ -210,7 +210,7 @@ static void stations_fetch(const World *world, const Pending *first, const Pendi
     }
 }
 
-/* Takes the first steps for the first events of a bucket.  These events were not known earlier. */
+/* Prefetches for the first events of a new calendar bucket.  The engine could not show these events in advance. */
 static G_GNUC_NO_INLINE void prefetch_begin(Prefetch *prefetch)
 {
     const Engine *engine = prefetch->world->engine;
@@ -221,7 +221,7 @@ static G_GNUC_NO_INLINE void prefetch_begin(Prefetch *prefetch)
     prefetch->begun = true;
 }
 
-/* PREFETCH_LINKS: call this before each event is handled. */
+/* Prefetches the links of the nodes that will handle upcoming events.  Call it before each event. */
 static inline void prefetch_links(const Engine *engine, const Graph *graph, const NodeLoad *load)
 {
     const Pending *first = engine_ahead(engine, AHEAD_CONTENT), *second = engine_ahead(engine, AHEAD_LISTS);
@@ -229,11 +229,11 @@ static inline void prefetch_links(const Engine *engine, const Graph *graph, cons
     if (!second) return;
     const uint32_t *range = &graph->first[second->to];
     line_fetch(&graph->links[range[0]]);
-    line_fetch(&graph->links[range[1] - (range[1] > range[0])]);        /* the last link can be in another line */
+    line_fetch(&graph->links[range[1] - (range[1] > range[0])]);        /* may be in another cache line */
     line_fetch(&load[second->to]);
 }
 
-/* PREFETCH_ALL: takes each step for one later event.  Call this before each event is handled. */
+/* Runs the four steps of prefetching, each for a different upcoming event.  Call it before each event. */
 static inline void prefetch_step(Prefetch *prefetch)
 {
     const World *world = prefetch->world;

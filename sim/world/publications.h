@@ -15,23 +15,23 @@ struct PublicationState {
     uint64_t *seen;
     uint64_t sent[2];           /* number of messages about the publication: [0] without payload, [1] with payload */
     uint64_t bytes[2];          /* total size of these messages in bytes */
-    uint64_t firsts;            /* number of payload messages that arrived and were not duplicates */
-    uint64_t duplicates;        /* number of the other payload messages that arrived */
-    uint32_t block;             /* for a packet: 1 + the index of its block; for other publications: 0 */
+    uint64_t firsts;            /* number of payload messages that reached a node without the publication */
+    uint64_t duplicates;        /* number of payload messages that reached a node that already had it */
+    uint32_t block;             /* in a packet: 1 + the index of its coded publication; otherwise 0 */
     uint32_t in_use;            /* number of message bodies and nodes that use the publication */
     Publication public;
     bool skipped;               /* true if the publication was not made, because its source was down */
     bool evaluated;
-    bool ended;                 /* true if `in_use` has returned to 0 at least once */
+    bool ended;                 /* true if the publication has been unused at least once */
     bool counted;               /* true if the publication was made after the warm-up */
-    uint32_t workload;          /* index in scenario->workloads, or its length if a protocol created the publication */
+    uint32_t workload;          /* index in scenario->workloads; one past the end if the protocol published it */
     uint32_t running_index;     /* index in Publications.running, valid while the publication is in use */
-    uint32_t restarts;          /* length of Publications.restarts when `seen` was last updated */
+    uint32_t restarts;          /* number of entries of Publications.restarts already applied to `seen` */
     uint32_t order;             /* 1 for the first publication of its source, 2 for the second, … */
-    uint32_t packets;           /* for a block: number of its packets */
-    uint32_t needed;            /* for a block: number of packets that are enough to restore it */
-    uint32_t first;             /* for a block: index of its first packet */
-    uint16_t *received;         /* for a block: number of packets that each node has received since its last start */
+    uint32_t packets;           /* number of packets; 0 if the publication is not coded */
+    uint32_t needed;            /* number of packets that a node needs to restore the coded publication */
+    uint32_t first;             /* index of the first packet in World.publications */
+    uint16_t *received;         /* if coded: number of packets that each node has received since its last start */
     uint64_t *had;              /* one bit per node: set if the node has ever received the publication.  Until
                                  * a node restarts, this may be the same array as `seen`. */
     uint32_t *copies;           /* number of copies that each physical link has carried; NULL: none yet */
@@ -41,30 +41,30 @@ struct PublicationState {
     uint64_t expected;          /* number of these members that were up when the publication was made */
     uint64_t delivered;         /* number of expected members that received the publication in time */
     uint64_t late_stayed;       /* members that stayed up until the deadline, but received the publication too late */
-    /* Latencies in ns: [0] of the nodes that were up all the time since the publication, [1] of the other nodes. */
+    /* Latencies in ns: [0] of the nodes that stayed up since the publication was made, [1] of the restarted nodes. */
     Histogram *latency;
-    double mean_latency;        /* mean of latency[0] in ns, or NaN; valid after the evaluation */
+    double mean_latency;        /* mean of the histogram latency[0], ns; NaN if it is empty; set by evaluate() */
 };
 
 /* One node that publishes. */
 typedef struct {
-    uint32_t in_use;            /* number of its publications in use */
-    uint32_t made;              /* number of its publications so far */
-    uint8_t *depths;            /* for each node: histogram bin of its distance from the source; NULL until needed */
+    uint32_t in_use;            /* number of this node's publications that are in use */
+    uint32_t made;              /* number of publications that this node has made */
+    uint8_t *depths;            /* for each node: histogram bin of its hop count from the source; NULL until needed */
     uint64_t *by_depth;         /* number of nodes in each histogram bin of `depths`; NULL until needed */
-    uint32_t *newest;           /* highest `order` of the publications that each node has received from this source;
-                                 * NULL until several publications of the source are in use at the same time */
+    uint32_t *newest;           /* for each node: PublicationState.order of the newest publication that it has received
+                                 * from this source; NULL unless several publications are in use */
 } Source;
 
 typedef struct Publications {
-    Source *sources;            /* one element per node; if the node does not publish, all members are 0 */
+    Source *sources;            /* one element per node; all zero if the node does not publish */
     NodeId *source_nodes;       /* the nodes that publish, in ascending order */
     uint32_t source_count;
-    uint32_t planned_count;     /* number of publications of the workloads.  They come first in World.publications.
-                                 * Then come their packets, and then the publications that the protocol creates. */
+    uint32_t planned_count;     /* number of publications that the workloads planned.  World.publications has these
+                                 * first, then the packets of coded ones, then those of the protocol. */
     uint32_t created;           /* number of publications created by the protocol */
     uint32_t room;              /* capacity of World.publications */
-    uint32_t beyond_end;        /* number of publications that are never made, because the run ends earlier */
+    uint32_t beyond_end;        /* number of publications that were planned for after the end of the run */
     GArray *planned;            /* array of PublicationState; NULL after publications_schedule() */
     GArray *running;            /* array of uint32_t: indexes of the publications in use, in any order */
     GArray *restarts;           /* array of NodeId: the nodes that restarted, sorted by time */
@@ -84,12 +84,12 @@ void publications_free(World *world);
 void publication_make(World *world, uint32_t index);        /* makes a publication at its planned time, and sends it */
 /* Makes a publication at its planned time, but does not send it.  Returns false if its source is down. */
 bool publication_begin(World *world, uint32_t index);
-void publication_send(World *world, uint32_t index, uint32_t size);     /* the source sends the publication */
+void publication_send(World *world, uint32_t index, uint32_t size);     /* calls the protocol at the source */
 /* Counts one more message body or node that uses the publication. */
 void publication_use(World *world, uint32_t index);
 /* Call this when no message body and no node uses the publication any more. */
 void publication_unused(World *world, uint32_t index);
-void publications_restart(World *world, NodeId node);       /* call after a restart: the node lost its publications */
+void publications_restart(World *world, NodeId node);       /* makes a restarted node forget all publications */
 
 /* Returns the name of the workload that planned the publication.  If a protocol created the publication, returns
  * "protocol." and the name of the protocol.  The text is valid until the result of the run is freed. */
@@ -120,7 +120,7 @@ static inline void body_end(World *world, uint32_t body)
         publication_unused(world, publication);
 }
 
-/* Ends one copy of a message.  After the last copy, frees the message body. */
+/* Call this when a copy of a message has arrived or was dropped.  After the last copy, frees the message body. */
 static inline void copy_end(World *world, uint32_t body)
 {
     if (--world->bodies.list[body].copies == 0) body_end(world, body);

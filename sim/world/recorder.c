@@ -20,7 +20,7 @@ typedef struct { char *name; double value, denominator; } Note;
 
 struct Report {
     RunResult *result;
-    const char *part;           /* added to the name of each metric as NAME[part]; NULL for the whole run */
+    const char *part;           /* for example "group.g" in the metric name delivery_ratio[group.g]; or NULL */
 };
 
 static void metric_add(Report *report, const char *name, MetricRow row)
@@ -176,8 +176,8 @@ void count_in_flight(void *count, const Event *event)
     if (event->class == EVENT_MESSAGE && event->to != event->from) ++*(uint64_t *)count;
 }
 
-/* Counts the messages that were sent, that arrived, that were dropped, and that are still in flight.  Leaves out
- * withheld messages, because they were never sent. */
+/* Counts the messages that were sent, that arrived, that were dropped, and that are still in flight.  A message that a
+ * faulty node refused to forward does not count, because it was never sent. */
 static void ledger_fill(World *world)
 {
     const Counters *all = &world->counters;
@@ -235,7 +235,7 @@ void recorder_end(World *world)
     seen->load = world->load;
     seen->packets = world->ipc ? &world->packets : NULL;
     if (world->recording.series) ratios_add(world);
-    /* Some events were added before the run, by changes_schedule(), so the array is not sorted yet. */
+    /* changes_schedule() has added some rows in advance, so the rows are not in the order of time yet. */
     g_array_sort(world->result->events, by_time);
     recording_end(world);
     histograms_write(world);

@@ -8,9 +8,9 @@
 
 typedef struct { SimTime begin, end; } Span;
 
-/* Data to choose the publication that DELIVERIES_LAST records. */
+/* The state of the search for the one publication whose deliveries are recorded (DELIVERIES_LAST). */
 typedef struct Drawn {
-    GArray *failures;           /* periods in which something has failed; elements: Span */
+    GArray *failures;           /* array of Span: the periods in which a node, link or partition has a failure */
     uint32_t chosen;            /* index of the chosen publication; PUBLICATION_NONE: none */
     uint32_t rejected;          /* index of the last publication that was not chosen; PUBLICATION_NONE: none */
 } Drawn;
@@ -63,8 +63,8 @@ void recording_free(World *world)
     g_free(world->result);
 }
 
-/* Returns true if DELIVERIES_LAST should record this publication.  It records only one publication of a run: the last
- * one that was made during a failure, or else the last of all.  So a later publication can replace the chosen one. */
+/* Returns true if this publication is the best one to record so far.  The best is the last one that was made during a
+ * failure; without failures, the last one of the run.  Discards the rows of the previous choice. */
 static bool is_chosen(World *world, const PublicationState *publication)
 {
     Drawn *drawn = world->drawn;
@@ -96,7 +96,7 @@ void recording_delivery(World *world, const PublicationState *publication, NodeI
 void recording_divide(World *shard)
 {
     const GPtrArray *parts = shard->scenario->workloads;
-    /* Store the names of all workloads now, because later several shards read the stored texts at the same time. */
+    /* Store the names of all workloads now.  Later, several threads use the table of texts, and must not change it. */
     for (guint i = 0; i < parts->len; i++)
         (void)result_text(shard->result, ((const Part *)parts->pdata[i])->name);
     shard->result = g_memdup2(shard->result, sizeof *shard->result);

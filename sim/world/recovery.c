@@ -11,8 +11,7 @@
 #include "world/transport/cut.h"
 
 #define COMPLETE 0.99                       /* a publication is complete if it reaches this share of expected members */
-/* In one run, all calls of connected_share() together visit at most about this number of nodes and links.  So the
- * function is called less often if the overlay is large. */
+/* Limits the work of connected_share() per run, in visited nodes and links.  A large overlay gets fewer samples. */
 #define CONNECTED_WORK 3e7
 
 /* Returns the time of the first failure that a section has planned, or -1 if there is none. */
@@ -65,8 +64,8 @@ static uint32_t root_of(uint32_t *parent, uint32_t v)
     return v;
 }
 
-/* Joins the components of hop->from (its representative is `x`) and hop->to if messages can pass this hop.
- * Returns the representative of hop->from, and decreases *count if these were two components. */
+/* If messages can pass the hop, joins the components of its two nodes and decreases *count.  `x` is the representative
+ * of hop->from.  Returns its new representative. */
 static inline uint32_t join(const World *world, uint32_t *parent, uint32_t x, const Hop *hop, uint32_t *count)
 {
     if (G_LIKELY(parent[hop->to] == x) || !bit_get(world->up, hop->to)) return x;
@@ -92,7 +91,7 @@ static uint32_t largest_component(const World *world, uint32_t *parent)
 
 static double connected_share(const World *world)
 {
-    enum { AHEAD = 16 };                /* the loop prefetches the links of the node that is this far ahead */
+    enum { AHEAD = 16 };                /* the links of node v + AHEAD are prefetched */
     /* `count` is the number of connected components.  At first, each node that is up is a component. */
     uint32_t up = members_up(world, 0, world->up), count = up;
     g_autofree uint32_t *parent = g_new(uint32_t, world->nodes + 1);

@@ -84,8 +84,8 @@
     X(Row, WHOLE, number) \
     X(Row, TEXT, reason)
 
-/* For each table: its name in results.db, its array in RunResult, the type of its rows, its columns,
- * and the columns whose combined values are unique in one run ("": none). */
+/* The tables of results.db.  Each line has: the name of the table, its array in RunResult, the type of a row, the
+ * columns, and the columns that identify a row within one run ("": none). */
 #define RESULT_TABLES(X) \
     X(metric, metrics, MetricRow, METRIC_COLUMNS, "name") \
     X(histogram, histograms, HistogramRow, HISTOGRAM_COLUMNS, "") \
@@ -113,7 +113,7 @@ RESULT_TABLES(RESULT_ROW)
 typedef enum { COLUMN_TEXT, COLUMN_REAL, COLUMN_WHOLE, COLUMN_COUNT, COLUMN_NODE, COLUMN_TIME } ColumnType;
 
 typedef struct {
-    const char *name;                   /* name of the column in results.db, but without "_s" for COLUMN_TIME */
+    const char *name;                   /* name of the column; results.db appends "_s" if the type is COLUMN_TIME */
     ColumnType type;
     size_t offset, size;                /* position and size of the value in the struct of the row, bytes */
 } Column;
@@ -128,7 +128,7 @@ typedef struct {
 
 extern const ResultTable result_tables[];       /* the last element has the name NULL */
 
-/* Processor time and memory that a run used.  Not stored: they differ from run to run. */
+/* The time and memory that a run used.  These values are not stored in results.db, because they vary. */
 typedef struct {
     double overlay_s;                   /* time to set up the overlay */
     double network_s;                   /* time to set up the network and compute its latencies */

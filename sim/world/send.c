@@ -41,7 +41,7 @@ uint32_t node_first_link(const Node *self)
     return self->world->graph ? self->world->graph->first[self->id] : 0;
 }
 
-/* Returns the body for a message that is sent now.  The body gets `flags` instead of the flags of the message. */
+/* Stores a message for sending, with one more hop and with the given flags.  Returns the index of its body. */
 static ALWAYS_INLINE uint32_t body_take(World *world, const Message *message, uint8_t flags)
 {
     Message sent = {
@@ -95,8 +95,8 @@ static inline SimTime link_latency(const World *world, NodeId from, Link *link)
     return latency;
 }
 
-/* Returns true if node_send() must search the list of neighbors for the link to the receiver.  If no message can be
- * lost, node_send() needs only the latency.  Computing the latency is faster than searching a long list. */
+/* Returns true if node_send() should look up the link to the receiver.  If no message can be lost, only the latency is
+ * needed, and computing it is faster than searching a long list of neighbors. */
 static inline bool link_matters(const World *world, NodeId node)
 {
     bool plain = world->direct && !world->incarnations && world->live_nodes;

@@ -60,8 +60,7 @@ static void latencies_set(World *world, Graph *graph)
             graph_set_latency(graph, i, world_latency(world, v, graph->links[i].to));
 }
 
-/* Creates the graph of a complete mesh.  A complete mesh is usually stored without a graph, but trees on top of it need
- * one. */
+/* If the mesh is a complete graph, stores its links explicitly, because the algorithms that build trees need them. */
 static bool mesh_links(Topology *mesh, GError **error)
 {
     enum { MOST = 20000 };      /* the links of 20,000 nodes need 3.2 GB */
@@ -88,8 +87,8 @@ static Topology *overlay_build(World *world, uint32_t count, GError **error)
     return overlay_new(scenario_overlay(scenario), scenario->overlay.config, &scope, error);
 }
 
-/* Converts an overlay between the members of a group to an overlay with all nodes.  Node i of `small` becomes the node
- * members->members[i]. */
+/* Takes an overlay of the members of a group, and returns a copy that also has all other nodes, without links.  Node i
+ * of `small` becomes the node members->members[i]. */
 static Topology *expand(const World *world, const Topology *small, const Members *members)
 {
     uint64_t links = small->graph ? graph_links(small->graph) : 0, n = 0;

@@ -17,8 +17,8 @@
 #include "world/transport/least_latency.h"
 #include "world/transport/pair_table.h"
 
-/* Chooses the size of the blocks.  Many blocks divide the work evenly.  But with small blocks, threads often write to
- * the same cache lines. */
+/* Returns log2 of the number of consecutive nodes that form a block of one thread.  Small blocks divide the work more
+ * evenly, but the threads then write to the same cache lines more often. */
 static uint32_t block_bits_of(uint32_t nodes, uint32_t threads)
 {
     enum { BITS_LEAST = 6, BITS_LARGE = 12, FEW_EACH = 8, MANY_EACH = 32 };
@@ -93,7 +93,7 @@ static Shard *shard_new(const World *world, uint32_t index)
     return shard;
 }
 
-/* Chooses for each block of nodes the calendar in which this shard stores the messages to them. */
+/* Fills World.calendars.  Messages to this shard's own nodes go to its engine, and all others go to its mail. */
 static void calendars_choose(World *world)
 {
     const Division *division = world->division;
@@ -235,7 +235,7 @@ void shards_finish(World *world, uint32_t index)
     PublicationState *whole = &world->publications[index];
     if (whole->evaluated || is_used(division, index)) return;
     publication_collect(world, index);
-    if (!whole->in_use) publication_use(world, index);      /* a shard has used the publication again */
+    if (!whole->in_use) publication_use(world, index);      /* the publication was sent again after its end */
     if (--whole->in_use == 0) publication_unused(world, index);
     if (!whole->evaluated) return;
     for (uint32_t i = 0; i < division->count; i++) forget(&division->shards[i]->publications[index]);

@@ -13,15 +13,15 @@
 typedef struct Division {
     World **shards;
     uint32_t count;
-    uint32_t block_bits;        /* a block has 2^block_bits nodes.  These are at least 64, so that two threads never
-                                 * write the same word of an array with one bit per node. */
+    uint32_t block_bits;        /* a block has 2^block_bits nodes, and at least 64.  So two threads never write to the
+                                 * same word of a bit array. */
     uint8_t *shard_of;          /* for each block: index of its shard */
     uint32_t window_bits;       /* the shards exchange messages after each 2^window_bits ns of the run */
 } Division;
 
 typedef struct Shard {
     uint32_t index;
-    bool stopped;               /* the shard waits until the first thread has taken a sample of the series */
+    bool stopped;               /* true while the shard waits for the first thread to sample the metrics */
     Mail *mail;                 /* messages to each shard; the item for this shard itself is not used */
     GArray *unused;             /* array of uint32_t: publications that this shard does not use any more */
 } Shard;
@@ -29,8 +29,7 @@ typedef struct Shard {
 void shards_new(World *world, uint32_t count);
 void shards_free(World *world);
 
-/* shard_count() is the number of shards, and shard_at() is shard number i.  In a run on one thread, `world` is the only
- * shard. */
+/* A run on one thread has one shard: `world` itself. */
 static inline uint32_t shard_count(const World *world) { return world->division ? world->division->count : 1; }
 static inline World *shard_at(World *world, uint32_t i) { return world->division ? world->division->shards[i] : world; }
 World *shard_of(World *world, NodeId node);
@@ -41,7 +40,7 @@ void shard_publish(World *shard, uint32_t publication);
 /* Prepares the shards for a new publication.  `world` is the World of the whole run. */
 void shards_begin(World *world, uint32_t publication);
 
-/* Ends the use of a publication in the World of the whole run, if no shard uses it any more. */
+/* If no shard uses the publication any more, collects its counts and, if possible, evaluates it. */
 void shards_finish(World *world, uint32_t publication);
 
 /* Adds to the counters of the whole run what the shards have counted since the last call of this function. */

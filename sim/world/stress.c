@@ -5,7 +5,7 @@
 
 typedef struct Stretches {
     SimTime **direct;           /* direct[s][v]: latency from source s to node v, ns; 0 or NULL: not computed yet */
-    uint32_t free;              /* number of further sources whose latencies can be stored */
+    uint32_t free;              /* number of arrays that `direct` can still get within STRETCH_MEMORY */
 } Stretches;
 
 bool stress_recorded(const Scenario *scenario, int when)
@@ -49,7 +49,7 @@ void stretch_count(World *world, Deliveries *part, NodeId source, NodeId node, S
 {
     if (!world->stretches) return;
     SimTime direct = direct_latency(world, source, node);
-    if (direct <= 0) return;                    /* the source is at the same position */
+    if (direct <= 0) return;                    /* avoids a division by 0 */
     double stretch = (double)latency * 1e9 / (double)direct + 0.5;
     histogram_add(&part->stretch, (uint64_t)MIN(stretch, 0x1p62));
 }

@@ -10,8 +10,8 @@
 
 #define STRETCH_MEMORY ((uint64_t)32 << 20)     /* maximum size of the stored latencies from sources to nodes, bytes */
 
-/* Returns true if a run records the stretch or the stress.  `when` is the value of the key `stretch` or `stress` in the
- * section [record]: a RecordWhen. */
+/* `when` (a RecordWhen) is the value of the key `stretch` or `stress` in [record].  Returns true if this value turns
+ * the measurement on for the scenario. */
 bool stress_recorded(const Scenario *scenario, int when);
 
 void stress_prepare(World *world);

@@ -14,24 +14,24 @@
 #include "world/transport/least_latency.h"
 
 enum {
-    BUSY = 200,                 /* a window uses several threads only if a shard has at least this number of events */
-    SPINS = 10000,              /* a waiting thread first runs this number of loops (about 100 us), then it sleeps */
+    BUSY = 200,                 /* a time window runs in parallel only if a shard has at least this many events */
+    SPINS = 10000,              /* a waiting thread polls this many times (about 100 us) before it sleeps */
 };
 
 /* The information that a shard gives to the others before each window of time. */
 typedef struct {
-    _Alignas(64) SimTime next;  /* the shard has no event and no message to others before this time */
-    bool calls;                 /* true if the first thread must free the data of a publication or take a sample */
-    bool busy;                  /* the next window has at least BUSY events in one shard */
+    _Alignas(64) SimTime next;  /* earliest time of the shard's pending events and outgoing messages */
+    bool calls;                 /* true if the first thread must finish a publication or sample the metrics */
+    bool busy;                  /* true if the shard has at least BUSY events in the next time window */
 } Notice;
 
 typedef struct {
     World *world;               /* the World of the whole run */
     uint32_t count;
     Notice *notices;            /* one per shard */
-    bool waits;                 /* true if an event that concerns all nodes is pending */
+    bool waits;                 /* true if `head` is valid */
     bool done;                  /* true if the run is over */
-    Event head;                 /* the next event that concerns all nodes, valid if `waits` */
+    Event head;                 /* the next global event: a failure, a publication or a sample of the metrics */
     SimTime begun;              /* start time of the latest window */
     _Alignas(64) atomic_uint arrived;
     _Alignas(64) atomic_uint phase;
@@ -45,7 +45,7 @@ typedef struct { Threads *threads; World *world; } Work;
 const char *threads_obstacle(const World *world)
 {
     bool coded = world->publishing->planned_count < world->publication_count;
-    if (world->trace) return "a trace lists all events in the order of time";
+    if (world->trace) return "a trace must list all events in the order of time";
     if (world->real) return "the nodes run on sockets";
     if (world->ipc) return "the scenario has communication models";
     if (world->live && world->detector) return "a live overlay has a failure detector";
@@ -93,14 +93,14 @@ static void meet(Threads *threads)
     g_mutex_unlock(&threads->lock);
 }
 
-/* Returns the end of a window that begins at `from`.  Returns -1 if an event that concerns all nodes must be handled
- * first. */
+/* Returns the end of the time window that begins at `from`.  Returns -1 if the next global event (threads->head) must
+ * be handled first. */
 static SimTime window_end(const Threads *threads, SimTime from)
 {
     const Event *head = &threads->head;
     SimTime until = MIN(from | ((1ll << threads->world->division->window_bits) - 1), threads->world->end);
     if (!threads->waits) return from > until ? -1 : until;
-    /* A publication or sample must be prepared before the window that contains it. */
+    /* A publication or a sample must be passed to the shards before its time window begins. */
     if (head->class >= EVENT_WORKLOAD) return head->time <= until ? -1 : until;
     return from >= head->time ? -1 : MIN(until, head->time - 1);
 }
@@ -115,15 +115,15 @@ static void change_handle(World *world, const Event *change)
     World *shard = shard_of(world, change->to);
     Event event;
     shard->now = change->time;
-    do {                        /* the engine may first return other events for this time, such as spam */
+    do {                        /* other changes with the same time, such as spam, can come first */
         if (!engine_next(shard->engine, change->time, &event)) g_assert_not_reached();
         changes_apply(shard, event.word);
     } while (event.word != change->word);
 }
 
-/* Handles the failures and repairs at the time of the next event, and prepares the publications and samples at this
- * time.  First adds all these events to the engines of the shards.  So if one of them creates an event for the same
- * time, the new event is handled later. */
+/* Handles all global events that have the time of threads->head.  Passes all of them to the shards first, and then
+ * applies the failures and repairs and begins the publications.  An event that these create for the same time is
+ * therefore handled after them. */
 static void instant_handle(Threads *threads)
 {
     World *world = threads->world;
@@ -132,7 +132,7 @@ static void instant_handle(Threads *threads)
     for (; threads->waits && threads->head.time == now; head_next(threads)) {
         const Event *head = &threads->head;
         for (uint32_t i = 0; i < threads->count; i++)
-            if (head->class == EVENT_SAMPLE)                /* all shards must wait for the sample */
+            if (head->class == EVENT_SAMPLE)                /* every shard pauses while the metrics are sampled */
                 engine_at(shard_at(world, i)->engine, now, EVENT_SAMPLE, i << world->division->block_bits, 0,
                           head->word);
             else if (shard_at(world, i) == shard_of(world, head->to))
@@ -146,7 +146,7 @@ static void instant_handle(Threads *threads)
     }
 }
 
-/* If all shards wait for a sample of the series, takes the sample and lets them continue. */
+/* If the shards have paused for a sample of the metrics, takes the sample and lets them continue. */
 static void sample_take(World *world)
 {
     if (!shard_at(world, 0)->shard->stopped) return;
@@ -228,8 +228,8 @@ static Notice notices_combine(const Threads *threads)
     return all;
 }
 
-/* The first thread handles events that concern all nodes, and windows with so few events that the other threads would
- * mostly wait.  Returns before a window with many events, or when the run is over. */
+/* Runs the simulation on the first thread only, as long as there are too few events to share.  Returns before a time
+ * window with many events, or when the run is over. */
 static void first_alone(Threads *threads)
 {
     World **shards = threads->world->division->shards;

@@ -4,8 +4,8 @@
 #include "scenario/scenario.h"
 #include "world/result.h"
 
-/* The deliveries that a run records.  DELIVERIES_LAST: only those of the last publication that was made during a
- * failure.  If there is no such publication, those of the last publication of the run. */
+/* Which deliveries a run records.  DELIVERIES_LAST records one publication: the last one made during a failure or,
+ * without failures, the last one of the run. */
 typedef enum { DELIVERIES_NONE, DELIVERIES_ALL, DELIVERIES_LAST } RecordedDeliveries;
 
 /* Maximum number of threads.  Each pair of a sending and a receiving thread needs 0.1 MB for messages: 0.4 GB for 64
@@ -17,14 +17,14 @@ typedef struct {
     bool overlay;               /* record the nodes and links */
     int deliveries;             /* which deliveries to record; a value of RecordedDeliveries */
     bool series;                /* record some metrics 100 times during the run */
-    uint32_t sequence;          /* largest number of packets of the communication models to record; 0: none.  In a run
-                                 * with a failure, the limit is twice as high. */
+    uint32_t sequence;          /* maximum number of packets to record for a message-sequence chart; 0: none.  A run
+                                 * with a failure records up to twice as many. */
     const char *trace;          /* write one line per event to this file; NULL: no trace */
     uint32_t threads;           /* number of threads to use if possible; 0 means one */
 } Recording;
 
-/* Returns which data to record in this replication: the data that the section [record] selects and, if `drawn` is true,
- * also the data for figures and replays. */
+/* Returns which data this replication records, according to the section [record].  If `drawn` is true, adds the data
+ * for figures and replays. */
 Recording world_recording(const Scenario *scenario, uint32_t replication, bool drawn);
 
 /* Runs a scenario with the seed of one replication.  Equal arguments give equal results, except for times

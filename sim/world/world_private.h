@@ -57,7 +57,7 @@ enum {
     MESSAGE_SPECIAL = MESSAGE_RESET | MESSAGE_OVERLAY | MESSAGE_JUNK | MESSAGE_ROUTED | MESSAGE_DETECTOR | MESSAGE_IPC,
 };
 
-/* The module to which a timer belongs.  This number is stored in the timer's tag, from bit TIMER_OWNER_SHIFT up. */
+/* The module that owns a timer.  The top bits of the timer's tag store the owner: tag >> TIMER_OWNER_SHIFT. */
 enum { TIMER_PROTOCOL = 0, TIMER_OVERLAY = 1, TIMER_DETECTOR = 2, TIMER_IPC = 3, TIMER_OWNER_SHIFT = 30 };
 
 typedef struct PublicationState PublicationState;
@@ -81,20 +81,20 @@ struct World {
     Topology *topology;
     const Graph *graph;         /* NULL: the overlay is live or complete */
     void *network_state;
-    uint32_t *place;            /* place of each node in the network; NULL: node i has place i */
+    uint32_t *place;            /* position of each node in the network model; NULL: node i has position i */
     SimTime *access_latency;    /* latency of each node's access link, ns; NULL if there is none */
     Members *groups;            /* groups[0] is the group of all nodes */
     uint32_t group_count;
 
     Engine *engine;
-    Calendar *calendar;         /* the calendar of `engine` */
-    /* Messages to node v go into calendars[v >> block_bits].  With one thread, this is always `calendar`.  With several
-     * threads, the calendars for the nodes of other threads belong to the mail (mail.h). */
+    Calendar *calendar;         /* the calendar queue in which `engine` stores its events */
+    /* A message to node v goes into the event queue calendars[v >> block_bits].  This is `calendar` if the node belongs
+     * to this thread, and otherwise the mail to the node's thread (mail.h). */
     Calendar **calendars;
     uint32_t block_bits;
-    /* True if events of different nodes can be handled in any order if less than the lowest latency is between them. */
+    /* True if events at different nodes may be reordered when they are closer in time than the smallest latency. */
     bool any_order;
-    bool node_order;            /* true if events are handled node by node; `now` can then decrease between two nodes */
+    bool node_order;            /* true if events that are close in time are sorted by node; `now` can then go back */
     SimTime now, end;
     SimTime warmup;             /* end of the warm-up; the metrics ignore what happens before */
 
@@ -109,14 +109,14 @@ struct World {
     bool protocol_started;      /* false while a node has started its overlay but not yet its protocol */
 
     struct Division *division;  /* how threads share the nodes; NULL if the run uses one thread */
-    struct Shard *shard;        /* data of one thread; NULL if this World has all nodes */
+    struct Shard *shard;        /* the thread that uses this World; NULL in the World of the whole run */
 
     Bodies bodies;              /* messages in flight */
-    bool direct;                /* true if only latency affects messages; then they go directly into the engine */
+    bool direct;                /* true if there are no losses, queues or other effects on messages except latency */
     bool queued;                /* true if messages can wait at access links or for processing */
 
     uint64_t *up;               /* one bit per node: set if the node is up */
-    /* How often a node or link failed or recovered, a partition changed, or a node changed its neighbors. */
+    /* Counts all changes of connectivity: failures, repairs, partitions and changes of neighbors. */
     uint64_t link_changes;
     uint32_t *incarnations;     /* number of crashes and departures per node; NULL: no node ever goes down */
 
@@ -129,7 +129,7 @@ struct World {
     uint64_t resets;            /* number of messages in flight that have the flag MESSAGE_RESET */
     uint64_t in_flight_elsewhere;       /* number of messages in flight in other processes at the end of the run */
     Observation seen;
-    const uint32_t *class_of;   /* index of each node's class in class_list; NULL if the network has no classes */
+    const uint32_t *class_of;   /* for each node: index of its class in the network settings; NULL: no classes */
     uint32_t physical_links;    /* number of links whose stress is measured; 0: stress is not measured */
 
     /* State of the modules. */
@@ -137,11 +137,11 @@ struct World {
     struct Changes *changes;
     struct Publications *publishing;
     struct Recorder *recorder;
-    struct Drawn *drawn;                /* data to choose the publication that DELIVERIES_LAST records; else NULL */
+    struct Drawn *drawn;                /* selects the publication for figures; NULL unless DELIVERIES_LAST is set */
     struct Parts *parts;
     uint64_t *protocol_counters;        /* values of the metrics in protocol->counters; NULL: there are none */
     struct Stretches *stretches;        /* NULL: the stretch of deliveries is not measured */
-    struct Breakdown *breakdown;        /* NULL until the first publication is counted */
+    struct Breakdown *breakdown;        /* deliveries by hop count and by uptime of the node */
     struct Channel *channel;
     struct Access *access;              /* queues of the nodes; NULL if `queued` is false */
     GHashTable *link_rules;             /* settings of single links; NULL if the scenario has no section [link A-B] */
@@ -150,9 +150,9 @@ struct World {
     struct Disturbances *disturbances;
     struct LiveNodes *live_nodes;       /* NULL: the overlay is static */
     struct Detection *detection;
-    GHashTable *next_hops;              /* maps a destination to the next hops of all nodes; NULL until needed */
+    GHashTable *next_hops;              /* maps a destination to an array with each node's next hop; may be NULL */
     Ipc *ipc;                           /* NULL: the scenario has no communication models */
-    Carrier *carrier;                   /* carries the protocol's messages; NULL: they are datagrams */
+    Carrier *carrier;                   /* model that carries the protocol's messages; NULL: plain datagrams */
     struct Models *models;
     struct Sequence *sequence;
     struct OverlayRoutes *routes;
@@ -179,7 +179,7 @@ static inline SimTime world_latency(const World *world, NodeId a, NodeId b)
     return world->access_latency ? latency + world->access_latency[a] + world->access_latency[b] : latency;
 }
 
-/* Adds an event, like engine_at().  Most events go directly into the calendar, without a call of engine_at(). */
+/* Adds an event, like engine_at(), but faster in the usual case. */
 static inline void world_at(World *world, SimTime time, EventClass class, NodeId to, NodeId from, uint32_t word)
 {
     if (G_LIKELY(time > world->calendar->late_last)) calendar_add(world->calendar, time, class, to, from, word);
@@ -198,10 +198,10 @@ Random *node_stream(const World *world, NodeStreams *streams, NodeId node);
 void node_streams_reserve(const World *world, NodeStreams *streams);    /* allocates the streams of all nodes */
 void node_streams_free(const World *world, NodeStreams *streams);
 
-/* The random stream for a section of the scenario.  Its name is `role`/`name`. */
+/* Returns the random stream named "ROLE/NAME" for a section of the scenario, such as "failure/crash". */
 Random section_stream(const World *world, const char *role, const char *name);
 
-/* Returns the nodes of a set as an array, and their number in *count.  Free the array. */
+/* Returns the nodes that `nodes` selects as a new array, and sets *count to their number.  The caller frees it. */
 NodeId *world_resolve(const World *world, const Nodes *nodes, Random *random, uint32_t *count);
 
 uint64_t world_timer(Node *self, SimTime delay, uint32_t tag, uint32_t owner);
@@ -222,14 +222,14 @@ void world_clear(World *world, bool ran);
 /* Handles all events up to `until`. */
 void world_advance(World *world, SimTime until);
 
-/* Returns the memory for the state of one node in bytes.  With fetch(), long states fill whole cache lines. */
+/* Returns the bytes per node for the protocol's state, rounded up for alignment. */
 size_t world_state_size(const Protocol *protocol);
 
 /* Creates the engine for one thread of a run with `shards` threads. */
 Engine *world_engine(const World *world, uint32_t shards);
 
-/* If the scenario permits it, lets the engine return events node by node, and remove events that change nothing.  Both
- * make the run faster. */
+/* Turns on two optimizations of the engine if the scenario permits them: sorting close events by node, and removing
+ * messages that the protocol would ignore. */
 void world_order(World *world);
 
 /* Returns the seconds since *since, a time from g_get_monotonic_time(), and sets *since to the current time. */

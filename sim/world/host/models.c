@@ -17,9 +17,9 @@ typedef struct Models {
     void **built;               /* for each section in scenario->models: the object that its build() has returned */
     uint32_t count;             /* number of sections that were built */
     uint32_t serial;            /* number that the next call of model_serial() returns */
-    GArray *controls;           /* array of Control */
-    GHashTable *outlets;        /* maps a name to an Outlet */
-    GHashTable *inlets;         /* maps a name to an Inlet */
+    GArray *controls;           /* array of Control: the functions that failures can call */
+    GHashTable *outlets;        /* the objects through which models send, by name; values: Outlet */
+    GHashTable *inlets;         /* the objects from which models receive, by name; values: Inlet */
     GArray *sums;               /* array of Sum: the sum of each metric over all sections */
     GHashTable *ports;          /* set of all results of model_port(); key: host << 32 | port */
 } Models;
@@ -133,7 +133,7 @@ NodeId *models_hosts(const World *world, const char *target, uint32_t *count)
     return NULL;
 }
 
-/* Stores a copy of an outlet or inlet.  If several have the same name, only the first is used. */
+/* Stores a copy of `item` under `name`, unless the table already has this name. */
 static void add_once(GHashTable *table, const char *name, const void *item, size_t size)
 {
     if (!g_hash_table_contains(table, name)) g_hash_table_insert(table, g_strdup(name), g_memdup2(item, size));
@@ -166,7 +166,8 @@ void model_control(ModelScope *scope, const char *kind, const char *target,
     g_array_append_val(scope->world->models->controls, control);
 }
 
-/* True if `control` belongs to the object `target`.  The target NAME includes NAME[0], NAME[1] and so on. */
+/* True if `control` belongs to the object `target`.  For example, the target "web" also matches "web[0]" and
+ * "web[1]". */
 static bool is_target(const Control *control, const char *target)
 {
     size_t length = strlen(target);
@@ -224,8 +225,7 @@ void model_ratio(ModelScope *scope, const char *metric, double numerator, double
     sum_add(scope->world, metric, numerator, denominator);
 }
 
-/* Reports one count for an object of a communication model, such as a queue.  Adds it as a metric of this object, and
- * to the sum over all objects of the model. */
+/* Reports a count of one object, such as a queue, and adds it to the total of the object's communication model. */
 static void count_report(World *world, const Account *account, const char *what, uint64_t count)
 {
     g_autofree char *name = g_strdelimit(g_strdup_printf("%s_%s", account->model, what), "-", '_');
@@ -238,7 +238,7 @@ static void accounts_report(World *world)
     for (unsigned i = 0; i < ipc_account_count(world->ipc); i++) {
         const Account *account = ipc_account_at(world->ipc, i);
         if (account_balance(account) != 0)
-            g_error("%s %s: messages published and accounted for differ by %" G_GINT64_FORMAT, account->model,
+            g_error("message accounting of %s %s is wrong by %" G_GINT64_FORMAT " messages", account->model,
                     account->object, account_balance(account));
         count_report(world, account, "published", account->published);
         count_report(world, account, "delivered", account->delivered);
@@ -276,7 +276,7 @@ void models_free(World *world)
 {
     Models *state = world->models;
     if (!state) return;
-    ipc_free(world->ipc);                           /* must come first, because it uses the objects of the sections */
+    ipc_free(world->ipc);                           /* ipc_free() still uses the objects that are freed below */
     for (uint32_t i = 0; i < state->count; i++)
         if (kind_at(world, i)->clear) kind_at(world, i)->clear(state->built[i]);
     g_free(state->built);

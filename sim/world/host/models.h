@@ -6,7 +6,7 @@
 void models_build(World *world);                            /* creates all models; call it after failures_plan() */
 void models_report(World *world);                           /* adds the metrics of the models to the recorder */
 void models_free(World *world);
-void models_control(World *world, const Change *change);    /* applies a failure to the model of a section */
+void models_control(World *world, const Change *change);    /* applies a failure to a process, broker or similar */
 
 /* Returns the nodes that `target` names: one node such as "n3", or the nodes of a section [process].  Free the
  * array. */

@@ -11,13 +11,13 @@
 #define UNUSABLE ((SimTime)1 << 50)     /* latency for a broken link in ns, larger than that of any working path */
 enum { HOPS_MOST = 255, MEMORY = 256 << 20 };
 
-/* `links` has one bit per directed link, which is 1 if the link works.  From the time `due` on, all nodes know this
- * state of the links. */
+/* A snapshot of the links.  `links` has one bit per directed link: set if the link works.  The routing tables use this
+ * snapshot from the time `due` on. */
 typedef struct { SimTime due; uint64_t *links; } LinkState;
 
 typedef struct OverlayRoutes {
-    GArray *states;             /* array of LinkState, sorted by time; the first is the state that all nodes know now */
-    Paths *paths;               /* shortest paths for the first state; NULL if they are not computed yet */
+    GArray *states;             /* array of LinkState, sorted by time; routing uses the first one */
+    Paths *paths;               /* shortest paths in the first LinkState; NULL until needed */
 } OverlayRoutes;
 
 static void state_clear(gpointer state) { g_free(((LinkState *)state)->links); }
@@ -96,7 +96,7 @@ void overlay_route_changed(World *world)
     state_add(world, network->convergence < SIM_NEVER - world->now ? world->now + network->convergence : SIM_NEVER);
 }
 
-/* Removes old states from the list.  Then the first state is the one that all nodes know now. */
+/* Removes the snapshots of the links that a newer one has replaced by now. */
 static void state_update(World *world)
 {
     GArray *states = world->routes->states;

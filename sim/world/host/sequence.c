@@ -6,14 +6,13 @@
 
 #include "world/changes.h"
 
-enum { STEPS_PER_PACKET = 8 };  /* number of event rows that are kept per packet row */
+enum { STEPS_PER_PACKET = 8 };  /* ratio of the row limits of the tables `step` and `packet` */
 
 typedef struct Sequence {
-    uint32_t most;              /* maximum number of packet rows before the first failure; the whole run can have twice
-                                 * as many rows */
+    uint32_t most;              /* limit for the packet rows before the first failure; afterwards twice as many */
     uint32_t sent;              /* number of packets sent so far */
     uint32_t removed;           /* number of packets whose rows were removed; these are the oldest */
-    GArray *numbers;            /* array of uint32_t: maps the index of a packet in world->ipc to its number, from 1 */
+    GArray *numbers;            /* array of uint32_t: serial number (from 1) of each packet, by its index in the Ipc */
     GString *label;
 } Sequence;
 
@@ -51,9 +50,9 @@ static SimTime first_failure(const World *world)
     return -1;
 }
 
-/* Returns true if a row can be added to `rows`.  The chart shows the time around the first failure.  Before this
- * failure, new rows replace the oldest rows: if there are already `most` rows, the caller must first remove the oldest
- * *remove rows.  After the failure, rows are added until there are 2 * most rows. */
+/* Returns true if a row can be added to `rows`, and sets *remove to the number of old rows to remove first.  The chart
+ * shows the time around the first failure.  Before this failure, the older half of the rows is removed whenever there
+ * are `most` rows.  After the failure, rows are added until there are 2 * most rows. */
 static bool has_room(const World *world, const GArray *rows, uint64_t most, guint *remove)
 {
     *remove = 0;
@@ -63,7 +62,7 @@ static bool has_room(const World *world, const GArray *rows, uint64_t most, guin
     return before || (first_failure(world) >= 0 && rows->len < 2 * most);
 }
 
-/* Removes the first `count` rows, except rows with events "proc.…", which contain the names of processes. */
+/* Removes the first `count` rows.  Keeps the events whose name begins with "proc.", because they name the processes. */
 static void steps_remove(GArray *steps, guint count)
 {
     guint kept = 0;

@@ -15,11 +15,10 @@ typedef struct Detection {
     NodeStreams randoms;
     SimTime *first;             /* for each outage of a node: time until its first detection; SIM_NEVER: none yet.
                                  * NULL if detections are not measured. */
-    GArray *found;              /* only in a shard: array of Found, which are added to the whole run later */
+    GArray *found;              /* array of Found that a shard has not reported yet; NULL in the whole run */
 } Detection;
 
-/* A detection: a neighbor detected that a node is down.  `outage` is the index of this outage in Availability.outages.
- * `took` is the time from the crash to the detection, ns. */
+/* One detection of a crash.  `outage` is an index in Availability.outages.  `took` is the time since the crash, ns. */
 typedef struct { uint32_t outage; SimTime took; } Found;
 
 void detection_prepare(World *world)
@@ -96,7 +95,7 @@ static void count(World *world, Found found)
     SimTime *first = &world->detection->first[found.outage];
     if (found.took >= *first) return;
     if (*first == SIM_NEVER) detections->detected++;
-    else detections->first_time -= (uint64_t)*first;        /* this detection is earlier, and replaces `*first` */
+    else detections->first_time -= (uint64_t)*first;        /* replace the slower detection in the sum */
     detections->first_time += (uint64_t)found.took;
     *first = found.took;
 }

@@ -5,7 +5,7 @@
 
 #include "graph/tree.h"
 
-enum { HOPS_MOST = 255 };       /* maximum hops of a message, which can go in circles while the overlay changes */
+enum { HOPS_MOST = 255 };       /* a message is dropped after this many hops; routes can have temporary loops */
 /* If a message is lost and sent again, this number is subtracted from its hops: one for the failed hop, and one for the
  * notification about it. */
 enum { COUNTED = 2 };

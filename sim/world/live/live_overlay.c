@@ -12,7 +12,7 @@
 size_t live_state_size(const LiveOverlay *live, const void *config)
 {
     if (!live->list_size && !live->fetch) return size_round_up(live->state_size, 8);
-    /* In a large run, each of these states then begins at a cache line. */
+    /* Round up to whole cache lines, so that no two states share a line. */
     return size_round_up(live->state_size + (live->list_size ? live->list_size(config) : 0), CACHE_LINE);
 }
 
@@ -91,9 +91,9 @@ Random *overlay_random(Node *self)
     return node_stream(self->world, &self->world->live_nodes->randoms, self->id);
 }
 
-/* Returns true if another node is part of the overlay now.  Uses the planned failures, because `joined` can be out of
- * date.  But if the other node comes up exactly now, `joined` decides.  At the start of the run, only nodes with lower
- * numbers count, so the result is the same if several threads start their nodes at once. */
+/* Returns true if `other` is part of the overlay now.  The result must not depend on the timing of threads.  So it
+ * comes from the plan of failures, and uses the bit in `joined` only if `other` starts at this very moment.  At the
+ * start of the run, a node can contact only nodes with lower numbers. */
 static bool can_contact(const Node *self, NodeId other)
 {
     const World *world = self->world;
@@ -209,8 +209,8 @@ bool overlay_neighbor_add(Node *self, NodeId other)
     return true;
 }
 
-/* Writes one link per node to `links`, in ascending order.  Sorts by the highest 8 bits first.  Then the links are
- * nearly in order, and insertion sort is fast. */
+/* Writes one link per node to `links`, in ascending order.  A counting sort by the highest 8 bits puts the links nearly
+ * in order, and an insertion sort finishes.  `most` is the highest possible node number. */
 static void links_sorted(const NodeId *nodes, uint32_t count, uint32_t most, Link *links)
 {
     enum { BITS = 8 };
@@ -266,7 +266,7 @@ static void nodes_sort(NodeId *nodes, uint32_t count)
     }
 }
 
-/* Usually only a few neighbors change, so only the new ones are sorted. */
+/* Sorts only the new neighbors, because most neighbors usually stay the same. */
 void overlay_neighbors_set(Node *self, NodeId *nodes, uint32_t count)
 {
     enum { FEW = 256 };

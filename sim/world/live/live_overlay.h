@@ -3,8 +3,8 @@
 #pragma once
 #include "world/world_private.h"
 
-/* The neighbors of one node, sorted by node number.  Up to VIEW_FEW neighbors are stored in the View itself, which
- * fills one cache line.  The latency of a link is LATENCY_ESCAPED until a message uses the link. */
+/* The neighbors of one node, sorted by node number.  Up to VIEW_FEW neighbors fit into the View itself, which fills one
+ * cache line.  The latency of a link is computed at its first use; until then it is LATENCY_ESCAPED. */
 enum { VIEW_FEW = 6 };
 typedef struct {
     Link *links;                /* points to `few` or to a longer array */
@@ -22,7 +22,7 @@ typedef struct LiveNodes {
     uint64_t *joined;           /* one bit per node: set if the node is up and its overlay has started */
 } LiveNodes;
 
-size_t live_state_size(const LiveOverlay *live, const void *config);    /* size of a node's state and lists in bytes */
+size_t live_state_size(const LiveOverlay *live, const void *config);    /* bytes of overlay state per node */
 void live_prepare(World *world);
 void live_free(World *world);
 void live_start(World *world, NodeId node);

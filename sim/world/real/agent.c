@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* One agent: runs its nodes in real time and reports what they did. */
+/* An agent: a process that runs some of the nodes in real time and reports what they did. */
 #include <poll.h>
 #include <stdio.h>
 #include <sys/epoll.h>
@@ -15,8 +15,7 @@
 #include "world/real/real_private.h"
 #include "world/recorder.h"
 
-/* Returns the current time of the run.  If agent_catch_up() handles an event before its planned time, returns the
- * planned time. */
+/* Returns the time since the start of the run.  It is never less than the planned time of the last handled event. */
 static SimTime now_of(const World *world)
 {
     return MAX(clock_ns() - world->real->origin, engine_now(world->engine));
@@ -90,7 +89,7 @@ static void run(World *world)
 {
     world->protocol_started = true;
     while (clock_ns() < world->real->origin) g_usleep(100);
-    world->now = 0;                             /* start() gets time 0 at all nodes that are up from the beginning */
+    world->now = 0;                             /* the nodes start at time 0, as in a simulated run */
     world_start_all(world);
     while (clock_ns() - world->real->origin < world->end) {
         agent_catch_up(world, 0);
@@ -192,7 +191,7 @@ void agent_run(const World *prepared, Real *real)
     double waited = seconds_waited();
     run(&world);
     real->tally.waited = (seconds_waited() - waited) / ((double)world.end / 1e9);
-    /* Wait until all agents have sent their last datagram.  So this agent can count all datagrams that arrive. */
+    /* Wait until all agents have stopped sending, so that the count of arrived datagrams is complete. */
     char done = 1;
     bool finished = control_write(real->control, &done, 1) && control_read(real->control, &done, 1);
     sockets_close(&world);

@@ -69,7 +69,7 @@ static void agents_explain(int status, GError **error)
 /* Sends all ports and the start time to the agents. */
 static bool agents_introduce(const World *world, const Agent *agents)
 {
-    enum { PREPARATION = 50 * 1000000 };        /* time until the run starts, ns */
+    enum { PREPARATION = 50 * 1000000 };        /* delay until the common start, ns */
     uint32_t count = world->real->agents;
     size_t size = world->nodes * sizeof(uint16_t);
     g_autofree uint16_t *ports = g_malloc0(size + 1), *own = g_malloc(size + 1);
@@ -114,7 +114,7 @@ static void tally_add(Tally *sum, const Tally *more)
     sum->clock_error = MAX(sum->clock_error, more->clock_error);
 }
 
-/* Checks a note from an agent, because its numbers are used as indexes. */
+/* Returns true if the node numbers, the publication and the time in an agent's note are valid. */
 static bool note_fits(const World *world, const Noted *note)
 {
     if (note->node >= world->nodes || (note->sender >= world->nodes && note->sender != NODE_NONE)) return false;
@@ -123,7 +123,7 @@ static bool note_fits(const World *world, const Noted *note)
            note->time >= world->publications[note->publication].public.published;
 }
 
-/* Reads the notes in parts, so that a wrong `count` cannot request too much memory. */
+/* Reads `count` notes.  Reads them in small parts, so that a wrong `count` cannot cause a huge allocation. */
 static bool read_notes(const World *world, int control, uint32_t count)
 {
     Noted part[256];
@@ -223,7 +223,7 @@ static gint by_time(gconstpointer a, gconstpointer b)
     return (x->node > y->node) - (x->node < y->node);
 }
 
-/* Sets the counters to those of the agents.  Keeps two counters of this process: publications and up_time. */
+/* Copies `from` to world->counters, except `publications` and `up_time`, which this process counts itself. */
 static void counters_set(World *world, const Counters *from)
 {
     Counters own = *from;
@@ -268,7 +268,7 @@ static void replay(World *world, GArray *notes)
     while (engine_next(world->engine, world->end, &event)) handle(world, &event);
 }
 
-/* Stores the measurements of the agents.  If the kernel accepted a datagram but it never arrived, it was lost in a full
+/* Stores the measurements of the agents.  A datagram that was sent but never arrived counts as lost in a full
  * buffer. */
 static void measure(World *world, uint32_t agents)
 {
@@ -299,7 +299,7 @@ static bool run(World *world, const Agent *agents, uint32_t count)
     bool done = agents_introduce(world, agents) && agents_finish(agents, count);
     world->result->wall_s = world_lap(&since);
     done = done && gather(world, agents, count);
-    real->notes = NULL;                         /* so that replay() adds no notes */
+    real->notes = NULL;                         /* otherwise, replaying the notes would add new ones */
     if (done) {
         replay(world, notes);
         measure(world, count);
@@ -321,8 +321,7 @@ RunResult *real_run(const World *prepared, GError **error)
     g_autofree Agent *agents = g_new0(Agent, count);
     Real real = { .agents = count, .control = -1, .transport = transport_of(prepared->scenario) };
     if (getrandom(&real.token, sizeof real.token, 0) < 0) g_error("no random numbers: %s", g_strerror(errno));
-    /* Give each run its own addresses, 127.X.Y.1 and so on.  So no other run can take the port of a node that is
-     * down. */
+    /* Give each run random loopback addresses, so that no other run takes the port of a node that is down. */
     for (uint32_t a = 0; a < count; a++)
         real.hosts[a].s_addr = htonl(IN_LOOPBACKNET << 24 | (uint32_t)(real.token & 0xffff) << 8 | (a + 1));
     World world = *prepared;

@@ -64,7 +64,7 @@ bool control_add_histogram(int connection, Histogram *sum)
     Histogram sent = { 0 };
     bool read = control_read(connection, &sent, sizeof sent);
     for (int o = 0; o < HISTOGRAM_OCTAVES; o++) {
-        if (!sent.octaves[o]) continue;         /* if this pointer is not NULL, the data of the octave follows */
+        if (!sent.octaves[o]) continue;         /* the sender has omitted this empty part of the histogram */
         sent.octaves[o] = g_new0(HistogramBucket, HISTOGRAM_STEPS);
         read = read && control_read(connection, sent.octaves[o], OCTAVE);
     }

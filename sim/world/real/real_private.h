@@ -9,23 +9,23 @@
 
 enum { AGENTS_MOST = 64 };
 
-/* An agent's note for the metrics: a first delivery, or the detection of a failed node. */
+/* A first delivery, or the detection of a failed node.  An agent records it and reports it after the run. */
 typedef struct {
     SimTime time;
-    uint32_t publication, hops; /* `publication` is PUBLICATION_NONE for a detection */
+    uint32_t publication, hops; /* `publication` is PUBLICATION_NONE if a failure was detected */
     NodeId node, sender;
 } Noted;
 
 /* The counts of one agent.  The agent sends this struct as it is in memory, because all agents run the same program. */
 typedef struct {
     Counters counters;
-    Detections detections;      /* only the counts of messages and repairs are used */
-    uint64_t in_flight;         /* number of messages that were still on their way at the end of the run */
+    Detections detections;      /* only the fields that detections_add() adds are used */
+    uint64_t in_flight;         /* number of messages in flight at the end of the run */
     uint64_t datagrams;         /* number of messages that the kernel accepted for sending */
     uint64_t read;              /* number of messages that nodes have read */
     uint64_t unread;            /* number of messages that arrived but that no node has read */
-    uint64_t foreign;           /* number of datagrams without the token of this run */
-    SimTime clock_error;        /* largest error of Real.origin, ns */
+    uint64_t foreign;           /* number of received datagrams that do not belong to this run */
+    SimTime clock_error;        /* largest error of the synchronized start time, ns */
     double waited;              /* share of the time in which the agent was ready to run, but had no processor */
     uint32_t notes, samples;    /* length of Real.notes and of Real.samples */
 } Tally;
@@ -48,12 +48,12 @@ enum { FRAME_MOST = 65000, FRAME_PARTS = 3 };
 typedef struct {
     bool (*prepare)(World *world);
     int type;                                                   /* SOCK_DGRAM or SOCK_STREAM */
-    uint64_t (*drain)(World *world, NodeId node);               /* returns the number of unread messages */
+    uint64_t (*drain)(World *world, NodeId node);               /* discards unread messages; returns their number */
     void (*node_down)(World *world, NodeId node);               /* (optional) called when a node of any agent fails */
-    void (*connect)(World *world);                              /* (optional) called before the run: connects nodes */
-    void (*connected)(World *world);                            /* (optional) called when all agents have connected */
+    void (*connect)(World *world);                              /* (optional) connects neighbors before the run */
+    void (*connected)(World *world);                            /* (optional) accepts the connections of connect() */
     bool (*transmit)(World *world, const Event *event);         /* returns false if the message cannot be sent */
-    void (*ready)(World *world, uint64_t source);               /* reads from the socket with the epoll data `source` */
+    void (*ready)(World *world, uint64_t source);               /* reads the socket that epoll reported */
 } Transport;
 
 extern const Transport transport_udp, transport_tcp;
@@ -61,8 +61,8 @@ extern const Transport transport_udp, transport_tcp;
 typedef struct Real {
     uint32_t agent;             /* number of this agent: 0, 1, 2, … */
     uint32_t agents;            /* how many agents there are */
-    uint64_t token;             /* random number that all datagrams of this run contain */
-    int control;                /* connection to the process that collects the results; that process itself has -1 */
+    uint64_t token;             /* random number in each datagram that identifies this run */
+    int control;                /* in an agent: socket to the process that collects the results; otherwise -1 */
     SimTime origin;             /* start of the run by the clock of this machine, ns */
     struct in_addr hosts[AGENTS_MOST];      /* address of each agent */
     uint16_t *ports;            /* port of each node */
@@ -71,9 +71,9 @@ typedef struct Real {
     struct Streams *streams;    /* only for TCP: the connections */
     int readable;               /* epoll instance that watches the sockets of this agent */
     int *sockets;               /* socket of each node; -1 if the node is down or belongs to another agent */
-    Histogram late;             /* delay of each message after its planned arrival, ns */
-    GArray *notes;              /* array of Noted; if it is NULL, deliveries and detections are not noted */
-    GArray *samples;            /* array of Counters: a copy of the counters for each sample of the series */
+    Histogram late;             /* by how much each message arrived later than planned, ns */
+    GArray *notes;              /* array of Noted: deliveries and detections; NULL: they are not recorded */
+    GArray *samples;            /* array of Counters: one copy per sample of the time series */
     Tally tally;
     double *values;             /* for each metric in Protocol.values: the sum over all nodes that are up */
 } Real;
@@ -83,8 +83,7 @@ static inline uint32_t agent_of(const Real *real, NodeId node) { return node % r
 /* agent.c: runs the nodes of one agent, then ends the process. */
 G_GNUC_NORETURN void agent_run(const World *prepared, Real *real);
 
-/* Handles all events up to the current time, or up to `least` if that is later.  Sets world->now to the current
- * time. */
+/* Handles all events that are due by the clock, or by the time `least` if that is later.  Updates world->now. */
 void agent_catch_up(World *world, SimTime least);
 
 /* remote.c: agents on other machines, see remote.h */
@@ -96,20 +95,20 @@ int remote_accept(int listener, const World *prepared, Real *real, uint32_t agen
 const Transport *transport_of(const Scenario *scenario);
 bool sockets_open(World *world);                            /* returns false if sockets cannot be opened */
 void sockets_node_changed(World *world, NodeId node);       /* call it when a node of any agent goes down or comes up */
-void sockets_send(World *world, const Event *event);        /* sends a message after its latency */
+void sockets_send(World *world, const Event *event);        /* sends a message whose latency has passed */
 void sockets_close(World *world);
 struct sockaddr_in agent_address(const Real *real, NodeId node);
 /* Enlarges a buffer of a socket.  `option` is SO_SNDBUF or SO_RCVBUF.  `forced` is SO_SNDBUFFORCE or SO_RCVBUFFORCE. */
 void socket_set_buffer(int socket, int option, int forced);
 
-/* Prepares a message for sending: fills its header *frame, and lists the memory to send in `parts`.  Returns the total
- * length. */
+/* Prepares a message for sendmsg(): fills the header *frame, and lists header, data and padding in `parts`.  Returns
+ * the total length. */
 size_t frame_write(const World *world, const Event *event, WireFrame *frame, struct iovec parts[FRAME_PARTS]);
-/* Reads the frame at the start of `bytes`; false if it is not a message of this run to this node. */
+/* Copies the header at the start of `bytes` to *frame.  Returns false unless it is valid and addressed to `node`. */
 bool frame_read(const World *world, NodeId node, const char *bytes, size_t size, WireFrame *frame);
 void frame_receive(World *world, const WireFrame *frame, const char *bytes);    /* passes the message to its node */
-/* Counts a frame that has arrived but that no node will read.  Returns 1 if it is a message, and 0 if it only notifies
- * a node of a broken connection. */
+/* Counts a frame that has arrived but will never be read.  Returns the number of messages in it: 1, or 0 if the frame
+ * only reports a broken connection. */
 uint64_t frame_unread(World *world, const WireFrame *frame);
 
 /* control.c: the connection between an agent and the process that collects the results.  The functions return false if
@@ -117,6 +116,6 @@ uint64_t frame_unread(World *world, const WireFrame *frame);
 bool control_write_histogram(int connection, const Histogram *histogram);
 bool control_add_histogram(int connection, Histogram *sum);         /* reads a histogram and adds it to *sum */
 SimTime clock_ns(void);
-/* Sets *offset to the time on the other machine minus the time on this machine, ns.  Its error is at most *error. */
+/* Sets *offset to the clock of the other machine minus the clock of this one, and *error to its uncertainty, ns. */
 bool clock_ask(int connection, SimTime *offset, SimTime *error);
 bool clock_answer(int connection);

@@ -58,8 +58,8 @@ bool meeting_parse(const char *text, bool make_key, Meeting *meeting, GError **e
     bool good = count >= (make_key ? 2 : 3) && g_ascii_string_to_unsigned(parts[1], 10, 1, 65535, &port, NULL) &&
                 (count < 3 || g_ascii_string_to_unsigned(parts[2], 16, 1, UINT64_MAX, &meeting->key, NULL));
     if (!good)
-        return error_set(error, SIM_ERROR_SYNTAX, "'%s' is no address; write ADDRESS:PORT/KEY, for example "
-                         "10.0.0.1:7000/c0ffee, with hexadecimal digits as the key", text);
+        return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a valid address; write ADDRESS:PORT/KEY, for "
+                         "example 10.0.0.1:7000/c0ffee, with hexadecimal digits as the key", text);
     if (count < 3 && getrandom(&meeting->key, sizeof meeting->key, 0) < 0) g_error("no random numbers");
     meeting->address = (struct sockaddr_in){ .sin_family = AF_INET, .sin_port = htons((uint16_t)port) };
     return look_up(parts[0], &meeting->address.sin_addr, error);

@@ -64,7 +64,7 @@ bool sockets_open(World *world)
     if (real->readable < 0 || !real->transport->prepare(world)) return false;
     for (NodeId v = real->agent; v < world->nodes; v += real->agents)
         if (!node_open(world, v)) return false;
-    /* Nodes that are down need no socket.  But first, all nodes open one, so that their ports differ. */
+    /* Close the sockets of nodes that are down.  They were opened only to give each node a different port. */
     for (NodeId v = real->agent; v < world->nodes; v += real->agents)
         if (!bit_get(world->up, v)) (void)node_close(world, v);
     return true;
@@ -133,8 +133,8 @@ bool frame_read(const World *world, NodeId node, const char *bytes, size_t size,
            (frame->publication == PUBLICATION_NONE || frame->publication < world->publication_count);
 }
 
-/* Returns the time at which a publication is made; 0 if there is none.  Messages of the publication that come from
- * another machine can seem to arrive earlier, because the clocks of two machines differ a little. */
+/* Returns the planned time of a publication; 0 for PUBLICATION_NONE.  A message from another machine can seem to arrive
+ * before this time, because the clocks differ a little. */
 static SimTime published_at(const World *world, uint32_t publication)
 {
     return publication == PUBLICATION_NONE ? 0 : world->publications[publication].public.published;

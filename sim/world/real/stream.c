@@ -109,7 +109,7 @@ static void node_down(World *world, NodeId node)
 static int connection(World *world, NodeId from, NodeId to)
 {
     int *known = pair_table_get(world->real->streams->outgoing, from, to, sizeof *known), on = 1;
-    struct timeval most = { .tv_sec = 1 };      /* timeout, in case that two agents wait for each other */
+    struct timeval most = { .tv_sec = 1 };      /* send timeout; prevents a deadlock between two agents */
     if (*known) return *known;
     struct sockaddr_in address = agent_address(world->real, to);
     int made = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);

@@ -29,8 +29,8 @@ static void rates_draw(World *world, Stage stage, const Distribution *rate, uint
     }
 }
 
-/* Returns the index of the class with a range of nodes that contains `node`.  If there is none, the random number
- * `drawn` selects one of the classes without a range. */
+/* Returns the index of the node's class.  A class that lists the node in its range has priority.  Otherwise, the random
+ * number `drawn` selects one of the classes without a range. */
 static uint32_t class_of(const NetworkSettings *network, NodeId node, double drawn)
 {
     const NetworkClass *list = network->class_list;
@@ -58,7 +58,7 @@ static void classes_draw(World *world, uint64_t seed)
     world->class_of = classes;
 }
 
-/* Fills the token buckets at the start of the run.  If `shaped` is `sources`, only sources have a token bucket. */
+/* Fills the token buckets at the start of the run.  With `shaped = sources`, only nodes that publish have one. */
 static void buckets_fill(World *world)
 {
     const NetworkSettings *network = &world->scenario->network;
@@ -152,7 +152,7 @@ static void upload(World *world, Stage stage, NodeId node, const Waiting *waitin
 void access_send(World *world, const Hop *hop, uint32_t body)
 {
     Waiting waiting = { .latency = hop->latency, .other = hop->to, .link = hop->link, .body = body };
-    world->bodies.list[body].copies += 2;       /* one copy to send, one to keep the body during upload() */
+    world->bodies.list[body].copies += 2;       /* the extra count prevents freeing during upload() */
     upload(world, STAGE_SHAPER, hop->from, &waiting);
     world->bodies.list[body].copies--;
 }

@@ -24,8 +24,8 @@ typedef enum { STAGE_SHAPER, STAGE_UPLOAD, STAGE_DOWNLOAD, STAGE_PROCESSING, STA
 
 /* A message that waits in a station.  The waiting messages of all stations are in one array. */
 typedef struct {
-    SimTime latency;        /* latency of the message on its way to the next node, ns */
-    double due;             /* only for processor sharing: value of Station.served at which the message leaves */
+    SimTime latency;        /* latency to the next node, ns */
+    double due;             /* processor sharing: the message leaves when Station.served reaches this value */
     uint32_t other;         /* in the stages before the network: the receiver; in the stages after it: the sender */
     uint32_t link;          /* index of the link in the graph, or LINK_NONE */
     uint32_t body;          /* index of the message in World.bodies */
@@ -41,16 +41,16 @@ typedef struct {
 
 /* The queue of one node at one stage.  It fits into one cache line. */
 typedef struct {
-    _Alignas(64) double rate;   /* bit/s; INFINITY: messages never wait */
+    _Alignas(64) double rate;   /* speed in bit/s; INFINITY: messages never wait */
     uint32_t head, tail;    /* index + 1 of the first and the last message; 0: empty */
     uint32_t count;
-    uint32_t turn;          /* number of the pending event; events with another number are ignored */
+    uint32_t turn;          /* serial number of the latest scheduled event; older events are ignored */
     uint64_t bytes;         /* total size of all waiting messages */
     SimTime since;          /* time of the last update of `served` or `credit` */
-    SimTime expected;       /* time of the pending event */
+    SimTime expected;       /* time of the latest scheduled event */
     union {
-        double served;      /* only for processor sharing: service time that each message has received, ns */
-        SimTime credit;     /* only for token buckets: tokens in the bucket, as the time needed to collect them, ns */
+        double served;      /* processor sharing: virtual time, the service given to each queued message, ns */
+        SimTime credit;     /* token bucket: the available tokens, expressed as sending time in ns */
     };
 } Station;
 
@@ -75,17 +75,15 @@ void access_send(World *world, const Hop *hop, uint32_t body);
 void access_arrive(World *world, const Event *event);       /* handles an arriving message or the event of a station */
 void access_node_down(World *world, NodeId node);
 
-/* Only access.c calls the next three functions.  station_enter() adds a message to a station with a finite rate.  It
- * returns false if the queue is full. */
+/* Adds a message to a station with a finite rate.  Returns false if the queue is full. */
 bool station_enter(World *world, Stage stage, NodeId node, const Waiting *waiting);
 
-/* Handles the pending event of a station.  `word` is Event.word. */
+/* Handles an event that a station has scheduled.  `word` (Event.word) identifies the stage and the event. */
 void station_event(World *world, NodeId node, uint32_t word);
 
 /* Makes all messages in a station leave now, in the order of the queue. */
 void station_empty(World *world, Stage stage, NodeId node);
 
-/* Only station.c calls these two functions.  access_leave() handles a message that leaves a stage.
- * access_processing_time() returns the processing time of the next message, ns. */
+/* Passes on a message that leaves a station: to the next station, to the network or to the node. */
 void access_leave(World *world, Stage stage, NodeId node, const Waiting *waiting);
-SimTime access_processing_time(World *world, NodeId node);
+SimTime access_processing_time(World *world, NodeId node);  /* draws the processing time of one message, ns */

@@ -4,10 +4,10 @@
 #include "world/world_private.h"
 
 typedef struct Channel {
-    bool draws;                 /* the network has loss or jitter */
+    bool draws;                 /* true if the network has loss or jitter */
     NodeStreams randoms;        /* random streams for loss and jitter, one for each sending node */
-    uint8_t *losses;            /* LossState of each directed link; NULL if there are no bursts of losses */
-    GHashTable *other_losses;   /* LossState of each ordered pair of nodes without a link */
+    uint8_t *losses;            /* state (good or bad) of the burst-loss model per directed link, or NULL */
+    GHashTable *other_losses;   /* state of the burst-loss model per pair of nodes that have no link */
     SimTime *arrivals;          /* time of the last arrival over each directed link; NULL: messages can change order */
     GHashTable *other_arrivals; /* time of the last arrival for each ordered pair of nodes without a link */
 } Channel;

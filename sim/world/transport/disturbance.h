@@ -5,9 +5,9 @@
 #include "world/changes.h"
 
 typedef struct {
-    Disturbance what;           /* what.nodes is NULL, because `nodes` replaces it */
+    Disturbance what;           /* the effect; the field `nodes` below is used instead of what.nodes */
     uint64_t *nodes;            /* one bit per node: set if the node is affected; NULL: all nodes are affected */
-    GHashTable *losses;         /* LossState of each ordered pair of nodes; NULL if there are no bursts of losses */
+    GHashTable *losses;         /* state of the burst-loss model per pair of nodes; NULL without bursts */
     bool active;
 } ActiveDisturbance;
 

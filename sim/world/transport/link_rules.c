@@ -12,7 +12,7 @@ typedef struct {
     const LinkRule *rule;
     LossState loss;
     double rate;                /* bit/s; INFINITY: unlimited */
-    SimTime free_at;            /* time at which the link has sent its last message */
+    SimTime free_at;            /* time at which the link finishes sending its last message */
     uint64_t messages;          /* number of messages since the end of the warm-up */
 } Direction;
 

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Sections [link A-B] of the scenario: links with a loss, a bandwidth or a packet size of their own. */
+/* Links with their own loss, bandwidth or packet size, from sections such as [link 3-7]. */
 #pragma once
 #include "world/world_private.h"
 
 void link_rules_prepare(World *world);
 void link_rules_free(World *world);
-void link_rules_report(World *world);       /* adds the metrics link_messages[link.A-B] */
+void link_rules_report(World *world);       /* adds the metric link_messages for each such link */
 
-/* If the scenario has a section [link A-B] for the link, applies this section to a message.  Returns false if the
- * message is lost.  Otherwise, returns true and updates hop->latency.  Sets *own_loss to true if the section has a loss
- * of its own, so that the loss of the network does not apply. */
+/* Applies the link's own settings to a message, if there are any.  Returns false if the message is lost; otherwise
+ * updates hop->latency.  Sets *own_loss to true if the link's loss replaces the loss of the network. */
 bool link_rules_pass(World *world, Hop *hop, const Message *message, bool *own_loss);

@@ -62,9 +62,9 @@ static void leave(World *world, Stage stage, NodeId node)
     access_leave(world, stage, node, &waiting);
 }
 
-/* Returns how long the first message in the queue must wait for tokens.  If the bucket has enough tokens, takes them
- * and returns 0.  Tokens are measured as time: the message needs the tokens of `cost` ns.  If this is more than the
- * bucket holds, the bucket fills beyond its limit. */
+/* Returns how long the first message must wait for tokens.  If there are enough, takes them and returns 0.  Tokens are
+ * measured in ns of sending time, and the message needs `cost` of them.  For a message that is larger than the bucket,
+ * the bucket may fill beyond its limit. */
 static SimTime bucket_wait(const World *world, Station *station, SimTime cost)
 {
     SimTime depth = whole((double)world->scenario->network.burst * 8e9 / station->rate);
@@ -99,7 +99,8 @@ static void serve(World *world, Stage stage, NodeId node)
     }
 }
 
-/* Updates Station.served, the service time that each message has received. */
+/* Advances the virtual time of a station with processor sharing.  The queued messages share the elapsed time
+ * equally. */
 static void shared_advance(const World *world, Station *station)
 {
     if (station->count) station->served += (double)(world->now - station->since) / station->count;
@@ -142,8 +143,8 @@ static void shared_enter(World *world, Stage stage, NodeId node, uint32_t number
     if (station->count == 1 || due < station->expected) event_expect(world, stage, node, due);
 }
 
-/* Called when the first message is expected to leave a station with processor sharing.  If other messages have arrived
- * since this was planned, the first message needs more time and does not leave yet. */
+/* Handles the event of a station with processor sharing.  The first message leaves, unless messages that arrived in the
+ * meantime have slowed it down. */
 static void shared_event(World *world, Stage stage, NodeId node)
 {
     Station *station = &world->access->stages[stage].stations[node];
