@@ -13,11 +13,10 @@ static void outages_count(World *world, uint32_t *first)
     const Changes *changes = world->changes;
     g_autofree uint16_t *causes = g_new0(uint16_t, world->nodes + 1);
     for (guint i = 0; i < changes->absences->len; i++) {
-        const Absence *absence = &g_array_index(changes->absences, Absence, i);
-        changes_record(world, 0, absence->failure, "absent", absence->node, NODE_NONE);
-        if (causes[absence->node]++) continue;
-        bit_clear(world->up, absence->node);
-        first[absence->node + 1]++;
+        NodeId node = g_array_index(changes->absences, NodeId, i);
+        if (causes[node]++) continue;
+        bit_clear(world->up, node);
+        first[node + 1]++;
     }
     for (guint i = 0; i < changes->list->len; i++) {
         Change *change = &g_array_index(changes->list, Change, i);
@@ -95,55 +94,42 @@ static void node_up(World *world, NodeId node)
 
 void node_change(World *world, const Change *change)
 {
+    if (!change->acts) return;
     world->link_changes++;
     if (change->up) node_up(world, change->node);
     else node_down(world, change->node, change->graceful);
 }
 
-/* Returns the index of the first outage of the node that begins after `time`.  If there is none, returns the index
- * after its last outage. */
-static uint32_t outage_after(const Availability *availability, NodeId node, SimTime time)
+/* Returns the node's last outage that begins at `time` or earlier; NULL if there is none. */
+static const Outage *outage_last(const World *world, NodeId node, SimTime time)
 {
+    const Availability *availability = world->availability;
+    if (!availability->first) return NULL;
     uint32_t low = availability->first[node], high = availability->first[node + 1];
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
         if (availability->outages[middle].begin <= time) low = middle + 1;
         else high = middle;
     }
-    return low;
-}
-
-/* Looks at the node's last outage before the outage with index `next`.  Returns this last outage if it contains `time`,
- * else NULL. */
-static const Outage *outage_before(const Availability *availability, NodeId node, uint32_t next, SimTime time)
-{
-    bool down = next > availability->first[node] && time < availability->outages[next - 1].end;
-    return down ? &availability->outages[next - 1] : NULL;
+    return low > availability->first[node] ? &availability->outages[low - 1] : NULL;
 }
 
 const Outage *outage_at(const World *world, NodeId node, SimTime time)
 {
-    const Availability *availability = world->availability;
-    if (!availability->first) return NULL;
-    return outage_before(availability, node, outage_after(availability, node, time), time);
+    const Outage *last = outage_last(world, node, time);
+    return last && time < last->end ? last : NULL;
 }
 
 bool up_during(const World *world, NodeId node, SimTime from, SimTime to)
 {
-    const Availability *availability = world->availability;
-    if (!availability->first) return true;
-    uint32_t next = outage_after(availability, node, from);
-    bool stays = next == availability->first[node + 1] || availability->outages[next].begin > to;
-    return stays && !outage_before(availability, node, next, from);
+    const Outage *last = outage_last(world, node, to);
+    return !last || last->end <= from;
 }
 
 SimTime up_since(const World *world, NodeId node, SimTime time)
 {
-    const Availability *availability = world->availability;
-    if (!availability->first) return 0;
-    uint32_t next = outage_after(availability, node, time);
-    if (outage_before(availability, node, next, time)) return time;
-    return next > availability->first[node] ? availability->outages[next - 1].end : 0;
+    const Outage *last = outage_last(world, node, time);
+    return last ? MIN(last->end, time) : 0;
 }
 
 unsigned __int128 availability_total(const World *world)

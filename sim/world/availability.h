@@ -20,7 +20,7 @@ typedef struct Availability {
 void availability_prepare(World *world);                    /* call after the failures are planned */
 void availability_free(World *world);
 
-/* Stops or starts a node.  Call it at the time of the planned change. */
+/* Stops or starts a node at the planned time.  Does nothing if the change has no effect on the node. */
 void node_change(World *world, const Change *change);
 
 static inline bool availability_changes(const World *world) { return world->availability->first != NULL; }

@@ -1,36 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/changes.h"
 
-#include <string.h>
-
 #include "world/availability.h"
 #include "world/host/models.h"
 #include "world/host/overlay_route.h"
 #include "world/shard.h"
 #include "world/transport/cut.h"
 #include "world/transport/disturbance.h"
-
-static gint by_time(gconstpointer a, gconstpointer b)
-{
-    const Change *x = a, *y = b;
-    if (x->time != y->time) return x->time < y->time ? -1 : 1;
-    if (x->up != y->up) return x->up ? 1 : -1;
-    if (x->node != y->node) return x->node < y->node ? -1 : 1;
-    if (x->other != y->other) return x->other < y->other ? -1 : 1;
-    return strcmp(x->failure, y->failure);
-}
-
-void changes_sort(World *world)
-{
-    Changes *changes = world->changes;
-    changes->last_of_node = -1;
-    g_array_sort(changes->list, by_time);
-    for (guint i = 0; i < changes->list->len; i++) {
-        const Change *change = &g_array_index(changes->list, Change, i);
-        changes->of_links |= change->type == CHANGE_LINK;
-        if (change->type == CHANGE_NODE) changes->last_of_node = change->time;
-    }
-}
 
 static bool is_at(const GArray *list, guint i, SimTime time)
 {
@@ -76,18 +52,15 @@ void changes_record(World *world, SimTime time, const char *failure, const char 
 void changes_apply(World *world, uint32_t index)
 {
     const Change *change = &g_array_index(world->changes->list, Change, index);
-    if (change->type == CHANGE_DISTURBANCE) {
-        disturbance_change(world, change);
-        return;
+    if (change->type != CHANGE_DISTURBANCE && change->type != CHANGE_SPAM)
+        changes_record(world, world->now, change->failure, change->kind, change->node, change->other);
+    switch (change->type) {
+    case CHANGE_DISTURBANCE: disturbance_change(world, change); return;
+    case CHANGE_SPAM: spam_send(world, change, index); return;
+    case CHANGE_NODE: node_change(world, change); break;
+    case CHANGE_LINK: link_cut_change(world, change); break;
+    case CHANGE_PARTITION: partition_change(world, change); break;
+    case CHANGE_CONTROL: models_control(world, change); break;
     }
-    if (change->type == CHANGE_SPAM) {
-        spam_send(world, change, index);
-        return;
-    }
-    changes_record(world, world->now, change->failure, change->kind, change->node, change->other);
-    if (change->acts) node_change(world, change);
-    if (change->type == CHANGE_LINK) link_cut_change(world, change);
-    if (change->type == CHANGE_PARTITION) partition_change(world, change);
-    if (change->type == CHANGE_CONTROL) models_control(world, change);
-    if (world->routes) overlay_route_changed(world);
+    overlay_route_changed(world);
 }

@@ -20,21 +20,16 @@ typedef struct {
     const char *kind;           /* value for the column `kind` of the table `event`: down, up, leave, cut, … */
 } Change;
 
-/* A node that is down at the start. */
-typedef struct { NodeId node; const char *failure; } Absence;
-
 typedef struct Changes {
-    GArray *list;               /* array of Change; sorted by time after availability_prepare() */
-    GArray *absences;           /* array of Absence: the nodes that are down at the start */
+    GArray *list;               /* array of Change; sorted by time after failures_plan() */
+    GArray *absences;           /* array of NodeId: the nodes that are down at the start */
     GPtrArray *controls;        /* array of char *: two texts per CHANGE_CONTROL, its target and its value */
     SimTime last_of_node;       /* last time at which a node goes down or comes up; -1: never */
-    bool of_links;              /* true if at least one change is a CHANGE_LINK */
 } Changes;
 
 /* failures.c: fills the plan from the [failure] sections. */
 void failures_plan(World *world);
 
-void changes_sort(World *world);                        /* sorts the plan by time */
 void changes_schedule(World *world);                    /* adds the plan to the engines, just before the run */
 void changes_apply(World *world, uint32_t index);       /* carries out a change at its planned time */
 void changes_free(World *world);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The functions that a failure may call (failure.h) to plan changes of nodes, links and messages. */
 #include <math.h>
+#include <string.h>
 
 #include "world/changes.h"
 #include "world/host/models.h"
@@ -72,7 +73,11 @@ static void change_add(FailureScope *scope, Change change, SimTime at)
     if (change.type != CHANGE_LINK && change.type != CHANGE_NODE && change.type != CHANGE_SPAM) change.node = NODE_NONE;
     change.failure = scope->name;
     change.time = at;
-    if (at <= scope->world->end) g_array_append_val(scope->world->changes->list, change);
+    if (at > scope->world->end) return;
+    Changes *changes = scope->world->changes;
+    g_array_append_val(changes->list, change);
+    if (change.type == CHANGE_NODE) changes->last_of_node = MAX(changes->last_of_node, at);
+    if (change.type == CHANGE_LINK) link_cuts_prepare(scope->world);
 }
 
 static void span_add(FailureScope *scope, Change change, SimTime at, SimTime until, const char *repair)
@@ -103,8 +108,8 @@ void failure_node_up(FailureScope *scope, NodeId node, SimTime at)
 
 void failure_node_absent(FailureScope *scope, NodeId node, SimTime until)
 {
-    Absence absence = { node, scope->name };
-    g_array_append_val(scope->world->changes->absences, absence);
+    g_array_append_val(scope->world->changes->absences, node);
+    changes_record(scope->world, 0, scope->name, "absent", node, NODE_NONE);
     change_add(scope, (Change){ .type = CHANGE_NODE, .node = node, .kind = "join", .up = true }, until);
 }
 
@@ -145,8 +150,9 @@ void failure_disturb(FailureScope *scope, const Disturbance *what, SimTime at, S
 
 void failure_spam(FailureScope *scope, NodeId node, double interval, uint32_t size, SimTime at, SimTime until)
 {
-    uint32_t index = spam_add(scope->world, &(Spam){ interval, size, until });
-    change_add(scope, (Change){ .type = CHANGE_SPAM, .node = node, .kind = "spam", .index = index }, at);
+    GArray *spams = scope->world->disturbances->spams;
+    change_add(scope, (Change){ .type = CHANGE_SPAM, .node = node, .kind = "spam", .index = spams->len }, at);
+    g_array_append_vals(spams, &(Spam){ interval, size, until }, 1);
 }
 
 void failure_control(FailureScope *scope, const char *kind, const char *target, const char *value, SimTime at)
@@ -195,7 +201,7 @@ static void nodes_report(FailureScope *scope, guint first_change, guint first_ab
     double time = 0, downs = 0;
     for (guint i = first_absence; i < changes->absences->len; i++) {
         time += (double)world->end;
-        g_hash_table_add(affected, GUINT_TO_POINTER(g_array_index(changes->absences, Absence, i).node));
+        g_hash_table_add(affected, GUINT_TO_POINTER(g_array_index(changes->absences, NodeId, i)));
     }
     for (guint i = first_change; i < changes->list->len; i++) {
         const Change *change = &g_array_index(changes->list, Change, i);
@@ -210,12 +216,24 @@ static void nodes_report(FailureScope *scope, guint first_change, guint first_ab
     if (world->end > 0) failure_note(scope, "down_share", time / ((double)world->end * world->nodes), NAN);
 }
 
+static gint by_time(gconstpointer a, gconstpointer b)
+{
+    const Change *x = a, *y = b;
+    if (x->time != y->time) return x->time < y->time ? -1 : 1;
+    if (x->up != y->up) return x->up ? 1 : -1;
+    if (x->node != y->node) return x->node < y->node ? -1 : 1;
+    if (x->other != y->other) return x->other < y->other ? -1 : 1;
+    return strcmp(x->failure, y->failure);
+}
+
 void failures_plan(World *world)
 {
     Changes *changes = world->changes = g_new0(Changes, 1);
     changes->list = g_array_new(FALSE, FALSE, sizeof(Change));
-    changes->absences = g_array_new(FALSE, FALSE, sizeof(Absence));
+    changes->absences = g_array_new(FALSE, FALSE, sizeof(NodeId));
     changes->controls = g_ptr_array_new_with_free_func(g_free);
+    changes->last_of_node = -1;
+    disturbances_prepare(world);
     joins_plan(world);
     const GPtrArray *parts = world->scenario->failures;
     for (guint i = 0; i < parts->len; i++) {
@@ -225,4 +243,5 @@ void failures_plan(World *world)
         ((const Failure *)part->variant)->plan(part->config, &scope);
         nodes_report(&scope, change, absence);
     }
+    g_array_sort(changes->list, by_time);
 }

@@ -51,7 +51,7 @@ const char *threads_obstacle(const World *world)
     if (world->live && world->detector) return "a live overlay has a failure detector";
     if (coded) return "the publications use erasure codes";
     if (world->protocol->publishes) return "the protocol creates publications";
-    if (disturbances_burst(world)) return "a failure loses messages in bursts";
+    if (world->disturbances->lose_bursts) return "a failure loses messages in bursts";
     if (least_latency(world) <= 0) return "the network has no minimum latency";
     return NULL;
 }

@@ -18,14 +18,13 @@ void channel_prepare(World *world)
     channel->draws = jitter || loss;
     channel->randoms.key = random_key(world->seed, "network/channel");
     world->direct = !channel->draws && !world->queued && !world->link_rules && !world->link_cuts &&
-                    !world->partitions && !(world->disturbances && world->disturbances->list->len) &&
-                    !world->physical_links;
+                    !world->partitions && !world->disturbances->list->len && !world->physical_links;
     size_t links = world->graph ? (size_t)world_links(world) + 1 : 0;
     if (loss_bursts(&network->loss)) {
         if (links) channel->losses = big_new(links, sizeof(uint8_t));
         channel->other_losses = pair_table_new();
     }
-    if ((!jitter && !disturbances_delay(world)) || network->reorder) return;
+    if ((!jitter && !world->disturbances->change_latency) || network->reorder) return;
     if (links) channel->arrivals = big_new(links, sizeof(SimTime));
     channel->other_arrivals = pair_table_new();
 }

@@ -6,7 +6,7 @@
 
 void link_cuts_prepare(World *world)
 {
-    if (!world->changes->of_links) return;
+    if (world->link_cuts) return;
     world->link_cuts = g_new0(LinkCuts, 1);
     world->link_cuts->holds = pair_table_new();
     if (world->graph) world->link_cuts->links = big_new(world_links(world) / 64 + 1, sizeof(uint64_t));

@@ -8,7 +8,7 @@ typedef struct LinkCuts {
     GHashTable *holds;          /* for each pair of nodes (lower number first): number of failures that cut the link */
 } LinkCuts;
 
-void link_cuts_prepare(World *world);
+void link_cuts_prepare(World *world);       /* call it whenever the failure of a link is planned */
 void link_cuts_free(World *world);
 void link_cut_change(World *world, const Change *change);
 

@@ -14,14 +14,12 @@ static void disturbance_clear(gpointer data)
     if (disturbance->losses) g_hash_table_unref(disturbance->losses);
 }
 
-static Disturbances *disturbances_of(World *world)
+void disturbances_prepare(World *world)
 {
-    if (world->disturbances) return world->disturbances;
     Disturbances *disturbances = world->disturbances = g_new0(Disturbances, 1);
     disturbances->list = g_array_new(FALSE, FALSE, sizeof(ActiveDisturbance));
     disturbances->spams = g_array_new(FALSE, FALSE, sizeof(Spam));
     g_array_set_clear_func(disturbances->list, disturbance_clear);
-    return disturbances;
 }
 
 uint32_t disturbance_add(World *world, const Disturbance *what)
@@ -33,14 +31,12 @@ uint32_t disturbance_add(World *world, const Disturbance *what)
         for (uint32_t i = 0; i < what->count; i++) bit_set(added.nodes, what->nodes[i]);
     }
     if (what->loss && loss_bursts(what->loss)) added.losses = pair_table_new();
-    g_array_append_val(disturbances_of(world)->list, added);
-    return world->disturbances->list->len - 1;
-}
-
-uint32_t spam_add(World *world, const Spam *spam)
-{
-    g_array_append_vals(disturbances_of(world)->spams, spam, 1);
-    return world->disturbances->spams->len - 1;
+    Disturbances *all = world->disturbances;
+    all->change_latency |= what->factor > 0 || what->delay;
+    all->shorten_latency |= what->factor > 0 && what->factor < 1;
+    all->lose_bursts |= added.losses != NULL;
+    g_array_append_val(all->list, added);
+    return all->list->len - 1;
 }
 
 void disturbances_free(World *world)
@@ -49,22 +45,6 @@ void disturbances_free(World *world)
     g_array_unref(world->disturbances->list);
     g_array_unref(world->disturbances->spams);
     g_free(world->disturbances);
-}
-
-bool disturbances_delay(const World *world)
-{
-    for (guint i = 0; world->disturbances && i < world->disturbances->list->len; i++) {
-        const Disturbance *what = &g_array_index(world->disturbances->list, ActiveDisturbance, i).what;
-        if (what->factor > 0 || what->delay) return true;
-    }
-    return false;
-}
-
-bool disturbances_burst(const World *world)
-{
-    for (guint i = 0; world->disturbances && i < world->disturbances->list->len; i++)
-        if (g_array_index(world->disturbances->list, ActiveDisturbance, i).losses) return true;
-    return false;
 }
 
 void disturbance_change(World *world, const Change *change)
@@ -118,7 +98,7 @@ static bool drops(World *world, const ActiveDisturbance *disturbance, const Hop 
 
 bool disturbances_pass(World *world, Hop *hop, const Message *message, DropReason *reason)
 {
-    if (!world->disturbances || !world->disturbances->active) return true;
+    if (!world->disturbances->active) return true;
     for (guint i = 0; i < world->disturbances->list->len; i++) {
         const ActiveDisturbance *disturbance = &g_array_index(world->disturbances->list, ActiveDisturbance, i);
         const Disturbance *what = &disturbance->what;

@@ -18,25 +18,20 @@ typedef struct Disturbances {
     GArray *list;               /* array of ActiveDisturbance */
     GArray *spams;              /* array of Spam */
     uint32_t active;            /* number of disturbances that are active now */
+    bool change_latency;        /* true if a planned disturbance changes the latency of messages */
+    bool shorten_latency;       /* true if a planned disturbance makes messages faster than usual */
+    bool lose_bursts;           /* true if a planned disturbance loses messages in bursts */
 } Disturbances;
+
+void disturbances_prepare(World *world);
+void disturbances_free(World *world);
 
 /* Adds a disturbance that is not active yet.  Returns its index in the list of disturbances. */
 uint32_t disturbance_add(World *world, const Disturbance *what);
 
-/* Adds an entry for a node that sends spam.  Returns the index of the entry in the list of spams. */
-uint32_t spam_add(World *world, const Spam *spam);
-void disturbances_free(World *world);
-
 void disturbance_change(World *world, const Change *change);
 /* Sends one spam message and plans the next one.  `index` is the position of `change` in the list of changes. */
 void spam_send(World *world, const Change *change, uint32_t index);
-
-/* Whether a planned disturbance changes latencies. */
-bool disturbances_delay(const World *world);
-
-/* Whether a planned disturbance loses messages in bursts.  Only one thread can handle such a disturbance, because it
- * keeps a table of all pairs of nodes. */
-bool disturbances_burst(const World *world);
 
 /* Applies the active disturbances to a message.  If they drop it, returns false and sets *reason.  Otherwise, returns
  * true and updates hop->latency. */

@@ -21,10 +21,7 @@ static SimTime network_least(const World *world)
 SimTime least_latency(const World *world)
 {
     const NetworkSettings *settings = &world->scenario->network;
-    for (guint i = 0; world->disturbances && i < world->disturbances->list->len; i++) {
-        double factor = g_array_index(world->disturbances->list, ActiveDisturbance, i).what.factor;
-        if (factor > 0 && factor < 1) return 0;         /* this failure makes messages faster than usual */
-    }
+    if (world->disturbances->shorten_latency) return 0;
     SimTime least = network_least(world), access = SIM_NEVER;
     for (uint32_t i = 0; i < settings->override_count; i++) least = MIN(least, settings->override_list[i].ns);
     for (NodeId v = 0; world->access_latency && v < world->nodes; v++) access = MIN(access, world->access_latency[v]);
