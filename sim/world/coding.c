@@ -41,7 +41,7 @@ void coding_send(World *world, uint32_t index)
         packet->counted = world->publications[index].counted;
         packet->seen = packet->had = big_new(world->words, sizeof(uint64_t));
         bit_set(packet->seen, packet->public.source);
-        publication_send(world, i, packet->public.size);
+        publication_send(world, i);
     }
 }
 

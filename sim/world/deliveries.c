@@ -262,24 +262,20 @@ void deliveries_add(World *world, const World *shard)
         add(&parts->classes[c], &shard->parts->classes[c]);
 }
 
-static void packets_add(World *world, PublicationState *block)
+void traffic_add(Traffic *sum, const Traffic *more)
 {
-    for (uint32_t i = 0; i < block->packets; i++) {
-        const PublicationState *packet = &world->publications[block->first + i];
-        for (int p = 0; p < 2; p++) block->sent[p] += packet->sent[p], block->bytes[p] += packet->bytes[p];
-        block->firsts += packet->firsts;
-        block->duplicates += packet->duplicates;
-    }
+    for (int p = 0; p < 2; p++) sum->sent[p] += more->sent[p], sum->bytes[p] += more->bytes[p];
+    sum->firsts += more->firsts;
+    sum->duplicates += more->duplicates;
 }
 
 /* Adds the message counts of a publication to the counts of its workload and group. */
-static void costs_add(const PublicationState *publication)
+static void costs_add(Deliveries *part, const Traffic *traffic)
 {
-    Deliveries *part = publication->part;
-    for (int p = 0; p < 2; p++) part->sent[p] += publication->sent[p], part->bytes[p] += publication->bytes[p];
-    part->payload += publication->sent[1];
-    part->arrived += publication->firsts + publication->duplicates;
-    part->duplicates += publication->duplicates;
+    for (int p = 0; p < 2; p++) part->sent[p] += traffic->sent[p], part->bytes[p] += traffic->bytes[p];
+    part->payload += traffic->sent[1];
+    part->arrived += traffic->firsts + traffic->duplicates;
+    part->duplicates += traffic->duplicates;
 }
 
 void deliveries_end(World *world)
@@ -288,8 +284,9 @@ void deliveries_end(World *world)
     Deliveries *all = &world->seen.all;
     for (guint i = 0; i < world->publishing->due->len; i++) {
         PublicationState *publication = publication_due(world, i);
-        packets_add(world, publication);
-        if (publication->counted) costs_add(publication);
+        for (uint32_t p = 0; p < publication->packets; p++)
+            traffic_add(&publication->traffic, &world->publications[publication->first + p].traffic);
+        if (publication->counted) costs_add(publication->part, &publication->traffic);
     }
     for (size_t i = 0; i < (size_t)parts->workloads * world->group_count; i++)
         if (parts->cells[i]) add(all, parts->cells[i]);
@@ -304,8 +301,8 @@ void deliveries_end(World *world)
 }
 
 /* Reports the sum of `count` cells: cells[0], cells[step], cells[2 * step], …  Reports nothing if all are NULL. */
-static void part_pass(Deliveries *const *cells, uint32_t count, uint32_t step, const PartUser *user, const char *kind,
-                      const char *name)
+static void part_report(World *world, Deliveries *const *cells, uint32_t count, uint32_t step, const char *kind,
+                        const char *name)
 {
     Deliveries sum = { .of_class = cells[0] && cells[0]->of_class };
     bool any = false;
@@ -315,24 +312,24 @@ static void part_pass(Deliveries *const *cells, uint32_t count, uint32_t step, c
         any = true;
     }
     g_autofree char *full = g_strdup_printf("%s.%s", kind, name);
-    if (any) user->report(user->data, &sum, full);
+    if (any) recorder_deliveries(world, &sum, full);
     clear(&sum);
 }
 
-void deliveries_each(const World *world, const PartUser *user)
+void deliveries_report(World *world)
 {
     const Parts *parts = world->parts;
     uint32_t groups = world->group_count;
     for (uint32_t g = 1; g < groups; g++)
-        part_pass(&parts->cells[g], parts->workloads, groups, user, "group", world->groups[g].name);
+        part_report(world, &parts->cells[g], parts->workloads, groups, "group", world->groups[g].name);
     for (uint32_t w = 0; w < parts->workloads; w++) {
         bool planned = w < world->scenario->workloads->len;
         const Part *section = planned ? world->scenario->workloads->pdata[w] : &world->scenario->protocol;
         const char *name = planned ? section->name : section->variant->name;
-        part_pass(&parts->cells[w * groups], groups, 1, user, planned ? "workload" : "protocol", name);
+        part_report(world, &parts->cells[w * groups], groups, 1, planned ? "workload" : "protocol", name);
     }
     for (uint32_t c = 0; parts->classes && c < world->scenario->network.class_count; c++) {
         Deliveries *class = &parts->classes[c];
-        part_pass(&class, 1, 1, user, "class", world->scenario->network.class_list[c].name);
+        part_report(world, &class, 1, 1, "class", world->scenario->network.class_list[c].name);
     }
 }

@@ -23,11 +23,7 @@ void deliveries_evaluate(World *world, const PublicationState *publication);
 void deliveries_end(World *world);
 
 void deliveries_add(World *world, const World *shard);      /* adds the counts of a shard to the whole run */
-
-/* Calls report() for each group, workload and class.  `name` is the part in brackets of a metric's name, for example
- * "group.g" in delivery_ratio[group.g]. */
-typedef struct { void (*report)(void *data, const Deliveries *part, const char *name); void *data; } PartUser;
-void deliveries_each(const World *world, const PartUser *user);
+void deliveries_report(World *world);                       /* adds the metrics of each group, workload and class */
 
 /* Counts the sent copies of a message for the class of the sender. */
 void class_count_sent(World *world, NodeId from, const Message *message, int copies, uint64_t bytes);
@@ -53,8 +49,8 @@ static ALWAYS_INLINE void count_sent(World *world, NodeId from, const Message *m
     load->bytes += bytes;
     if (message->publication != PUBLICATION_NONE) {
         PublicationState *publication = &world->publications[message->publication];
-        publication->sent[payload] += copies;
-        publication->bytes[payload] += bytes;
+        publication->traffic.sent[payload] += copies;
+        publication->traffic.bytes[payload] += bytes;
     }
     if (G_UNLIKELY(world->class_of != NULL)) class_count_sent(world, from, message, copies, bytes);
 }
@@ -64,8 +60,8 @@ static inline void count_payload(World *world, NodeId to, PublicationState *publ
 {
     world->counters.arrived[MESSAGE_PAYLOAD]++;
     world->counters.duplicates += duplicate;
-    publication->firsts += !duplicate;
-    publication->duplicates += duplicate;
+    publication->traffic.firsts += !duplicate;
+    publication->traffic.duplicates += duplicate;
     if (G_UNLIKELY(world->class_of != NULL)) class_count_arrived(world, to, publication, duplicate);
 }
 

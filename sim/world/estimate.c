@@ -44,10 +44,11 @@ static double degree_guess(const Scenario *scenario)
 /* Number of directed links. */
 static double links_guess(const Scenario *scenario) { return degree_guess(scenario) * scenario->nodes; }
 
-/* True if every node is a neighbor of all others.  The links of such an overlay are not stored. */
-static bool is_complete(const Scenario *scenario)
+/* Number of directed links in memory.  A complete overlay stores no links. */
+static double stored_links(const Scenario *scenario)
 {
-    return !scenario_overlay(scenario)->live && degree_guess(scenario) >= scenario->nodes - 1.0;
+    bool complete = !scenario_overlay(scenario)->live && degree_guess(scenario) >= scenario->nodes - 1.0;
+    return complete ? 0 : links_guess(scenario);
 }
 
 /* The share of nodes that are up after the failures have begun. */
@@ -171,11 +172,10 @@ static double rows_guess(const Scenario *scenario, bool drawn)
 {
     Recording recording = world_recording(scenario, 1, drawn);
     double nodes = scenario->nodes, rows = 0;
-    if (recording.overlay) rows += nodes + (is_complete(scenario) ? 0 : links_guess(scenario) / 2);
+    if (recording.overlay) rows += nodes + stored_links(scenario) / 2;
     double publications = recording.deliveries != DELIVERIES_NONE;
     if (recording.deliveries == DELIVERIES_ALL) publications = publications_guess(scenario, 0);
-    rows += publications * nodes * alive_guess(scenario);
-    return rows;
+    return rows + publications * nodes * alive_guess(scenario);
 }
 
 /* The publications of one workload. */
@@ -290,7 +290,7 @@ static double carrier_guess(const Scenario *scenario)
 
 void world_estimate(const Scenario *scenario, uint64_t *bytes, double *messages)
 {
-    double nodes = scenario->nodes, links = is_complete(scenario) ? 0 : links_guess(scenario);
+    double nodes = scenario->nodes, links = stored_links(scenario);
     const LiveOverlay *live = scenario_overlay(scenario)->live;
     const Protocol *protocol = scenario_protocol(scenario);
     const Network *network = scenario_network(scenario);
@@ -310,7 +310,7 @@ void world_estimate(const Scenario *scenario, uint64_t *bytes, double *messages)
 
 double world_seconds(const Scenario *scenario)
 {
-    double links = is_complete(scenario) ? 0 : links_guess(scenario), messages = messages_guess(scenario, 0);
+    double links = stored_links(scenario), messages = messages_guess(scenario, 0);
     double seconds = duration_guess(scenario);
     if (scenario->settings.run_on == RUN_ON_SOCKETS) return seconds;        /* such a run takes place in real time */
     if (scenario_overlay(scenario)->live) messages += idle_guess(scenario, seconds) * SECONDS_CONTROL / SECONDS_MESSAGE;

@@ -180,7 +180,7 @@ void failure_note(FailureScope *scope, const char *what, double realised, double
 static void joins_plan(World *world)
 {
     const Distribution *join = &world->scenario->overlay_settings.join;
-    if (join->kind == LAW_CONSTANT && join->a == 0) return;
+    if (is_always_zero(join)) return;
     FailureScope scope = { .world = world, .name = "overlay" };
     uint64_t key = random_key(world->seed, "overlay/join");
     for (NodeId v = 0; v < world->nodes; v++) {

@@ -21,7 +21,7 @@ static void counters_count(World *world, uint32_t copies)
 void ignored_count(World *world, uint32_t publication, uint32_t copies)
 {
     counters_count(world, copies);
-    if (world->protocol->once) world->publications[publication].duplicates += copies;
+    if (world->protocol->once) world->publications[publication].traffic.duplicates += copies;
 }
 
 /* Temporarily marks as down each node that goes down or comes up in `events`.  Returns the nodes that it marked. */
@@ -60,7 +60,7 @@ static ALWAYS_INLINE Pending *chunk_filter(World *world, const Chunk *chunk, con
         if (!once) ignored &= is_announcement(message, announcements);
         body->copies -= ignored;
         kept -= ignored;
-        if (once) publication->duplicates += ignored;
+        if (once) publication->traffic.duplicates += ignored;
     }
     return kept;
 }

@@ -8,15 +8,22 @@
 #pragma once
 #include "world/world_private.h"
 
+/* Counts of the messages about one publication. */
+typedef struct {
+    uint64_t sent[2];           /* number of sent messages: [0] without payload, [1] with payload */
+    uint64_t bytes[2];          /* total size of the sent messages: [0] without payload, [1] with payload */
+    uint64_t firsts;            /* number of payload messages that reached a node without the publication */
+    uint64_t duplicates;        /* number of payload messages that reached a node that already had the publication */
+} Traffic;
+
+void traffic_add(Traffic *sum, const Traffic *more);
+
 /* The state of one publication.  A coded publication (a block) is sent as several packets.  Each packet has a
  * PublicationState, too, because the protocol handles it like a publication. */
 struct PublicationState {
     /* One bit per node: set if the node has received the publication since its last start.  NULL after evaluation. */
     uint64_t *seen;
-    uint64_t sent[2];           /* number of messages about the publication: [0] without payload, [1] with payload */
-    uint64_t bytes[2];          /* total size of these messages in bytes */
-    uint64_t firsts;            /* number of payload messages that reached a node without the publication */
-    uint64_t duplicates;        /* number of payload messages that reached a node that already had it */
+    Traffic traffic;
     uint32_t block;             /* in a packet: 1 + the index of its coded publication; otherwise 0 */
     uint32_t in_use;            /* number of message bodies and nodes that use the publication */
     Publication public;
@@ -84,11 +91,10 @@ void publications_free(World *world);
 void publication_make(World *world, uint32_t index);        /* makes a publication at its planned time, and sends it */
 /* Makes a publication at its planned time, but does not send it.  Returns false if its source is down. */
 bool publication_begin(World *world, uint32_t index);
-void publication_send(World *world, uint32_t index, uint32_t size);     /* calls the protocol at the source */
+void publication_send(World *world, uint32_t index);        /* calls the protocol at the source */
 /* Counts one more message body or node that uses the publication. */
 void publication_use(World *world, uint32_t index);
-/* Call this when no message body and no node uses the publication any more. */
-void publication_unused(World *world, uint32_t index);
+void publication_unused(World *world, uint32_t index);      /* only publication_release() calls this function */
 void publications_restart(World *world, NodeId node);       /* makes a restarted node forget all publications */
 
 /* Returns the name of the workload that planned the publication.  If a protocol created the publication, returns
@@ -111,13 +117,18 @@ static inline bool publication_is_known(const World *world, uint32_t index, Node
     return seen && bit_get(seen, node);
 }
 
+/* Undoes one publication_use(). */
+static inline void publication_release(World *world, uint32_t index)
+{
+    if (--world->publications[index].in_use == 0) publication_unused(world, index);
+}
+
 /* Frees a message body that has no more copies in flight. */
 static inline void body_end(World *world, uint32_t body)
 {
     uint32_t publication = world->bodies.list[body].message.publication;
     bodies_drop(&world->bodies, body);
-    if (publication != PUBLICATION_NONE && --world->publications[publication].in_use == 0)
-        publication_unused(world, publication);
+    if (publication != PUBLICATION_NONE) publication_release(world, publication);
 }
 
 /* Call this when a copy of a message has arrived or was dropped.  After the last copy, frees the message body. */

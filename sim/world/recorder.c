@@ -199,13 +199,11 @@ static void ledger_fill(World *world)
     if (world->carrier) ledger->in_flight += carrier_held(world->carrier);
 }
 
-/* Reports the delivery metrics of the whole run (`part` is NULL) or of one part, such as a group. */
-static void deliveries_report(void *data, const Deliveries *deliveries, const char *part)
+void recorder_deliveries(World *world, const Deliveries *deliveries, const char *part)
 {
-    Report *report = data;
-    report->part = part;
+    Report report = { world->result, part };
     for (int i = 0; metrics[i]; i++)
-        if (metrics[i]->deliveries) metrics[i]->deliveries(deliveries, report);
+        if (metrics[i]->deliveries) metrics[i]->deliveries(deliveries, &report);
 }
 
 static gint by_time(gconstpointer a, gconstpointer b)
@@ -240,11 +238,10 @@ void recorder_end(World *world)
     recording_end(world);
     histograms_write(world);
     Report report = { world->result, NULL };
-    deliveries_report(&report, &seen->all, NULL);
+    recorder_deliveries(world, &seen->all, NULL);
     for (int i = 0; metrics[i]; i++)
         if (metrics[i]->report) metrics[i]->report(seen, &report);
-    deliveries_each(world, &(PartUser){ deliveries_report, &report });
-    report.part = NULL;
+    deliveries_report(world);
     protocol_metrics_report(world, &report);
     for (guint i = 0; i < world->recorder->notes->len; i++) {
         const Note *note = &g_array_index(world->recorder->notes, Note, i);

@@ -33,5 +33,8 @@ void count_in_flight(void *count, const Event *event);      /* counts a message 
 /* Adds `more` to `sum` if `times` is 1, or subtracts it if `times` is -1. */
 void counters_add(Counters *sum, const Counters *more, int times);
 
+/* Adds the delivery metrics of the whole run (`part` is NULL) or of one part, such as the group "group.g". */
+void recorder_deliveries(World *world, const Deliveries *deliveries, const char *part);
+
 /* Adds a metric of a failure or a communication model: value / denominator, or only value if denominator is 0. */
 void recorder_note(World *world, const char *name, double value, double denominator);

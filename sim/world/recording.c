@@ -124,36 +124,29 @@ bool world_position(const World *world, NodeId node, double *x, double *y)
     return !isnan(*x) && !isnan(*y);
 }
 
-static void link_write(World *world, NodeId a, const Link *link)
+/* Writes the links of a node.  Each link is written once, even if only one of its nodes has the other as neighbor. */
+static void links_write(World *world, NodeId v)
 {
-    SimTime latency = link->latency != LATENCY_ESCAPED ? link->latency : world_latency(world, a, link->to);
-    LinkRow row = { MIN(a, link->to), MAX(a, link->to), (double)latency / 1e6 };
-    g_array_append_val(world->result->links, row);
-}
-
-/* Writes each link of a live overlay once, even if only one of its nodes has the other as neighbor. */
-static void views_write(World *world)
-{
-    for (NodeId v = 0; v < world->nodes; v++)
-        for (uint32_t i = 0; i < world->live_nodes->views[v].count; i++) {
-            const Link *link = &world->live_nodes->views[v].links[i];
-            if (v < link->to || !live_is_neighbor(world, link->to, v)) link_write(world, v, link);
-        }
+    uint32_t count, first;
+    const Link *links = links_of(world, v, &count, &first);
+    for (uint32_t i = 0; links && i < count; i++) {
+        NodeId to = links[i].to;
+        if (to < v && (world->graph || live_is_neighbor(world, to, v))) continue;
+        SimTime latency = links[i].latency != LATENCY_ESCAPED ? links[i].latency : world_latency(world, v, to);
+        LinkRow row = { MIN(v, to), MAX(v, to), (double)latency / 1e6 };
+        g_array_append_val(world->result->links, row);
+    }
 }
 
 void recording_overlay(World *world)
 {
     const Topology *topology = world->topology;
-    const Graph *graph = world->graph;
     for (NodeId v = 0; v < world->nodes; v++) {
         NodeRow row = { .node = v, .name = result_text(world->result, topology->names ? topology->names[v] : NULL) };
         (void)world_position(world, v, &row.x, &row.y);
         g_array_append_val(world->result->nodes, row);
+        links_write(world, v);
     }
-    if (world->live_nodes) views_write(world);
-    for (NodeId v = 0; graph && v < world->nodes; v++)
-        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++)
-            if (graph->links[i].to > v) link_write(world, v, &graph->links[i]);
 }
 
 static gint by_time(gconstpointer a, gconstpointer b)
@@ -170,8 +163,8 @@ static void publications_write(World *world)
         const Publication *public = &state->public;
         if (!state->counted || state->skipped) continue;
         PublicationRow row = { publication_origin(world, state), public->number, public->source, public->published,
-                               public->size, (uint32_t)state->expected, (uint32_t)state->delivered, state->sent[1],
-                               state->sent[0], state->duplicates };
+                               public->size, (uint32_t)state->expected, (uint32_t)state->delivered,
+                               state->traffic.sent[1], state->traffic.sent[0], state->traffic.duplicates };
         g_array_append_val(world->result->publications, row);
     }
 }

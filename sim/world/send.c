@@ -5,20 +5,6 @@
 #include "world/live/live_overlay.h"
 #include "world/transport/channel.h"
 
-/* Returns the links from a node to its neighbors, or NULL if all nodes are neighbors.  Sets *count to the number of
- * neighbors.  Sets *first to the index of the first link in the graph, or to LINK_NONE if the overlay has no graph. */
-static inline Link *links_of(const World *world, NodeId node, uint32_t *count, uint32_t *first)
-{
-    *first = LINK_NONE;
-    if (G_LIKELY(world->graph != NULL)) {
-        *first = world->graph->first[node];
-        *count = world->graph->first[node + 1] - *first;
-        return &world->graph->links[*first];
-    }
-    *count = world->live ? world->live_nodes->views[node].count : world->nodes - 1;
-    return world->live ? world->live_nodes->views[node].links : NULL;
-}
-
 uint32_t node_degree(const Node *self)
 {
     uint32_t count, first;
@@ -238,10 +224,10 @@ void node_send_either(Node *self, NodeId except, const uint64_t *second, const M
     }
 }
 
-void connection_reset(World *world, const Hop *hop, SimTime delay, const Message *message)
+void connection_reset(World *world, NodeId from, NodeId to, SimTime delay, const Message *message)
 {
-    if (world->detector && live_is_neighbor(world, hop->from, hop->to)) return; /* the detector reports the failure */
+    if (world->detector && live_is_neighbor(world, from, to)) return;       /* the detector reports the failure */
     uint32_t body = body_take(world, message, message->flags | MESSAGE_RESET);
     world->resets++;
-    message_add(world, world->now + delay, hop->from, hop->to, body);
+    message_add(world, world->now + delay, from, to, body);
 }

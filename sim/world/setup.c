@@ -7,11 +7,6 @@
 #include "graph/analyse.h"
 #include "world/world_private.h"
 
-static uint64_t seed_of(const World *world, uint64_t fixed)
-{
-    return fixed == UINT64_MAX ? world->seed : fixed;
-}
-
 static void group_draw(World *world, Members *members, const Group *group)
 {
     g_autofree char *stream = g_strconcat("group/", group->name, NULL);
@@ -42,7 +37,7 @@ static bool network_build(World *world, GError **error)
     world->network_state = world->network->build ? world->network->build(config, &scope, error) : config;
     if (!world->network_state) return false;
     world->place = network_place(world->network, config, &scope);
-    if (settings->access.kind == LAW_CONSTANT && settings->access.a == 0) return true;
+    if (is_always_zero(&settings->access)) return true;
     world->access_latency = g_new(SimTime, world->nodes);
     uint64_t key = random_key(scope.seed, "network/access");
     for (NodeId v = 0; v < world->nodes; v++) {
@@ -148,9 +143,7 @@ static bool overlay_make(World *world, const Members *members_only, GError **err
         world->topology = topology_new(nodes, NULL);
         world->topology->complete = false;
         world->topology->live = true;
-        world->seen.components = 1;
-        world->seen.largest = nodes;
-        return true;
+        return components_check(world, error);
     }
     if (members_only) world->nodes = members_only->count;
     world->topology = overlay_build(world, world->nodes, error);

@@ -187,8 +187,7 @@ World *shard_of(World *world, NodeId node)
 
 void shard_publish(World *world, uint32_t index)
 {
-    const PublicationState *publication = &world->publications[index];
-    if (publication->seen) publication_send(world, index, publication->public.size);
+    if (world->publications[index].seen) publication_send(world, index);
 }
 
 void shards_begin(World *world, uint32_t index)
@@ -212,8 +211,9 @@ static void publication_collect(World *world, uint32_t index)
     for (uint32_t s = 0; s < world->division->count; s++) {
         PublicationState *own = &world->division->shards[s]->publications[index];
 #define MOVE(field) whole->field += own->field, own->field = 0
-        for (int p = 0; p < 2; p++) MOVE(sent[p]), MOVE(bytes[p]);
-        MOVE(firsts), MOVE(duplicates), MOVE(delivered), MOVE(late_stayed);
+        MOVE(delivered), MOVE(late_stayed);
+        traffic_add(&whole->traffic, &own->traffic);
+        own->traffic = (Traffic){ 0 };
         stress_add(world, whole, own);
         for (int i = 0; own->latency && i < 2; i++) {
             histogram_merge(&whole->latency[i], &own->latency[i]);
@@ -236,7 +236,7 @@ void shards_finish(World *world, uint32_t index)
     if (whole->evaluated || is_used(division, index)) return;
     publication_collect(world, index);
     if (!whole->in_use) publication_use(world, index);      /* the publication was sent again after its end */
-    if (--whole->in_use == 0) publication_unused(world, index);
+    publication_release(world, index);
     if (!whole->evaluated) return;
     for (uint32_t i = 0; i < division->count; i++) forget(&division->shards[i]->publications[index]);
 }

@@ -57,6 +57,9 @@ enum {
     MESSAGE_SPECIAL = MESSAGE_RESET | MESSAGE_OVERLAY | MESSAGE_JUNK | MESSAGE_ROUTED | MESSAGE_DETECTOR | MESSAGE_IPC,
 };
 
+enum { HOPS_MOST = 255 };       /* a routed message is dropped after this many hops; routes can have temporary loops */
+enum { RESET_HOPS = 2 };        /* hops that a lost message has gained when it returns to its sender as MESSAGE_RESET */
+
 /* The module that owns a timer.  The top bits of the timer's tag store the owner: tag >> TIMER_OWNER_SHIFT. */
 enum { TIMER_PROTOCOL = 0, TIMER_OVERLAY = 1, TIMER_DETECTOR = 2, TIMER_IPC = 3, TIMER_OWNER_SHIFT = 30 };
 
@@ -164,6 +167,17 @@ static inline void bit_clear(uint64_t *bits, uint32_t i) { bits[i >> 6] &= ~(1ul
 
 static inline bool node_is_here(const World *world, NodeId node) { return !world->here || bit_get(world->here, node); }
 
+static inline bool is_always_zero(const Distribution *time) { return time->kind == LAW_CONSTANT && time->a == 0; }
+
+/* Returns the seed that a section of the scenario has fixed, or the seed of the run if `fixed` is UINT64_MAX. */
+static inline uint64_t seed_of(const World *world, uint64_t fixed) { return fixed == UINT64_MAX ? world->seed : fixed; }
+
+/* Returns the time `delay` ns from now, or SIM_NEVER if the sum would overflow. */
+static inline SimTime world_after(const World *world, SimTime delay)
+{
+    return delay < SIM_NEVER - world->now ? world->now + delay : SIM_NEVER;
+}
+
 /* Number of directed links, or 0 if the overlay has no graph. */
 static inline uint32_t world_links(const World *world) { return world->graph ? world->graph->first[world->nodes] : 0; }
 
@@ -241,8 +255,8 @@ bool world_build(World *world, GError **error);
 /* send.c */
 /* Plans the arrival of one copy of a message.  `body` is the index of the message in World.bodies. */
 void message_add(World *world, SimTime arrival, NodeId to, NodeId from, uint32_t body);
-/* Breaks the connection over which hop->from sent `message`.  The sender is notified after `delay` ns. */
-void connection_reset(World *world, const Hop *hop, SimTime delay, const Message *message);
+/* Breaks the connection over which `message` was sent.  The sender `from` is notified after `delay` ns. */
+void connection_reset(World *world, NodeId from, NodeId to, SimTime delay, const Message *message);
 
 /* node.c: call node_arrive() when a message reaches a node.  If the node has queues, the message first passes through
  * them.  node_receive() skips these queues. */

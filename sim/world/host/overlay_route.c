@@ -9,7 +9,7 @@
 #include "world/transport/cut.h"
 
 #define UNUSABLE ((SimTime)1 << 50)     /* latency for a broken link in ns, larger than that of any working path */
-enum { HOPS_MOST = 255, MEMORY = 256 << 20 };
+enum { MEMORY = 256 << 20 };            /* memory for the stored shortest paths, bytes */
 
 /* A snapshot of the links.  `links` has one bit per directed link: set if the link works.  The routing tables use this
  * snapshot from the time `due` on. */
@@ -74,7 +74,7 @@ static void state_add(World *world, SimTime due)
 
 void overlay_route_prepare(World *world)
 {
-    if (!world->ipc || !world->graph || world->live) return;
+    if (!world->graph || world->live) return;
     world->routes = g_new0(OverlayRoutes, 1);
     world->routes->states = g_array_new(FALSE, FALSE, sizeof(LinkState));
     g_array_set_clear_func(world->routes->states, state_clear);
@@ -93,7 +93,7 @@ void overlay_route_changed(World *world)
 {
     const NetworkSettings *network = &world->scenario->network;
     if (!world->routes || !network->heal) return;
-    state_add(world, network->convergence < SIM_NEVER - world->now ? world->now + network->convergence : SIM_NEVER);
+    state_add(world, world_after(world, network->convergence));
 }
 
 /* Removes the snapshots of the links that a newer one has replaced by now. */

@@ -37,11 +37,11 @@ void packet_arrive(World *world, NodeId node, const Message *message)
 
 void packet_dropped(World *world, const Message *message)
 {
-    Hop hop = { .link = LINK_NONE };
+    NodeId from, to;
     Message lost = *message;
     lost.flags &= (uint8_t)~MESSAGE_ROUTED;
-    ipc_packet_ends(world->ipc, (uint32_t)message->word, &hop.from, &hop.to);
-    connection_reset(world, &hop, 0, &lost);
+    ipc_packet_ends(world->ipc, (uint32_t)message->word, &from, &to);
+    connection_reset(world, from, to, 0, &lost);
 }
 
 static void delivered(void *user, NodeId from, NodeId to, uint32_t body) { node_receive(user, to, from, body); }
@@ -49,7 +49,6 @@ static void delivered(void *user, NodeId from, NodeId to, uint32_t body) { node_
 static void lost(void *user, NodeId from, NodeId to, uint32_t body)
 {
     World *world = user;
-    (void)from, (void)to;
     world->counters.dropped[DROP_CARRIER]++;
     copy_end(world, body);
 }

@@ -143,7 +143,7 @@ static void packet_seen(void *data, const Packet *packet, uint32_t index, Packet
 
 void sequence_open(World *world)
 {
-    if (!world->ipc || (!world->trace && !world->recording.sequence)) return;
+    if (!world->trace && !world->recording.sequence) return;
     Sequence *sequence = world->sequence = g_new0(Sequence, 1);
     sequence->most = world->recording.sequence;
     sequence->numbers = g_array_new(FALSE, TRUE, sizeof(uint32_t));

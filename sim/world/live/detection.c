@@ -71,8 +71,6 @@ void detector_start(World *world, NodeId node)
     world->detector->start(world_node(world, node));
 }
 
-void detector_stop(World *world, NodeId node) { world->detector->stop(world_node(world, node)); }
-
 void detection_crash(World *world)
 {
     if (world->detection->first && world->now >= world->warmup) world->seen.detections.crashes++;

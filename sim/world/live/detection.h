@@ -10,6 +10,5 @@ void detection_add(World *world, World *shard);         /* moves the detections 
 /* Adds only the counts of detector messages and of repairs from `more` to `sum`. */
 void detections_add(Detections *sum, const Detections *more);
 void detector_start(World *world, NodeId node);
-void detector_stop(World *world, NodeId node);
 void detection_crash(World *world);                     /* counts a crash that neighbors can detect */
 void detection_count(World *world, NodeId other);       /* records that a neighbor has declared `other` failed */

@@ -5,11 +5,6 @@
 
 #include "graph/tree.h"
 
-enum { HOPS_MOST = 255 };       /* a message is dropped after this many hops; routes can have temporary loops */
-/* If a message is lost and sent again, this number is subtracted from its hops: one for the failed hop, and one for the
- * notification about it. */
-enum { COUNTED = 2 };
-
 /* Sends a message to the next hop.  Inserts the key before the data of the message. */
 static void forward(Node *self, NodeId next, uint64_t key, const Message *message)
 {
@@ -48,8 +43,6 @@ uint32_t node_cluster(Node *self, NodeId node) { return self->world->live->clust
 
 uint64_t node_key(Node *self, NodeId node) { return self->world->live->key(self, node); }
 
-bool key_routing_is_lost(const Message *message) { return message->hops > HOPS_MOST; }
-
 void key_routing_arrive(World *world, NodeId node, NodeId from, const Message *message)
 {
     uint64_t key;
@@ -65,7 +58,7 @@ void key_routing_retry(World *world, NodeId node, const Message *message)
 {
     uint64_t key;
     Message inner = unwrap(message, &key);
-    inner.hops -= COUNTED;
+    inner.hops -= RESET_HOPS;
     NodeId next = world->live->route(world_node(world, node), key);
     if (next == node) world->protocol->receive(world_node(world, node), node, &inner);
     else forward(world_node(world, node), next, key, &inner);

@@ -6,4 +6,3 @@
 void key_routing_arrive(World *world, NodeId node, NodeId from, const Message *message);
 /* Called if the next hop of a message is down.  Sends the message to another next hop. */
 void key_routing_retry(World *world, NodeId node, const Message *message);
-bool key_routing_is_lost(const Message *message);                           /* true after too many hops */

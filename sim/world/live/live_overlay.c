@@ -30,9 +30,8 @@ void live_prepare(World *world)
     nodes->randoms.key = random_key(world->seed, "overlay/live");
     nodes->shared = g_malloc0(live->shared_size + 1);
     if (!live->prepare) return;
-    uint64_t fixed = world->scenario->overlay_settings.seed;
-    LiveScope scope = { .nodes = world->nodes, .seed = fixed == UINT64_MAX ? world->seed : fixed, .up = world->up };
-    live->prepare(config, &scope, nodes->shared);
+    uint64_t seed = seed_of(world, world->scenario->overlay_settings.seed);
+    live->prepare(config, &(LiveScope){ .nodes = world->nodes, .seed = seed, .up = world->up }, nodes->shared);
 }
 
 void live_free(World *world)
@@ -55,23 +54,13 @@ void live_start(World *world, NodeId node)
     LiveNodes *nodes = world->live_nodes;
     memset(nodes->states + node * nodes->state_size, 0, nodes->state_size);
     world->live->start(world_node(world, node));
-    live_joined(world, node);
-}
-
-void live_joined(World *world, NodeId node)
-{
-    bit_set(world->live_nodes->joined, node);
+    bit_set(nodes->joined, node);
 }
 
 void live_stop(World *world, NodeId node)
 {
     if (world->live->stop) world->live->stop(world_node(world, node));
     world->live_nodes->views[node].count = 0;
-    live_left(world, node);
-}
-
-void live_left(World *world, NodeId node)
-{
     bit_clear(world->live_nodes->joined, node);
 }
 
@@ -125,11 +114,10 @@ void overlay_release(Node *self, uint32_t publication) { node_release(self, publ
 
 void overlay_resend(Node *self, NodeId to, const Message *message)
 {
-    enum { COUNTED = 2 };               /* hops to subtract: one for the lost message, and one for the notification */
     Message again = *message;
     g_assert(again.publication != PUBLICATION_NONE && overlay_carried(message));
     again.flags &= MESSAGE_PAYLOAD;
-    again.hops -= COUNTED;
+    again.hops -= RESET_HOPS;
     node_send(self, to, &again);
 }
 

@@ -22,13 +22,25 @@ typedef struct LiveNodes {
     uint64_t *joined;           /* one bit per node: set if the node is up and its overlay has started */
 } LiveNodes;
 
+/* Returns the links from a node to its neighbors, or NULL if all nodes are neighbors.  Sets *count to the number of
+ * neighbors.  Sets *first to the index of the first link in the graph, or to LINK_NONE if the overlay has no graph. */
+static inline Link *links_of(const World *world, NodeId node, uint32_t *count, uint32_t *first)
+{
+    *first = LINK_NONE;
+    if (G_LIKELY(world->graph != NULL)) {
+        *first = world->graph->first[node];
+        *count = world->graph->first[node + 1] - *first;
+        return &world->graph->links[*first];
+    }
+    *count = world->live ? world->live_nodes->views[node].count : world->nodes - 1;
+    return world->live ? world->live_nodes->views[node].links : NULL;
+}
+
 size_t live_state_size(const LiveOverlay *live, const void *config);    /* bytes of overlay state per node */
 void live_prepare(World *world);
 void live_free(World *world);
 void live_start(World *world, NodeId node);
 void live_stop(World *world, NodeId node);
-void live_joined(World *world, NodeId node);        /* overlay_contact() can return the node from now on */
-void live_left(World *world, NodeId node);
 void view_reserve(View *view, uint32_t size);       /* makes space for at least `size` neighbors */
 /* Returns the link from a node to its neighbor `other`; NULL if `other` is not a neighbor or the overlay is static. */
 Link *live_link(const World *world, NodeId node, NodeId other);

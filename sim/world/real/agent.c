@@ -111,11 +111,8 @@ static double seconds_waited(void)
 
 static bool write_publications(const World *world)
 {
-    for (uint32_t i = 0; i < world->publication_count; i++) {
-        const PublicationState *p = &world->publications[i];
-        const uint64_t cost[] = { p->sent[0], p->sent[1], p->bytes[0], p->bytes[1], p->firsts, p->duplicates };
-        if (!control_write(world->real->control, cost, sizeof cost)) return false;
-    }
+    for (uint32_t i = 0; i < world->publication_count; i++)
+        if (!control_write(world->real->control, &world->publications[i].traffic, sizeof(Traffic))) return false;
     return true;
 }
 

@@ -176,12 +176,9 @@ static bool read_protocol(World *world, int control)
 static bool read_publications(World *world, int control)
 {
     for (uint32_t i = 0; i < world->publication_count; i++) {
-        PublicationState *p = &world->publications[i];
-        uint64_t cost[6];
-        if (!control_read(control, cost, sizeof cost)) return false;
-        for (int k = 0; k < 2; k++) p->sent[k] += cost[k], p->bytes[k] += cost[2 + k];
-        p->firsts += cost[4];
-        p->duplicates += cost[5];
+        Traffic traffic;
+        if (!control_read(control, &traffic, sizeof traffic)) return false;
+        traffic_add(&world->publications[i].traffic, &traffic);
     }
     return true;
 }

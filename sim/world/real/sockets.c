@@ -94,8 +94,7 @@ void sockets_send(World *world, const Event *event)
     } else {                                    /* the node has just gone down, or a buffer is full */
         world->counters.dropped[DROP_QUEUE_FULL]++;
         if (message.flags & MESSAGE_CONNECTED)
-            connection_reset(world, &(Hop){ event->from, event->to, LINK_NONE, 0 },
-                             world_latency(world, event->to, event->from), &message);
+            connection_reset(world, event->from, event->to, world_latency(world, event->to, event->from), &message);
     }
     copy_end(world, event->word);
 }

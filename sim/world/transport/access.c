@@ -8,7 +8,6 @@
 #include "world/transport/channel.h"
 
 static bool is_limited(const Distribution *rate) { return rate->kind != LAW_ABSENT; }
-static bool is_zero(const Distribution *time) { return time->kind == LAW_CONSTANT && time->a == 0; }
 
 static Station *stations_new(World *world, Stage stage)
 {
@@ -77,7 +76,7 @@ bool access_queues(const World *world)
 {
     const NetworkSettings *network = &world->scenario->network;
     return is_limited(&network->rate) || is_limited(&network->upload) || is_limited(&network->download) ||
-           network->class_count || !is_zero(&network->processing);
+           network->class_count || !is_always_zero(&network->processing);
 }
 
 void access_prepare(World *world)
@@ -85,7 +84,7 @@ void access_prepare(World *world)
     if (!world->queued) return;
     Access *access = world->access = g_new0(Access, 1);
     const NetworkSettings *network = &world->scenario->network;
-    uint64_t seed = network->seed == UINT64_MAX ? world->seed : network->seed;
+    uint64_t seed = seed_of(world, network->seed);
     rates_draw(world, STAGE_SHAPER, &network->rate, seed, "network/rate");
     buckets_fill(world);
     if (network->class_count) {
@@ -94,7 +93,7 @@ void access_prepare(World *world)
         rates_draw(world, STAGE_UPLOAD, &network->upload, seed, "network/upload");
         rates_draw(world, STAGE_DOWNLOAD, &network->download, seed, "network/download");
     }
-    if (!is_zero(&network->processing))
+    if (!is_always_zero(&network->processing))
         access->stages[STAGE_PROCESSING].stations = big_new(world->nodes, sizeof(Station));
     access->processing.key = random_key(world->seed, "network/processing");
     for (int s = 0; s < STAGES; s++) {

@@ -14,7 +14,7 @@ void channel_prepare(World *world)
 {
     const NetworkSettings *network = &world->scenario->network;
     Channel *channel = world->channel = g_new0(Channel, 1);
-    bool jitter = !(network->jitter.kind == LAW_CONSTANT && network->jitter.a == 0), loss = loss_any(&network->loss);
+    bool jitter = !is_always_zero(&network->jitter), loss = loss_any(&network->loss);
     channel->draws = jitter || loss;
     channel->randoms.key = random_key(world->seed, "network/channel");
     world->direct = !channel->draws && !world->queued && !world->link_rules && !world->link_cuts &&
@@ -88,16 +88,10 @@ void drop_count(World *world, const Message *message, DropReason reason)
     packet_dropped(world, message);
 }
 
-/* Whether the protocol itself sent the message.  The key `over` of [protocol] applies only to these messages. */
-static bool is_of_protocol(const Message *message)
-{
-    enum { OTHERS = MESSAGE_OVERLAY | MESSAGE_JUNK | MESSAGE_ROUTED | MESSAGE_DETECTOR | MESSAGE_IPC | MESSAGE_RESET };
-    return !(message->flags & OTHERS);
-}
-
 void channel_send(World *world, const Hop *hop, uint32_t body)
 {
-    if (world->carrier && is_of_protocol(&world->bodies.list[body].message)) protocol_carrier_send(world, hop, body);
+    bool of_protocol = !(world->bodies.list[body].message.flags & MESSAGE_SPECIAL);
+    if (world->carrier && of_protocol) protocol_carrier_send(world, hop, body);
     else if (world->queued) access_send(world, hop, body);
     else network_send(world, hop, body);
 }
@@ -111,7 +105,8 @@ void network_send(World *world, const Hop *hop, uint32_t body)
     if (!pass(world, &passed, &message, &reason)) {
         drop_count(world, &message, reason);
         bool breaks = message.flags & MESSAGE_CONNECTED && (reason == DROP_LINK_CUT || reason == DROP_PARTITION);
-        if (breaks) connection_reset(world, hop, hop->latency + world_latency(world, hop->to, hop->from), &message);
+        if (!breaks) return;
+        connection_reset(world, hop->from, hop->to, hop->latency + world_latency(world, hop->to, hop->from), &message);
         return;
     }
     SimTime arrival = world->now + passed.latency;

@@ -33,11 +33,6 @@ static SimTime whole(double ns)
     return (SimTime)(MIN(ns, LONGEST) + 0.5);
 }
 
-static SimTime later(const World *world, SimTime delay)
-{
-    return delay < SIM_NEVER - world->now ? world->now + delay : SIM_NEVER;
-}
-
 static void event_expect(World *world, Stage stage, NodeId node, SimTime at)
 {
     Station *station = &world->access->stages[stage].stations[node];
@@ -92,7 +87,7 @@ static void serve(World *world, Stage stage, NodeId node)
     while (station->head) {
         SimTime need = service(world, stage, node, station);
         if (need > 0) {
-            event_expect(world, stage, node, later(world, need));
+            event_expect(world, stage, node, world_after(world, need));
             return;
         }
         leave(world, stage, node);
@@ -112,7 +107,7 @@ static void shared_advance(const World *world, Station *station)
 static SimTime shared_due(const World *world, const Station *station)
 {
     double left = (world->access->waiting.list[station->head - 1].due - station->served) * station->count;
-    return left < 1 ? world->now : later(world, whole(left));
+    return left < 1 ? world->now : world_after(world, whole(left));
 }
 
 /* Inserts a message into the queue, which is sorted by Waiting.due.  Looks at the end of the
