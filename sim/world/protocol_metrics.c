@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "world/availability.h"
-#include "world/real/real.h"
 
 uint32_t protocol_metrics_count(const MetricName *names)
 {
@@ -16,6 +15,13 @@ uint32_t protocol_metrics_count(const MetricName *names)
 void protocol_metrics_prepare(World *world)
 {
     world->protocol_counters = g_new0(uint64_t, protocol_metrics_count(world->protocol->counters));
+    world->protocol_values = g_new0(double, protocol_metrics_count(world->protocol->values));
+}
+
+void protocol_metrics_free(World *world)
+{
+    g_free(world->protocol_counters);
+    g_free(world->protocol_values);
 }
 
 void protocol_metrics_warmup(World *world)
@@ -33,12 +39,12 @@ void protocol_metrics_add(World *world, World *shard)
 
 void node_counter_add(Node *self, uint32_t i, uint64_t amount) { self->world->protocol_counters[i] += amount; }
 
-double protocol_metrics_value(World *world, uint32_t i)
+void protocol_values_add(World *world)
 {
-    double sum = 0;
-    for (NodeId v = 0; v < world->nodes; v++)
-        if (bit_get(world->up, v) && node_is_here(world, v)) sum += world->protocol->value(world_node(world, v), i);
-    return sum;
+    for (uint32_t i = 0; i < protocol_metrics_count(world->protocol->values); i++)
+        for (NodeId v = 0; v < world->nodes; v++)
+            if (bit_get(world->up, v) && node_is_here(world, v))
+                world->protocol_values[i] += world->protocol->value(world_node(world, v), i);
 }
 
 void protocol_metrics_report(World *world, Report *report)
@@ -46,8 +52,7 @@ void protocol_metrics_report(World *world, Report *report)
     const Protocol *protocol = world->protocol;
     for (uint32_t i = 0; i < protocol_metrics_count(protocol->counters); i++)
         report_value(report, protocol->counters[i].name, (double)world->protocol_counters[i]);
-    for (uint32_t i = 0; i < protocol_metrics_count(protocol->values); i++) {
-        double sum = world->real ? real_value(world, i) : protocol_metrics_value(world, i);
-        report_ratio(report, protocol->values[i].name, sum, members_up(world, 0, world->up));
-    }
+    protocol_values_add(world);
+    for (uint32_t i = 0; i < protocol_metrics_count(protocol->values); i++)
+        report_ratio(report, protocol->values[i].name, world->protocol_values[i], members_up(world, 0, world->up));
 }

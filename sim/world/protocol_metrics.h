@@ -4,6 +4,7 @@
 #include "world/world_private.h"
 
 void protocol_metrics_prepare(World *world);
+void protocol_metrics_free(World *world);
 void protocol_metrics_add(World *world, World *shard);      /* moves the counters of a shard to the whole run */
 void protocol_metrics_warmup(World *world);                 /* the warm-up ends now: sets the counters to 0 */
 void protocol_metrics_report(World *world, Report *report);
@@ -11,5 +12,5 @@ void protocol_metrics_report(World *world, Report *report);
 /* Number of metrics in a table. */
 uint32_t protocol_metrics_count(const MetricName *names);
 
-/* The sum of the metric Protocol.values[i] over the nodes that are up and run in this process. */
-double protocol_metrics_value(World *world, uint32_t i);
+/* Adds the values of the nodes that are up and run in this process to world->protocol_values. */
+void protocol_values_add(World *world);

@@ -14,7 +14,6 @@
 #include "world/stress.h"
 #include "world/transport/access.h"
 #include "world/transport/channel.h"
-#include "world/transport/least_latency.h"
 #include "world/transport/pair_table.h"
 
 /* Returns log2 of the number of consecutive nodes that form a block of one thread.  Small blocks divide the work more
@@ -161,7 +160,7 @@ static void shard_free(World *world)
     g_free(world->channel);
     if (world->access) g_free(world->access->waiting.list);
     free(world->access);
-    g_free(world->protocol_counters);
+    protocol_metrics_free(world);
     g_clear_pointer(&world->next_hops, g_hash_table_unref);
     engine_free(world->engine);
     bodies_clear(&world->bodies);

@@ -10,8 +10,6 @@
 #include "world/recorder.h"
 #include "world/recording.h"
 #include "world/shard.h"
-#include "world/transport/disturbance.h"
-#include "world/transport/least_latency.h"
 
 enum {
     BUSY = 200,                 /* a time window runs in parallel only if a shard has at least this many events */
@@ -41,20 +39,6 @@ typedef struct {
 } Threads;
 
 typedef struct { Threads *threads; World *world; } Work;
-
-const char *threads_obstacle(const World *world)
-{
-    bool coded = world->publishing->planned_count < world->publication_count;
-    if (world->trace) return "a trace must list all events in the order of time";
-    if (world->real) return "the nodes run on sockets";
-    if (world->ipc) return "the scenario has communication models";
-    if (world->live && world->detector) return "a live overlay has a failure detector";
-    if (coded) return "the publications use erasure codes";
-    if (world->protocol->publishes) return "the protocol creates publications";
-    if (world->disturbances->lose_bursts) return "a failure loses messages in bursts";
-    if (least_latency(world) <= 0) return "the network has no minimum latency";
-    return NULL;
-}
 
 void threads_prepare(World *world, uint32_t count)
 {

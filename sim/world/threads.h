@@ -13,8 +13,5 @@
 #pragma once
 #include "world/world_private.h"
 
-/* Returns the reason why this run can only use one thread, or NULL if it can use several. */
-const char *threads_obstacle(const World *world);
-
 void threads_prepare(World *world, uint32_t count);     /* divides the nodes; call it after all other preparations */
 void threads_run(World *world);

@@ -143,6 +143,7 @@ struct World {
     struct Drawn *drawn;                /* selects the publication for figures; NULL unless DELIVERIES_LAST is set */
     struct Parts *parts;
     uint64_t *protocol_counters;        /* values of the metrics in protocol->counters; NULL: there are none */
+    double *protocol_values;            /* for each metric in protocol->values: the sum over the nodes that are up */
     struct Stretches *stretches;        /* NULL: the stretch of deliveries is not measured */
     struct Breakdown *breakdown;        /* deliveries by hop count and by uptime of the node */
     struct Channel *channel;

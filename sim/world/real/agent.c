@@ -87,7 +87,6 @@ static void wait_for_datagrams(World *world)
 
 static void run(World *world)
 {
-    world->protocol_started = true;
     while (clock_ns() < world->real->origin) g_usleep(100);
     world->now = 0;                             /* the nodes start at time 0, as in a simulated run */
     world_start_all(world);
@@ -140,13 +139,13 @@ static bool report(World *world)
     real->tally.samples = real->samples->len;
     engine_pending(world->engine, count_in_flight, &real->tally.in_flight);
     real->tally.in_flight -= world->resets;
-    for (uint32_t i = 0; i < values; i++) real->values[i] = protocol_metrics_value(world, i);
+    protocol_values_add(world);
     return control_write(control, &real->tally, sizeof real->tally) && control_write_histogram(control, &real->late) &&
            control_write(control, real->notes->data, real->notes->len * sizeof(Noted)) &&
            control_write(control, real->samples->data, real->samples->len * sizeof(Counters)) &&
            control_write(control, world->load, world->nodes * sizeof *world->load) &&
            control_write(control, world->protocol_counters, counters * sizeof *world->protocol_counters) &&
-           control_write(control, real->values, values * sizeof *real->values) &&
+           control_write(control, world->protocol_values, values * sizeof *world->protocol_values) &&
            write_publications(world) && write_views(world);
 }
 
@@ -168,8 +167,6 @@ static bool start(World *world)
 void agent_run(const World *prepared, Real *real)
 {
     World world = *prepared;
-    world.self.world = &world;
-    world.sender = NODE_NONE;
     world.real = real;
     world.result = result_new();
     world.recording.deliveries = DELIVERIES_NONE;
@@ -183,7 +180,6 @@ void agent_run(const World *prepared, Real *real)
     world.here = here;
     real->notes = g_array_new(FALSE, FALSE, sizeof(Noted));
     real->samples = g_array_new(FALSE, FALSE, sizeof(Counters));
-    real->values = g_new0(double, protocol_metrics_count(world.protocol->values) + 1);
     if (!sockets_open(&world) || !start(&world)) _exit(1);
     double waited = seconds_waited();
     run(&world);

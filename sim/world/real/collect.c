@@ -16,14 +16,13 @@
 /* The process of an agent and the connection to it.  `process` is 0 if the agent runs on another machine. */
 typedef struct { pid_t process; int control; } Agent;
 
-static bool agent_start(const World *prepared, const Real *common, uint32_t number, Agent *agent)
+static bool agent_start(const World *prepared, Real *real, uint32_t number, Agent *agent)
 {
     agent->process = control_fork(&agent->control);
     if (agent->process) return agent->process > 0;
-    Real *own = g_memdup2(common, sizeof *common);
-    own->agent = number;
-    own->control = CONTROL_PARENT;
-    agent_run(prepared, own);
+    real->agent = number;
+    real->control = CONTROL_PARENT;
+    agent_run(prepared, real);
 }
 
 /* Starts all agents on this machine, or waits for agents on other machines. */
@@ -99,8 +98,6 @@ static bool agents_finish(const Agent *agents, uint32_t count)
     return true;
 }
 
-double real_value(const World *world, uint32_t i) { return world->real->values[i]; }
-
 static void tally_add(Tally *sum, const Tally *more)
 {
     counters_add(&sum->counters, &more->counters, 1);
@@ -169,7 +166,7 @@ static bool read_protocol(World *world, int control)
     if (!control_read(control, counters, count * sizeof *counters) ||
         !control_read(control, sums, values * sizeof *sums)) return false;
     for (uint32_t i = 0; i < count; i++) world->protocol_counters[i] += counters[i];
-    for (uint32_t i = 0; i < values; i++) world->real->values[i] += sums[i];
+    for (uint32_t i = 0; i < values; i++) world->protocol_values[i] += sums[i];
     return true;
 }
 
@@ -288,9 +285,7 @@ static bool run(World *world, const Agent *agents, uint32_t count)
 {
     Real *real = world->real;
     gint64 since = g_get_monotonic_time();
-    g_autofree uint64_t *nowhere = g_new0(uint64_t, world->words + 1);
-    world->here = nowhere;
-    real->values = g_new0(double, protocol_metrics_count(world->protocol->values) + 1);
+    world->here = g_new0(uint64_t, world->words + 1);       /* no node runs in this process */
     GArray *notes = real->notes = g_array_new(FALSE, FALSE, sizeof(Noted));
     real->samples = g_array_new(FALSE, TRUE, sizeof(Counters));
     bool done = agents_introduce(world, agents) && agents_finish(agents, count);
@@ -302,10 +297,8 @@ static bool run(World *world, const Agent *agents, uint32_t count)
         measure(world, count);
         recorder_end(world);
     }
-    world_clear(world, true);
     g_array_unref(notes);
     g_array_unref(real->samples);
-    g_free(real->values);
     histogram_clear(&real->late);
     return done;
 }
@@ -313,27 +306,22 @@ static bool run(World *world, const Agent *agents, uint32_t count)
 RunResult *real_run(const World *prepared, GError **error)
 {
     g_autoptr(RunResult) result = result_new();
-    if (prepared->recording.threads > 1) result->one_thread = "the nodes run on sockets, in several processes";
     uint32_t count = prepared->scenario->settings.agents;
     g_autofree Agent *agents = g_new0(Agent, count);
-    Real real = { .agents = count, .control = -1, .transport = transport_of(prepared->scenario) };
+    Real real = { .agents = count, .control = -1 };
     if (getrandom(&real.token, sizeof real.token, 0) < 0) g_error("no random numbers: %s", g_strerror(errno));
     /* Give each run random loopback addresses, so that no other run takes the port of a node that is down. */
     for (uint32_t a = 0; a < count; a++)
         real.hosts[a].s_addr = htonl(IN_LOOPBACKNET << 24 | (uint32_t)(real.token & 0xffff) << 8 | (a + 1));
     World world = *prepared;
-    world.self.world = &world;
-    world.sender = NODE_NONE;
     world.result = result;
     world.real = &real;
     world.recording.trace = NULL;
-    bool prepares = false, ready = false;
-    if (agents_start(prepared, &real, agents, error)) {
-        prepares = world_set_up(&world, error);
-        if (prepares) ready = run(&world, agents, count);
-        else world_clear(&world, false);
-    }
+    bool started = agents_start(prepared, &real, agents, error), set_up = started && world_set_up(&world, error);
+    bool ready = set_up && run(&world, agents, count);
+    if (started) world_clear(&world, set_up);
+    g_free((void *)world.here);
     int status = agents_end(agents, count);
-    if (prepares && !ready) agents_explain(status, error);
+    if (set_up && !ready) agents_explain(status, error);
     return ready ? g_steal_pointer(&result) : NULL;
 }

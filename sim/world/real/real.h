@@ -11,9 +11,6 @@
 /* Like world_run(), but on sockets.  `prepared` is the result of world_prepared(). */
 RunResult *real_run(const World *prepared, GError **error);
 
-/* Returns the value of the protocol's metric number `i`, summed over all nodes that are up at the end of the run. */
-double real_value(const World *world, uint32_t i);
-
 /* Called in an agent: notes that a node has detected the failure of `other`. */
 void real_detected(World *world, NodeId other);
 

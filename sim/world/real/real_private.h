@@ -75,7 +75,6 @@ typedef struct Real {
     GArray *notes;              /* array of Noted: deliveries and detections; NULL: they are not recorded */
     GArray *samples;            /* array of Counters: one copy per sample of the time series */
     Tally tally;
-    double *values;             /* for each metric in Protocol.values: the sum over all nodes that are up */
 } Real;
 
 static inline uint32_t agent_of(const Real *real, NodeId node) { return node % real->agents; }
@@ -92,7 +91,6 @@ int remote_listen(void);                                    /* returns the liste
 int remote_accept(int listener, const World *prepared, Real *real, uint32_t agent);     /* returns the connection */
 
 /* sockets.c */
-const Transport *transport_of(const Scenario *scenario);
 bool sockets_open(World *world);                            /* returns false if sockets cannot be opened */
 void sockets_node_changed(World *world, NodeId node);       /* call it when a node of any agent goes down or comes up */
 void sockets_send(World *world, const Event *event);        /* sends a message whose latency has passed */

@@ -31,13 +31,11 @@ typedef struct {
     uint32_t lengths[3];
 } Task;
 
-static struct { const Meeting *meeting; const Plan *plan; const char *const *overrides; } expected;
+static struct Expected { const Meeting *meeting; const Plan *plan; const char *const *overrides; } expected;
 
 void remote_expect(const Meeting *meeting, const Plan *plan, const char *const *overrides)
 {
-    expected.meeting = meeting;
-    expected.plan = plan;
-    expected.overrides = overrides;
+    expected = (struct Expected){ meeting, plan, overrides };
 }
 
 static bool look_up(const char *host, struct in_addr *address, GError **error)
@@ -164,14 +162,12 @@ static bool serve_run(int connection, const Task *task, char *const *texts, GErr
     if (task->scenario >= plan->variant_count * plan->point_count) return refuse(error);
     pid_t process = fork();
     if (process == 0) {
-        Real *real = g_new0(Real, 1);
         const Scenario *scenario = plan->scenarios[task->scenario];
         World prepared = world_prepared(scenario, task->seed, &(Recording){ .series = scenario->record.series });
-        *real = (Real){ .agent = task->agent, .agents = task->agents, .token = task->token, .control = connection,
-                        .transport = transport_of(scenario) };
-        real->hosts[task->agent] = task->host;
+        Real real = { .agent = task->agent, .agents = task->agents, .token = task->token, .control = connection };
+        real.hosts[task->agent] = task->host;
         (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-        agent_run(&prepared, real);
+        agent_run(&prepared, &real);
     }
     while (process > 0 && waitpid(process, NULL, 0) < 0 && errno == EINTR) continue;
     return true;
@@ -183,23 +179,19 @@ bool remote_serve(const Meeting *meeting, GError **error)
     if (connection < 0)
         return error_set(error, SIM_ERROR_MACHINE,
                          "no process listens at this address; start 'banyan verify --listen' there");
-    for (bool done = true; connection >= 0; connection = meeting_connect(meeting, TRIES_LATER)) {
+    for (; connection >= 0; connection = meeting_connect(meeting, TRIES_LATER)) {
         Task task;
-        char *texts[4] = { NULL };
+        g_auto(GStrv) texts = g_new0(char *, 4);
         bool read = control_write(connection, &meeting->key, sizeof meeting->key) &&
                     control_read(connection, &task, sizeof task);
-        if (read && !task_fits(&task)) {
-            close(connection);
-            return refuse(error);
-        }
-        for (int i = 0; read && i < 3; i++) {
+        bool good = !read || task_fits(&task) || refuse(error);
+        for (int i = 0; good && read && i < 3; i++) {
             texts[i] = g_malloc0((size_t)task.lengths[i] + 1);
             read = control_read(connection, texts[i], task.lengths[i]);
         }
-        if (read) done = serve_run(connection, &task, texts, error);
-        for (int i = 0; i < 3; i++) g_free(texts[i]);
+        if (good && read) good = serve_run(connection, &task, texts, error);
         close(connection);
-        if (!done) return false;
+        if (!good) return false;
     }
     return true;
 }

@@ -10,11 +10,6 @@
 
 #include "world/real/real_private.h"
 
-const Transport *transport_of(const Scenario *scenario)
-{
-    return scenario->settings.transport == TRANSPORT_TCP ? &transport_tcp : &transport_udp;
-}
-
 struct sockaddr_in agent_address(const Real *real, NodeId node)
 {
     return (struct sockaddr_in){ .sin_family = AF_INET, .sin_port = htons(real->ports[node]),
@@ -57,6 +52,7 @@ bool sockets_open(World *world)
     Real *real = world->real;
     struct rlimit files;
     if (!getrlimit(RLIMIT_NOFILE, &files)) files.rlim_cur = files.rlim_max, (void)setrlimit(RLIMIT_NOFILE, &files);
+    real->transport = world->scenario->settings.transport == TRANSPORT_TCP ? &transport_tcp : &transport_udp;
     real->sockets = g_new(int, world->nodes);
     real->ports = g_new0(uint16_t, world->nodes);
     memset(real->sockets, 0xff, world->nodes * sizeof *real->sockets);

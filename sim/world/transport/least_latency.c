@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/transport/least_latency.h"
-
+/* The smallest latency of a run.  Within a shorter time, nodes cannot affect each other. */
+#include "world/transport/channel.h"
 #include "world/transport/disturbance.h"
 
 /* Returns a lower bound for the latency between any two nodes, including nodes at the same place in the network. */
