@@ -83,7 +83,7 @@ typedef struct Publications {
 /* workloads.c: fills `planned` from the [workload] sections, and sets the end of the run. */
 void workloads_plan(World *world);
 
-void publications_sort(World *world);                       /* call before failures_plan(); sorts `planned` by time */
+void publications_sort(World *world);                       /* sorts `planned` by time and lists the sources */
 /* Adds an event for each planned publication.  Call this after failures_plan(). */
 void publications_schedule(World *world);
 void publications_free(World *world);

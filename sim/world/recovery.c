@@ -98,14 +98,13 @@ static double connected_share(const World *world)
     for (NodeId v = 0; v < world->nodes; v++) parent[v] = v;
     for (NodeId v = 0; v < world->nodes && count > 1; v++) {
         if (!bit_get(world->up, v)) continue;
-        uint32_t x = root_of(parent, v);
+        uint32_t x = root_of(parent, v), degree, first;
         const View *view = world->live_nodes ? &world->live_nodes->views[v] : NULL;
         if (view && v + AHEAD < world->nodes) memory_fetch(view[AHEAD].links, view[AHEAD].count * sizeof(Link));
-        for (uint32_t i = 0; view && i < view->count; i++)
-            x = join(world, parent, x, &(Hop){ v, view->links[i].to, LINK_NONE, 0 }, &count);
-        const Graph *graph = world->graph;
-        for (uint32_t i = graph ? graph->first[v] : 0; graph && i < graph->first[v + 1]; i++)
-            if (graph->links[i].to > v) x = join(world, parent, x, &(Hop){ v, graph->links[i].to, i, 0 }, &count);
+        const Link *links = links_of(world, v, &degree, &first);
+        for (uint32_t i = 0; i < degree; i++)
+            if (view || links[i].to > v)
+                x = join(world, parent, x, &(Hop){ v, links[i].to, view ? LINK_NONE : first + i, 0 }, &count);
     }
     return count == 1 ? 1 : (double)largest_component(world, parent) / up;
 }

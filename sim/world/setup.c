@@ -9,8 +9,7 @@
 
 static void group_draw(World *world, Members *members, const Group *group)
 {
-    g_autofree char *stream = g_strconcat("group/", group->name, NULL);
-    Random random = random_stream(world->seed, stream, 0);
+    Random random = section_stream(world, "group", group->name);
     members->name = group->name;
     members->members = nodes_resolve(&group->members, world->nodes, NULL, 0, &random, &members->count);
     members->is_member = big_new(world->words, sizeof(uint64_t));

@@ -68,10 +68,7 @@ void workloads_plan(World *world)
                                 .random = section_stream(world, "workload", part->name) };
         ((const Workload *)part->variant)->plan(part->config, &scope);
     }
-    world->end = world->scenario->end;
-    if (world->end >= 0) return;
-    SimTime last = 0;
-    for (guint i = 0; i < planned->len; i++)
-        last = MAX(last, g_array_index(planned, PublicationState, i).public.published);
-    world->end = last + world->scenario->settings.drain;
+    publications_sort(world);
+    SimTime last = planned->len ? g_array_index(planned, PublicationState, planned->len - 1).public.published : 0;
+    world->end = world->scenario->end >= 0 ? world->scenario->end : last + world->scenario->settings.drain;
 }
