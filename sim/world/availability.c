@@ -6,8 +6,8 @@
 #include "world/publications.h"
 #include "world/transport/access.h"
 
-/* Sets `acts` in each change that takes a node down or brings it up.  If several failures keep a node down, it comes up
- * when the last one ends.  Counts the outages of node v in first[v + 1]. */
+/* Sets `effective` in each change that takes a node down or brings it up.  If several failures keep a node down, it
+ * comes up when the last one ends.  Counts the outages of node v in first[v + 1]. */
 static void outages_count(World *world, uint32_t *first)
 {
     const Changes *changes = world->changes;
@@ -22,9 +22,9 @@ static void outages_count(World *world, uint32_t *first)
         Change *change = &g_array_index(changes->list, Change, i);
         if (change->type != CHANGE_NODE) continue;
         uint16_t *count = &causes[change->node];
-        if (change->up) change->acts = *count && --*count == 0;
-        else change->acts = (*count)++ == 0;
-        first[change->node + 1] += change->acts && !change->up;
+        if (change->up) change->effective = *count && --*count == 0;
+        else change->effective = (*count)++ == 0;
+        first[change->node + 1] += change->effective && !change->up;
     }
 }
 
@@ -37,7 +37,7 @@ static void outages_fill(const World *world)
         if (!bit_get(world->up, v)) availability->outages[next[v]++] = (Outage){ -1, SIM_NEVER, false };
     for (guint i = 0; i < changes->len; i++) {
         const Change *change = &g_array_index(changes, Change, i);
-        if (!change->acts) continue;
+        if (!change->effective) continue;
         if (change->up) availability->outages[next[change->node] - 1].end = change->time;
         else availability->outages[next[change->node]++] = (Outage){ change->time, SIM_NEVER, change->graceful };
     }
@@ -49,7 +49,7 @@ void availability_prepare(World *world)
     Availability *availability = world->availability = g_new0(Availability, 1);
     world->up = big_new(world->words + 1, sizeof(uint64_t));
     for (NodeId v = 0; v < world->nodes; v++) bit_set(world->up, v);
-    if (changes->last_of_node < 0 && !changes->absences->len) return;
+    if (changes->last_node_change < 0 && !changes->absences->len) return;
     world->incarnations = big_new(world->nodes, sizeof(uint32_t));
     uint32_t *first = availability->first = big_new(world->nodes + 1, sizeof(uint32_t));
     outages_count(world, first);
@@ -94,7 +94,7 @@ static void node_up(World *world, NodeId node)
 
 void node_change(World *world, const Change *change)
 {
-    if (!change->acts) return;
+    if (!change->effective) return;
     world->link_changes++;
     if (change->up) node_up(world, change->node);
     else node_down(world, change->node, change->graceful);

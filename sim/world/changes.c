@@ -24,7 +24,7 @@ void changes_schedule(World *world)
         bool alone = change->time > 0 && !is_at(list, i + 1, change->time) && !is_at(list, i - 1, change->time);
         if (alone && change->type == CHANGE_NODE && world->any_order) {
             changes_record(world, change->time, change->failure, change->kind, change->node, change->other);
-            if (change->acts)
+            if (change->effective)
                 engine_at(shard_of(world, change->node)->engine, change->time, EVENT_NODE, change->node, 0, i);
             continue;
         }

@@ -13,8 +13,8 @@ typedef struct {
     ChangeType type;
     bool up;                    /* true for a repair, false for a failure */
     bool graceful;              /* true if the node leaves and notifies its neighbors */
-    bool of_other;              /* true if this repair ends a failure that another section of the scenario began */
-    bool acts;                  /* true if the change takes a node down or brings it up.  A repair does not bring a node
+    bool ends_other;            /* true if this repair ends a failure that another section of the scenario began */
+    bool effective;             /* true if the change takes a node down or brings it up.  A repair does not bring a node
                                  * up while another failure keeps it down. */
     const char *failure;        /* name of the section in the scenario that planned this change */
     const char *kind;           /* value for the column `kind` of the table `event`: down, up, leave, cut, … */
@@ -24,7 +24,7 @@ typedef struct Changes {
     GArray *list;               /* array of Change; sorted by time after failures_plan() */
     GArray *absences;           /* array of NodeId: the nodes that are down at the start */
     GPtrArray *controls;        /* array of char *: two texts per CHANGE_CONTROL, its target and its value */
-    SimTime last_of_node;       /* last time at which a node goes down or comes up; -1: never */
+    SimTime last_node_change;   /* last time at which a node goes down or comes up; -1: never */
 } Changes;
 
 /* failures.c: fills the plan from the [failure] sections. */

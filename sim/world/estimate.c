@@ -11,7 +11,7 @@ enum { BYTES_FIXED = 15 << 20, BYTES_NODE = 40, BYTES_LINK = 8, BYTES_PENDING = 
 enum { BYTES_OPEN = 7500 };     /* memory for the histograms of a publication that is not evaluated yet */
 /* BYTES_WAITING: memory per queued message, including the unused part of the array */
 enum { BYTES_STATION = 64, BYTES_WAITING = 48 };
-#define NS_WAY 50e6             /* assumed one-way latency, ns */
+#define LATENCY_NS 50e6         /* assumed one-way latency, ns */
 #define SECONDS_RUN 0.5e-3
 #define SECONDS_NODE 0.3e-6
 #define SECONDS_LINK 0.05e-6
@@ -213,7 +213,7 @@ static double queue_guess(const Scenario *scenario, const Stream *stream, double
     double most = queue == UINT64_MAX ? INFINITY : (double)queue / stream->bytes + 1;
     double own = fmax(0, all / stream->sources - stream->time / tau);
     double forwarding = unicast ? 0 : fmax(0, all - fmax(stream->time / tau, all / stream->sources));
-    double burst = each * each * tau / (NS_WAY + each * tau) / 2;
+    double burst = each * each * tau / (LATENCY_NS + each * tau) / 2;
     return stream->sources * fmin(own, most) + (unicast ? 0 : nodes * fmin(fmax(forwarding, burst), most));
 }
 

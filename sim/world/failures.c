@@ -76,7 +76,7 @@ static void change_add(FailureScope *scope, Change change, SimTime at)
     if (at > scope->world->end) return;
     Changes *changes = scope->world->changes;
     g_array_append_val(changes->list, change);
-    if (change.type == CHANGE_NODE) changes->last_of_node = MAX(changes->last_of_node, at);
+    if (change.type == CHANGE_NODE) changes->last_node_change = MAX(changes->last_node_change, at);
     if (change.type == CHANGE_LINK) link_cuts_prepare(scope->world);
 }
 
@@ -102,7 +102,7 @@ void failure_node_leave(FailureScope *scope, NodeId node, SimTime at, SimTime un
 
 void failure_node_up(FailureScope *scope, NodeId node, SimTime at)
 {
-    Change restart = { .type = CHANGE_NODE, .node = node, .kind = "restart", .up = true, .of_other = true };
+    Change restart = { .type = CHANGE_NODE, .node = node, .kind = "restart", .up = true, .ends_other = true };
     change_add(scope, restart, at);
 }
 
@@ -205,7 +205,7 @@ static void nodes_report(FailureScope *scope, guint first_change, guint first_ab
     }
     for (guint i = first_change; i < changes->list->len; i++) {
         const Change *change = &g_array_index(changes->list, Change, i);
-        if (change->type != CHANGE_NODE || change->of_other) continue;
+        if (change->type != CHANGE_NODE || change->ends_other) continue;
         time += (change->up ? -1 : 1) * (double)(world->end - change->time);
         downs += !change->up;
         g_hash_table_add(affected, GUINT_TO_POINTER(change->node));
@@ -232,7 +232,7 @@ void failures_plan(World *world)
     changes->list = g_array_new(FALSE, FALSE, sizeof(Change));
     changes->absences = g_array_new(FALSE, FALSE, sizeof(NodeId));
     changes->controls = g_ptr_array_new_with_free_func(g_free);
-    changes->last_of_node = -1;
+    changes->last_node_change = -1;
     disturbances_prepare(world);
     joins_plan(world);
     const GPtrArray *parts = world->scenario->failures;

@@ -46,7 +46,7 @@ typedef struct {
 /* What to prefetch for one event.  states_fetch() fills it in. */
 typedef struct {
     const Handler *handler;     /* the code that will handle the event; NULL: prefetch nothing more */
-    bool both;                  /* true if the protocol also needs the state of the overlay */
+    bool with_overlay;          /* true if the protocol also needs the state of the overlay */
     bool message;               /* true for a message, false for a timer */
     uint8_t needs;              /* FETCH_… flags that Handler.fetch has returned */
     uint32_t tag;               /* tag of the timer */
@@ -126,7 +126,7 @@ static inline FetchPlan message_plan(const Prefetch *prefetch, const Pending *ev
     if (prefetch->views && world->network->fetch) world->network->fetch(world->network_state, event->from);
     bool own = message->flags & MESSAGE_OVERLAY, asks = message->flags & MESSAGE_ROUTED || world->protocol->clustered;
     return (FetchPlan){ .handler = own ? &prefetch->overlay : &prefetch->protocol, .message = true,
-                        .both = asks && !own };
+                        .with_overlay = asks && !own };
 }
 
 static inline void state_fetch(const Handler *handler, NodeId node)
@@ -143,7 +143,7 @@ static ALWAYS_INLINE void states_fetch(Prefetch *prefetch, const Pending *event)
     else *plan = pending_class(event) == EVENT_TIMER ? timer_plan(prefetch, event) : (FetchPlan){ 0 };
     if (!plan->handler) return;
     state_fetch(plan->handler, event->to);
-    if (plan->both) state_fetch(&prefetch->overlay, event->to);
+    if (plan->with_overlay) state_fetch(&prefetch->overlay, event->to);
     if (prefetch->views && world->network->fetch) world->network->fetch(world->network_state, event->to);
 }
 
@@ -165,7 +165,7 @@ static ALWAYS_INLINE void lists_fetch(Prefetch *prefetch, const Pending *event)
     const Handler *handler = plan->handler;
     NodeId node = event->to;
     if (!handler) return;
-    if (plan->both) handler_ask(prefetch, &prefetch->overlay, event, false);
+    if (plan->with_overlay) handler_ask(prefetch, &prefetch->overlay, event, false);
     unsigned needs = plan->needs = (uint8_t)handler_ask(prefetch, handler, event, false);
     if (needs & FETCH_SENDS) line_fetch(&prefetch->load[node]);
     if (needs & FETCH_RANDOM && handler->randoms->list) line_fetch(&handler->randoms->list[node]);

@@ -9,11 +9,11 @@
 typedef struct { SimTime begin, end; } Span;
 
 /* The state of the search for the one publication whose deliveries are recorded (DELIVERIES_LAST). */
-typedef struct Drawn {
+typedef struct Choice {
     GArray *failures;           /* array of Span: the periods in which a node, link or partition has a failure */
     uint32_t chosen;            /* index of the chosen publication; PUBLICATION_NONE: none */
     uint32_t rejected;          /* index of the last publication that was not chosen; PUBLICATION_NONE: none */
-} Drawn;
+} Choice;
 
 /* Returns the periods in which at least one node is down, a link is cut, or the network is partitioned.  They are known
  * before the run starts. */
@@ -34,9 +34,9 @@ static GArray *failure_spans(const World *world)
 
 static bool is_during_failure(World *world, SimTime time)
 {
-    Drawn *drawn = world->drawn;
-    for (guint i = drawn->failures->len; i-- > 0;) {
-        const Span *span = &g_array_index(drawn->failures, Span, i);
+    Choice *choice = world->choice;
+    for (guint i = choice->failures->len; i-- > 0;) {
+        const Span *span = &g_array_index(choice->failures, Span, i);
         if (time >= span->begin) return time < span->end;
     }
     return false;
@@ -45,8 +45,8 @@ static bool is_during_failure(World *world, SimTime time)
 void recording_prepare(World *world)
 {
     if (world->recording.deliveries != DELIVERIES_LAST) return;
-    world->drawn = g_new0(Drawn, 1);
-    *world->drawn = (Drawn){ failure_spans(world), PUBLICATION_NONE, PUBLICATION_NONE };
+    world->choice = g_new0(Choice, 1);
+    *world->choice = (Choice){ failure_spans(world), PUBLICATION_NONE, PUBLICATION_NONE };
     uint32_t last = world->publishing->planned_count;
     while (last > 0 && !is_during_failure(world, world->publications[last - 1].public.published)) last--;
     if (!last) last = world->publishing->planned_count;
@@ -56,8 +56,8 @@ void recording_prepare(World *world)
 
 void recording_free(World *world)
 {
-    if (world->drawn) g_array_unref(world->drawn->failures);
-    g_free(world->drawn);
+    if (world->choice) g_array_unref(world->choice->failures);
+    g_free(world->choice);
     if (!world->shard) return;
     g_array_unref(world->result->deliveries);
     g_free(world->result);
@@ -67,20 +67,21 @@ void recording_free(World *world)
  * failure; without failures, the last one of the run.  Discards the rows of the previous choice. */
 static bool is_chosen(World *world, const PublicationState *publication)
 {
-    Drawn *drawn = world->drawn;
+    Choice *choice = world->choice;
     uint32_t index = (uint32_t)(publication - world->publications);
-    if (index == drawn->chosen) return true;
-    if (index == drawn->rejected) return false;
-    if (drawn->chosen != PUBLICATION_NONE) {
-        SimTime published = publication->public.published, chosen = world->publications[drawn->chosen].public.published;
+    if (index == choice->chosen) return true;
+    if (index == choice->rejected) return false;
+    if (choice->chosen != PUBLICATION_NONE) {
+        SimTime published = publication->public.published;
+        SimTime chosen = world->publications[choice->chosen].public.published;
         bool during = is_during_failure(world, published), chosen_during = is_during_failure(world, chosen);
-        bool earlier = published != chosen ? published < chosen : index < drawn->chosen;
+        bool earlier = published != chosen ? published < chosen : index < choice->chosen;
         if (during != chosen_during ? chosen_during : earlier) {
-            drawn->rejected = index;
+            choice->rejected = index;
             return false;
         }
     }
-    drawn->chosen = index;
+    choice->chosen = index;
     g_array_set_size(world->result->deliveries, 0);
     return true;
 }
@@ -101,16 +102,16 @@ void recording_divide(World *shard)
         (void)result_text(shard->result, ((const Part *)parts->pdata[i])->name);
     shard->result = g_memdup2(shard->result, sizeof *shard->result);
     shard->result->deliveries = g_array_new(FALSE, FALSE, sizeof(DeliveryRow));
-    if (!shard->drawn) return;
-    shard->drawn = g_memdup2(shard->drawn, sizeof *shard->drawn);
-    g_array_ref(shard->drawn->failures);
+    if (!shard->choice) return;
+    shard->choice = g_memdup2(shard->choice, sizeof *shard->choice);
+    g_array_ref(shard->choice->failures);
 }
 
 void recording_add(World *world, const World *shard)
 {
     const GArray *own = shard->result->deliveries;
     if (!own->len) return;
-    if (shard->drawn && !is_chosen(world, &world->publications[shard->drawn->chosen])) return;
+    if (shard->choice && !is_chosen(world, &world->publications[shard->choice->chosen])) return;
     g_array_append_vals(world->result->deliveries, own->data, own->len);
 }
 

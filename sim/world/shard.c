@@ -2,7 +2,6 @@
 #include "world/shard.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "core/memory.h"
 #include "world/deliveries.h"

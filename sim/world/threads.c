@@ -19,7 +19,7 @@ enum {
 /* The information that a shard gives to the others before each window of time. */
 typedef struct {
     _Alignas(64) SimTime next;  /* earliest time of the shard's pending events and outgoing messages */
-    bool calls;                 /* true if the first thread must finish a publication or sample the metrics */
+    bool needs_first;           /* true if the first thread must finish a publication or sample the metrics */
     bool busy;                  /* true if the shard has at least BUSY events in the next time window */
 } Notice;
 
@@ -27,7 +27,7 @@ typedef struct {
     World *world;               /* the World of the whole run */
     uint32_t count;
     Notice *notices;            /* one per shard */
-    bool waits;                 /* true if `head` is valid */
+    bool has_head;              /* true if `head` is valid */
     bool done;                  /* true if the run is over */
     Event head;                 /* the next global event: a failure, a publication or a sample of the metrics */
     SimTime begun;              /* start time of the latest window */
@@ -83,7 +83,7 @@ static SimTime window_end(const Threads *threads, SimTime from)
 {
     const Event *head = &threads->head;
     SimTime until = MIN(from | ((1ll << threads->world->division->window_bits) - 1), threads->world->end);
-    if (!threads->waits) return from > until ? -1 : until;
+    if (!threads->has_head) return from > until ? -1 : until;
     /* A publication or a sample must be passed to the shards before its time window begins. */
     if (head->class >= EVENT_WORKLOAD) return head->time <= until ? -1 : until;
     return from >= head->time ? -1 : MIN(until, head->time - 1);
@@ -91,7 +91,7 @@ static SimTime window_end(const Threads *threads, SimTime from)
 
 static void head_next(Threads *threads)
 {
-    threads->waits = engine_next(threads->world->engine, threads->world->end, &threads->head);
+    threads->has_head = engine_next(threads->world->engine, threads->world->end, &threads->head);
 }
 
 static void change_handle(World *world, const Event *change)
@@ -108,12 +108,12 @@ static void change_handle(World *world, const Event *change)
 /* Handles all global events that have the time of threads->head.  Passes all of them to the shards first, and then
  * applies the failures and repairs and begins the publications.  An event that these create for the same time is
  * therefore handled after them. */
-static void instant_handle(Threads *threads)
+static void global_events_handle(Threads *threads)
 {
     World *world = threads->world;
     SimTime now = threads->head.time;
     g_autoptr(GArray) events = g_array_new(FALSE, FALSE, sizeof(Event));
-    for (; threads->waits && threads->head.time == now; head_next(threads)) {
+    for (; threads->has_head && threads->head.time == now; head_next(threads)) {
         const Event *head = &threads->head;
         for (uint32_t i = 0; i < threads->count; i++)
             if (head->class == EVENT_SAMPLE)                /* every shard pauses while the metrics are sampled */
@@ -157,18 +157,18 @@ static void whole_handle(Threads *threads, SimTime from)
     World *world = threads->world;
     unused_finish(threads);
     sample_take(world);
-    while (threads->waits && window_end(threads, from) < 0) {
+    while (threads->has_head && window_end(threads, from) < 0) {
         from = MIN(from, threads->head.time);
         world->now = threads->head.time;
         shards_add_counters(world);
         if (threads->head.class != EVENT_MARK) {
-            instant_handle(threads);
+            global_events_handle(threads);
             continue;
         }
         (threads->head.word == MARK_OVERLAY ? recording_overlay : recorder_warmup)(world);
         head_next(threads);
     }
-    threads->done = !threads->waits && from > world->end;
+    threads->done = !threads->has_head && from > world->end;
 }
 
 static void mails_post(World *shard, SimTime until)
@@ -191,7 +191,7 @@ static void mails_end(World *shard)
 static void notice_give(Threads *threads, const World *shard)
 {
     Notice notice = { .next = engine_soonest(shard->engine),
-                      .calls = shard->shard->unused->len > 0 || shard->shard->stopped,
+                      .needs_first = shard->shard->unused->len > 0 || shard->shard->stopped,
                       .busy = engine_is_busy(shard->engine, BUSY) };
     for (uint32_t i = 0; i < threads->count; i++) {
         const Mail *mail = &shard->shard->mail[i];
@@ -206,7 +206,7 @@ static Notice notices_combine(const Threads *threads)
     Notice all = threads->notices[0];
     for (uint32_t i = 1; i < threads->count; i++) {
         all.next = MIN(all.next, threads->notices[i].next);
-        all.calls |= threads->notices[i].calls;
+        all.needs_first |= threads->notices[i].needs_first;
         all.busy |= threads->notices[i].busy;
     }
     return all;
@@ -220,7 +220,7 @@ static void first_alone(Threads *threads)
     while (!threads->done) {
         for (uint32_t i = 0; i < threads->count; i++) notice_give(threads, shards[i]);
         Notice all = notices_combine(threads);
-        SimTime until = all.calls ? -1 : window_end(threads, all.next);
+        SimTime until = all.needs_first ? -1 : window_end(threads, all.next);
         if (until < 0) {
             whole_handle(threads, all.next);
             continue;
@@ -255,7 +255,7 @@ static gpointer work(gpointer data)
         meet(threads);
         mails_end(shard);
         Notice all = notices_combine(threads);
-        SimTime until = all.calls ? -1 : window_end(threads, all.next);
+        SimTime until = all.needs_first ? -1 : window_end(threads, all.next);
         if (until >= 0 && all.busy) {
             together(threads, shard, all.next, until);
             continue;

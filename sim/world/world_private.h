@@ -140,7 +140,7 @@ struct World {
     struct Changes *changes;
     struct Publications *publishing;
     struct Recorder *recorder;
-    struct Drawn *drawn;                /* selects the publication for figures; NULL unless DELIVERIES_LAST is set */
+    struct Choice *choice;              /* selects the publication for figures; NULL unless DELIVERIES_LAST is set */
     struct Parts *parts;
     uint64_t *protocol_counters;        /* values of the metrics in protocol->counters; NULL: there are none */
     double *protocol_values;            /* for each metric in protocol->values: the sum over the nodes that are up */

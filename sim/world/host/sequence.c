@@ -2,7 +2,6 @@
 #include "world/host/sequence.h"
 
 #include <inttypes.h>
-#include <string.h>
 
 #include "world/changes.h"
 

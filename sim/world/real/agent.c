@@ -77,11 +77,11 @@ static void wait_for_datagrams(World *world)
     const Real *real = world->real;
     SimTime wait = CLAMP(MIN(engine_soonest(world->engine), world->end) - now_of(world), 0, SIM_S);
     struct timespec timeout = { wait / SIM_S, wait % SIM_S };
-    struct pollfd sources[] = { { .fd = real->readable, .events = POLLIN }, { .fd = real->control, .events = POLLIN } };
+    struct pollfd sources[] = { { .fd = real->epoll, .events = POLLIN }, { .fd = real->control, .events = POLLIN } };
     struct epoll_event ready[AT_ONCE];
     if (ppoll(sources, G_N_ELEMENTS(sources), &timeout, NULL) <= 0) return;
     if (sources[1].revents) _exit(1);
-    int count = epoll_wait(real->readable, ready, AT_ONCE, 0);
+    int count = epoll_wait(real->epoll, ready, AT_ONCE, 0);
     for (int i = 0; i < count; i++) real->transport->ready(world, ready[i].data.u64);
 }
 

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Datagrams: each node has a UDP socket, and all nodes of an agent send through one common socket. */
-#include <string.h>
 #include <sys/socket.h>
 
 #include "world/real/real_private.h"
@@ -18,9 +17,9 @@ static bool prepare(World *world)
 {
     Real *real = world->real;
     struct sockaddr_in own = { .sin_family = AF_INET, .sin_addr = real->hosts[real->agent] };
-    real->wire = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-    if (real->wire < 0 || bind(real->wire, (struct sockaddr *)&own, sizeof own)) return false;
-    socket_set_buffer(real->wire, SO_SNDBUF, SO_SNDBUFFORCE);
+    real->send_socket = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+    if (real->send_socket < 0 || bind(real->send_socket, (struct sockaddr *)&own, sizeof own)) return false;
+    socket_set_buffer(real->send_socket, SO_SNDBUF, SO_SNDBUFFORCE);
     return true;
 }
 
@@ -41,7 +40,7 @@ static bool transmit(World *world, const Event *event)
     struct sockaddr_in to = agent_address(world->real, event->to);
     struct msghdr whole = { .msg_name = &to, .msg_namelen = sizeof to, .msg_iov = parts, .msg_iovlen = FRAME_PARTS };
     (void)frame_write(world, event, &frame, parts);
-    return sendmsg(world->real->wire, &whole, 0) >= 0;
+    return sendmsg(world->real->send_socket, &whole, 0) >= 0;
 }
 
 static void ready(World *world, uint64_t node)

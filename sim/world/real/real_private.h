@@ -67,9 +67,9 @@ typedef struct Real {
     struct in_addr hosts[AGENTS_MOST];      /* address of each agent */
     uint16_t *ports;            /* port of each node */
     const Transport *transport;
-    int wire;                   /* only for UDP: the socket that sends all datagrams of this agent */
+    int send_socket;            /* only for UDP: the socket that sends all datagrams of this agent */
     struct Streams *streams;    /* only for TCP: the connections */
-    int readable;               /* epoll instance that watches the sockets of this agent */
+    int epoll;                  /* epoll instance that watches the sockets of this agent */
     int *sockets;               /* socket of each node; -1 if the node is down or belongs to another agent */
     Histogram late;             /* by how much each message arrived later than planned, ns */
     GArray *notes;              /* array of Noted: deliveries and detections; NULL: they are not recorded */

@@ -28,7 +28,7 @@ static bool node_open(World *world, NodeId node)
     /* Allow the node to use its port again after a restart, even if old connections still occupy the port. */
     if (type == SOCK_STREAM) (void)setsockopt(made, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
     if (bind(made, (struct sockaddr *)&at, sizeof at) || getsockname(made, (struct sockaddr *)&at, &length) ||
-        (type == SOCK_STREAM && listen(made, SOMAXCONN)) || epoll_ctl(real->readable, EPOLL_CTL_ADD, made, &event)) {
+        (type == SOCK_STREAM && listen(made, SOMAXCONN)) || epoll_ctl(real->epoll, EPOLL_CTL_ADD, made, &event)) {
         close(made);
         return false;
     }
@@ -56,8 +56,8 @@ bool sockets_open(World *world)
     real->sockets = g_new(int, world->nodes);
     real->ports = g_new0(uint16_t, world->nodes);
     memset(real->sockets, 0xff, world->nodes * sizeof *real->sockets);
-    real->readable = epoll_create1(EPOLL_CLOEXEC);
-    if (real->readable < 0 || !real->transport->prepare(world)) return false;
+    real->epoll = epoll_create1(EPOLL_CLOEXEC);
+    if (real->epoll < 0 || !real->transport->prepare(world)) return false;
     for (NodeId v = real->agent; v < world->nodes; v += real->agents)
         if (!node_open(world, v)) return false;
     /* Close the sockets of nodes that are down.  They were opened only to give each node a different port. */

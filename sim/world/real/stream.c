@@ -2,7 +2,6 @@
 /* Streams: each node listens on a TCP socket, and opens a connection to each node that it sends to. */
 #include <errno.h>
 #include <netinet/tcp.h>
-#include <string.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -47,7 +46,7 @@ static void accept_all(World *world, NodeId node)
         *incoming = (Incoming){ made, node, g_byte_array_new() };
         g_hash_table_add(world->real->streams->incoming, incoming);
         struct epoll_event event = { .events = EPOLLIN, .data.ptr = incoming };
-        (void)epoll_ctl(world->real->readable, EPOLL_CTL_ADD, made, &event);
+        (void)epoll_ctl(world->real->epoll, EPOLL_CTL_ADD, made, &event);
     }
 }
 

@@ -68,7 +68,7 @@ static void buckets_fill(World *world)
         bool publishes = source < publishing->source_count && publishing->source_nodes[source] == v;
         source += publishes;
         if (network->shaped == SHAPED_SOURCES && !publishes) stations[v].rate = INFINITY;
-        else stations[v].credit = (SimTime)(fmin((double)network->burst * 8e9 / stations[v].rate, 0x1p60) + 0.5);
+        else stations[v].tokens = (SimTime)(fmin((double)network->burst * 8e9 / stations[v].rate, 0x1p60) + 0.5);
     }
 }
 

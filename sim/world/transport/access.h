@@ -44,13 +44,13 @@ typedef struct {
     _Alignas(64) double rate;   /* speed in bit/s; INFINITY: messages never wait */
     uint32_t head, tail;    /* index + 1 of the first and the last message; 0: empty */
     uint32_t count;
-    uint32_t turn;          /* serial number of the latest scheduled event; older events are ignored */
+    uint32_t serial;        /* serial number of the latest scheduled event; older events are ignored */
     uint64_t bytes;         /* total size of all waiting messages */
-    SimTime since;          /* time of the last update of `served` or `credit` */
-    SimTime expected;       /* time of the latest scheduled event */
+    SimTime updated;        /* time of the last update of `served` or `tokens` */
+    SimTime event_time;     /* time of the latest scheduled event */
     union {
         double served;      /* processor sharing: virtual time, the service given to each queued message, ns */
-        SimTime credit;     /* token bucket: the available tokens, expressed as sending time in ns */
+        SimTime tokens;     /* token bucket: the available tokens, expressed as sending time in ns */
     };
 } Station;
 

@@ -15,9 +15,9 @@ void channel_prepare(World *world)
     const NetworkSettings *network = &world->scenario->network;
     Channel *channel = world->channel = g_new0(Channel, 1);
     bool jitter = !is_always_zero(&network->jitter), loss = loss_any(&network->loss);
-    channel->draws = jitter || loss;
+    channel->is_random = jitter || loss;
     channel->randoms.key = random_key(world->seed, "network/channel");
-    world->direct = !channel->draws && !world->queued && !world->link_rules && !world->link_cuts &&
+    world->direct = !channel->is_random && !world->queued && !world->link_rules && !world->link_cuts &&
                     !world->partitions && !world->disturbances->list->len && !world->physical_links;
     size_t links = world->graph ? (size_t)world_links(world) + 1 : 0;
     if (loss_bursts(&network->loss)) {
@@ -70,7 +70,7 @@ static bool pass(World *world, Hop *hop, const Message *message, DropReason *rea
     if (link_is_cut(world, hop->from, hop->to, hop->link)) return false;
     *reason = DROP_LOSS;
     if (world->link_rules && !link_rules_pass(world, hop, message, &own_loss)) return false;
-    if (!world->channel->draws) return true;
+    if (!world->channel->is_random) return true;
     if (!own_loss && loss_any(&world->scenario->network.loss) && is_lost(world, hop) &&
         !(message->flags & MESSAGE_CONNECTED))
         return false;

@@ -4,7 +4,7 @@
 #include "world/world_private.h"
 
 typedef struct Channel {
-    bool draws;                 /* true if the network has loss or jitter */
+    bool is_random;             /* true if the network has loss or jitter */
     NodeStreams randoms;        /* random streams for loss and jitter, one for each sending node */
     uint8_t *losses;            /* state (good or bad) of the burst-loss model per directed link, or NULL */
     GHashTable *other_losses;   /* state of the burst-loss model per pair of nodes that have no link */

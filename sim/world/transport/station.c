@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/transport/access.h"
 
-enum { TURN_BITS = 30, TURN_MASK = (1u << TURN_BITS) - 1, POOL_FIRST = 1024 };
+enum { SERIAL_BITS = 30, SERIAL_MASK = (1u << SERIAL_BITS) - 1, POOL_FIRST = 1024 };
 
 #define LONGEST 0x1p60          /* 36 years in ns, longer than any run */
 
@@ -36,9 +36,9 @@ static SimTime whole(double ns)
 static void event_expect(World *world, Stage stage, NodeId node, SimTime at)
 {
     Station *station = &world->access->stages[stage].stations[node];
-    station->turn = (station->turn + 1) & TURN_MASK;
-    station->expected = at;
-    engine_at(world->engine, at, EVENT_MESSAGE, node, node, (uint32_t)stage << TURN_BITS | station->turn);
+    station->serial = (station->serial + 1) & SERIAL_MASK;
+    station->event_time = at;
+    engine_at(world->engine, at, EVENT_MESSAGE, node, node, (uint32_t)stage << SERIAL_BITS | station->serial);
 }
 
 /* Removes the first message from the queue and passes it to the next stage. */
@@ -63,12 +63,12 @@ static void leave(World *world, Stage stage, NodeId node)
 static SimTime bucket_wait(const World *world, Station *station, SimTime cost)
 {
     SimTime depth = whole((double)world->scenario->network.burst * 8e9 / station->rate);
-    SimTime size = station->expected == world->now ? MAX(depth, cost) : depth;
-    SimTime missing = size - station->credit, passed = world->now - station->since;
-    station->credit = passed < missing ? station->credit + passed : size;
-    station->since = world->now;
-    if (station->credit < cost) return cost - station->credit;
-    station->credit -= cost;
+    SimTime size = station->event_time == world->now ? MAX(depth, cost) : depth;
+    SimTime missing = size - station->tokens, passed = world->now - station->updated;
+    station->tokens = passed < missing ? station->tokens + passed : size;
+    station->updated = world->now;
+    if (station->tokens < cost) return cost - station->tokens;
+    station->tokens -= cost;
     return 0;
 }
 
@@ -98,9 +98,9 @@ static void serve(World *world, Stage stage, NodeId node)
  * equally. */
 static void shared_advance(const World *world, Station *station)
 {
-    if (station->count) station->served += (double)(world->now - station->since) / station->count;
+    if (station->count) station->served += (double)(world->now - station->updated) / station->count;
     else station->served = 0;
-    station->since = world->now;
+    station->updated = world->now;
 }
 
 /* The time at which the first message leaves, if no other one arrives or leaves before. */
@@ -135,7 +135,7 @@ static void shared_enter(World *world, Stage stage, NodeId node, uint32_t number
     shared_insert(world, station, number);
     station->count++;
     SimTime due = shared_due(world, station);
-    if (station->count == 1 || due < station->expected) event_expect(world, stage, node, due);
+    if (station->count == 1 || due < station->event_time) event_expect(world, stage, node, due);
 }
 
 /* Handles the event of a station with processor sharing.  The first message leaves, unless messages that arrived in the
@@ -176,9 +176,9 @@ bool station_enter(World *world, Stage stage, NodeId node, const Waiting *waitin
 
 void station_event(World *world, NodeId node, uint32_t word)
 {
-    Stage stage = (Stage)(word >> TURN_BITS);
+    Stage stage = (Stage)(word >> SERIAL_BITS);
     Station *station = &world->access->stages[stage].stations[node];
-    if ((word & TURN_MASK) != station->turn) return;
+    if ((word & SERIAL_MASK) != station->serial) return;
     if (world->access->stages[stage].shared) {
         shared_event(world, stage, node);
         return;
@@ -190,6 +190,6 @@ void station_event(World *world, NodeId node, uint32_t word)
 void station_empty(World *world, Stage stage, NodeId node)
 {
     Station *station = &world->access->stages[stage].stations[node];
-    station->turn = (station->turn + 1) & TURN_MASK;
+    station->serial = (station->serial + 1) & SERIAL_MASK;
     while (station->head) leave(world, stage, node);
 }
