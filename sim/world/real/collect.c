@@ -29,9 +29,8 @@ static bool agent_start(const World *prepared, Real *real, uint32_t number, Agen
 static bool agents_start(const World *prepared, Real *real, Agent *agents, GError **error)
 {
     bool remote = remote_is_expected(), started = true;
-    int listener = remote ? remote_listen() : -1;
     for (uint32_t a = 0; a < real->agents && started; a++) {
-        if (remote) agents[a].control = remote_accept(listener, prepared, real, a);
+        if (remote) agents[a].control = remote_accept(prepared, real, a);
         started = remote ? agents[a].control >= 0 : agent_start(prepared, real, a, &agents[a]);
     }
     return started || error_set(error, SIM_ERROR_MACHINE, "cannot %s: %s",

@@ -87,8 +87,8 @@ void agent_catch_up(World *world, SimTime least);
 
 /* remote.c: agents on other machines, see remote.h */
 bool remote_is_expected(void);
-int remote_listen(void);                                    /* returns the listening socket, or -1 after an error */
-int remote_accept(int listener, const World *prepared, Real *real, uint32_t agent);     /* returns the connection */
+/* Waits for an agent and sends it its task.  Returns the connection, or returns -1 and sets errno. */
+int remote_accept(const World *prepared, Real *real, uint32_t agent);
 
 /* sockets.c */
 bool sockets_open(World *world);                            /* returns false if sockets cannot be opened */

@@ -83,46 +83,47 @@ int meeting_listen(Meeting *meeting)
     return -1;
 }
 
-int remote_listen(void)
+/* Returns true if the other end sends the right key within 2 s. */
+static bool key_matches(int connection)
+{
+    uint64_t key = 0;
+    struct timeval timeout = { .tv_sec = 2 }, none = { 0 };
+    (void)setsockopt(connection, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout);
+    bool read = control_read(connection, &key, sizeof key);
+    (void)setsockopt(connection, SOL_SOCKET, SO_RCVTIMEO, &none, sizeof none);
+    return read && key == expected.meeting->key;
+}
+
+static bool task_send(int connection, const World *prepared, const Real *real, uint32_t agent)
+{
+    g_autofree char *overrides = g_strjoinv("\n", (char **)expected.overrides);
+    const char *texts[] = { expected.plan->path, expected.plan->text, overrides };
+    Task task = { .seed = prepared->seed, .token = real->token, .agent = agent, .agents = real->agents,
+                  .host = real->hosts[agent] };
+    while (expected.plan->scenarios[task.scenario] != prepared->scenario) task.scenario++;
+    for (int i = 0; i < 3; i++) task.lengths[i] = (uint32_t)strlen(texts[i]);
+    bool sent = control_write(connection, &task, sizeof task);
+    for (int i = 0; i < 3; i++) sent = sent && control_write(connection, texts[i], task.lengths[i]);
+    return sent;
+}
+
+int remote_accept(const World *prepared, Real *real, uint32_t agent)
 {
     static int listener = -1;                   /* stays open, so that agents can connect between two runs */
     Meeting meeting = *expected.meeting;
-    return listener >= 0 ? listener : (listener = meeting_listen(&meeting));
-}
-
-static uint32_t scenario_index(const Scenario *scenario)
-{
-    uint32_t i = 0;
-    while (expected.plan->scenarios[i] != scenario) i++;
-    return i;
-}
-
-int remote_accept(int listener, const World *prepared, Real *real, uint32_t agent)
-{
-    struct sockaddr_in from;
-    for (;;) {
+    if (listener < 0) listener = meeting_listen(&meeting);
+    while (listener >= 0) {
+        struct sockaddr_in from;
         socklen_t length = sizeof from;
-        uint64_t key = 0;
-        struct timeval patience = { .tv_sec = 2 }, none = { 0 };
         int made = accept4(listener, (struct sockaddr *)&from, &length, SOCK_CLOEXEC);
-        if (made < 0 && errno != EINTR) return -1;
-        (void)setsockopt(made, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);    /* wait at most 2 s for data */
-        bool known = made >= 0 && control_read(made, &key, sizeof key) && key == expected.meeting->key;
-        (void)setsockopt(made, SOL_SOCKET, SO_RCVTIMEO, &none, sizeof none);
-        if (known) {
-            g_autofree char *overrides = g_strjoinv("\n", (char **)expected.overrides);
-            const char *texts[] = { expected.plan->path, expected.plan->text, overrides };
-            Task task = { .seed = prepared->seed, .token = real->token, .scenario = scenario_index(prepared->scenario),
-                          .agent = agent, .agents = real->agents, .host = from.sin_addr };
-            for (int i = 0; i < 3; i++) task.lengths[i] = (uint32_t)strlen(texts[i]);
-            real->hosts[agent] = from.sin_addr;
-            use_connection(made);
-            bool sent = control_write(made, &task, sizeof task);
-            for (int i = 0; i < 3; i++) sent = sent && control_write(made, texts[i], task.lengths[i]);
-            if (sent) return made;
-        }
-        if (made >= 0) close(made);
+        if (made < 0 && errno == EINTR) continue;
+        if (made < 0) break;
+        real->hosts[agent] = from.sin_addr;
+        use_connection(made);
+        if (key_matches(made) && task_send(made, prepared, real, agent)) return made;
+        close(made);
     }
+    return -1;
 }
 
 int meeting_connect(const Meeting *meeting, int tries)

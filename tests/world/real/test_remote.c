@@ -1,11 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* An agent and the process at the other end check what they send each other. */
+#include <errno.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 
 #include "run_text.h"
 #include "world/real/real_private.h"
 #include "world/real/remote.h"
+
+static const char text[] =
+    "[scenario]\nrun-on = sockets\nagents = 1\n[network]\nlatency = 1 ms\n[overlay]\nkind = hyparview\nnodes = 10\n"
+    "[protocol]\nkind = flood\n[workload w]\nkind = publish\npublications = 2\nstart = 1 s\n";
 
 /* Accepts one connection in another process, and sends it numbers that are too large for any task. */
 static pid_t serve_nonsense(int listener)
@@ -41,6 +46,20 @@ static void impossible_tasks_are_refused(void)
     g_assert_nonnull(error);
     g_assert_nonnull(strstr(error->message, "no valid task"));
     g_assert_cmpint(waitpid(child, &status, 0), ==, child);
+}
+
+static void an_occupied_port_is_reported(void)
+{
+    static const char *const none[] = { NULL };
+    g_autoptr(GError) error = NULL;
+    g_autoptr(Plan) plan = plan_text(text);
+    Meeting meeting;
+    int occupant = bind_anywhere(&meeting);
+    g_assert_cmpint(listen(occupant, 1), ==, 0);
+    remote_expect(&meeting, plan, none);
+    g_assert_null(world_run(plan->scenarios[0], 1, &(Recording){ 0 }, &error));
+    g_assert_nonnull(strstr(error->message, g_strerror(EADDRINUSE)));
+    close(occupant);
 }
 
 enum { NODES = 10, PUBLICATIONS = 2, EXCHANGES = 20 };
@@ -81,9 +100,6 @@ static pid_t send_report(const Meeting *meeting, const Noted *note)
 
 static void impossible_reports_are_refused(void)
 {
-    static const char text[] =
-        "[scenario]\nrun-on = sockets\nagents = 1\n[network]\nlatency = 1 ms\n[overlay]\nkind = hyparview\nnodes = 10\n"
-        "[protocol]\nkind = flood\n[workload w]\nkind = publish\npublications = 2\nstart = 1 s\n";
     static const Noted notes[] = {
         { .time = 2 * SIM_S, .publication = 0, .node = 1000000000, .sender = 0 },
         { .time = 2 * SIM_S, .publication = 0, .node = 1, .sender = 1000000000 },
@@ -112,6 +128,7 @@ int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/remote/impossible_tasks_are_refused", impossible_tasks_are_refused);
+    g_test_add_func("/remote/an_occupied_port_is_reported", an_occupied_port_is_reported);
     g_test_add_func("/remote/impossible_reports_are_refused", impossible_reports_are_refused);
     return g_test_run();
 }
