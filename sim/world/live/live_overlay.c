@@ -12,7 +12,7 @@
 size_t live_state_size(const LiveOverlay *live, const void *config)
 {
     if (!live->list_size && !live->fetch) return size_round_up(live->state_size, 8);
-    /* Round up to whole cache lines, so that no two states share a line. */
+    /* Round up to whole cache lines, so that each state of a large run begins a new line. */
     return size_round_up(live->state_size + (live->list_size ? live->list_size(config) : 0), CACHE_LINE);
 }
 

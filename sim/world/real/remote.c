@@ -174,6 +174,21 @@ static bool serve_run(int connection, const Task *task, char *const *texts, GErr
     return true;
 }
 
+/* Receives one task and runs it.  A connection that closes early is not an error. */
+static bool serve_connection(int connection, const Meeting *meeting, GError **error)
+{
+    Task task;
+    g_auto(GStrv) texts = g_new0(char *, 4);
+    if (!control_write(connection, &meeting->key, sizeof meeting->key) || !control_read(connection, &task, sizeof task))
+        return true;
+    if (!task_fits(&task)) return refuse(error);
+    for (int i = 0; i < 3; i++) {
+        texts[i] = g_malloc0((size_t)task.lengths[i] + 1);
+        if (!control_read(connection, texts[i], task.lengths[i])) return true;
+    }
+    return serve_run(connection, &task, texts, error);
+}
+
 bool remote_serve(const Meeting *meeting, GError **error)
 {
     int connection = meeting_connect(meeting, TRIES_FIRST);
@@ -181,16 +196,7 @@ bool remote_serve(const Meeting *meeting, GError **error)
         return error_set(error, SIM_ERROR_MACHINE,
                          "no process listens at this address; start 'banyan verify --listen' there");
     for (; connection >= 0; connection = meeting_connect(meeting, TRIES_LATER)) {
-        Task task;
-        g_auto(GStrv) texts = g_new0(char *, 4);
-        bool read = control_write(connection, &meeting->key, sizeof meeting->key) &&
-                    control_read(connection, &task, sizeof task);
-        bool good = !read || task_fits(&task) || refuse(error);
-        for (int i = 0; good && read && i < 3; i++) {
-            texts[i] = g_malloc0((size_t)task.lengths[i] + 1);
-            read = control_read(connection, texts[i], task.lengths[i]);
-        }
-        if (good && read) good = serve_run(connection, &task, texts, error);
+        bool good = serve_connection(connection, meeting, error);
         close(connection);
         if (!good) return false;
     }
