@@ -8,13 +8,15 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-enum { BIG = 1 << 20 };         /* arrays with fewer bytes come from g_malloc0() */
+enum { BIG = 1 << 20 };         /* arrays with fewer bytes come from the heap */
 
 void *big_new(size_t count, size_t size)
 {
     size_t bytes;
     if (!g_size_checked_mul(&bytes, count, size)) g_error("%zu items of %zu bytes are too many", count, size);
-    if (bytes < BIG) return g_malloc0(bytes ? bytes : 1);
+    if (!bytes) return g_malloc0(1);
+    /* If a type is aligned to cache lines, its size is a multiple of CACHE_LINE. */
+    if (bytes < BIG) return size % CACHE_LINE == 0 ? own_lines_new(bytes) : g_malloc0(bytes);
     void *memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     if (memory == MAP_FAILED) g_error("not enough memory for %zu bytes", bytes);
     (void)madvise(memory, bytes, MADV_HUGEPAGE);

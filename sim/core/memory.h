@@ -51,8 +51,8 @@
 static inline size_t size_round_up(size_t size, size_t unit) { return (size + unit - 1) / unit * unit; }
 
 /* Allocates `count` items of `size` bytes, filled with zeroes.  Large arrays start at a page boundary and use huge
- * pages if the kernel supports them.  If there is not enough memory, the process ends.  Free the items with big_free()
- * and the same `count` and `size`. */
+ * pages if the kernel supports them.  If `size` is a multiple of CACHE_LINE, every item starts at a cache line.  If
+ * there is not enough memory, the process ends.  Free the items with big_free() and the same `count` and `size`. */
 void *big_new(size_t count, size_t size);
 void big_free(void *memory, size_t count, size_t size);
 

@@ -9,7 +9,7 @@
 static void arrays_of_every_size_are_zeroed_and_writable(void)
 {
     static const size_t rows[][2] = { { 0, 8 }, { 8, 0 }, { 1, 1 }, { 100, 24 }, { (1 << 20) - 1, 1 },
-                                      { 1 << 20, 1 }, { 1 << 20, 5 } };
+                                      { 0, 64 }, { 3, 64 }, { 1 << 20, 1 }, { 1 << 20, 5 } };
     for (size_t r = 0; r < G_N_ELEMENTS(rows); r++)
         for (int again = 0; again < 3; again++) {
             size_t bytes = rows[r][0] * rows[r][1];
@@ -27,6 +27,18 @@ static void large_arrays_are_page_aligned(void)
     void *memory = big_new(1 << 21, 1);
     g_assert_cmpuint((uintptr_t)memory % 4096, ==, 0);
     big_free(memory, 1 << 21, 1);
+}
+
+static void small_arrays_of_whole_cache_lines_are_aligned(void)
+{
+    void *arrays[16];           /* all exist at the same time, so that they have different addresses */
+    for (size_t size = CACHE_LINE; size <= 3 * CACHE_LINE; size += CACHE_LINE) {
+        for (size_t i = 0; i < G_N_ELEMENTS(arrays); i++) {
+            arrays[i] = big_new(i + 1, size);
+            g_assert_cmpuint((uintptr_t)arrays[i] % CACHE_LINE, ==, 0);
+        }
+        for (size_t i = 0; i < G_N_ELEMENTS(arrays); i++) big_free(arrays[i], i + 1, size);
+    }
 }
 
 static void an_impossible_size_ends_the_process_with_a_message(void)
@@ -70,6 +82,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     CASE(arrays_of_every_size_are_zeroed_and_writable);
     CASE(large_arrays_are_page_aligned);
+    CASE(small_arrays_of_whole_cache_lines_are_aligned);
     CASE(an_impossible_size_ends_the_process_with_a_message);
     CASE(missing_memory_ends_the_process_with_a_message);
     CASE(binary_search_finds_the_first_item_that_is_not_lower);
