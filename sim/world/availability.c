@@ -6,8 +6,8 @@
 #include "world/publications.h"
 #include "world/transport/access.h"
 
-/* Sets `effective` in each change that takes a node down or brings it up.  If several failures keep a node down, it
- * comes up when the last one ends.  Counts the outages of node v in first[v + 1]. */
+/* Sets Change.effective for the changes of nodes.  If failures of a node overlap, only the first failure and the last
+ * repair are effective.  Also stores the number of outages of node v in first[v + 1]. */
 static void outages_count(World *world, uint32_t *first)
 {
     const Changes *changes = world->changes;

@@ -25,7 +25,7 @@ void node_change(World *world, const Change *change);
 
 static inline bool availability_changes(const World *world) { return world->availability->first != NULL; }
 
-/* Returns the total time that all nodes have been up so far, ns. */
+/* Returns the sum of the uptimes of all nodes so far, ns. */
 unsigned __int128 availability_total(const World *world);
 
 /* Returns how many members of a group are up.  `up` has one bit per node: set if the node is up. */

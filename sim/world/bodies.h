@@ -21,15 +21,14 @@ typedef struct {
     Body *list;
     uint32_t size;              /* number of elements of `list` */
     uint32_t free;              /* index + 1 of the first free body; 0: none */
-    GPtrArray *replaced;        /* arrays that `list` has replaced, kept for other threads; NULL with one thread */
-    uint32_t recent[BODY_RECENT];   /* hash table of recently sent messages: index + 1 of the body; 0: empty */
+    GPtrArray *replaced;        /* old versions of `list` that other threads may still read; NULL with one thread */
+    uint32_t recent[BODY_RECENT];   /* hash table of recent messages; an item is an index in `list` plus 1, or 0 */
 } Bodies;
 
 void bodies_grow(Bodies *bodies);
 void bodies_clear(Bodies *bodies);
 
-/* Compares the fields one by one.  A comparison of the whole structs would force gcc to write `b` to memory first,
- * which is slow. */
+/* Compares two messages field by field. memcmp() would be slower, because `b` is usually in registers. */
 static inline bool message_equal(const Message *a, const Message *b)
 {
     uint32_t small = (uint32_t)((a->hops ^ b->hops) + (a->kind ^ b->kind) + (a->flags ^ b->flags));

@@ -18,8 +18,8 @@ static uint32_t depth_bin(uint32_t depth)
 }
 static uint32_t age_bin(SimTime age) { return age < SIM_S ? 0 : 1 + log2_of((uint64_t)(age / SIM_S)); }
 
-/* Returns for each node the histogram bin of its hop count from the source `node`.  Returns NULL if the overlay has no
- * graph, or if these arrays would need too much memory. */
+/* Returns an array with each node's hop count from the source `node`, converted by depth_bin().  Returns NULL if the
+ * overlay has no graph, or if the arrays for all sources would need too much memory. */
 static const uint8_t *depths_of(World *world, NodeId node)
 {
     Source *source = &world->publishing->sources[node];
@@ -34,8 +34,8 @@ static const uint8_t *depths_of(World *world, NodeId node)
     return source->depths;
 }
 
-/* A shortcut for a publication that all nodes received in a run without node failures.  In this case, the counts depend
- * only on the source, and are computed once.  Returns false if the shortcut does not apply. */
+/* A faster way to count a publication that all nodes received, in a run without node failures.  The counts then depend
+ * only on the source and can be reused.  Returns false, and counts nothing, for other publications. */
 static bool count_complete(World *world, const PublicationState *publication, Source *source)
 {
     const Members *members = &world->groups[publication->public.group];
@@ -76,8 +76,7 @@ void breakdown_count(World *world, const PublicationState *publication)
     }
 }
 
-/* Writes a histogram.  The first `single` bins have width 1.  The upper limit of each later bin is twice its lower
- * limit. */
+/* Writes a histogram.  The first `single` bins have width 1.  After them, the width doubles from bin to bin. */
 static void rows_add(World *world, const char *name, const uint64_t *counts, uint64_t single)
 {
     for (uint32_t b = 0; b < BINS; b++) {

@@ -13,9 +13,9 @@ static bool is_at(const GArray *list, guint i, SimTime time)
     return i < list->len && g_array_index(list, Change, i).time == time;
 }
 
-/* Adds an event for each planned change.  If possible, the crash or restart of a node is an EVENT_NODE, which can be
- * handled independently of other nodes.  This is not possible for simultaneous changes: their order matters, because a
- * restarting node can contact only the nodes that restarted before it. */
+/* Schedules an event for each planned failure or repair.  A crash or restart is usually an EVENT_NODE, which the engine
+ * may reorder with events of other nodes.  Simultaneous changes must keep their order and use other event classes,
+ * because a restarting node can contact only nodes that are already up. */
 void changes_schedule(World *world)
 {
     const GArray *list = world->changes->list;

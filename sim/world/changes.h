@@ -9,13 +9,13 @@ typedef struct {
     SimTime time;
     NodeId node;                /* the affected node, or one end of the affected link; otherwise NODE_NONE */
     NodeId other;               /* the other end of the affected link; NODE_NONE if the change does not affect a link */
-    uint32_t index;             /* index in the list of partitions, disturbances, spams or controls (see `type`) */
+    uint32_t index;             /* which partition, disturbance, spam source or control is meant; depends on `type` */
     ChangeType type;
     bool up;                    /* true for a repair, false for a failure */
     bool graceful;              /* true if the node leaves and notifies its neighbors */
     bool ends_other;            /* true if this repair ends a failure that another section of the scenario began */
-    bool effective;             /* true if the change takes a node down or brings it up.  A repair does not bring a node
-                                 * up while another failure keeps it down. */
+    bool effective;             /* true if the change really takes a node down or brings it up.  False, for example, for
+                                 * a crash of a node that is already down. */
     const char *failure;        /* name of the section in the scenario that planned this change */
     const char *kind;           /* value for the column `kind` of the table `event`: down, up, leave, cut, … */
 } Change;
@@ -23,14 +23,14 @@ typedef struct {
 typedef struct Changes {
     GArray *list;               /* array of Change; sorted by time after failures_plan() */
     GArray *absences;           /* array of NodeId: the nodes that are down at the start */
-    GPtrArray *controls;        /* array of char *: two texts per CHANGE_CONTROL, its target and its value */
+    GPtrArray *controls;        /* array of char *: the target and the value of each CHANGE_CONTROL */
     SimTime last_node_change;   /* last time at which a node goes down or comes up; -1: never */
 } Changes;
 
 /* failures.c: fills the plan from the [failure] sections. */
 void failures_plan(World *world);
 
-void changes_schedule(World *world);                    /* adds the plan to the engines, just before the run */
+void changes_schedule(World *world);                    /* call it just before the run starts */
 void changes_apply(World *world, uint32_t index);       /* carries out a change at its planned time */
 void changes_free(World *world);
 

@@ -108,8 +108,8 @@ static void class_add(World *world, const Publication *publication, const Delive
     if (delivery->stayed) histogram_add(&class->latency, (uint64_t)delivery->latency);
 }
 
-/* Counts a member that received the publication after the deadline, but was up until the deadline.  The metric
- * delivery_ratio_stayed uses this count. */
+/* Counts a delivery after the deadline, if the node was up until the deadline.  The metric delivery_ratio_stayed needs
+ * this count. */
 static void count_late(World *world, PublicationState *publication, NodeId node)
 {
     SimTime published = publication->public.published;
@@ -170,9 +170,8 @@ bool node_deliver(Node *self, const Message *message)
     return true;
 }
 
-/* Sets *stayed to the number of members that stayed up until the deadline or the end of the run.  Sets *reached to the
- * number of these members that received the publication in time.  Also adds the members to the counts of their
- * classes. */
+/* Counts in *stayed the members that stayed up until the deadline or the end of the run.  Counts in *reached how many
+ * of them received the publication in time.  Also updates these counts for each class of nodes. */
 static void members_count(World *world, const PublicationState *publication, uint64_t *stayed, uint64_t *reached)
 {
     SimTime deadline = world->scenario->settings.deadline, published = publication->public.published;
@@ -300,7 +299,8 @@ void deliveries_end(World *world)
     memcpy(all->bytes, world->seen.counters.bytes, sizeof all->bytes);
 }
 
-/* Reports the sum of `count` cells: cells[0], cells[step], cells[2 * step], …  Reports nothing if all are NULL. */
+/* Reports the delivery metrics for the sum of `count` items: cells[0], cells[step], cells[2 * step] and so on.  Reports
+ * nothing if all of them are NULL. */
 static void part_report(World *world, Deliveries *const *cells, uint32_t count, uint32_t step, const char *kind,
                         const char *name)
 {

@@ -22,13 +22,13 @@ void deliveries_evaluate(World *world, const PublicationState *publication);
 /* Adds up the deliveries of the whole run in world->seen.all.  Call it after world->seen.counters is set. */
 void deliveries_end(World *world);
 
-void deliveries_add(World *world, const World *shard);      /* adds the counts of a shard to the whole run */
+void deliveries_add(World *world, const World *shard);      /* adds the counts of one thread to the whole run */
 void deliveries_report(World *world);                       /* adds the metrics of each group, workload and class */
 
-/* Counts the sent copies of a message for the class of the sender. */
+/* Adds sent messages to the counters of the sender's class of nodes. */
 void class_count_sent(World *world, NodeId from, const Message *message, int copies, uint64_t bytes);
 
-/* Counts an arrived payload message for the class of its receiver. */
+/* Adds a received payload message to the counters of the receiver's class of nodes. */
 void class_count_arrived(World *world, NodeId to, const PublicationState *publication, bool duplicate);
 
 /* Counts the copies of a message that a node sends.  A negative `copies` undoes an earlier count. */

@@ -6,10 +6,10 @@
 #include "world/live/live_overlay.h"
 #include "world/stress.h"
 
-/* Costs that were measured with the files in scenarios/. BYTES_… is memory, and SECONDS_… is processor time. */
+/* Memory in bytes and processor time in seconds for each part of a run, measured with the files in scenarios/. */
 enum { BYTES_FIXED = 15 << 20, BYTES_NODE = 40, BYTES_LINK = 8, BYTES_PENDING = 32, BYTES_ROW = 72, LIVE_AT_ONCE = 16 };
 enum { BYTES_OPEN = 7500 };     /* memory for the histograms of a publication that is not evaluated yet */
-/* BYTES_WAITING: memory per queued message, including the unused part of the array */
+/* Memory in bytes for one queue, and for one message in a queue. */
 enum { BYTES_STATION = 64, BYTES_WAITING = 48 };
 #define LATENCY_NS 50e6         /* assumed one-way latency, ns */
 #define SECONDS_RUN 0.5e-3
@@ -19,7 +19,8 @@ enum { BYTES_STATION = 64, BYTES_WAITING = 48 };
 #define SECONDS_MESSAGE 55e-9
 #define SECONDS_CONTROL 500e-9  /* processor time for one control message of a live overlay */
 
-/* Returns the value of a key in ns, bytes or without unit; for a distribution, its mean; 0 if the key is missing. */
+/* Returns the value of a key, or 0 if the key is missing.  Times are in ns, sizes in bytes.  For a distribution,
+ * returns its mean. */
 static double value_of(const Part *part, const char *key)
 {
     const Param *param = part->variant ? params_find(part->variant->params, key) : NULL;
@@ -119,12 +120,12 @@ static double reach_guess(const Scenario *scenario, const RunSize *run)
     const Protocol *protocol = scenario_protocol(scenario);
     double failed = 1 - run->up, cut = failed;
     if (overlay->live || protocol->detects || failed <= 0) return 1;
-    /* The protocol's own estimate, copies(), already considers failed nodes. */
+    /* The function protocol->copies() already takes failed nodes into account. */
     if (protocol->copies && !protocol->fixed_overlay) return 1;
     if (overlay->depth) return pow(run->up, fmax(0, overlay->depth(scenario->overlay.config, run->nodes) - 1));
     if (run->degree <= 2) return 1;
-    /* The source and the receiver must both be in the largest component.  Compute the share of nodes in this component
-     * for a random regular graph, and square it. */
+    /* The source and the receiver must both be in the largest component, so the share of this component is squared.
+     * The loop computes the probability `cut` that a link does not lead there, as in a random regular graph. */
     for (int i = 0; i < 100; i++) cut = failed + run->up * pow(cut, run->degree - 1);
     return pow(1 - pow(cut, run->degree), 2);
 }
@@ -202,8 +203,8 @@ static Stream stream_of(const Scenario *scenario, const Part *part)
     return stream;
 }
 
-/* Largest number of queued messages if sending one message takes `tau` ns.  Queues grow at a source that publishes too
- * fast, at nodes that cannot forward fast enough, and at each node that sends several copies of a message. */
+/* Estimates the largest number of queued messages.  `tau` is the time to send one message, ns.  Messages wait for three
+ * reasons: a source publishes too fast, nodes forward too slowly, or a node sends several copies at once. */
 static double queue_guess(const Scenario *scenario, const Stream *stream, double tau)
 {
     double nodes = scenario->nodes, copies = copies_guess(scenario) * alive_guess(scenario);
@@ -240,8 +241,8 @@ static double queues_guess(const Scenario *scenario)
     return (stations + (processing > 0)) * scenario->nodes * BYTES_STATION + waiting * BYTES_WAITING;
 }
 
-/* Largest number of publications that are in memory at the same time.  A publication stays in memory until no node can
- * fail any more, or until its deadline. */
+/* Estimates how many publications are in memory at the same time.  A publication stays in memory until its deadline or
+ * until the last node failure of the run. */
 static double open_guess(const Scenario *scenario, const RunSize *run)
 {
     double last = -1, deadline = (double)scenario->settings.deadline / SIM_S;
@@ -279,7 +280,7 @@ static double unfinished_guess(const Scenario *scenario, const RunSize *run, boo
     return open_guess(scenario, run) * each + direct;
 }
 
-/* Memory for the communication model that carries the protocol's messages.  The table has measured bytes per link. */
+/* Memory for the transport of the protocol's messages (key `over` of [protocol]).  The bytes per link were measured. */
 static double carrier_guess(const Scenario *scenario)
 {
     static const double per_link[] = {

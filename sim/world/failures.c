@@ -158,7 +158,7 @@ void failure_spam(FailureScope *scope, NodeId node, double interval, uint32_t si
 void failure_control(FailureScope *scope, const char *kind, const char *target, const char *value, SimTime at)
 {
     GPtrArray *controls = scope->world->changes->controls;
-    /* Restarts (`up`) are sorted after other changes at the same time, so that a process restarts after its host. */
+    /* A change with `up` is applied last among simultaneous changes, so a process restarts after its node. */
     Change change = { .type = CHANGE_CONTROL, .kind = kind, .index = controls->len,
                       .up = g_str_has_suffix(kind, "restart") };
     g_ptr_array_add(controls, g_strdup(target));
@@ -176,7 +176,7 @@ void failure_note(FailureScope *scope, const char *what, double realised, double
     recorder_note(scope->world, specified, asked, 0);
 }
 
-/* Plans the joins that the key `join` of [overlay] describes.  Each node is down until it joins. */
+/* Plans when each node joins the overlay (key `join` of [overlay]).  A node is down until it joins. */
 static void joins_plan(World *world)
 {
     const Distribution *join = &world->scenario->overlay_settings.join;
@@ -191,8 +191,8 @@ static void joins_plan(World *world)
 }
 
 /* Adds three metrics for one [failure] section: the number of affected nodes, the number of node failures, and the
- * average share of nodes that are down.  `first_change` and `first_absence` are the indexes of the section's first
- * entries in Changes.list and Changes.absences. */
+ * average share of nodes that are down.  The entries of this section begin at Changes.list[first_change] and at
+ * Changes.absences[first_absence]. */
 static void nodes_report(FailureScope *scope, guint first_change, guint first_absence)
 {
     const World *world = scope->world;

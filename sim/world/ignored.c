@@ -24,7 +24,8 @@ void ignored_count(World *world, uint32_t publication, uint32_t copies)
     if (world->protocol->once) world->publications[publication].traffic.duplicates += copies;
 }
 
-/* Temporarily marks as down each node that goes down or comes up in `events`.  Returns the nodes that it marked. */
+/* Finds the running nodes that crash or restart in `events`, and clears their bits in world->up.  Returns these nodes;
+ * the caller must set the bits again. */
 static GArray *changing_nodes(const World *world, const Chunk *events)
 {
     GArray *nodes = g_array_new(FALSE, FALSE, sizeof(NodeId));
@@ -37,8 +38,8 @@ static GArray *changing_nodes(const World *world, const Chunk *events)
     return nodes;
 }
 
-/* Copies the events of a chunk to `kept`, except the messages that the protocol ignores.  Returns the position after
- * the last kept event.  `up` is NULL if all nodes are up.  `once` is Protocol.once. */
+/* Copies the events in `chunk` to `kept`, except the messages that the protocol ignores.  Returns a pointer to the end
+ * of the copied events.  `up` has one bit per running node, or is NULL if all nodes run.  `once` is Protocol.once. */
 static ALWAYS_INLINE Pending *chunk_filter(World *world, const Chunk *chunk, const uint64_t *up, bool once,
                                            Pending *kept)
 {
@@ -69,8 +70,8 @@ uint32_t ignored_remove(void *data, const Chunk *events, Pending *kept)
 {
     World *world = data;
     if (!world->publishing->running->len) return chunks_copy(events, kept);        /* no publication is in use */
-    /* Keep all messages to nodes that go down or come up in `events`.  The events are not sorted yet, so it is unknown
-     * whether such a node is up when the message arrives. */
+    /* Do not remove messages to a node that crashes or restarts in `events`.  The events are not sorted yet, so it is
+     * unknown whether the node is up when the message arrives. */
     g_autoptr(GArray) changing = world->incarnations ? changing_nodes(world, events) : NULL;
     Pending *end = kept;
     uint32_t count = 0;

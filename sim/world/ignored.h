@@ -8,20 +8,20 @@
 #pragma once
 #include "world/world_private.h"
 
-/* Returns true if the message carries a publication and is for the protocol, not for another part of the node. */
+/* Returns true if the message carries the payload of a publication and goes directly to the protocol. */
 static inline bool is_publication(const Message *message)
 {
     return (message->flags & (MESSAGE_SPECIAL | MESSAGE_PAYLOAD)) == MESSAGE_PAYLOAD;
 }
 
-/* Returns true if the message is for the protocol, has no payload, and its kind is in the bit set `kinds`. */
+/* Returns true if the message only announces a publication.  `kinds` has one bit for each Message.kind that does so. */
 static inline bool is_announcement(const Message *message, uint32_t kinds)
 {
     bool plain = !(message->flags & (MESSAGE_SPECIAL | MESSAGE_PAYLOAD));
     return plain & (message->kind < 32) & kinds >> message->kind % 32;
 }
 
-/* Returns true if a node ignores this message when it already has the publication. */
+/* Returns true if the protocol ignores this type of message at nodes that already have the publication. */
 static inline bool is_ignorable(const Protocol *protocol, const Message *message)
 {
     if (protocol->once) return is_publication(message);
@@ -31,9 +31,10 @@ static inline bool is_ignorable(const Protocol *protocol, const Message *message
 /* Returns true if this run can remove the messages that the protocol would ignore. */
 bool ignored_can_remove(const World *world);
 
-/* Counts messages as arrived, although the caller has removed them because the protocol would ignore them. */
+/* Counts `copies` messages as arrived.  Call it for messages that were removed because the protocol would ignore
+ * them. */
 void ignored_count(World *world, uint32_t publication, uint32_t copies);
 
-/* An EngineFilter (engine.h) that counts and removes the messages that the protocol would ignore.  It keeps the last
- * copy of each message, because the message body is freed when this copy arrives. */
+/* Counts and removes the messages that the protocol would ignore; see EngineFilter in engine.h.  The last copy of a
+ * message is never removed, because its arrival frees the message body. */
 uint32_t ignored_remove(void *world, const Chunk *events, Pending *kept);

@@ -54,7 +54,7 @@ static bool event_handle(World *world, const Event *event)
     return true;
 }
 
-/* The event loop.  `mode` is a constant in each call, so the compiler makes a fast version for each mode. */
+/* The event loop.  The compiler generates a separate version of it for each value of `mode`. */
 static ALWAYS_INLINE void advance(World *world, SimTime until, PrefetchMode mode)
 {
     Event event;

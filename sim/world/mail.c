@@ -45,7 +45,7 @@ typedef struct {
     bool removes;               /* true if messages that the protocol would ignore are removed */
 } Reading;
 
-/* Copies a message body from the sending to the receiving shard.  Returns the index of the new Letter. */
+/* Copies a message body from the sending to the receiving thread.  Returns its index in mail->letters. */
 static G_GNUC_NO_INLINE uint32_t letter_add(const Reading *reading, uint32_t body)
 {
     World *reader = reading->reader;
@@ -53,7 +53,7 @@ static G_GNUC_NO_INLINE uint32_t letter_add(const Reading *reading, uint32_t bod
     const Message *message = &reading->mail->bodies[body].message;
     bool fresh;
     Letter letter = { .sent = body, .received = bodies_find(&reader->bodies, message, &fresh) };
-    reader->bodies.list[letter.received].copies++;              /* prevents freeing until letters_close() */
+    reader->bodies.list[letter.received].copies++;              /* prevents freeing of the body until letters_close() */
     if (fresh && message->publication != PUBLICATION_NONE) publication_use(reader, message->publication);
     if (reading->removes && is_ignorable(reader->protocol, message))
         letter.ignoring = reader->publications[message->publication].seen;
@@ -62,7 +62,7 @@ static G_GNUC_NO_INLINE uint32_t letter_add(const Reading *reading, uint32_t bod
     return mail->letter_of[body] = mail->letter_count++;
 }
 
-/* Prefetches the bodies of later messages.  On live overlays, nearly every message has its own body. */
+/* Prefetches the bodies of later messages.  This helps if nearly every message has a different body. */
 static inline void bodies_fetch(const Reading *reading, const Chunk *chunk, uint32_t i)
 {
     enum { BODY_AHEAD = 16, DATA_AHEAD = 8 };
@@ -73,11 +73,11 @@ static inline void bodies_fetch(const Reading *reading, const Chunk *chunk, uint
     line_fetch(&reading->mail->letter_of[body]);
 }
 
-/* Adds the messages of a chunk to the engine of the receiving shard, except those that the protocol would ignore. */
+/* Adds the messages in `chunk` to the engine of the receiving thread, except those that the protocol would ignore. */
 static void chunk_read(const Reading *reading, const Chunk *chunk, bool fetches)
 {
     Mail *mail = reading->mail;
-    Pending kept[NEAR_IN_CHUNK];        /* in these events, the member `word` is an index into mail->letters */
+    Pending kept[NEAR_IN_CHUNK];        /* the events to add; their field `word` is an index in mail->letters */
     uint32_t count = 0;
     for (uint32_t i = 0; i < chunk->count; i++) {
         const Pending *event = &chunk->near[i];
@@ -101,7 +101,8 @@ static void chunk_read(const Reading *reading, const Chunk *chunk, bool fetches)
     }
 }
 
-/* Updates the counters after reading: kept messages are now in flight, and removed messages count as arrived. */
+/* Updates the counters of the receiving thread.  Messages that it has added to its engine are in flight.  Messages that
+ * it has skipped as duplicates count as arrived. */
 static void letters_close(World *reader, const Mail *mail)
 {
     for (const Letter *letter = mail->letters; letter < mail->letters + mail->letter_count; letter++) {
@@ -119,7 +120,7 @@ void mail_read(World *reader, Mail *mail, SimTime until)
     SimTime start = mail->bucket << mail->calendar->width_bits;
     bool whole = until - start == mail->calendar->width_mask && !calendar_is_wide(reader->calendar, start, until);
     Reading reading = { reader, mail, whole && ignored_can_remove(reader) && !reader->incarnations };
-    uint32_t added = MANY_LETTERS;      /* number of message bodies copied for the previous chunk */
+    uint32_t added = MANY_LETTERS;      /* number of message bodies that the previous call of chunk_read() copied */
     for (const Chunk *chunk = mail->posted.head; chunk; chunk = chunk->next) {
         uint32_t before = mail->letter_count;
         chunk_read(&reading, chunk, added >= MANY_LETTERS);

@@ -1,31 +1,30 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Messages between the nodes of different threads.  A shard is the part of the run that one thread handles (shard.h).
+/* Messages between nodes that run on different threads.
  *
- * The sending shard collects the messages to each other shard in a separate calendar.  Before each time window, it
- * posts the messages that arrive in this window.  The reading shard then adds them to its engine and copies their
- * bodies.
+ * A thread collects its messages to each other thread in a separate calendar queue.  Before each time window, it offers
+ * the messages that arrive in this window.  The receiving thread adds them to its engine and copies their bodies.
  */
 #pragma once
 #include "world/world_private.h"
 
-/* Describes a message body that was copied from the sending shard to the receiving shard. */
+/* A message body that was copied from the sending thread to the receiving thread. */
 typedef struct {
-    uint32_t sent, received;    /* index of the body in the sending shard, and in the receiving shard */
+    uint32_t sent, received;    /* index of the body in the sending thread, and in the receiving thread */
     uint32_t copies;            /* number of messages with this body in the current time window */
-    uint32_t kept;              /* number of these messages that the receiver added to its engine */
-    const uint64_t *ignoring;   /* one bit per node: set if the node ignores the message; NULL: no message is removed */
+    uint32_t kept;              /* how many of the `copies` the receiving thread has added to its engine */
+    const uint64_t *ignoring;   /* one bit per node: set if the node would ignore the message; may be NULL */
 } Letter;
 
-/* The messages from one shard to another one. */
+/* The messages from one thread to another thread. */
 typedef struct {
-    _Alignas(2 * CACHE_LINE) Calendar *calendar;        /* aligned, so that threads share no cache line */
-    List posted;                /* the messages that arrive in the current window */
+    _Alignas(2 * CACHE_LINE) Calendar *calendar;        /* the alignment prevents false sharing between threads */
+    List posted;                /* the messages that arrive in the current time window */
     int64_t bucket;             /* the bucket of `calendar` that contained the messages in `posted` */
     const Body *bodies;         /* the sender's array of message bodies at the time of mail_post() */
     Letter *letters;
     uint32_t letter_count, letter_room;
-    uint32_t *letter_of;        /* for each message body of the sender: its index in `letters`.  An entry is out of date
-                                 * unless Letter.sent refers back to the same body. */
+    uint32_t *letter_of;        /* maps the index of a body in the sending thread to an index in `letters`.  An item is
+                                 * valid only if Letter.sent of that letter is the same body. */
     uint32_t body_room;
 } Mail;
 
@@ -37,6 +36,6 @@ SimTime mail_next(const Mail *mail);
 
 /* The three steps in which threads exchange messages.  Every thread must finish a step before any thread begins the
  * next one. */
-void mail_post(const World *sender, Mail *mail, SimTime until);     /* hands over the messages due by `until` */
+void mail_post(const World *sender, Mail *mail, SimTime until);     /* offers the messages that arrive by `until` */
 void mail_read(World *reader, Mail *mail, SimTime until);
 void mail_end(World *sender, Mail *mail);                           /* frees the messages that were read */

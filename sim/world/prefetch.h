@@ -15,15 +15,15 @@
 #include "world/transport/access.h"
 #include "world/transport/channel.h"
 
-/* Prefetching has four steps.  AHEAD_… says how many events before its use the memory of a step is requested. */
+/* Prefetching has four steps.  Each of the first four constants says how many events one step looks ahead. */
 enum { AHEAD_CONTENT = 24, AHEAD_STATE = 17, AHEAD_LISTS = 11, AHEAD_LAST = 5, PLANS = 32 };
 
 enum { FETCH_MOST = 4 * CACHE_LINE };   /* at most this number of bytes of each state or list is prefetched */
 
 /* What a run prefetches. */
 typedef enum {
-    PREFETCH_NOTHING,           /* the nodes are so few that their data stays in the cache */
-    PREFETCH_LINKS,             /* the nodes have no state and no queues, as in a flood over a static overlay */
+    PREFETCH_NOTHING,           /* for runs with so few nodes that all their data stays in the cache */
+    PREFETCH_LINKS,             /* for nodes without state and queues, as in flooding over a static overlay */
     PREFETCH_ALL,
 } PrefetchMode;
 
@@ -33,13 +33,13 @@ static PrefetchMode prefetch_mode(const World *world)
     return world->graph && !world->state_size && !world->queued ? PREFETCH_LINKS : PREFETCH_ALL;
 }
 
-/* Describes the protocol or the live overlay for prefetching. */
+/* What the prefetching needs to know about the protocol or the live overlay. */
 typedef struct {
     const char *states;
     size_t size;                /* bytes per state */
     size_t first_bytes;         /* number of bytes at the start of a state that are prefetched */
     unsigned (*fetch)(const Upcoming *event);
-    unsigned needs;             /* FETCH_… flags to use if `fetch` is NULL */
+    unsigned needs;             /* flags such as FETCH_SENDS; used if `fetch` is NULL */
     const NodeStreams *randoms;
 } Handler;
 
@@ -48,7 +48,7 @@ typedef struct {
     const Handler *handler;     /* the code that will handle the event; NULL: prefetch nothing more */
     bool with_overlay;          /* true if the protocol also needs the state of the overlay */
     bool message;               /* true for a message, false for a timer */
-    uint8_t needs;              /* FETCH_… flags that Handler.fetch has returned */
+    uint8_t needs;              /* result of Handler.fetch: flags such as FETCH_SENDS */
     uint32_t tag;               /* tag of the timer */
 } FetchPlan;
 
@@ -147,7 +147,8 @@ static ALWAYS_INLINE void states_fetch(Prefetch *prefetch, const Pending *event)
     if (prefetch->views && world->network->fetch) world->network->fetch(world->network_state, event->to);
 }
 
-/* Lets the protocol or overlay prefetch its own data.  Returns FETCH_… flags for the other data that it will use. */
+/* Lets the protocol or overlay prefetch its own data.  Returns flags such as FETCH_SENDS for other data that it
+ * needs. */
 static inline unsigned handler_ask(Prefetch *prefetch, const Handler *handler, const Pending *event, bool again)
 {
     if (!handler->fetch) return handler->needs;
@@ -177,7 +178,7 @@ static ALWAYS_INLINE void lists_fetch(Prefetch *prefetch, const Pending *event)
     memory_fetch(&prefetch->links[first[0]], MIN((first[1] - first[0]) * sizeof(Link), FETCH_MOST));
 }
 
-/* Step 4: prefetches the memory whose addresses were loaded in step 3. */
+/* Step 4: prefetches long lists of neighbors, and lets the protocol or overlay prefetch a second time. */
 static inline void last_fetch(Prefetch *prefetch, const Pending *event)
 {
     const FetchPlan *plan = plan_of(prefetch, event);
@@ -210,7 +211,8 @@ static void stations_fetch(const World *world, const Pending *first, const Pendi
     }
 }
 
-/* Prefetches for the first events of a new calendar bucket.  The engine could not show these events in advance. */
+/* Prefetches the data of the first events in a new bucket of the calendar queue.  The usual steps miss these events,
+ * because the engine cannot look ahead beyond its current bucket. */
 static G_GNUC_NO_INLINE void prefetch_begin(Prefetch *prefetch)
 {
     const Engine *engine = prefetch->world->engine;
@@ -229,7 +231,7 @@ static inline void prefetch_links(const Engine *engine, const Graph *graph, cons
     if (!second) return;
     const uint32_t *range = &graph->first[second->to];
     line_fetch(&graph->links[range[0]]);
-    line_fetch(&graph->links[range[1] - (range[1] > range[0])]);        /* may be in another cache line */
+    line_fetch(&graph->links[range[1] - (range[1] > range[0])]);        /* the last link may be in another cache line */
     line_fetch(&load[second->to]);
 }
 

@@ -5,12 +5,12 @@
 
 void protocol_metrics_prepare(World *world);
 void protocol_metrics_free(World *world);
-void protocol_metrics_add(World *world, World *shard);      /* moves the counters of a shard to the whole run */
+void protocol_metrics_add(World *world, World *shard);      /* moves the counters of one thread to the whole run */
 void protocol_metrics_warmup(World *world);                 /* the warm-up ends now: sets the counters to 0 */
 void protocol_metrics_report(World *world, Report *report);
 
-/* Number of metrics in a table. */
+/* Returns the length of a list of metric names.  The list may be NULL. */
 uint32_t protocol_metrics_count(const MetricName *names);
 
-/* Adds the values of the nodes that are up and run in this process to world->protocol_values. */
+/* Adds the protocol's metrics of each node to world->protocol_values.  Skips nodes that are down or run elsewhere. */
 void protocol_values_add(World *world);

@@ -12,43 +12,43 @@
 typedef struct {
     uint64_t sent[2];           /* number of sent messages: [0] without payload, [1] with payload */
     uint64_t bytes[2];          /* total size of the sent messages: [0] without payload, [1] with payload */
-    uint64_t firsts;            /* number of payload messages that reached a node without the publication */
+    uint64_t firsts;            /* number of payload messages whose receiver did not have the publication yet */
     uint64_t duplicates;        /* number of payload messages that reached a node that already had the publication */
 } Traffic;
 
 void traffic_add(Traffic *sum, const Traffic *more);
 
-/* The state of one publication.  A coded publication (a block) is sent as several packets.  Each packet has a
- * PublicationState, too, because the protocol handles it like a publication. */
+/* The state of one publication.  A publication with an erasure code (coding.h) is split into packets.  Each packet has
+ * its own PublicationState, because the protocol handles it like a publication. */
 struct PublicationState {
     /* One bit per node: set if the node has received the publication since its last start.  NULL after evaluation. */
     uint64_t *seen;
     Traffic traffic;
-    uint32_t block;             /* in a packet: 1 + the index of its coded publication; otherwise 0 */
-    uint32_t in_use;            /* number of message bodies and nodes that use the publication */
+    uint32_t block;             /* for a packet: index of the publication that it is part of, plus 1; otherwise 0 */
+    uint32_t in_use;            /* reference count: number of stored messages and nodes that need the publication */
     Publication public;
     bool skipped;               /* true if the publication was not made, because its source was down */
     bool evaluated;
-    bool ended;                 /* true if the publication has been unused at least once */
+    bool ended;                 /* true if `in_use` has reached 0 at least once */
     bool counted;               /* true if the publication was made after the warm-up */
-    uint32_t workload;          /* index in scenario->workloads; one past the end if the protocol published it */
+    uint32_t workload;          /* index in scenario->workloads; workloads->len if the protocol is the publisher */
     uint32_t running_index;     /* index in Publications.running, valid while the publication is in use */
-    uint32_t restarts;          /* number of entries of Publications.restarts already applied to `seen` */
+    uint32_t restarts;          /* `seen` is up to date for this many entries of Publications.restarts */
     uint32_t order;             /* 1 for the first publication of its source, 2 for the second, … */
-    uint32_t packets;           /* number of packets; 0 if the publication is not coded */
+    uint32_t packets;           /* number of packets of the erasure code; 0 if the publication has no such code */
     uint32_t needed;            /* number of packets that a node needs to restore the coded publication */
     uint32_t first;             /* index of the first packet in World.publications */
-    uint16_t *received;         /* if coded: number of packets that each node has received since its last start */
+    uint16_t *received;         /* for each node: number of packets received since its last start; may be NULL */
     uint64_t *had;              /* one bit per node: set if the node has ever received the publication.  Until
                                  * a node restarts, this may be the same array as `seen`. */
     uint32_t *copies;           /* number of copies that each physical link has carried; NULL: none yet */
 
     Deliveries *part;           /* counters for the workload and the group of the publication */
     uint64_t members;           /* number of members of the group, without the source */
-    uint64_t expected;          /* number of these members that were up when the publication was made */
+    uint64_t expected;          /* number of members, without the source, that were up at the time of publishing */
     uint64_t delivered;         /* number of expected members that received the publication in time */
-    uint64_t late_stayed;       /* members that stayed up until the deadline, but received the publication too late */
-    /* Latencies in ns: [0] of the nodes that stayed up since the publication was made, [1] of the restarted nodes. */
+    uint64_t late_stayed;       /* number of members that were up until the deadline, but received it too late */
+    /* Two histograms of delivery latencies in ns: [0] for nodes that stayed up, [1] for nodes that restarted. */
     Histogram *latency;
     double mean_latency;        /* mean of the histogram latency[0], ns; NaN if it is empty; set by evaluate() */
 };
@@ -57,18 +57,18 @@ struct PublicationState {
 typedef struct {
     uint32_t in_use;            /* number of this node's publications that are in use */
     uint32_t made;              /* number of publications that this node has made */
-    uint8_t *depths;            /* for each node: histogram bin of its hop count from the source; NULL until needed */
-    uint64_t *by_depth;         /* number of nodes in each histogram bin of `depths`; NULL until needed */
-    uint32_t *newest;           /* for each node: PublicationState.order of the newest publication that it has received
-                                 * from this source; NULL unless several publications are in use */
+    uint8_t *depths;            /* for each node: its hop count from this source, as a bin number (breakdown.c) */
+    uint64_t *by_depth;         /* for each bin number: how often it occurs in `depths` */
+    uint32_t *newest;           /* for each node: the highest PublicationState.order received from this source; NULL
+                                 * while publications of this source cannot overtake each other */
 } Source;
 
 typedef struct Publications {
     Source *sources;            /* one element per node; all zero if the node does not publish */
     NodeId *source_nodes;       /* the nodes that publish, in ascending order */
     uint32_t source_count;
-    uint32_t planned_count;     /* number of publications that the workloads planned.  World.publications has these
-                                 * first, then the packets of coded ones, then those of the protocol. */
+    uint32_t planned_count;     /* number of publications that the workloads planned; they come first in
+                                 * World.publications */
     uint32_t created;           /* number of publications created by the protocol */
     uint32_t room;              /* capacity of World.publications */
     uint32_t beyond_end;        /* number of publications that were planned for after the end of the run */
@@ -91,10 +91,10 @@ void publications_free(World *world);
 void publication_make(World *world, uint32_t index);        /* makes a publication at its planned time, and sends it */
 /* Makes a publication at its planned time, but does not send it.  Returns false if its source is down. */
 bool publication_begin(World *world, uint32_t index);
-void publication_send(World *world, uint32_t index);        /* calls the protocol at the source */
-/* Counts one more message body or node that uses the publication. */
+void publication_send(World *world, uint32_t index);        /* passes the publication to the protocol of its source */
+/* Increases the reference count of a publication (PublicationState.in_use). */
 void publication_use(World *world, uint32_t index);
-void publication_unused(World *world, uint32_t index);      /* only publication_release() calls this function */
+void publication_unused(World *world, uint32_t index);      /* called when the reference count reaches 0 */
 void publications_restart(World *world, NodeId node);       /* makes a restarted node forget all publications */
 
 /* Returns the name of the workload that planned the publication.  If a protocol created the publication, returns
@@ -117,7 +117,7 @@ static inline bool publication_is_known(const World *world, uint32_t index, Node
     return seen && bit_get(seen, node);
 }
 
-/* Undoes one publication_use(). */
+/* Decreases the reference count of a publication. */
 static inline void publication_release(World *world, uint32_t index)
 {
     if (--world->publications[index].in_use == 0) publication_unused(world, index);

@@ -20,7 +20,7 @@ typedef struct { char *name; double value, denominator; } Note;
 
 struct Report {
     RunResult *result;
-    const char *part;           /* for example "group.g" in the metric name delivery_ratio[group.g]; or NULL */
+    const char *part;           /* suffix of the metric names, such as "group.g" in delivery_ratio[group.g]; or NULL */
 };
 
 static void metric_add(Report *report, const char *name, MetricRow row)
@@ -81,7 +81,7 @@ static void series_add(World *world, const char *name, SimTime time, double valu
     g_array_append_val(world->result->series, row);
 }
 
-/* Adds a sample to a series: the increase of a total since the last sample. */
+/* Adds a point to a time series: how much a counter has grown since the last sample. */
 static void increase_add(World *world, const char *name, uint64_t total, uint64_t last)
 {
     series_add(world, name, world->now, (double)(total - last));

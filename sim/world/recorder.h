@@ -24,16 +24,17 @@ void recorder_end(World *world);                            /* writes all result
 /* Computes the time until new publications reach all members of their groups again.  Call it after all publications are
  * evaluated. */
 void recovery_measure(World *world);
-/* Sets *share to the share of running nodes that are in the largest component of the overlay.  Returns false if this
- * sample is skipped. */
+/* Sets *share to the share of running nodes that are in the largest connected component of the overlay.  Returns false
+ * if the share is not measured in this sample. */
 bool connected_measure(World *world, uint32_t sample, double *share);
 
-void count_in_flight(void *count, const Event *event);      /* counts a message event in the uint64_t *count */
+void count_in_flight(void *count, const Event *event);      /* increments *count (a uint64_t) for a message */
 
 /* Adds `more` to `sum` if `times` is 1, or subtracts it if `times` is -1. */
 void counters_add(Counters *sum, const Counters *more, int times);
 
-/* Adds the delivery metrics of the whole run (`part` is NULL) or of one part, such as the group "group.g". */
+/* Adds the delivery metrics to the result.  `part` names a group, workload or class, such as "group.g". It is NULL for
+ * the metrics of the whole run. */
 void recorder_deliveries(World *world, const Deliveries *deliveries, const char *part);
 
 /* Adds a metric of a failure or a communication model: value / denominator, or only value if denominator is 0. */

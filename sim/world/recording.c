@@ -8,11 +8,11 @@
 
 typedef struct { SimTime begin, end; } Span;
 
-/* The state of the search for the one publication whose deliveries are recorded (DELIVERIES_LAST). */
+/* With DELIVERIES_LAST, the deliveries of only one publication are recorded.  This struct helps to choose it. */
 typedef struct Choice {
     GArray *failures;           /* array of Span: the periods in which a node, link or partition has a failure */
     uint32_t chosen;            /* index of the chosen publication; PUBLICATION_NONE: none */
-    uint32_t rejected;          /* index of the last publication that was not chosen; PUBLICATION_NONE: none */
+    uint32_t rejected;          /* cache: the last publication for which is_chosen() returned false */
 } Choice;
 
 /* Returns the periods in which at least one node is down, a link is cut, or the network is partitioned.  They are known
@@ -63,8 +63,8 @@ void recording_free(World *world)
     g_free(world->result);
 }
 
-/* Returns true if this publication is the best one to record so far.  The best is the last one that was made during a
- * failure; without failures, the last one of the run.  Discards the rows of the previous choice. */
+/* Returns true if the deliveries of this publication should be recorded.  A publication during a failure is preferred;
+ * otherwise, the later one is preferred.  If the choice changes, the deliveries recorded so far are discarded. */
 static bool is_chosen(World *world, const PublicationState *publication)
 {
     Choice *choice = world->choice;

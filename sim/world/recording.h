@@ -12,12 +12,12 @@ enum { MARK_WARMUP, MARK_OVERLAY };         /* values of Event.word for events o
 void recording_prepare(World *world);       /* call after publications and failures are planned */
 void recording_free(World *world);
 void recording_overlay(World *world);       /* writes nodes and links as they are now */
-void recording_divide(World *shard);        /* gives a shard its own list of deliveries */
-void recording_add(World *world, const World *shard);       /* adds the deliveries of a shard to the whole run */
+void recording_divide(World *shard);        /* gives a thread its own list of deliveries */
+void recording_add(World *world, const World *shard);       /* adds the deliveries of one thread to the whole run */
 void recording_end(World *world);           /* writes the publications; call after publications_evaluate() */
 
 /* Sets *x and *y to the position of a node.  If it has none, they are NaN, and the function returns false. */
 bool world_position(const World *world, NodeId node, double *x, double *y);
 
-/* Records a delivery, if the figures need this publication.  Only for runs that record deliveries. */
+/* Adds a row to the table `delivery`, unless only the deliveries of another publication are recorded. */
 void recording_delivery(World *world, const PublicationState *publication, NodeId node, uint32_t hops);

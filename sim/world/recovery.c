@@ -11,7 +11,7 @@
 #include "world/transport/cut.h"
 
 #define COMPLETE 0.99                       /* a publication is complete if it reaches this share of expected members */
-/* Limits the work of connected_share() per run, in visited nodes and links.  A large overlay gets fewer samples. */
+/* The number of nodes and links that connected_share() may visit per run.  A large overlay is sampled less often. */
 #define CONNECTED_WORK 3e7
 
 /* Returns the time of the first failure that a section has planned, or -1 if there is none. */
@@ -57,15 +57,15 @@ void recovery_measure(World *world)
     }
 }
 
-/* The representative of the component of v, in a union-find forest. */
+/* Returns the root of the component that contains node v.  `parent` is a union-find structure. */
 static uint32_t root_of(uint32_t *parent, uint32_t v)
 {
     while (parent[v] != v) v = parent[v] = parent[parent[v]];
     return v;
 }
 
-/* If messages can pass the hop, joins the components of its two nodes and decreases *count.  `x` is the representative
- * of hop->from.  Returns its new representative. */
+/* If the link of `hop` works, merges the components of its two nodes and decreases *count.  `x` is the root of the
+ * component of hop->from.  Returns the root of this component after the merge. */
 static inline uint32_t join(const World *world, uint32_t *parent, uint32_t x, const Hop *hop, uint32_t *count)
 {
     if (G_LIKELY(parent[hop->to] == x) || !bit_get(world->up, hop->to)) return x;

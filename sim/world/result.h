@@ -5,8 +5,8 @@
 
 #include "core/units.h"
 
-/* Each macro ..._COLUMNS lists the columns of one table of results.db.  The macros also define the structs of the rows,
- * and the data that a worker process sends to its parent. */
+/* Each of the following macros lists the columns of one table of results.db.  The C struct for a row is generated from
+ * this list. */
 #define METRIC_COLUMNS(X, Row) \
     X(Row, TEXT, name) \
     X(Row, REAL, value) \
@@ -15,7 +15,7 @@
 
 #define HISTOGRAM_COLUMNS(X, Row) \
     X(Row, TEXT, name) \
-    X(Row, WHOLE, low)                  /* the bin is [low, high) */ \
+    X(Row, WHOLE, low)                  /* the bin counts values with low <= value < high */ \
     X(Row, WHOLE, high) \
     X(Row, WHOLE, count)
 
@@ -29,7 +29,7 @@
     X(Row, TEXT, failure) \
     X(Row, TEXT, kind) \
     X(Row, NODE, node) \
-    X(Row, NODE, other)                 /* if a link between two nodes fails or is repaired: the second node */
+    X(Row, NODE, other)                 /* second node of a failed or repaired link; otherwise NODE_NONE */
 
 #define NODE_COLUMNS(X, Row) \
     X(Row, NODE, node) \
@@ -48,8 +48,8 @@
     X(Row, NODE, source) \
     X(Row, TIME, published) \
     X(Row, COUNT, size)                 /* bytes */ \
-    X(Row, COUNT, expected)             /* number of members, except the source, that were up when it was published */ \
-    X(Row, COUNT, delivered)            /* number of these members that received the publication in time */ \
+    X(Row, COUNT, expected)             /* number of members, except the source, that were up at the time `published` */ \
+    X(Row, COUNT, delivered)            /* number of expected members that received the publication in time */ \
     X(Row, WHOLE, payload_messages) \
     X(Row, WHOLE, control_messages)     /* number of control messages about this publication */ \
     X(Row, WHOLE, duplicates)
@@ -84,8 +84,8 @@
     X(Row, WHOLE, number) \
     X(Row, TEXT, reason)
 
-/* The tables of results.db.  Each line has: the name of the table, its array in RunResult, the type of a row, the
- * columns, and the columns that identify a row within one run ("": none). */
+/* The tables of results.db.  The arguments of X are: name of the table, name of its array in RunResult, type of a row,
+ * list of columns, and the columns that form a unique key within one run ("": none). */
 #define RESULT_TABLES(X) \
     X(metric, metrics, MetricRow, METRIC_COLUMNS, "name") \
     X(histogram, histograms, HistogramRow, HISTOGRAM_COLUMNS, "") \
@@ -155,7 +155,6 @@ RunResult *result_new(void);
 void result_free(RunResult *result);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(RunResult, result_free)
 
-/* The rows of one table. */
 static inline GArray *result_array(const RunResult *result, const ResultTable *table)
 {
     return *(GArray *const *)(const void *)((const char *)result + table->array);

@@ -27,7 +27,8 @@ uint32_t node_first_link(const Node *self)
     return self->world->graph ? self->world->graph->first[self->id] : 0;
 }
 
-/* Stores a message for sending, with one more hop and with the given flags.  Returns the index of its body. */
+/* Stores a copy of the message in World.bodies and returns its index.  The copy has one more hop and the given
+ * flags. */
 static ALWAYS_INLINE uint32_t body_take(World *world, const Message *message, uint8_t flags)
 {
     Message sent = {
@@ -81,8 +82,8 @@ static inline SimTime link_latency(const World *world, NodeId from, Link *link)
     return latency;
 }
 
-/* Returns true if node_send() should look up the link to the receiver.  If no message can be lost, only the latency is
- * needed, and computing it is faster than searching a long list of neighbors. */
+/* Returns true if node_send() should search for the receiver among the neighbors of `node`.  If no message can be lost,
+ * the search would only find the stored latency.  With many neighbors, it is faster to compute this latency. */
 static inline bool link_matters(const World *world, NodeId node)
 {
     bool plain = world->direct && !world->incarnations && world->live_nodes;
@@ -171,8 +172,8 @@ void node_send_some(Node *self, const uint32_t *list, uint32_t count, const Mess
     if (count) some_send(self, list, count, message);
 }
 
-/* Sends a copy of a message to each neighbor except the node `except`.  Returns the number of copies.  Only for runs
- * without losses and queues (World.direct). */
+/* Sends a copy of a message to each neighbor except the node `except`, and returns the number of copies.  Call this
+ * function only if World.direct is true: it skips losses and queues. */
 static uint32_t neighbors_send_directly(World *world, NodeId from, NodeId except, Link *links, uint32_t count,
                                         uint32_t body)
 {
@@ -211,7 +212,7 @@ void node_send_either(Node *self, NodeId except, const uint64_t *second, const M
     Link *links = links_of(world, from, &count, &first);
     for (int m = 0; m < 2; m++) {
         bodies[m] = body_take(world, &messages[m], over_link(world, &messages[m]));
-        world->bodies.list[bodies[m]].copies++;         /* keeps the body, even if no copy is sent or all are lost */
+        world->bodies.list[bodies[m]].copies++;         /* prevents freeing until the call of copy_end() below */
     }
     for (uint32_t i = 0; i < count; i++) {
         if ((links ? links[i].to : complete_neighbor(from, i)) == except) continue;

@@ -54,7 +54,8 @@ static void latencies_set(World *world, Graph *graph)
             graph_set_latency(graph, i, world_latency(world, v, graph->links[i].to));
 }
 
-/* If the mesh is a complete graph, stores its links explicitly, because the algorithms that build trees need them. */
+/* A complete graph normally stores no links.  Creates these links, because the algorithms that build trees need
+ * them. */
 static bool mesh_links(Topology *mesh, GError **error)
 {
     enum { MOST = 20000 };      /* the links of 20,000 nodes need 3.2 GB */
@@ -81,8 +82,8 @@ static Topology *overlay_build(World *world, uint32_t count, GError **error)
     return overlay_new(scenario_overlay(scenario), scenario->overlay.config, &scope, error);
 }
 
-/* Takes an overlay of the members of a group, and returns a copy that also has all other nodes, without links.  Node i
- * of `small` becomes the node members->members[i]. */
+/* Returns a copy of the overlay `small`, which contains only the members of a group.  In the copy, node i becomes node
+ * members->members[i], and all other nodes of the run are added without links. */
 static Topology *expand(const World *world, const Topology *small, const Members *members)
 {
     uint64_t links = small->graph ? graph_links(small->graph) : 0, n = 0;
@@ -112,7 +113,8 @@ static void keep_largest(World *world)
     world->words = (world->nodes + 63) / 64;
 }
 
-/* Counts the components of the overlay.  If there are several, does what the key `disconnected` of [overlay] says. */
+/* Counts the connected components of the overlay.  If there are several, applies the key `disconnected` of
+ * [overlay]. */
 static bool components_check(World *world, GError **error)
 {
     Observation *seen = &world->seen;

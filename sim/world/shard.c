@@ -15,8 +15,8 @@
 #include "world/transport/channel.h"
 #include "world/transport/pair_table.h"
 
-/* Returns log2 of the number of consecutive nodes that form a block of one thread.  Small blocks divide the work more
- * evenly, but the threads then write to the same cache lines more often. */
+/* Nodes are assigned to threads in blocks.  Returns log2 of the number of nodes per block.  Small blocks divide the
+ * work more evenly, but the threads then write to the same cache lines more often. */
 static uint32_t block_bits_of(uint32_t nodes, uint32_t threads)
 {
     enum { BITS_LEAST = 6, BITS_LARGE = 12, FEW_EACH = 8, MANY_EACH = 32 };
@@ -39,7 +39,7 @@ static Division *division_new(const World *world, uint32_t count)
     return division;
 }
 
-/* Allocates the random streams of all nodes.  All shards use these arrays, so no thread may allocate them later. */
+/* Allocates the random streams of all nodes in advance, because the threads share these arrays. */
 static void randoms_reserve(World *world)
 {
     node_streams_reserve(world, &world->randoms);
@@ -71,7 +71,7 @@ static Access *access_new(const World *world)
     return access;
 }
 
-/* Frees what a shard stores about a publication. */
+/* Frees one thread's data about a publication. */
 static void forget(PublicationState *own)
 {
     for (int i = 0; own->latency && i < 2; i++) histogram_clear(&own->latency[i]);
@@ -91,7 +91,8 @@ static Shard *shard_new(const World *world, uint32_t index)
     return shard;
 }
 
-/* Fills World.calendars.  Messages to this shard's own nodes go to its engine, and all others go to its mail. */
+/* Fills World.calendars.  Messages to this thread's own nodes go to its engine.  Messages to other nodes go to the Mail
+ * for the thread that runs them. */
 static void calendars_choose(World *world)
 {
     const Division *division = world->division;
@@ -135,7 +136,7 @@ void shards_new(World *world, uint32_t count)
     for (uint32_t i = 0; i < world->division->count; i++) world->division->shards[i] = world_of_shard(world, i);
 }
 
-/* Frees a shard, but not the memory that it shares with the World of the whole run. */
+/* Frees the World of one thread, except the memory that it shares with the other threads. */
 static void shard_free(World *world)
 {
     Shard *shard = world->shard;
@@ -202,7 +203,7 @@ void shards_begin(World *world, uint32_t index)
     }
 }
 
-/* Moves the counts of a publication from all shards to the World of the whole run. */
+/* Moves the counts of a publication from all threads to the World of the whole run. */
 static void publication_collect(World *world, uint32_t index)
 {
     PublicationState *whole = &world->publications[index];
@@ -233,7 +234,7 @@ void shards_finish(World *world, uint32_t index)
     PublicationState *whole = &world->publications[index];
     if (whole->evaluated || is_used(division, index)) return;
     publication_collect(world, index);
-    if (!whole->in_use) publication_use(world, index);      /* the publication was sent again after its end */
+    if (!whole->in_use) publication_use(world, index);      /* a node has sent it again after `in_use` reached 0 */
     publication_release(world, index);
     if (!whole->evaluated) return;
     for (uint32_t i = 0; i < division->count; i++) forget(&division->shards[i]->publications[index]);

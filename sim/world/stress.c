@@ -5,7 +5,7 @@
 
 typedef struct Stretches {
     SimTime **direct;           /* direct[s][v]: latency from source s to node v, ns; 0 or NULL: not computed yet */
-    uint32_t free;              /* number of arrays that `direct` can still get within STRETCH_MEMORY */
+    uint32_t free;              /* number of arrays direct[s] that may still be allocated (see STRETCH_MEMORY) */
 } Stretches;
 
 bool stress_recorded(const Scenario *scenario, int when)

@@ -10,8 +10,7 @@
 
 #define STRETCH_MEMORY ((uint64_t)32 << 20)     /* maximum size of the stored latencies from sources to nodes, bytes */
 
-/* `when` (a RecordWhen) is the value of the key `stretch` or `stress` in [record].  Returns true if this value turns
- * the measurement on for the scenario. */
+/* Returns true if stretch or stress is measured.  `when` is the value of the key `stretch` or `stress` in [record]. */
 bool stress_recorded(const Scenario *scenario, int when);
 
 void stress_prepare(World *world);
@@ -22,7 +21,7 @@ void stretch_count(World *world, Deliveries *part, NodeId source, NodeId node, S
 
 /* Counts one copy of a publication on each physical link between the sender and the receiver of `message`. */
 void stress_count(World *world, const Hop *hop, const Message *message);
-/* Adds the counts of a publication in one shard, `own`, to its counts in the whole run. */
+/* Moves the copies per physical link that one thread has counted (`own`) to the total (`whole`). */
 void stress_add(World *world, PublicationState *whole, PublicationState *own);
-/* Adds the counts of a publication to the results of the run. */
+/* Adds a publication's copies per physical link to the stress metrics of the run. */
 void stress_count_publication(World *world, PublicationState *publication);

@@ -12,21 +12,21 @@
 #include "world/shard.h"
 
 enum {
-    BUSY = 200,                 /* a time window runs in parallel only if a shard has at least this many events */
+    BUSY = 200,                 /* a time window runs in parallel only if one thread has at least this many events */
     SPINS = 10000,              /* a waiting thread polls this many times (about 100 us) before it sleeps */
 };
 
-/* The information that a shard gives to the others before each window of time. */
+/* What a thread tells the other threads before each time window. */
 typedef struct {
-    _Alignas(64) SimTime next;  /* earliest time of the shard's pending events and outgoing messages */
-    bool needs_first;           /* true if the first thread must finish a publication or sample the metrics */
-    bool busy;                  /* true if the shard has at least BUSY events in the next time window */
+    _Alignas(64) SimTime next;  /* earliest time of this thread's pending events and outgoing messages */
+    bool needs_first;           /* true if thread 0 must evaluate a publication or sample the metrics */
+    bool busy;                  /* true if this thread has at least BUSY events in the next time window */
 } Notice;
 
 typedef struct {
     World *world;               /* the World of the whole run */
     uint32_t count;
-    Notice *notices;            /* one per shard */
+    Notice *notices;            /* one item per thread */
     bool has_head;              /* true if `head` is valid */
     bool done;                  /* true if the run is over */
     Event head;                 /* the next global event: a failure, a publication or a sample of the metrics */
@@ -84,7 +84,7 @@ static SimTime window_end(const Threads *threads, SimTime from)
     const Event *head = &threads->head;
     SimTime until = MIN(from | ((1ll << threads->world->division->window_bits) - 1), threads->world->end);
     if (!threads->has_head) return from > until ? -1 : until;
-    /* A publication or a sample must be passed to the shards before its time window begins. */
+    /* The event for a publication or a sample must be given to the threads before its time window begins. */
     if (head->class >= EVENT_WORKLOAD) return head->time <= until ? -1 : until;
     return from >= head->time ? -1 : MIN(until, head->time - 1);
 }
@@ -99,15 +99,14 @@ static void change_handle(World *world, const Event *change)
     World *shard = shard_of(world, change->to);
     Event event;
     shard->now = change->time;
-    do {                        /* other changes with the same time, such as spam, can come first */
+    do {                        /* first apply other changes that are due at this time, such as sending spam */
         if (!engine_next(shard->engine, change->time, &event)) g_assert_not_reached();
         changes_apply(shard, event.word);
     } while (event.word != change->word);
 }
 
-/* Handles all global events that have the time of threads->head.  Passes all of them to the shards first, and then
- * applies the failures and repairs and begins the publications.  An event that these create for the same time is
- * therefore handled after them. */
+/* Handles the next global event and all other global events with the same time.  The first loop gives them to the
+ * engines of the threads.  Only the second loop applies them, so that any new events are scheduled after them. */
 static void global_events_handle(Threads *threads)
 {
     World *world = threads->world;
@@ -116,7 +115,7 @@ static void global_events_handle(Threads *threads)
     for (; threads->has_head && threads->head.time == now; head_next(threads)) {
         const Event *head = &threads->head;
         for (uint32_t i = 0; i < threads->count; i++)
-            if (head->class == EVENT_SAMPLE)                /* every shard pauses while the metrics are sampled */
+            if (head->class == EVENT_SAMPLE)                /* every thread pauses while the metrics are sampled */
                 engine_at(shard_at(world, i)->engine, now, EVENT_SAMPLE, i << world->division->block_bits, 0,
                           head->word);
             else if (shard_at(world, i) == shard_of(world, head->to))
@@ -130,7 +129,7 @@ static void global_events_handle(Threads *threads)
     }
 }
 
-/* If the shards have paused for a sample of the metrics, takes the sample and lets them continue. */
+/* If the threads have paused so that the metrics can be sampled, takes the sample and lets them continue. */
 static void sample_take(World *world)
 {
     if (!shard_at(world, 0)->shard->stopped) return;
@@ -212,8 +211,8 @@ static Notice notices_combine(const Threads *threads)
     return all;
 }
 
-/* Runs the simulation on the first thread only, as long as there are too few events to share.  Returns before a time
- * window with many events, or when the run is over. */
+/* Runs the simulation on thread 0 only, while there are too few events for parallel work.  Returns before a time window
+ * with many events, or when the run is over. */
 static void first_alone(Threads *threads)
 {
     World **shards = threads->world->division->shards;

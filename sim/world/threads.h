@@ -13,5 +13,5 @@
 #pragma once
 #include "world/world_private.h"
 
-void threads_prepare(World *world, uint32_t count);     /* divides the nodes; call it after all other preparations */
+void threads_prepare(World *world, uint32_t count);     /* assigns the nodes to threads; call it after all set-up */
 void threads_run(World *world);

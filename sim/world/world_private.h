@@ -25,14 +25,14 @@ struct Node {
     NodeId id;
 };
 
-/* One random stream per node, for one purpose.  A stream is created at its first use. */
+/* One random number generator per node.  A generator is initialized at its first use. */
 typedef struct { Random *list; uint64_t key; } NodeStreams;
 
-/* One group and its members in this run. */
+/* The nodes that belong to one group. */
 typedef struct {
     const char *name;
-    NodeId *members;            /* sorted; NULL if all nodes are members */
-    uint32_t count;             /* number of members */
+    NodeId *members;            /* the members in ascending order; NULL if all nodes are members */
+    uint32_t count;
     uint64_t *is_member;        /* one bit per node; NULL if all nodes are members */
 } Members;
 
@@ -41,16 +41,16 @@ enum { LINK_NONE = UINT32_MAX };
 typedef struct {
     NodeId from, to;
     uint32_t link;              /* index of the link in the graph; LINK_NONE: not an overlay link */
-    SimTime latency;            /* latency of the hop, ns */
+    SimTime latency;            /* ns */
 } Hop;
 
 /* Further values for Message.flags, in addition to MESSAGE_PAYLOAD. */
 enum {
     MESSAGE_OVERLAY = 2,        /* a message of the live overlay */
     MESSAGE_CONNECTED = 4,      /* sent over a connection: never lost, but the connection can break (MESSAGE_RESET) */
-    MESSAGE_RESET = 8,          /* tells a sender that its connection broke; no metric counts it */
-    MESSAGE_JUNK = 16,          /* spam: counted and ignored */
-    MESSAGE_ROUTED = 32,        /* routed by the live overlay, by key or by destination */
+    MESSAGE_RESET = 8,          /* notifies a sender that its connection broke; not counted in any metric */
+    MESSAGE_JUNK = 16,          /* spam: the receiver counts the message and discards it */
+    MESSAGE_ROUTED = 32,        /* the live overlay chooses each next hop of the message */
     MESSAGE_DETECTOR = 64,      /* a message of the failure detector */
     MESSAGE_IPC = 128,          /* a packet of a communication model */
     /* A message with one of these flags does not go directly to the protocol. */
@@ -58,31 +58,31 @@ enum {
 };
 
 enum { HOPS_MOST = 255 };       /* a routed message is dropped after this many hops; routes can have temporary loops */
-enum { RESET_HOPS = 2 };        /* hops that a lost message has gained when it returns to its sender as MESSAGE_RESET */
+enum { RESET_HOPS = 2 };        /* a lost message returns to its sender with Message.hops increased by this number */
 
-/* The module that owns a timer.  The top bits of the timer's tag store the owner: tag >> TIMER_OWNER_SHIFT. */
+/* The module that has set a timer.  The highest two bits of the timer's tag store this value. */
 enum { TIMER_PROTOCOL = 0, TIMER_OVERLAY = 1, TIMER_DETECTOR = 2, TIMER_IPC = 3, TIMER_OWNER_SHIFT = 30 };
 
 typedef struct PublicationState PublicationState;
 
 struct World {
     struct Real *real;          /* state of a run on sockets (real/); NULL if the run is simulated */
-    const uint64_t *here;       /* one bit per node that runs in this process; NULL: all nodes */
+    const uint64_t *here;       /* one bit per node: set if the node runs in this process; NULL: all nodes do */
     const Scenario *scenario;
     const Protocol *protocol;
     const Network *network;
     const LiveOverlay *live;    /* NULL: the overlay is static */
-    bool connected;             /* true if the links of the live overlay are connections */
+    bool connected;             /* true if neighbors in the live overlay use reliable connections, like TCP */
     const Detector *detector;   /* NULL if the scenario has no failure detector */
     Recording recording;
     uint64_t seed;
     RunResult *result;
     FILE *trace;                /* NULL: no trace */
 
-    uint32_t nodes;             /* number of nodes */
+    uint32_t nodes;
     uint32_t words;             /* length of an array of uint64_t with one bit per node */
     Topology *topology;
-    const Graph *graph;         /* NULL: the overlay is live or complete */
+    const Graph *graph;         /* links of the overlay; NULL if they can change, or if all nodes are neighbors */
     void *network_state;
     uint32_t *place;            /* position of each node in the network model; NULL: node i has position i */
     SimTime *access_latency;    /* latency of each node's access link, ns; NULL if there is none */
@@ -91,13 +91,13 @@ struct World {
 
     Engine *engine;
     Calendar *calendar;         /* the calendar queue in which `engine` stores its events */
-    /* A message to node v goes into the event queue calendars[v >> block_bits].  This is `calendar` if the node belongs
-     * to this thread, and otherwise the mail to the node's thread (mail.h). */
+    /* calendars[v >> block_bits] is the event queue for messages to node v.  If another thread runs node v, this queue
+     * is a buffer for that thread (mail.h). */
     Calendar **calendars;
     uint32_t block_bits;
-    /* True if events at different nodes may be reordered when they are closer in time than the smallest latency. */
+    /* True if events at different nodes may be handled in any order while they cannot affect each other. */
     bool any_order;
-    bool node_order;            /* true if events that are close in time are sorted by node; `now` can then go back */
+    bool node_order;            /* true if events close in time are sorted by node, so that `now` can decrease */
     SimTime now, end;
     SimTime warmup;             /* end of the warm-up; the metrics ignore what happens before */
 
@@ -106,13 +106,13 @@ struct World {
     char *states;               /* states of the protocol: state_size bytes per node */
     size_t state_size;
     void *shared;               /* state of the protocol that all nodes share */
-    uint32_t *groups_published, groups_published_count;         /* groups that receive publications */
+    uint32_t *groups_published, groups_published_count;         /* the groups that receive publications */
     NodeStreams randoms;        /* random streams of the protocol */
     bool starting;              /* true during world_start_all() */
     bool protocol_started;      /* false while a node has started its overlay but not yet its protocol */
 
-    struct Division *division;  /* how threads share the nodes; NULL if the run uses one thread */
-    struct Shard *shard;        /* the thread that uses this World; NULL in the World of the whole run */
+    struct Division *division;  /* which thread runs which nodes; NULL if the run uses one thread */
+    struct Shard *shard;        /* data of the thread that owns this World; NULL in the World of the whole run */
 
     Bodies bodies;              /* messages in flight */
     bool direct;                /* true if there are no losses, queues or other effects on messages except latency */
@@ -130,25 +130,25 @@ struct World {
     PacketCounts packets;       /* packets of the communication models; `counters` does not include them */
     NodeLoad *load;             /* load of each node since the end of the warm-up */
     uint64_t resets;            /* number of messages in flight that have the flag MESSAGE_RESET */
-    uint64_t in_flight_elsewhere;       /* number of messages in flight in other processes at the end of the run */
+    uint64_t in_flight_elsewhere;       /* messages that other processes had in flight when the run ended */
     Observation seen;
     const uint32_t *class_of;   /* for each node: index of its class in the network settings; NULL: no classes */
-    uint32_t physical_links;    /* number of links whose stress is measured; 0: stress is not measured */
+    uint32_t physical_links;    /* number of physical links on which copies are counted (stress.h); may be 0 */
 
     /* State of the modules. */
     struct Availability *availability;
     struct Changes *changes;
     struct Publications *publishing;
     struct Recorder *recorder;
-    struct Choice *choice;              /* selects the publication for figures; NULL unless DELIVERIES_LAST is set */
+    struct Choice *choice;              /* selects the publication that figures show; only for DELIVERIES_LAST */
     struct Parts *parts;
     uint64_t *protocol_counters;        /* values of the metrics in protocol->counters; NULL: there are none */
-    double *protocol_values;            /* for each metric in protocol->values: the sum over the nodes that are up */
-    struct Stretches *stretches;        /* NULL: the stretch of deliveries is not measured */
+    double *protocol_values;            /* each metric in protocol->values, summed over the nodes that are up */
+    struct Stretches *stretches;        /* data to measure the latency stretch (stress.h); NULL: not measured */
     struct Breakdown *breakdown;        /* deliveries by hop count and by uptime of the node */
     struct Channel *channel;
     struct Access *access;              /* queues of the nodes; NULL if `queued` is false */
-    GHashTable *link_rules;             /* settings of single links; NULL if the scenario has no section [link A-B] */
+    GHashTable *link_rules;             /* settings from sections such as [link 3-7]; NULL if there are none */
     struct LinkCuts *link_cuts;         /* NULL: no link is ever cut */
     GArray *partitions;                 /* array of Partition; NULL: the network is never partitioned */
     struct Disturbances *disturbances;
@@ -156,7 +156,7 @@ struct World {
     struct Detection *detection;
     GHashTable *next_hops;              /* maps a destination to an array with each node's next hop; may be NULL */
     Ipc *ipc;                           /* NULL: the scenario has no communication models */
-    Carrier *carrier;                   /* model that carries the protocol's messages; NULL: plain datagrams */
+    Carrier *carrier;                   /* transports the protocol's messages, such as RPC; NULL: plain datagrams */
     struct Models *models;
     struct Sequence *sequence;
     struct OverlayRoutes *routes;
@@ -170,7 +170,7 @@ static inline bool node_is_here(const World *world, NodeId node) { return !world
 
 static inline bool is_always_zero(const Distribution *time) { return time->kind == LAW_CONSTANT && time->a == 0; }
 
-/* Returns the seed that a section of the scenario has fixed, or the seed of the run if `fixed` is UINT64_MAX. */
+/* Returns `fixed`, the value of a key `seed`.  If this key is not set (UINT64_MAX), returns the seed of the run. */
 static inline uint64_t seed_of(const World *world, uint64_t fixed) { return fixed == UINT64_MAX ? world->seed : fixed; }
 
 /* Returns the time `delay` ns from now, or SIM_NEVER if the sum would overflow. */
@@ -201,22 +201,21 @@ static inline void world_at(World *world, SimTime time, EventClass class, NodeId
     else engine_at(world->engine, time, class, to, from, word);
 }
 
-/* Returns the Node that the callbacks of node `id` receive.  The result is valid until the next call. */
+/* Returns the argument `self` for a callback of node `id`.  The result is valid until the next call. */
 static inline Node *world_node(World *world, NodeId id)
 {
     world->self.id = id;
     return &world->self;
 }
 
-/* The random stream of one node. */
 Random *node_stream(const World *world, NodeStreams *streams, NodeId node);
 void node_streams_reserve(const World *world, NodeStreams *streams);    /* allocates the streams of all nodes */
 void node_streams_free(const World *world, NodeStreams *streams);
 
-/* Returns the random stream named "ROLE/NAME" for a section of the scenario, such as "failure/crash". */
+/* Returns the random stream for one section of the scenario.  Its name is `role`/`name`, such as "failure/crash". */
 Random section_stream(const World *world, const char *role, const char *name);
 
-/* Returns the nodes that `nodes` selects as a new array, and sets *count to their number.  The caller frees it. */
+/* Returns a new array with the nodes that the selection `nodes` describes.  Sets *count to its length. */
 NodeId *world_resolve(const World *world, const Nodes *nodes, Random *random, uint32_t *count);
 
 uint64_t world_timer(Node *self, SimTime delay, uint32_t tag, uint32_t owner);
@@ -240,21 +239,20 @@ void world_advance(World *world, SimTime until);
 /* Returns the bytes per node for the protocol's state, rounded up for alignment. */
 size_t world_state_size(const Protocol *protocol);
 
-/* Creates the engine for one thread of a run with `shards` threads. */
+/* Creates the event engine for one thread.  `shards` is the total number of threads. */
 Engine *world_engine(const World *world, uint32_t shards);
 
-/* Turns on two optimizations of the engine if the scenario permits them: sorting close events by node, and removing
- * messages that the protocol would ignore. */
+/* Turns on two optimizations if they cannot change the results.  The engine sorts events that are close in time by
+ * node, and it removes messages that the protocol would ignore. */
 void world_order(World *world);
 
-/* Returns the seconds since *since, a time from g_get_monotonic_time(), and sets *since to the current time. */
+/* A stopwatch: returns the seconds since *since, and sets *since to g_get_monotonic_time(). */
 double world_lap(gint64 *since);
 
 /* setup.c: creates groups, overlay and network. */
 bool world_build(World *world, GError **error);
 
-/* send.c */
-/* Plans the arrival of one copy of a message.  `body` is the index of the message in World.bodies. */
+/* send.c: schedules the arrival of one copy of a message.  `body` is the index of the message in World.bodies. */
 void message_add(World *world, SimTime arrival, NodeId to, NodeId from, uint32_t body);
 /* Breaks the connection over which `message` was sent.  The sender `from` is notified after `delay` ns. */
 void connection_reset(World *world, NodeId from, NodeId to, SimTime delay, const Message *message);

@@ -17,11 +17,11 @@ typedef struct Models {
     void **built;               /* for each section in scenario->models: the object that its build() has returned */
     uint32_t count;             /* number of sections that were built */
     uint32_t serial;            /* number that the next call of model_serial() returns */
-    GArray *controls;           /* array of Control: the functions that failures can call */
-    GHashTable *outlets;        /* the objects through which models send, by name; values: Outlet */
-    GHashTable *inlets;         /* the objects from which models receive, by name; values: Inlet */
+    GArray *controls;           /* array of Control: callbacks that apply failures to the models */
+    GHashTable *outlets;        /* maps a name to an Outlet: an object that a process can send to */
+    GHashTable *inlets;         /* maps a name to an Inlet: an object that a process can receive from */
     GArray *sums;               /* array of Sum: the sum of each metric over all sections */
-    GHashTable *ports;          /* set of all results of model_port(); key: host << 32 | port */
+    GHashTable *ports;          /* the ports in use, each stored as host << 32 | port */
 } Models;
 
 struct ModelScope {
@@ -166,8 +166,7 @@ void model_control(ModelScope *scope, const char *kind, const char *target,
     g_array_append_val(scope->world->models->controls, control);
 }
 
-/* True if `control` belongs to the object `target`.  For example, the target "web" also matches "web[0]" and
- * "web[1]". */
+/* Returns true if `target` names the object of `control`.  The target "web" also matches "web[0]" and "web[1]". */
 static bool is_target(const Control *control, const char *target)
 {
     size_t length = strlen(target);
@@ -200,7 +199,7 @@ static void sum_add(World *world, const char *name, double numerator, double den
     g_array_index(sums, Sum, i).denominator += denominator;
 }
 
-/* Adds a metric with the name METRIC[OBJECT]. */
+/* Adds a metric of one object, with a name such as rpc_calls[client]. */
 static void note_add(World *world, const char *metric, const char *object, double value, double denominator)
 {
     g_autofree char *name = g_strdup_printf("%s[%s]", metric, object);
@@ -225,7 +224,7 @@ void model_ratio(ModelScope *scope, const char *metric, double numerator, double
     sum_add(scope->world, metric, numerator, denominator);
 }
 
-/* Reports a count of one object, such as a queue, and adds it to the total of the object's communication model. */
+/* Reports a message count of one object, such as a queue.  Also adds it to the sum over all objects of this model. */
 static void count_report(World *world, const Account *account, const char *what, uint64_t count)
 {
     g_autofree char *name = g_strdelimit(g_strdup_printf("%s_%s", account->model, what), "-", '_');

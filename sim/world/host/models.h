@@ -8,6 +8,6 @@ void models_report(World *world);                           /* adds the metrics 
 void models_free(World *world);
 void models_control(World *world, const Change *change);    /* applies a failure to a process, broker or similar */
 
-/* Returns the nodes that `target` names: one node such as "n3", or the nodes of a section [process].  Free the
- * array. */
+/* Returns a new array with the nodes that `target` names.  `target` is a node such as "n3", or the name of a
+ * process. */
 NodeId *models_hosts(const World *world, const char *target, uint32_t *count);

@@ -8,11 +8,11 @@
 #include "world/live/live_overlay.h"
 #include "world/transport/cut.h"
 
-#define UNUSABLE ((SimTime)1 << 50)     /* latency for a broken link in ns, larger than that of any working path */
-enum { MEMORY = 256 << 20 };            /* memory for the stored shortest paths, bytes */
+#define UNUSABLE ((SimTime)1 << 50)     /* latency of a broken link, ns; longer than any working path */
+enum { MEMORY = 256 << 20 };            /* size limit of the cache of shortest paths, bytes */
 
-/* A snapshot of the links.  `links` has one bit per directed link: set if the link works.  The routing tables use this
- * snapshot from the time `due` on. */
+/* Which links work at one moment.  `links` has one bit per directed link: set if the link works.  Routing starts to use
+ * this snapshot at the time `due`. */
 typedef struct { SimTime due; uint64_t *links; } LinkState;
 
 typedef struct OverlayRoutes {
@@ -96,7 +96,7 @@ void overlay_route_changed(World *world)
     state_add(world, world_after(world, network->convergence));
 }
 
-/* Removes the snapshots of the links that a newer one has replaced by now. */
+/* Switches the routing to the newest snapshot of the links that is due, and removes the older snapshots. */
 static void state_update(World *world)
 {
     GArray *states = world->routes->states;

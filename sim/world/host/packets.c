@@ -70,7 +70,7 @@ void protocol_carrier_send(World *world, const Hop *hop, uint32_t body)
 {
     Body *sent = &world->bodies.list[body];
     uint32_t size = sent->message.size;
-    sent->copies += 2;                  /* the extra count prevents freeing during carrier_send() */
+    sent->copies += 2;                  /* one for this copy, and one that keeps the body during carrier_send() */
     carrier_send(world->carrier, hop->from, hop->to, body, size);
     world->bodies.list[body].copies--;
 }

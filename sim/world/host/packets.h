@@ -8,6 +8,6 @@ void packets_open(World *world);                                        /* creat
 void packet_arrive(World *world, NodeId node, const Message *message);  /* handles a packet that reaches `node` */
 void packet_dropped(World *world, const Message *message);              /* tells the sender that a packet was lost */
 
-/* Creates world->carrier if the protocol's messages use a communication model.  Call this after packets_open(). */
+/* Creates world->carrier if [protocol] has the key `over`.  Call this after packets_open(). */
 void protocol_carrier_prepare(World *world);
 void protocol_carrier_send(World *world, const Hop *hop, uint32_t body);

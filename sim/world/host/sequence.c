@@ -5,13 +5,13 @@
 
 #include "world/changes.h"
 
-enum { STEPS_PER_PACKET = 8 };  /* ratio of the row limits of the tables `step` and `packet` */
+enum { STEPS_PER_PACKET = 8 };  /* the table `step` may have this many times more rows than the table `packet` */
 
 typedef struct Sequence {
     uint32_t most;              /* limit for the packet rows before the first failure; afterwards twice as many */
     uint32_t sent;              /* number of packets sent so far */
-    uint32_t removed;           /* number of packets whose rows were removed; these are the oldest */
-    GArray *numbers;            /* array of uint32_t: serial number (from 1) of each packet, by its index in the Ipc */
+    uint32_t removed;           /* number of old packets that were removed from the table `packet` */
+    GArray *numbers;            /* array of uint32_t: maps the index of a packet to its serial number (from 1) */
     GString *label;
 } Sequence;
 
@@ -49,9 +49,9 @@ static SimTime first_failure(const World *world)
     return -1;
 }
 
-/* Returns true if a row can be added to `rows`, and sets *remove to the number of old rows to remove first.  The chart
- * shows the time around the first failure.  Before this failure, the older half of the rows is removed whenever there
- * are `most` rows.  After the failure, rows are added until there are 2 * most rows. */
+/* Returns true if a row may be added, and sets *remove to the number of old rows to remove first.  The goal is to keep
+ * the rows around the first failure.  Before this failure, the older half is removed whenever there are `most` rows.
+ * After it, rows are added until there are 2 * most. */
 static bool has_room(const World *world, const GArray *rows, uint64_t most, guint *remove)
 {
     *remove = 0;
@@ -61,7 +61,8 @@ static bool has_room(const World *world, const GArray *rows, uint64_t most, guin
     return before || (first_failure(world) >= 0 && rows->len < 2 * most);
 }
 
-/* Removes the first `count` rows.  Keeps the events whose name begins with "proc.", because they name the processes. */
+/* Removes the first `count` rows, except events that begin with "proc.". The chart needs those for the process
+ * names. */
 static void steps_remove(GArray *steps, guint count)
 {
     guint kept = 0;

@@ -13,9 +13,9 @@ typedef struct Detection {
     char *states;               /* states of the detector: state_size bytes per node */
     size_t state_size;
     NodeStreams randoms;
-    SimTime *first;             /* for each outage of a node: time until its first detection; SIM_NEVER: none yet.
-                                 * NULL if detections are not measured. */
-    GArray *found;              /* array of Found that a shard has not reported yet; NULL in the whole run */
+    SimTime *first;             /* for each outage: time from the crash to its first detection; SIM_NEVER: not detected
+                                 * yet.  The array is NULL if detections are not measured. */
+    GArray *found;              /* array of Found: new detections of this thread; NULL in the World of the whole run */
 } Detection;
 
 /* One detection of a crash.  `outage` is an index in Availability.outages.  `took` is the time since the crash, ns. */
@@ -53,7 +53,7 @@ void detection_free(World *world)
 {
     Detection *detection = world->detection;
     if (!detection) return;
-    if (detection->found) {             /* `world` is a shard, which owns only this array */
+    if (detection->found) {             /* `world` belongs to one thread, which owns only this array */
         g_array_unref(detection->found);
         g_free(detection);
         return;
@@ -93,7 +93,7 @@ static void count(World *world, Found found)
     SimTime *first = &world->detection->first[found.outage];
     if (found.took >= *first) return;
     if (*first == SIM_NEVER) detections->detected++;
-    else detections->first_time -= (uint64_t)*first;        /* replace the slower detection in the sum */
+    else detections->first_time -= (uint64_t)*first;        /* remove the slower detection of this crash from the sum */
     detections->first_time += (uint64_t)found.took;
     *first = found.took;
 }

@@ -5,10 +5,10 @@
 
 void detection_prepare(World *world);
 void detection_free(World *world);
-void detection_divide(World *shard);                    /* gives a shard its own list of detections */
-void detection_add(World *world, World *shard);         /* moves the detections of a shard to the whole run */
-/* Adds only the counts of detector messages and of repairs from `more` to `sum`. */
+void detection_divide(World *shard);                    /* gives a thread its own list of detections */
+void detection_add(World *world, World *shard);         /* moves the detections of one thread to the whole run */
+/* Adds the counts of detector messages and of repairs in `more` to `sum`.  Does not change the other fields. */
 void detections_add(Detections *sum, const Detections *more);
 void detector_start(World *world, NodeId node);
-void detection_crash(World *world);                     /* counts a crash that neighbors can detect */
+void detection_crash(World *world);                     /* counts a crash, if detections are measured */
 void detection_count(World *world, NodeId other);       /* records that a neighbor has declared `other` failed */

@@ -20,7 +20,7 @@ static void forward(Node *self, NodeId next, uint64_t key, const Message *messag
     node_send(self, next, &wrapped);
 }
 
-/* Returns the message as the protocol sent it, and sets *key to its key. */
+/* Removes the routing key from a message and stores it in *key.  Returns the original message of the protocol. */
 static Message unwrap(const Message *message, uint64_t *key)
 {
     Message inner = *message;

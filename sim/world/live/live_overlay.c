@@ -12,7 +12,7 @@
 size_t live_state_size(const LiveOverlay *live, const void *config)
 {
     if (!live->list_size && !live->fetch) return size_round_up(live->state_size, 8);
-    /* Round up to whole cache lines, so that each state of a large run begins a new line. */
+    /* Round up to whole cache lines, so that each node's state begins at the start of a cache line. */
     return size_round_up(live->state_size + (live->list_size ? live->list_size(config) : 0), CACHE_LINE);
 }
 
@@ -80,9 +80,9 @@ Random *overlay_random(Node *self)
     return node_stream(self->world, &self->world->live_nodes->randoms, self->id);
 }
 
-/* Returns true if `other` is part of the overlay now.  The result must not depend on the timing of threads.  So it
- * comes from the plan of failures, and uses the bit in `joined` only if `other` starts at this very moment.  At the
- * start of the run, a node can contact only nodes with lower numbers. */
+/* Returns true if the node `other` has joined the overlay and is up.  At the start of the run, only nodes with lower
+ * numbers have joined.  Later, the answer comes from the planned failures where possible, because another thread may be
+ * changing the bit array `joined`. */
 static bool can_contact(const Node *self, NodeId other)
 {
     const World *world = self->world;
@@ -197,8 +197,8 @@ bool overlay_neighbor_add(Node *self, NodeId other)
     return true;
 }
 
-/* Writes one link per node to `links`, in ascending order.  A counting sort by the highest 8 bits puts the links nearly
- * in order, and an insertion sort finishes.  `most` is the highest possible node number. */
+/* Fills `links` with one link to each of the `nodes`, sorted by node number.  Sorts roughly with a counting sort on the
+ * highest 8 bits, and then exactly with an insertion sort.  `most` is the highest possible node number. */
 static void links_sorted(const NodeId *nodes, uint32_t count, uint32_t most, Link *links)
 {
     enum { BITS = 8 };
@@ -254,7 +254,8 @@ static void nodes_sort(NodeId *nodes, uint32_t count)
     }
 }
 
-/* Sorts only the new neighbors, because most neighbors usually stay the same. */
+/* Replaces the neighbors of a node.  Only the new neighbors are sorted, because most neighbors usually stay the
+ * same. */
 void overlay_neighbors_set(Node *self, NodeId *nodes, uint32_t count)
 {
     enum { FEW = 256 };

@@ -3,11 +3,11 @@
 #pragma once
 #include "world/world_private.h"
 
-/* The neighbors of one node, sorted by node number.  Up to VIEW_FEW neighbors fit into the View itself, which fills one
- * cache line.  The latency of a link is computed at its first use; until then it is LATENCY_ESCAPED. */
+/* A View lists the neighbors of one node, sorted by node number.  Up to VIEW_FEW links are stored in the struct itself.
+ * Link.latency has the placeholder value LATENCY_ESCAPED until the link is used for the first time. */
 enum { VIEW_FEW = 6 };
 typedef struct {
-    Link *links;                /* points to `few` or to a longer array */
+    Link *links;                /* points to the field `few`, or to a longer array on the heap */
     uint32_t count;             /* number of neighbors */
     uint32_t size;              /* capacity of `links` */
     Link few[VIEW_FEW];

@@ -21,8 +21,8 @@ static SimTime now_of(const World *world)
     return MAX(clock_ns() - world->real->origin, engine_now(world->engine));
 }
 
-/* True if a message is sent through a socket.  Messages to nodes that are down are only counted.  A notification of a
- * broken connection needs no socket if its receiver is a node of this process. */
+/* Returns true if a message must go through a socket.  There are two exceptions: messages to a node that is down, and
+ * reports of a broken connection to a node of this process. */
 static bool is_transmitted(const World *world, const Event *event)
 {
     bool reset = world->bodies.list[event->word].message.flags & MESSAGE_RESET;
@@ -173,8 +173,8 @@ void agent_run(const World *prepared, Real *real)
     world.recording.overlay = false;
     world.recording.trace = NULL;
     (void)prctl(PR_SET_TIMERSLACK, 1);
-    (void)setpriority(PRIO_PROCESS, 0, -10);    /* higher priority if allowed: other programs disturb the run less */
-    if (!world_set_up(&world, NULL)) _exit(1);  /* the process that collects the results reports this error */
+    (void)setpriority(PRIO_PROCESS, 0, -10);    /* a higher priority reduces delays caused by other programs */
+    if (!world_set_up(&world, NULL)) _exit(1);  /* the main process has the same error and reports it */
     uint64_t *here = big_new(world.words + 1, sizeof *here);
     for (NodeId v = real->agent; v < world.nodes; v += real->agents) bit_set(here, v);
     world.here = here;

@@ -78,7 +78,7 @@ static bool agents_introduce(const World *world, const Agent *agents)
     for (uint32_t a = 0; a < count; a++)
         if (!control_write(agents[a].control, ports, size) ||
             !control_write(agents[a].control, world->real->hosts, sizeof world->real->hosts)) return false;
-    for (uint32_t a = 0; a < count; a++)        /* as soon as an agent is ready, it asks for the current time */
+    for (uint32_t a = 0; a < count; a++)        /* each agent synchronizes its clock when it is ready */
         if (!clock_answer(agents[a].control)) return false;
     SimTime origin = clock_ns() + PREPARATION;
     for (uint32_t a = 0; a < count; a++)
@@ -86,7 +86,7 @@ static bool agents_introduce(const World *world, const Agent *agents)
     return true;
 }
 
-/* Waits until all agents are done, then lets them report. */
+/* Waits until all agents have finished the run, and then tells them to send their results. */
 static bool agents_finish(const Agent *agents, uint32_t count)
 {
     char done;
@@ -110,7 +110,7 @@ static void tally_add(Tally *sum, const Tally *more)
     sum->clock_error = MAX(sum->clock_error, more->clock_error);
 }
 
-/* Returns true if the node numbers, the publication and the time in an agent's note are valid. */
+/* Returns true if a delivery or detection that an agent has reported is valid. */
 static bool note_fits(const World *world, const Noted *note)
 {
     if (note->node >= world->nodes || (note->sender >= world->nodes && note->sender != NODE_NONE)) return false;
@@ -119,7 +119,8 @@ static bool note_fits(const World *world, const Noted *note)
            note->time >= world->publications[note->publication].public.published;
 }
 
-/* Reads `count` notes.  Reads them in small parts, so that a wrong `count` cannot cause a huge allocation. */
+/* Reads `count` deliveries and detections from an agent.  Reads them in small parts, so that a wrong `count` cannot
+ * cause a huge allocation. */
 static bool read_notes(const World *world, int control, uint32_t count)
 {
     Noted part[256];
@@ -241,7 +242,8 @@ static void handle(World *world, const Event *event)
     }
 }
 
-/* Processes the planned events and the notes of the agents (deliveries and detections) in the order of time. */
+/* Repeats the run in this process to compute its metrics.  Handles the planned events, and the deliveries and
+ * detections that the agents have reported, in the order of time. */
 static void replay(World *world, GArray *notes)
 {
     Event event;
@@ -290,7 +292,7 @@ static bool run(World *world, const Agent *agents, uint32_t count)
     bool done = agents_introduce(world, agents) && agents_finish(agents, count);
     world->result->wall_s = world_lap(&since);
     done = done && gather(world, agents, count);
-    real->notes = NULL;                         /* otherwise, replaying the notes would add new ones */
+    real->notes = NULL;                         /* stops the recording, so that replay() adds no new notes */
     if (done) {
         replay(world, notes);
         measure(world, count);
@@ -309,7 +311,7 @@ RunResult *real_run(const World *prepared, GError **error)
     g_autofree Agent *agents = g_new0(Agent, count);
     Real real = { .agents = count, .control = -1 };
     if (getrandom(&real.token, sizeof real.token, 0) < 0) g_error("no random numbers: %s", g_strerror(errno));
-    /* Give each run random loopback addresses, so that no other run takes the port of a node that is down. */
+    /* Use random loopback addresses.  With a fixed address, another run could take the port of a node that is down. */
     for (uint32_t a = 0; a < count; a++)
         real.hosts[a].s_addr = htonl(IN_LOOPBACKNET << 24 | (uint32_t)(real.token & 0xffff) << 8 | (a + 1));
     World world = *prepared;

@@ -80,8 +80,8 @@ SimTime clock_ns(void)
     return (SimTime)now.tv_sec * SIM_S + now.tv_nsec;
 }
 
-/* Asks the other machine EXCHANGES times for its current time, and uses the answer that arrived most quickly.  Its
- * error is at most half of the time between the question and the answer. */
+/* Asks the other machine for its time several times, and uses the fastest answer.  The error is at most half of the
+ * round-trip time. */
 bool clock_ask(int connection, SimTime *offset, SimTime *error)
 {
     SimTime shortest = SIM_NEVER;

@@ -9,7 +9,7 @@
 
 enum { AGENTS_MOST = 64 };
 
-/* A first delivery, or the detection of a failed node.  An agent records it and reports it after the run. */
+/* The first delivery of a publication, or the detection of a failed node.  An agent reports these after the run. */
 typedef struct {
     SimTime time;
     uint32_t publication, hops; /* `publication` is PUBLICATION_NONE if a failure was detected */
@@ -19,14 +19,14 @@ typedef struct {
 /* The counts of one agent.  The agent sends this struct as it is in memory, because all agents run the same program. */
 typedef struct {
     Counters counters;
-    Detections detections;      /* only the fields that detections_add() adds are used */
+    Detections detections;      /* only the counts of detector messages and of repairs are used */
     uint64_t in_flight;         /* number of messages in flight at the end of the run */
     uint64_t datagrams;         /* number of messages that the kernel accepted for sending */
     uint64_t read;              /* number of messages that nodes have read */
     uint64_t unread;            /* number of messages that arrived but that no node has read */
     uint64_t foreign;           /* number of received datagrams that do not belong to this run */
     SimTime clock_error;        /* largest error of the synchronized start time, ns */
-    double waited;              /* share of the time in which the agent was ready to run, but had no processor */
+    double waited;              /* share of the time in which the agent had to wait for a processor */
     uint32_t notes, samples;    /* length of Real.notes and of Real.samples */
 } Tally;
 
@@ -51,16 +51,16 @@ typedef struct {
     uint64_t (*drain)(World *world, NodeId node);               /* discards unread messages; returns their number */
     void (*node_down)(World *world, NodeId node);               /* (optional) called when a node of any agent fails */
     void (*connect)(World *world);                              /* (optional) connects neighbors before the run */
-    void (*connected)(World *world);                            /* (optional) accepts the connections of connect() */
+    void (*connected)(World *world);                            /* (optional) accepts connections from neighbors */
     bool (*transmit)(World *world, const Event *event);         /* returns false if the message cannot be sent */
-    void (*ready)(World *world, uint64_t source);               /* reads the socket that epoll reported */
+    void (*ready)(World *world, uint64_t source);               /* reads from a socket that epoll reports as ready */
 } Transport;
 
 extern const Transport transport_udp, transport_tcp;
 
 typedef struct Real {
     uint32_t agent;             /* number of this agent: 0, 1, 2, … */
-    uint32_t agents;            /* how many agents there are */
+    uint32_t agents;            /* number of agents */
     uint64_t token;             /* random number in each datagram that identifies this run */
     int control;                /* in an agent: socket to the process that collects the results; otherwise -1 */
     SimTime origin;             /* start of the run by the clock of this machine, ns */
@@ -71,7 +71,7 @@ typedef struct Real {
     struct Streams *streams;    /* only for TCP: the connections */
     int epoll;                  /* epoll instance that watches the sockets of this agent */
     int *sockets;               /* socket of each node; -1 if the node is down or belongs to another agent */
-    Histogram late;             /* by how much each message arrived later than planned, ns */
+    Histogram late;             /* delay of each message beyond its planned arrival time, ns */
     GArray *notes;              /* array of Noted: deliveries and detections; NULL: they are not recorded */
     GArray *samples;            /* array of Counters: one copy per sample of the time series */
     Tally tally;
@@ -82,21 +82,22 @@ static inline uint32_t agent_of(const Real *real, NodeId node) { return node % r
 /* agent.c: runs the nodes of one agent, then ends the process. */
 G_GNUC_NORETURN void agent_run(const World *prepared, Real *real);
 
-/* Handles all events that are due by the clock, or by the time `least` if that is later.  Updates world->now. */
+/* Handles all events up to the current real time, and at least up to the time `least`.  Updates world->now. */
 void agent_catch_up(World *world, SimTime least);
 
-/* remote.c: agents on other machines, see remote.h */
+/* remote.c: returns true if the agents run on other machines (remote.h). */
 bool remote_is_expected(void);
 /* Waits for an agent and sends it its task.  Returns the connection, or returns -1 and sets errno. */
 int remote_accept(const World *prepared, Real *real, uint32_t agent);
 
-/* sockets.c */
+/* sockets.c: opens and closes the sockets of the nodes, and converts messages to frames. */
 bool sockets_open(World *world);                            /* returns false if sockets cannot be opened */
 void sockets_node_changed(World *world, NodeId node);       /* call it when a node of any agent goes down or comes up */
 void sockets_send(World *world, const Event *event);        /* sends a message whose latency has passed */
 void sockets_close(World *world);
 struct sockaddr_in agent_address(const Real *real, NodeId node);
-/* Enlarges a buffer of a socket.  `option` is SO_SNDBUF or SO_RCVBUF.  `forced` is SO_SNDBUFFORCE or SO_RCVBUFFORCE. */
+/* Enlarges a buffer of a socket.  Tries the privileged option `forced` first (such as SO_SNDBUFFORCE), then
+ * `option`. */
 void socket_set_buffer(int socket, int option, int forced);
 
 /* Prepares a message for sendmsg(): fills the header *frame, and lists header, data and padding in `parts`.  Returns
@@ -105,8 +106,8 @@ size_t frame_write(const World *world, const Event *event, WireFrame *frame, str
 /* Copies the header at the start of `bytes` to *frame.  Returns false unless it is valid and addressed to `node`. */
 bool frame_read(const World *world, NodeId node, const char *bytes, size_t size, WireFrame *frame);
 void frame_receive(World *world, const WireFrame *frame, const char *bytes);    /* passes the message to its node */
-/* Counts a frame that has arrived but will never be read.  Returns the number of messages in it: 1, or 0 if the frame
- * only reports a broken connection. */
+/* Counts a frame that has arrived but will never be read.  Returns 1 for a normal message, and 0 for the report of a
+ * broken connection. */
 uint64_t frame_unread(World *world, const WireFrame *frame);
 
 /* control.c: the connection between an agent and the process that collects the results.  The functions return false if

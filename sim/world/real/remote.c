@@ -17,8 +17,8 @@
 #include "core/file.h"
 #include "world/real/real_private.h"
 
-/* An agent tries to connect every TRY_MS milliseconds.  It tries TRIES_FIRST times at its start, because the
- * process at the address may not listen yet, and TRIES_LATER times after a run. */
+/* An agent tries to connect to the main process every TRY_MS milliseconds.  It tries TRIES_FIRST times before its first
+ * run, and TRIES_LATER times before each later run. */
 enum { TRY_MS = 100, TRIES_FIRST = 600, TRIES_LATER = 10 };
 
 /* The data that an agent receives for each run.  Three texts follow: the path of the scenario file, its content, and
@@ -66,7 +66,7 @@ bool meeting_parse(const char *text, bool make_key, Meeting *meeting, GError **e
 static void use_connection(int connection)
 {
     int on = 1;
-    /* Send small messages at once.  A delay would disturb the comparison of the clocks. */
+    /* Send small messages immediately.  A delay would make the clock synchronization less accurate. */
     (void)setsockopt(connection, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
 }
 
@@ -151,7 +151,7 @@ static bool task_fits(const Task *task)
 static bool refuse(GError **error)
 {
     return error_set(error, SIM_ERROR_RESULT,
-                     "the process at this address sent no valid task; use the same version of banyan on all machines");
+                     "the other machine sent no valid task; use the same version of banyan on all machines");
 }
 
 /* Handles one run in a new process, and waits until this process ends. */
@@ -194,7 +194,7 @@ bool remote_serve(const Meeting *meeting, GError **error)
     int connection = meeting_connect(meeting, TRIES_FIRST);
     if (connection < 0)
         return error_set(error, SIM_ERROR_MACHINE,
-                         "no process listens at this address; start 'banyan verify --listen' there");
+                         "no process listens at the given address; start 'banyan verify --listen' on that machine");
     for (; connection >= 0; connection = meeting_connect(meeting, TRIES_LATER)) {
         bool good = serve_connection(connection, meeting, error);
         close(connection);

@@ -31,6 +31,6 @@ int meeting_connect(const Meeting *meeting, int tries);
  * ends. */
 void remote_expect(const Meeting *meeting, const Plan *plan, const char *const *overrides);
 
-/* Handles runs as an agent until no process listens at the address any more.  Returns false and sets *error if no
- * process ever listened there, or if the scenario cannot be read on this machine. */
+/* Works as an agent for the process that listens at meeting->address, until this process stops listening.  Returns
+ * false and sets *error if there is no such process, or if the scenario cannot be read on this machine. */
 bool remote_serve(const Meeting *meeting, GError **error);

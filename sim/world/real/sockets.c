@@ -21,7 +21,7 @@ static bool node_open(World *world, NodeId node)
     Real *real = world->real;
     int type = real->transport->type;
     struct epoll_event event = { .events = EPOLLIN, .data.u64 = node };
-    struct sockaddr_in at = agent_address(real, node);          /* port 0: any free port */
+    struct sockaddr_in at = agent_address(real, node);          /* at first the port is 0: the kernel chooses one */
     socklen_t length = sizeof at;
     int made = socket(AF_INET, type | SOCK_NONBLOCK | SOCK_CLOEXEC, 0), on = 1;
     if (made < 0) return false;
@@ -128,8 +128,8 @@ bool frame_read(const World *world, NodeId node, const char *bytes, size_t size,
            (frame->publication == PUBLICATION_NONE || frame->publication < world->publication_count);
 }
 
-/* Returns the planned time of a publication; 0 for PUBLICATION_NONE.  A message from another machine can seem to arrive
- * before this time, because the clocks differ a little. */
+/* Returns the planned time of a publication; 0 for PUBLICATION_NONE. The clocks of two machines differ a little, so a
+ * message can seem to arrive before its publication exists. */
 static SimTime published_at(const World *world, uint32_t publication)
 {
     return publication == PUBLICATION_NONE ? 0 : world->publications[publication].public.published;

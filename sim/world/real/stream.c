@@ -19,7 +19,7 @@ typedef struct {
 } Incoming;
 
 struct Streams {
-    GHashTable *outgoing;       /* maps a sender and a receiver (pair_table.h) to a socket; 0: not connected */
+    GHashTable *outgoing;       /* the socket for each pair of sender and receiver; 0: not connected */
     GHashTable *incoming;       /* set of all incoming connections, as Incoming * */
 };
 
@@ -108,7 +108,7 @@ static void node_down(World *world, NodeId node)
 static int connection(World *world, NodeId from, NodeId to)
 {
     int *known = pair_table_get(world->real->streams->outgoing, from, to, sizeof *known), on = 1;
-    struct timeval most = { .tv_sec = 1 };      /* send timeout; prevents a deadlock between two agents */
+    struct timeval most = { .tv_sec = 1 };      /* without a send timeout, two agents could block each other */
     if (*known) return *known;
     struct sockaddr_in address = agent_address(world->real, to);
     int made = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -170,13 +170,13 @@ static void ready(World *world, uint64_t source)
         if (world->real->sockets[source] >= 0) accept_all(world, (NodeId)source);
         return;
     }
-    /* The connection may already be closed and freed.  So use it only while it is in the set `incoming`. */
+    /* The connection may already be closed and freed.  It is valid only while it is in the set `incoming`. */
     Incoming *from = (Incoming *)(uintptr_t)source;
     bool open = g_hash_table_contains(incoming, from) && fill(from);
     while (g_hash_table_contains(incoming, from) && first_frame(world, from, &frame)) {
         g_autofree char *bytes = g_memdup2(from->bytes->data, frame.length);
         g_byte_array_remove_range(from->bytes, 0, frame.length);
-        frame_receive(world, &frame, bytes);                    /* this can close the connection */
+        frame_receive(world, &frame, bytes);                    /* can crash the node and close the connection */
     }
     if (!g_hash_table_contains(incoming, from)) return;
     bool foreign = from->bytes->len > FRAME_MOST;

@@ -28,8 +28,8 @@ static void rates_draw(World *world, Stage stage, const Distribution *rate, uint
     }
 }
 
-/* Returns the index of the node's class.  A class that lists the node in its range has priority.  Otherwise, the random
- * number `drawn` selects one of the classes without a range. */
+/* Returns the index of the node's class.  If the node is in the range of nodes of a class, it gets this class.
+ * Otherwise, the random number `drawn` selects one of the classes that have no range. */
 static uint32_t class_of(const NetworkSettings *network, NodeId node, double drawn)
 {
     const NetworkClass *list = network->class_list;
@@ -57,7 +57,7 @@ static void classes_draw(World *world, uint64_t seed)
     world->class_of = classes;
 }
 
-/* Fills the token buckets at the start of the run.  With `shaped = sources`, only nodes that publish have one. */
+/* Fills the token buckets at the start of the run.  With `shaped = sources`, only nodes that publish have a bucket. */
 static void buckets_fill(World *world)
 {
     const NetworkSettings *network = &world->scenario->network;
@@ -151,7 +151,7 @@ static void upload(World *world, Stage stage, NodeId node, const Waiting *waitin
 void access_send(World *world, const Hop *hop, uint32_t body)
 {
     Waiting waiting = { .latency = hop->latency, .other = hop->to, .link = hop->link, .body = body };
-    world->bodies.list[body].copies += 2;       /* the extra count prevents freeing during upload() */
+    world->bodies.list[body].copies += 2;       /* one for this copy, and one that keeps the body during upload() */
     upload(world, STAGE_SHAPER, hop->from, &waiting);
     world->bodies.list[body].copies--;
 }

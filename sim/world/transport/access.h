@@ -22,11 +22,11 @@
 /* The stages, in the order in which a message passes them; the network is between upload and download. */
 typedef enum { STAGE_SHAPER, STAGE_UPLOAD, STAGE_DOWNLOAD, STAGE_PROCESSING, STAGES } Stage;
 
-/* A message that waits in a station.  The waiting messages of all stations are in one array. */
+/* A message that waits in a queue.  The waiting messages of all queues are in one array. */
 typedef struct {
     SimTime latency;        /* latency to the next node, ns */
-    double due;             /* processor sharing: the message leaves when Station.served reaches this value */
-    uint32_t other;         /* in the stages before the network: the receiver; in the stages after it: the sender */
+    double due;             /* for processor sharing: the message leaves when Station.served reaches this value */
+    uint32_t other;         /* the receiver if the message waits at its sender; otherwise the sender */
     uint32_t link;          /* index of the link in the graph, or LINK_NONE */
     uint32_t body;          /* index of the message in World.bodies */
     uint32_t next;          /* index + 1 of the next message in the queue; 0 for the last message */
@@ -49,15 +49,15 @@ typedef struct {
     SimTime updated;        /* time of the last update of `served` or `tokens` */
     SimTime event_time;     /* time of the latest scheduled event */
     union {
-        double served;      /* processor sharing: virtual time, the service given to each queued message, ns */
-        SimTime tokens;     /* token bucket: the available tokens, expressed as sending time in ns */
+        double served;      /* for processor sharing: service time that each waiting message has got so far, ns */
+        SimTime tokens;     /* for a token bucket: number of tokens; one token allows 1 ns of sending */
     };
 } Station;
 
-/* One stage with the stations of all nodes. */
+/* The queues of all nodes for one stage, such as upload. */
 typedef struct {
-    Station *stations;      /* one station per node; NULL if messages never wait at this stage */
-    bool shared;            /* true if the stations use processor sharing */
+    Station *stations;      /* one queue per node; NULL if messages never wait at this stage */
+    bool shared;            /* true if all messages in a queue are served at once (processor sharing) */
     uint64_t queue;         /* largest number of bytes that can wait behind the first message */
 } StageSetting;
 
@@ -72,18 +72,18 @@ void access_prepare(World *world);
 void access_free(World *world);
 
 void access_send(World *world, const Hop *hop, uint32_t body);
-void access_arrive(World *world, const Event *event);       /* handles an arriving message or the event of a station */
+void access_arrive(World *world, const Event *event);       /* handles an arriving message, or an event of a queue */
 void access_node_down(World *world, NodeId node);
 
-/* Adds a message to a station with a finite rate.  Returns false if the queue is full. */
+/* Adds a message to the queue of a node.  The rate of the queue must be finite.  Returns false if the queue is full. */
 bool station_enter(World *world, Stage stage, NodeId node, const Waiting *waiting);
 
-/* Handles an event that a station has scheduled.  `word` (Event.word) identifies the stage and the event. */
+/* Handles an event that a queue has scheduled.  `word` contains the stage and the serial number of the event. */
 void station_event(World *world, NodeId node, uint32_t word);
 
-/* Makes all messages in a station leave now, in the order of the queue. */
+/* Makes all messages in a queue leave now, from the first to the last. */
 void station_empty(World *world, Stage stage, NodeId node);
 
-/* Passes on a message that leaves a station: to the next station, to the network or to the node. */
+/* Forwards a message that leaves a queue: to the next queue, to the network or to the node. */
 void access_leave(World *world, Stage stage, NodeId node, const Waiting *waiting);
 SimTime access_processing_time(World *world, NodeId node);  /* draws the processing time of one message, ns */

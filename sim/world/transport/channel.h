@@ -8,8 +8,8 @@ typedef struct Channel {
     NodeStreams randoms;        /* random streams for loss and jitter, one for each sending node */
     uint8_t *losses;            /* state (good or bad) of the burst-loss model per directed link, or NULL */
     GHashTable *other_losses;   /* state of the burst-loss model per pair of nodes that have no link */
-    SimTime *arrivals;          /* time of the last arrival over each directed link; NULL: messages can change order */
-    GHashTable *other_arrivals; /* time of the last arrival for each ordered pair of nodes without a link */
+    SimTime *arrivals;          /* time of the last arrival per directed link, to keep messages in order; may be NULL */
+    GHashTable *other_arrivals; /* like `arrivals`, but for pairs of nodes that have no link */
 } Channel;
 
 void channel_prepare(World *world);

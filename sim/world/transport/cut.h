@@ -19,8 +19,8 @@ enum { PART_ANY = UINT32_MAX };
 
 typedef struct {
     uint32_t *part;             /* for each node: number of the part that contains it */
-    /* Messages from part `from` to part `to` are lost.  If both are PART_ANY, all messages between different parts are
-     * lost. */
+    /* Messages from the part with the number `from` to the part with the number `to` are lost.  If both numbers are
+     * PART_ANY, all messages between different parts are lost. */
     uint32_t from, to;
     bool active;
 } Partition;

@@ -58,7 +58,7 @@ void disturbance_change(World *world, const Change *change)
             changes_record(world, world->now, change->failure, change->kind, v, NODE_NONE);
 }
 
-/* Returns how often a disturbance affects a message: 0, 1, or 2 if it affects both the sender and the receiver. */
+/* Returns 0 if a disturbance does not affect the message, 2 if it affects both sender and receiver, and otherwise 1. */
 static int affected_ends(const World *world, const ActiveDisturbance *disturbance, const Hop *hop,
                          const Message *message)
 {
@@ -116,7 +116,7 @@ void spam_send(World *world, const Change *change, uint32_t index)
 {
     const Spam *spam = &g_array_index(world->disturbances->spams, Spam, change->index);
     Random *random = channel_random(world, change->node);
-    bool first = world->now == change->time;            /* the first call only plans the first message */
+    bool first = world->now == change->time;            /* the first call sends nothing; it only schedules */
     if (first) changes_record(world, world->now, change->failure, change->kind, change->node, NODE_NONE);
     if (!node_is_here(world, change->node)) return;
     if (!first && bit_get(world->up, change->node)) {

@@ -5,13 +5,13 @@
 #include "world/changes.h"
 
 typedef struct {
-    Disturbance what;           /* the effect; the field `nodes` below is used instead of what.nodes */
+    Disturbance what;           /* the effect on messages; what.nodes is always NULL */
     uint64_t *nodes;            /* one bit per node: set if the node is affected; NULL: all nodes are affected */
     GHashTable *losses;         /* state of the burst-loss model per pair of nodes; NULL without bursts */
     bool active;
 } ActiveDisturbance;
 
-/* `interval` is the mean time between two spam messages in ns, and `size` is the size of each message in bytes. */
+/* A node that sends spam.  `interval` is the mean time between two messages in ns; `size` is in bytes. */
 typedef struct { double interval; uint32_t size; SimTime until; } Spam;
 
 typedef struct Disturbances {

@@ -5,8 +5,8 @@
 
 void link_rules_prepare(World *world);
 void link_rules_free(World *world);
-void link_rules_report(World *world);       /* adds the metric link_messages for each such link */
+void link_rules_report(World *world);       /* adds the metric link_messages for each section [link] */
 
-/* Applies the link's own settings to a message, if there are any.  Returns false if the message is lost; otherwise
- * updates hop->latency.  Sets *own_loss to true if the link's loss replaces the loss of the network. */
+/* If the link has a section [link], applies its settings to a message.  Returns false if the message is lost; otherwise
+ * updates hop->latency.  Sets *own_loss to true if the section sets a loss, which replaces that of [network]. */
 bool link_rules_pass(World *world, Hop *hop, const Message *message, bool *own_loss);

@@ -57,9 +57,8 @@ static void leave(World *world, Stage stage, NodeId node)
     access_leave(world, stage, node, &waiting);
 }
 
-/* Returns how long the first message must wait for tokens.  If there are enough, takes them and returns 0.  Tokens are
- * measured in ns of sending time, and the message needs `cost` of them.  For a message that is larger than the bucket,
- * the bucket may fill beyond its limit. */
+/* Returns how long the first message must wait until the bucket has `cost` tokens.  If the bucket has them now, takes
+ * them and returns 0.  While a message that is larger than the bucket waits, the bucket may fill beyond its limit. */
 static SimTime bucket_wait(const World *world, Station *station, SimTime cost)
 {
     SimTime depth = whole((double)world->scenario->network.burst * 8e9 / station->rate);
@@ -94,8 +93,7 @@ static void serve(World *world, Stage stage, NodeId node)
     }
 }
 
-/* Advances the virtual time of a station with processor sharing.  The queued messages share the elapsed time
- * equally. */
+/* Updates Station.served: divides the time since the last update equally among the waiting messages. */
 static void shared_advance(const World *world, Station *station)
 {
     if (station->count) station->served += (double)(world->now - station->updated) / station->count;
@@ -103,7 +101,7 @@ static void shared_advance(const World *world, Station *station)
     station->updated = world->now;
 }
 
-/* The time at which the first message leaves, if no other one arrives or leaves before. */
+/* Returns when the first message will leave, if the number of waiting messages does not change. */
 static SimTime shared_due(const World *world, const Station *station)
 {
     double left = (world->access->waiting.list[station->head - 1].due - station->served) * station->count;
@@ -138,8 +136,8 @@ static void shared_enter(World *world, Stage stage, NodeId node, uint32_t number
     if (station->count == 1 || due < station->event_time) event_expect(world, stage, node, due);
 }
 
-/* Handles the event of a station with processor sharing.  The first message leaves, unless messages that arrived in the
- * meantime have slowed it down. */
+/* Handles the event of a queue with processor sharing.  The first message leaves if it is complete.  If new messages
+ * have slowed it down, schedules a later event. */
 static void shared_event(World *world, Stage stage, NodeId node)
 {
     Station *station = &world->access->stages[stage].stations[node];
