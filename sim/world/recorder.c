@@ -16,10 +16,9 @@
 
 enum { SERIES_STEPS = 100 };
 
-typedef struct { char *name; double value, denominator; } Note;
-
 struct Report {
     RunResult *result;
+    GArray *rows;               /* array of MetricRow that receives the metrics */
     const char *part;           /* suffix of the metric names, such as "group.g" in delivery_ratio[group.g]; or NULL */
 };
 
@@ -27,7 +26,7 @@ static void metric_add(Report *report, const char *name, MetricRow row)
 {
     g_autofree char *full = report->part ? g_strdup_printf("%s[%s]", name, report->part) : NULL;
     row.name = result_text(report->result, full ? full : name);
-    g_array_append_val(report->result->metrics, row);
+    g_array_append_val(report->rows, row);
 }
 
 void report_value(Report *report, const char *name, double value)
@@ -41,19 +40,17 @@ void report_ratio(Report *report, const char *name, double numerator, double den
         metric_add(report, name, (MetricRow){ NULL, numerator / denominator, numerator, denominator });
 }
 
-static void note_clear(gpointer note) { g_free(((Note *)note)->name); }
-
 void recorder_note(World *world, const char *name, double value, double denominator)
 {
-    Note note = { g_strdup(name), value, denominator };
-    g_array_append_val(world->recorder->notes, note);
+    Report report = { world->result, world->recorder->notes, NULL };
+    if (denominator != 0) report_ratio(&report, name, value, denominator);
+    else report_value(&report, name, value);
 }
 
 void recorder_prepare(World *world)
 {
     world->recorder = g_new0(Recorder, 1);
-    world->recorder->notes = g_array_new(FALSE, FALSE, sizeof(Note));
-    g_array_set_clear_func(world->recorder->notes, note_clear);
+    world->recorder->notes = g_array_new(FALSE, FALSE, sizeof(MetricRow));
     for (int i = 1; world->recording.series && i <= SERIES_STEPS; i++) {
         SimTime at = (SimTime)((__int128)world->end * i / SERIES_STEPS);
         engine_at(world->engine, at, EVENT_SAMPLE, 0, 0, 0);
@@ -201,7 +198,7 @@ static void ledger_fill(World *world)
 
 void recorder_deliveries(World *world, const Deliveries *deliveries, const char *part)
 {
-    Report report = { world->result, part };
+    Report report = { world->result, world->result->metrics, part };
     for (int i = 0; metrics[i]; i++)
         if (metrics[i]->deliveries) metrics[i]->deliveries(deliveries, &report);
 }
@@ -237,17 +234,13 @@ void recorder_end(World *world)
     g_array_sort(world->result->events, by_time);
     recording_end(world);
     histograms_write(world);
-    Report report = { world->result, NULL };
+    Report report = { world->result, world->result->metrics, NULL };
     recorder_deliveries(world, &seen->all, NULL);
     for (int i = 0; metrics[i]; i++)
         if (metrics[i]->report) metrics[i]->report(seen, &report);
     deliveries_report(world);
     protocol_metrics_report(world, &report);
-    for (guint i = 0; i < world->recorder->notes->len; i++) {
-        const Note *note = &g_array_index(world->recorder->notes, Note, i);
-        if (note->denominator != 0) report_ratio(&report, note->name, note->value, note->denominator);
-        else report_value(&report, note->name, note->value);
-    }
+    g_array_append_vals(report.rows, world->recorder->notes->data, world->recorder->notes->len);
     world->result->event_count = seen->counters.reached + seen->counters.timers + seen->counters.publications +
                                  world->packets.arrived;
 }

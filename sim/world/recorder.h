@@ -5,7 +5,7 @@
 
 typedef struct Recorder {
     Counters before;            /* counters at the end of the warm-up */
-    GArray *notes;              /* array of Note: the metrics from recorder_note() */
+    GArray *notes;              /* array of MetricRow: the metrics from recorder_note() */
     uint64_t deliveries;        /* number of first deliveries since the start of the run */
     uint32_t samples;           /* number of samples of the time series so far */
     double connected;           /* last result of connected_share(); 0: not computed yet */

@@ -9,13 +9,12 @@
 #include "world/host/sequence.h"
 #include "world/recorder.h"
 
-typedef struct { char *kind, *target; void (*call)(void *subject, const char *value); void *subject; } Control;
+typedef struct { const char *kind, *target; void (*call)(void *subject, const char *value); void *subject; } Control;
 /* The sum of one metric over all sections.  `denominator` is 0 if the metric is not a ratio. */
-typedef struct { char *name; double numerator, denominator; } Sum;
+typedef struct { const char *name; double numerator, denominator; } Sum;
 
 typedef struct Models {
-    void **built;               /* for each section in scenario->models: the object that its build() has returned */
-    uint32_t count;             /* number of sections that were built */
+    GPtrArray *built;           /* for each section in scenario->models: the object that its build() has returned */
     uint32_t serial;            /* number that the next call of model_serial() returns */
     GArray *controls;           /* array of Control: callbacks that apply failures to the models */
     GHashTable *outlets;        /* maps a name to an Outlet: an object that a process can send to */
@@ -29,15 +28,6 @@ struct ModelScope {
     const ModelSection *section;
     Random random;
 };
-
-static void control_clear(gpointer data)
-{
-    Control *control = data;
-    g_free(control->kind);
-    g_free(control->target);
-}
-
-static void sum_clear(gpointer sum) { g_free(((Sum *)sum)->name); }
 
 static const ModelPart *part_at(const World *world, uint32_t i) { return world->scenario->models->pdata[i]; }
 
@@ -54,16 +44,14 @@ static Random stream_of(const World *world, const ModelSection *section)
     return section_stream(world, "model", name);
 }
 
-static Models *models_new(uint32_t count)
+static Models *models_new(void)
 {
     Models *state = g_new0(Models, 1);
-    state->built = g_new0(void *, count);
+    state->built = g_ptr_array_new();
     state->controls = g_array_new(FALSE, FALSE, sizeof(Control));
-    g_array_set_clear_func(state->controls, control_clear);
     state->outlets = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     state->inlets = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     state->sums = g_array_new(FALSE, FALSE, sizeof(Sum));
-    g_array_set_clear_func(state->sums, sum_clear);
     state->ports = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL);
     return state;
 }
@@ -76,12 +64,11 @@ void models_build(World *world)
     sequence_open(world);                           /* must come before the first packet */
     overlay_route_prepare(world);
     protocol_carrier_prepare(world);
-    world->models = models_new(parts->len);
+    world->models = models_new();
     for (uint32_t i = 0; i < parts->len; i++) {
         ModelSection section = section_of(part_at(world, i));
         ModelScope scope = { world, &section, stream_of(world, &section) };
-        world->models->built[i] = kind_at(world, i)->build(&section, &scope);
-        world->models->count = i + 1;
+        g_ptr_array_add(world->models->built, kind_at(world, i)->build(&section, &scope));
     }
 }
 
@@ -105,9 +92,10 @@ uint32_t model_port(ModelScope *scope, NodeId host, uint32_t port)
 void *model_built(const ModelScope *scope, const char *section, const char *name)
 {
     const World *world = scope->world;
-    for (uint32_t i = 0; i < world->models->count; i++) {
+    const GPtrArray *built = world->models->built;
+    for (uint32_t i = 0; i < built->len; i++) {
         const Part *part = &part_at(world, i)->part;
-        if (strcmp(part->variant->name, section) == 0 && strcmp(part->name, name) == 0) return world->models->built[i];
+        if (strcmp(part->variant->name, section) == 0 && strcmp(part->name, name) == 0) return built->pdata[i];
     }
     return NULL;
 }
@@ -162,7 +150,8 @@ const Inlet *model_inlet_of(const ModelScope *scope, const char *name)
 void model_control(ModelScope *scope, const char *kind, const char *target,
                    void (*call)(void *subject, const char *value), void *subject)
 {
-    Control control = { g_strdup(kind), g_strdup(target), call, subject };
+    RunResult *result = scope->world->result;
+    Control control = { result_text(result, kind), result_text(result, target), call, subject };
     g_array_append_val(scope->world->models->controls, control);
 }
 
@@ -191,10 +180,7 @@ static void sum_add(World *world, const char *name, double numerator, double den
     GArray *sums = world->models->sums;
     guint i = 0;
     while (i < sums->len && strcmp(g_array_index(sums, Sum, i).name, name) != 0) i++;
-    if (i == sums->len) {
-        Sum sum = { g_strdup(name), 0, 0 };
-        g_array_append_val(sums, sum);
-    }
+    if (i == sums->len) g_array_append_vals(sums, &(Sum){ .name = result_text(world->result, name) }, 1);
     g_array_index(sums, Sum, i).numerator += numerator;
     g_array_index(sums, Sum, i).denominator += denominator;
 }
@@ -258,10 +244,10 @@ static void accounts_report(World *world)
 void models_report(World *world)
 {
     if (!world->models) return;
-    for (uint32_t i = 0; i < world->models->count; i++) {
+    for (uint32_t i = 0; i < world->models->built->len; i++) {
         ModelSection section = section_of(part_at(world, i));
         ModelScope scope = { world, &section, stream_of(world, &section) };
-        if (kind_at(world, i)->report) kind_at(world, i)->report(world->models->built[i], &scope);
+        if (kind_at(world, i)->report) kind_at(world, i)->report(world->models->built->pdata[i], &scope);
     }
     ipc_finish(world->ipc);
     accounts_report(world);
@@ -276,9 +262,9 @@ void models_free(World *world)
     Models *state = world->models;
     if (!state) return;
     ipc_free(world->ipc);                           /* ipc_free() still uses the objects that are freed below */
-    for (uint32_t i = 0; i < state->count; i++)
-        if (kind_at(world, i)->clear) kind_at(world, i)->clear(state->built[i]);
-    g_free(state->built);
+    for (uint32_t i = 0; i < state->built->len; i++)
+        if (kind_at(world, i)->clear) kind_at(world, i)->clear(state->built->pdata[i]);
+    g_ptr_array_unref(state->built);
     g_array_unref(state->controls);
     g_hash_table_unref(state->outlets);
     g_hash_table_unref(state->inlets);

@@ -29,16 +29,6 @@ static bool is_usable(const World *world, NodeId a, uint32_t link)
            !partition_divides(world, a, b);
 }
 
-static uint64_t *usable_links(const World *world)
-{
-    const Graph *graph = world->graph;
-    uint64_t *links = g_new0(uint64_t, graph->first[world->nodes] / 64 + 1);
-    for (NodeId v = 0; v < world->nodes; v++)
-        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++)
-            if (is_usable(world, v, i)) bit_set(links, i);
-    return links;
-}
-
 /* Removes all links from `links` except those of a spanning tree.  In each component, this is the breadth-first tree of
  * the node with the lowest number. */
 static void keep_tree(const Graph *graph, uint32_t nodes, uint64_t *links)
@@ -68,13 +58,16 @@ static void keep_tree(const Graph *graph, uint32_t nodes, uint64_t *links)
 
 static void state_add(World *world, SimTime due)
 {
-    LinkState state = { due, usable_links(world) };
+    LinkState state = { due, g_new0(uint64_t, world_links(world) / 64 + 1) };
+    for (NodeId v = 0; v < world->nodes; v++)
+        for (uint32_t i = world->graph->first[v]; i < world->graph->first[v + 1]; i++)
+            if (is_usable(world, v, i)) bit_set(state.links, i);
     g_array_append_val(world->routes->states, state);
 }
 
 void overlay_route_prepare(World *world)
 {
-    if (!world->graph || world->live) return;
+    if (!world->graph) return;
     world->routes = g_new0(OverlayRoutes, 1);
     world->routes->states = g_array_new(FALSE, FALSE, sizeof(LinkState));
     g_array_set_clear_func(world->routes->states, state_clear);

@@ -8,7 +8,6 @@
 enum { STEPS_PER_PACKET = 8 };  /* the table `step` may have this many times more rows than the table `packet` */
 
 typedef struct Sequence {
-    uint32_t most;              /* limit for the packet rows before the first failure; afterwards twice as many */
     uint32_t sent;              /* number of packets sent so far */
     uint32_t removed;           /* number of old packets that were removed from the table `packet` */
     GArray *numbers;            /* array of uint32_t: maps the index of a packet to its serial number (from 1) */
@@ -55,6 +54,7 @@ static SimTime first_failure(const World *world)
 static bool has_room(const World *world, const GArray *rows, uint64_t most, guint *remove)
 {
     *remove = 0;
+    if (!most) return false;
     if (rows->len < most) return true;
     bool before = world->now <= first_failure(world);
     if (before) *remove = rows->len / 2;
@@ -76,11 +76,10 @@ static void steps_remove(GArray *steps, guint count)
 static void event_seen(void *data, const IpcEvent *event)
 {
     World *world = data;
-    Sequence *sequence = world->sequence;
     RunResult *result = world->result;
     if (world->trace) put_line(world, event);
     guint old;
-    if (!sequence->most || !has_room(world, result->steps, (uint64_t)sequence->most * STEPS_PER_PACKET, &old)) return;
+    if (!has_room(world, result->steps, (uint64_t)world->recording.sequence * STEPS_PER_PACKET, &old)) return;
     if (old) steps_remove(result->steps, old);
     StepRow row = { event->time, result_text(result, event->event), event->node, result_text(result, event->process),
                     result_text(result, event->object), event->message, event->number,
@@ -97,7 +96,7 @@ static void row_add(World *world, const Packet *packet, const char *label)
 {
     RunResult *result = world->result;
     guint old;
-    if (!world->sequence->most || !has_room(world, result->packets, world->sequence->most, &old)) return;
+    if (!has_room(world, result->packets, world->recording.sequence, &old)) return;
     if (old) g_array_remove_range(result->packets, 0, old);
     world->sequence->removed += old;
     PacketRow row = { result_text(result, packet->library->name), result_text(result, kind_of(packet)),
@@ -109,7 +108,7 @@ static void row_add(World *world, const Packet *packet, const char *label)
 static void row_end(World *world, uint32_t number, PacketFate fate)
 {
     uint32_t removed = world->sequence->removed;
-    if (!world->sequence->most || number <= removed || number - removed > world->result->packets->len) return;
+    if (number <= removed || number - removed > world->result->packets->len) return;
     PacketRow *row = &g_array_index(world->result->packets, PacketRow, number - removed - 1);
     row->fate = result_text(world->result, fate == PACKET_ARRIVED ? "arrived" : "lost");
     row->ended = world->now;
@@ -145,7 +144,6 @@ void sequence_open(World *world)
 {
     if (!world->trace && !world->recording.sequence) return;
     Sequence *sequence = world->sequence = g_new0(Sequence, 1);
-    sequence->most = world->recording.sequence;
     sequence->numbers = g_array_new(FALSE, TRUE, sizeof(uint32_t));
     sequence->label = g_string_new(NULL);
     ipc_watch(world->ipc, event_seen, world);
