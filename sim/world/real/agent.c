@@ -55,19 +55,16 @@ void agent_catch_up(World *world, SimTime least)
     world->now = now_of(world);
 }
 
-static void note(World *world, Noted row)
-{
-    if (world->real->notes) g_array_append_val(world->real->notes, row);
-}
-
 void real_delivered(World *world, const PublicationState *publication, NodeId node, uint32_t hops)
 {
-    note(world, (Noted){ world->now, (uint32_t)(publication - world->publications), hops, node, world->sender });
+    Noted note = { world->now, (uint32_t)(publication - world->publications), hops, node, world->sender };
+    if (world->real->notes) g_array_append_val(world->real->notes, note);
 }
 
 void real_detected(World *world, NodeId other)
 {
-    note(world, (Noted){ .time = world->now, .publication = PUBLICATION_NONE, .node = other });
+    Noted note = { .time = world->now, .publication = PUBLICATION_NONE, .node = other };
+    if (world->real->notes) g_array_append_val(world->real->notes, note);
 }
 
 /* Waits for datagrams until the time of the next event.  Ends the process if the control connection closes. */

@@ -16,25 +16,23 @@
 /* The process of an agent and the connection to it.  `process` is 0 if the agent runs on another machine. */
 typedef struct { pid_t process; int control; } Agent;
 
-static bool agent_start(const World *prepared, Real *real, uint32_t number, Agent *agent)
-{
-    agent->process = control_fork(&agent->control);
-    if (agent->process) return agent->process > 0;
-    real->agent = number;
-    real->control = CONTROL_PARENT;
-    agent_run(prepared, real);
-}
-
 /* Starts all agents on this machine, or waits for agents on other machines. */
 static bool agents_start(const World *prepared, Real *real, Agent *agents, GError **error)
 {
-    bool remote = remote_is_expected(), started = true;
-    for (uint32_t a = 0; a < real->agents && started; a++) {
-        if (remote) agents[a].control = remote_accept(prepared, real, a);
-        started = remote ? agents[a].control >= 0 : agent_start(prepared, real, a, &agents[a]);
+    for (uint32_t a = 0; a < real->agents; a++) {
+        if (remote_is_expected()) {
+            agents[a].control = remote_accept(prepared, real, a);
+            if (agents[a].control >= 0) continue;
+            return error_set(error, SIM_ERROR_MACHINE, "cannot listen for agents: %s", g_strerror(errno));
+        }
+        pid_t process = agents[a].process = control_fork(&agents[a].control);
+        if (process < 0) return error_set(error, SIM_ERROR_MACHINE, "cannot start a process: %s", g_strerror(errno));
+        if (process > 0) continue;
+        real->agent = a;
+        real->control = CONTROL_PARENT;
+        agent_run(prepared, real);
     }
-    return started || error_set(error, SIM_ERROR_MACHINE, "cannot %s: %s",
-                                remote ? "listen for agents" : "start a process", g_strerror(errno));
+    return true;
 }
 
 /* Returns the exit status of a failed agent, or 0. */

@@ -68,7 +68,8 @@ typedef struct Real {
     uint16_t *ports;            /* port of each node */
     const Transport *transport;
     int send_socket;            /* only for UDP: the socket that sends all datagrams of this agent */
-    struct Streams *streams;    /* only for TCP: the connections */
+    GHashTable *outgoing;       /* only for TCP: the socket for each pair of sender and receiver; 0: not connected */
+    GHashTable *incoming;       /* only for TCP: set of the connections that other nodes have opened */
     int epoll;                  /* epoll instance that watches the sockets of this agent */
     int *sockets;               /* socket of each node; -1 if the node is down or belongs to another agent */
     Histogram late;             /* delay of each message beyond its planned arrival time, ns */

@@ -18,11 +18,6 @@ typedef struct {
     GByteArray *bytes;          /* received bytes that do not form a whole frame yet */
 } Incoming;
 
-struct Streams {
-    GHashTable *outgoing;       /* the socket for each pair of sender and receiver; 0: not connected */
-    GHashTable *incoming;       /* set of all incoming connections, as Incoming * */
-};
-
 static void incoming_free(gpointer data)
 {
     Incoming *incoming = data;
@@ -33,9 +28,8 @@ static void incoming_free(gpointer data)
 
 static bool prepare(World *world)
 {
-    struct Streams *streams = world->real->streams = g_new(struct Streams, 1);
-    streams->outgoing = pair_table_new();
-    streams->incoming = g_hash_table_new_full(NULL, NULL, incoming_free, NULL);
+    world->real->outgoing = pair_table_new();
+    world->real->incoming = g_hash_table_new_full(NULL, NULL, incoming_free, NULL);
     return true;
 }
 
@@ -44,7 +38,7 @@ static void accept_all(World *world, NodeId node)
     for (int made; (made = accept4(world->real->sockets[node], NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC)) >= 0;) {
         Incoming *incoming = g_new(Incoming, 1);
         *incoming = (Incoming){ made, node, g_byte_array_new() };
-        g_hash_table_add(world->real->streams->incoming, incoming);
+        g_hash_table_add(world->real->incoming, incoming);
         struct epoll_event event = { .events = EPOLLIN, .data.ptr = incoming };
         (void)epoll_ctl(world->real->epoll, EPOLL_CTL_ADD, made, &event);
     }
@@ -75,7 +69,7 @@ static uint64_t drain(World *world, NodeId node)
     gpointer key;
     uint64_t messages = 0;
     accept_all(world, node);
-    g_hash_table_iter_init(&iter, world->real->streams->incoming);
+    g_hash_table_iter_init(&iter, world->real->incoming);
     while (g_hash_table_iter_next(&iter, &key, NULL)) {
         Incoming *incoming = key;
         WireFrame frame;
@@ -90,7 +84,7 @@ static uint64_t drain(World *world, NodeId node)
 
 static void disconnect(const World *world, NodeId from, NodeId to)
 {
-    int *known = pair_table_find(world->real->streams->outgoing, from, to);
+    int *known = pair_table_find(world->real->outgoing, from, to);
     if (!known || !*known) return;
     close(*known);
     *known = 0;
@@ -107,7 +101,7 @@ static void node_down(World *world, NodeId node)
 /* Returns the connection between two nodes, and opens it if necessary.  Returns -1 if this is not possible. */
 static int connection(World *world, NodeId from, NodeId to)
 {
-    int *known = pair_table_get(world->real->streams->outgoing, from, to, sizeof *known), on = 1;
+    int *known = pair_table_get(world->real->outgoing, from, to, sizeof *known), on = 1;
     struct timeval most = { .tv_sec = 1 };      /* without a send timeout, two agents could block each other */
     if (*known) return *known;
     struct sockaddr_in address = agent_address(world->real, to);
@@ -164,7 +158,7 @@ static bool transmit(World *world, const Event *event)
 
 static void ready(World *world, uint64_t source)
 {
-    GHashTable *incoming = world->real->streams->incoming;
+    GHashTable *incoming = world->real->incoming;
     WireFrame frame;
     if (source < world->nodes) {
         if (world->real->sockets[source] >= 0) accept_all(world, (NodeId)source);
@@ -176,7 +170,7 @@ static void ready(World *world, uint64_t source)
     while (g_hash_table_contains(incoming, from) && first_frame(world, from, &frame)) {
         g_autofree char *bytes = g_memdup2(from->bytes->data, frame.length);
         g_byte_array_remove_range(from->bytes, 0, frame.length);
-        frame_receive(world, &frame, bytes);                    /* can crash the node and close the connection */
+        frame_receive(world, &frame, bytes);                    /* this call can close the connection */
     }
     if (!g_hash_table_contains(incoming, from)) return;
     bool foreign = from->bytes->len > FRAME_MOST;
