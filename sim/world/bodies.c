@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/bodies.h"
 
-#include <string.h>
-
 void bodies_grow(Bodies *bodies)
 {
     uint32_t size = bodies->size ? 2 * bodies->size : 1024;
@@ -26,7 +24,6 @@ void bodies_grow(Bodies *bodies)
 void bodies_clear(Bodies *bodies)
 {
     for (uint32_t i = 0; i < bodies->size; i++) g_free((void *)bodies->list[i].message.data);
-    g_clear_pointer(&bodies->list, g_free);
+    g_free(bodies->list);
     g_clear_pointer(&bodies->replaced, g_ptr_array_unref);
-    bodies->size = bodies->free = 0;
 }

@@ -3,17 +3,6 @@
 
 #include "core/memory.h"
 
-static void packets_fill(World *world, uint32_t index)
-{
-    const PublicationState *block = &world->publications[index];
-    for (uint32_t i = 0; i < block->packets; i++) {
-        PublicationState *packet = &world->publications[block->first + i];
-        *packet = (PublicationState){ .public = block->public, .workload = block->workload, .block = index + 1 };
-        packet->public.number = block->public.number * block->packets + i;
-        packet->public.size = (uint32_t)(((uint64_t)block->public.size + block->needed - 1) / block->needed);
-    }
-}
-
 void coding_expand(World *world)
 {
     uint32_t planned = world->publishing->planned_count;
@@ -26,8 +15,15 @@ void coding_expand(World *world)
     world->publications = g_renew(PublicationState, world->publications, count + 1);
     world->publication_count = (uint32_t)count;
     world->publishing->room = world->publication_count + 1;
-    for (uint32_t i = 0; i < planned; i++)
-        if (world->publications[i].packets) packets_fill(world, i);
+    for (uint32_t i = 0; i < planned; i++) {
+        const PublicationState *block = &world->publications[i];
+        for (uint32_t p = 0; p < block->packets; p++) {
+            PublicationState *packet = &world->publications[block->first + p];
+            *packet = (PublicationState){ .public = block->public, .workload = block->workload, .block = i + 1 };
+            packet->public.number = block->public.number * block->packets + p;
+            packet->public.size = (uint32_t)(((uint64_t)block->public.size + block->needed - 1) / block->needed);
+        }
+    }
 }
 
 void coding_send(World *world, uint32_t index)

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "core/memory.h"
 #include "world/recorder.h"
 
 #include <math.h>
 #include <string.h>
 
+#include "core/memory.h"
 #include "world/availability.h"
 #include "world/changes.h"
 #include "world/live/live_overlay.h"

@@ -48,7 +48,7 @@
     X(Row, NODE, source) \
     X(Row, TIME, published) \
     X(Row, COUNT, size)                 /* bytes */ \
-    X(Row, COUNT, expected)             /* number of members, except the source, that were up at the time `published` */ \
+    X(Row, COUNT, expected)             /* number of members, except the source, that were up at `published` */ \
     X(Row, COUNT, delivered)            /* number of expected members that received the publication in time */ \
     X(Row, WHOLE, payload_messages) \
     X(Row, WHOLE, control_messages)     /* number of control messages about this publication */ \

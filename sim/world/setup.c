@@ -155,10 +155,9 @@ static bool overlay_make(World *world, const Members *members_only, GError **err
     world->nodes = nodes;
     world->words = (nodes + 63) / 64;
     if (world->topology->complete) return true;
-    Topology *small = world->topology;
+    g_autoptr(Topology) small = world->topology;
     world->topology = expand(world, small, members_only);
     world->graph = world->topology->graph;
-    topology_free(small);
     return true;
 }
 

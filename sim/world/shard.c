@@ -31,11 +31,9 @@ static Division *division_new(const World *world, uint32_t count)
     uint32_t nodes = world->nodes, least_bits = 63 - (uint32_t)__builtin_clzll((uint64_t)least_latency(world));
     division->window_bits = MIN(least_bits, WIDTH_BITS_MOST);
     uint32_t bits = block_bits_of(nodes, count), blocks = ((nodes - 1) >> bits) + 1;
-    division->count = count = MIN(count, blocks);
+    division->count = MIN(count, blocks);
     division->block_bits = bits;
-    division->shard_of = g_new(uint8_t, blocks);
-    for (uint32_t i = 0; i < blocks; i++) division->shard_of[i] = (uint8_t)(i % count);
-    division->shards = g_new0(World *, count);
+    division->shards = g_new0(World *, division->count);
     return division;
 }
 
@@ -100,7 +98,7 @@ static void calendars_choose(World *world)
     world->block_bits = division->block_bits;
     world->calendars = own_lines_new(blocks * sizeof(Calendar *));
     for (uint32_t i = 0; i < blocks; i++) {
-        uint32_t owner = division->shard_of[i];
+        uint32_t owner = i % division->count;
         world->calendars[i] = owner == world->shard->index ? world->calendar : world->shard->mail[owner].calendar;
     }
 }
@@ -173,7 +171,6 @@ void shards_free(World *world)
     if (!division) return;
     for (uint32_t i = 0; i < division->count; i++) shard_free(division->shards[i]);
     g_free(division->shards);
-    g_free(division->shard_of);
     g_free(division);
     world->division = NULL;
 }
@@ -181,7 +178,7 @@ void shards_free(World *world)
 World *shard_of(World *world, NodeId node)
 {
     const Division *division = world->division;
-    return division ? division->shards[division->shard_of[node >> division->block_bits]] : world;
+    return division ? division->shards[(node >> division->block_bits) % division->count] : world;
 }
 
 void shard_publish(World *world, uint32_t index)
@@ -209,8 +206,9 @@ static void publication_collect(World *world, uint32_t index)
     PublicationState *whole = &world->publications[index];
     for (uint32_t s = 0; s < world->division->count; s++) {
         PublicationState *own = &world->division->shards[s]->publications[index];
-#define MOVE(field) whole->field += own->field, own->field = 0
-        MOVE(delivered), MOVE(late_stayed);
+        whole->delivered += own->delivered;
+        whole->late_stayed += own->late_stayed;
+        own->delivered = own->late_stayed = 0;
         traffic_add(&whole->traffic, &own->traffic);
         own->traffic = (Traffic){ 0 };
         stress_add(world, whole, own);
@@ -221,18 +219,13 @@ static void publication_collect(World *world, uint32_t index)
     }
 }
 
-static bool is_used(const Division *division, uint32_t index)
-{
-    uint32_t used = 0;
-    for (uint32_t i = 0; i < division->count; i++) used |= division->shards[i]->publications[index].in_use;
-    return used;
-}
-
 void shards_finish(World *world, uint32_t index)
 {
     const Division *division = world->division;
     PublicationState *whole = &world->publications[index];
-    if (whole->evaluated || is_used(division, index)) return;
+    if (whole->evaluated) return;
+    for (uint32_t i = 0; i < division->count; i++)
+        if (division->shards[i]->publications[index].in_use) return;
     publication_collect(world, index);
     if (!whole->in_use) publication_use(world, index);      /* a node has sent it again after `in_use` reached 0 */
     publication_release(world, index);
@@ -248,10 +241,11 @@ void shards_add_counters(World *whole)
         own->counters = (Counters){ 0 };
         protocol_metrics_add(whole, own);
         detection_add(whole, own);
-        MOVE(recorder->deliveries), MOVE(link_changes);
+        whole->recorder->deliveries += own->recorder->deliveries;
+        whole->link_changes += own->link_changes;
+        own->recorder->deliveries = own->link_changes = 0;
     }
 }
-#undef MOVE
 
 void shards_add_all(World *world)
 {

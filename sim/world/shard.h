@@ -15,7 +15,6 @@ typedef struct Division {
     uint32_t count;
     uint32_t block_bits;        /* a block has 2^block_bits nodes.  The minimum is 64, so that two threads never write
                                  * to the same word of a bit array. */
-    uint8_t *shard_of;          /* for each block: index of its shard */
     uint32_t window_bits;       /* the threads exchange messages every 2^window_bits ns of simulated time */
 } Division;
 

@@ -71,8 +71,7 @@ void stress_add(World *world, PublicationState *whole, PublicationState *own)
     if (!own->copies) return;
     if (!whole->copies) whole->copies = big_new(world->physical_links, sizeof *whole->copies);
     for (uint32_t i = 0; i < world->physical_links; i++) whole->copies[i] += own->copies[i];
-    big_free(own->copies, world->physical_links, sizeof *own->copies);
-    own->copies = NULL;
+    big_free(g_steal_pointer(&own->copies), world->physical_links, sizeof(uint32_t));
 }
 
 void stress_count_publication(World *world, PublicationState *publication)
@@ -85,6 +84,5 @@ void stress_count_publication(World *world, PublicationState *publication)
         seen->stress += publication->copies[i];
         seen->stress_most = MAX(seen->stress_most, publication->copies[i]);
     }
-    big_free(publication->copies, world->physical_links, sizeof *publication->copies);
-    publication->copies = NULL;
+    big_free(g_steal_pointer(&publication->copies), world->physical_links, sizeof(uint32_t));
 }

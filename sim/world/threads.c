@@ -114,12 +114,10 @@ static void global_events_handle(Threads *threads)
     g_autoptr(GArray) events = g_array_new(FALSE, FALSE, sizeof(Event));
     for (; threads->has_head && threads->head.time == now; head_next(threads)) {
         const Event *head = &threads->head;
-        for (uint32_t i = 0; i < threads->count; i++)
-            if (head->class == EVENT_SAMPLE)                /* every thread pauses while the metrics are sampled */
-                engine_at(shard_at(world, i)->engine, now, EVENT_SAMPLE, i << world->division->block_bits, 0,
-                          head->word);
-            else if (shard_at(world, i) == shard_of(world, head->to))
-                engine_at(shard_at(world, i)->engine, now, head->class, head->to, head->from, head->word);
+        if (head->class != EVENT_SAMPLE)
+            engine_at(shard_of(world, head->to)->engine, now, head->class, head->to, head->from, head->word);
+        else for (uint32_t i = 0; i < threads->count; i++)      /* every thread pauses while the metrics are sampled */
+            engine_at(shard_at(world, i)->engine, now, EVENT_SAMPLE, i << world->division->block_bits, 0, head->word);
         g_array_append_val(events, *head);
     }
     for (guint i = 0; i < events->len; i++) {

@@ -53,14 +53,13 @@ void detection_free(World *world)
 {
     Detection *detection = world->detection;
     if (!detection) return;
-    if (detection->found) {             /* `world` belongs to one thread, which owns only this array */
+    if (detection->found) {             /* a thread owns only its array of new detections */
         g_array_unref(detection->found);
-        g_free(detection);
-        return;
+    } else {
+        g_free(detection->first);
+        big_free(detection->states, world->nodes, detection->state_size);
+        node_streams_free(world, &detection->randoms);
     }
-    g_free(detection->first);
-    big_free(detection->states, world->nodes, detection->state_size);
-    node_streams_free(world, &detection->randoms);
     g_free(detection);
 }
 

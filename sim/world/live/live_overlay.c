@@ -232,7 +232,7 @@ bool overlay_neighbor_remove(Node *self, NodeId other)
     View *view = &world->live_nodes->views[self->id];
     uint32_t at = view_find(view, other);
     if (at == view->count || view->links[at].to != other) return false;
-    memmove(&view->links[at], &view->links[at + 1], (--view->count - at) * sizeof(Link));
+    list_remove(view->links, view->count, at);
     world->link_changes++;
     if (world->detector) world->detector->lose(self, other);
     if (world->protocol->neighbor_down && world->protocol_started) world->protocol->neighbor_down(self, other);

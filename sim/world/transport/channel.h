@@ -22,7 +22,8 @@ void channel_send(World *world, const Hop *hop, uint32_t body);
 /* Sends one copy through the network, after it has left the queues of the sender. */
 void network_send(World *world, const Hop *hop, uint32_t body);
 
-/* Returns a lower bound for the latency of all messages, ns.  Returns 0 if none is known. */
+/* Returns a lower bound for the latency of all messages, ns.  Returns 0 if none is known.  Within this time, nodes
+ * cannot affect each other. */
 SimTime least_latency(const World *world);
 
 /* Counts a dropped message. */

@@ -16,11 +16,10 @@ void *pair_table_find(GHashTable *table, NodeId from, NodeId to)
 
 void *pair_table_get(GHashTable *table, NodeId from, NodeId to, size_t size)
 {
-    gint64 pair = pair_of(from, to);
-    Entry *entry = g_hash_table_lookup(table, &pair);
-    if (entry) return entry->value;
-    entry = g_malloc0(sizeof *entry + size);
-    entry->pair = pair;
+    void *value = pair_table_find(table, from, to);
+    if (value) return value;
+    Entry *entry = g_malloc0(sizeof *entry + size);
+    entry->pair = pair_of(from, to);
     g_hash_table_add(table, entry);
     return entry->value;
 }
