@@ -24,9 +24,9 @@ static const MetricName names[] = {
       "longest time until a crashed neighbor is replaced" },
     { "detector_messages", "messages", "messages of the failure detector", BETTER_LOWER, 0,
       "control messages of the failure detector" },
-    { "detector_messages_per_node_s", "messages/s", "detector messages per node and second", BETTER_LOWER, 0,
+    { "detector_messages_per_node_s", "messages/s", "detector messages per node per second", BETTER_LOWER, 0,
       "messages that the failure detector sends per node per second" },
-    { "detector_bytes_per_node_s", "B/s", "detector bytes per node and second", BETTER_LOWER, 0,
+    { "detector_bytes_per_node_s", "B/s", "detector bytes per node per second", BETTER_LOWER, 0,
       "bytes that the failure detector sends per node per second" },
     METRIC_END
 };

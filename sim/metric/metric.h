@@ -66,8 +66,8 @@ typedef struct {
     Histogram hops;                     /* number of hops of each delivery */
     Histogram stretch;                  /* latency of each delivery divided by the latency of the direct path, × 1e9 */
 
-    /* Number of messages and their size in bytes: [0] control messages, [1] payload messages.  For a group or workload,
-     * only messages about its publications count.  For a class, only messages that its nodes sent count. */
+    /* Messages sent and their bytes: [0] control messages, [1] payload messages.  A group or workload counts the
+     * messages about its publications; a class counts the messages that its nodes sent. */
     uint64_t sent[2], bytes[2];
     uint64_t payload;                   /* number of payload messages that were sent */
     uint64_t arrived;                   /* number of payload messages that arrived */
@@ -89,7 +89,7 @@ typedef struct {
     uint64_t repairs;                   /* failed neighbors that a protocol replaced before they restarted */
     unsigned __int128 repair_time;      /* sum of the times from the crash to the repair, ns */
     SimTime repair_longest;
-    uint64_t wrong;                     /* nodes that were declared failed while they were up */
+    uint64_t wrong;                     /* false suspicions: nodes that were declared failed while they were up */
     uint64_t messages, bytes;           /* number and total size of the messages of the failure detector */
 } Detections;
 
@@ -115,12 +115,12 @@ typedef struct {
     Deliveries all;                     /* totals of the deliveries and their costs */
     const NodeLoad *load;               /* one element per node */
     uint64_t beyond_end;                /* publications that were planned for a time after the end of the run */
-    uint64_t stressed;                  /* physical links that a publication used; sum over all publications */
-    uint64_t stress;                    /* copies of a publication on all physical links; sum over all publications */
+    uint64_t stressed;                  /* number of physical links used, counted again for each publication */
+    uint64_t stress;                    /* total number of copies of publications that crossed a physical link */
     uint64_t stress_most;               /* largest number of copies of one publication on one link */
     uint64_t failures;                  /* number of [failure] sections */
     uint64_t recovered;                 /* number of failures after which publications reached 99 % of the members */
-    double recovery_time, outage_time;  /* like recovery_ms and outage_ms, but sums over all failures, ns */
+    double recovery_time, outage_time;  /* times to recover, and lengths of the outages; sums over all failures, ns */
     /* The connected share is the number of nodes in the largest component of the overlay, divided by the number of
      * nodes that are up.  The run measures this share several times. */
     uint64_t connected_samples;         /* number of measurements of the connected share */

@@ -4,11 +4,11 @@
 
 static const MetricName names[] = {
     { "reach_50_ms", "ms", "time to reach 50 % of the nodes", BETTER_LOWER, 0,
-      "mean time until a publication has reached 50 % of the members; publications that reach fewer do not count" },
+      "mean time until a publication has reached 50 % of the members; counts only publications that get so far" },
     { "reach_90_ms", "ms", "time to reach 90 % of the nodes", BETTER_LOWER, 0,
-      "mean time until a publication has reached 90 % of the members; publications that reach fewer do not count" },
+      "mean time until a publication has reached 90 % of the members; counts only publications that get so far" },
     { "reach_99_ms", "ms", "time to reach 99 % of the nodes", BETTER_LOWER, 0,
-      "mean time until a publication has reached 99 % of the members; publications that reach fewer do not count" },
+      "mean time until a publication has reached 99 % of the members; counts only publications that get so far" },
     { "reach_50_share", "%", "publications that reached 50 % of the nodes", BETTER_HIGHER, 0,
       "share of the publications that reached 50 % of the members that were up" },
     { "reach_90_share", "%", "publications that reached 90 % of the nodes", BETTER_HIGHER, 0,

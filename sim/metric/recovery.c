@@ -9,8 +9,8 @@ static const MetricName names[] = {
     { "recovered_share", "%", "failures recovered from", BETTER_HIGHER, 0,
       "share of the [failure] sections after which new publications again reached 99 % of their members" },
     { "outage_ms", "ms", "length of the outage", BETTER_LOWER, 0,
-      "mean length of an outage, which begins when a publication reaches less than 99 % of its members, and ends with "
-      "the recovery or the run" },
+      "mean time from the first publication that reaches less than 99 % of its members until the recovery; without "
+      "a recovery, until the end of the run" },
     { "connected_mean", "%", "nodes in the largest connected part", BETTER_HIGHER, 0,
       "nodes in the largest connected part of the overlay, divided by the nodes that are up; mean over time" },
     { "connected_least", "%", "fewest nodes in the largest connected part", BETTER_HIGHER, 0,

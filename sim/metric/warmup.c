@@ -4,7 +4,7 @@
 
 static const MetricName names[] = {
     { "warmup_s", "s", "warm-up", BETTER_NEITHER, 0,
-      "warm-up time that `warmup = auto` detected; metrics do not count events before its end" },
+      "length of the warm-up that `warmup = auto` detected; metrics ignore events during the warm-up" },
     METRIC_END
 };
 

@@ -48,7 +48,7 @@ static const Finding *finding_at(const Comparison *comparison, guint i, guint po
     return &findings[comparison->variant * comparison->samples->points->len + point];
 }
 
-/* Says how much smaller or larger the variance of the difference is because the runs are compared in pairs: "−98 %". */
+/* Formats how much the variance changes if runs are compared in pairs instead of independently: "−98 %". */
 static char *variance_text(const Paired *paired)
 {
     if (isnan(paired->variance_ratio)) return g_strdup("–");
@@ -116,7 +116,8 @@ static void write_tables(const Comparison *comparison)
     }
 }
 
-/* Describes one metric in the summary of a sweep point.  After a text has named the variant, sets *subject to "it". */
+/* Describes the result for one metric.  If the text begins with *subject (the name of the variant), sets *subject to
+ * "it", so that the sentence does not repeat the name. */
 static char *summary_clause(const Finding *finding, const char **subject)
 {
     if (finding_kind(finding) == FINDING_DIFFERENT) {
@@ -170,7 +171,7 @@ static void write_foot(const Samples *samples, GString *out)
     }
     g_string_append(out, "Difference: mean of the paired differences, ± 95 % confidence interval.\n"
                          "\"Points\" are percentage points.\n"
-                         "Variance: change in the variance of the difference because runs are paired.\n");
+                         "Variance: how it changes if runs are compared in pairs, not independently.\n");
     if (comparisons > 1)
         g_string_append_printf(out, "Significant: at the 5 %% level, with Holm's correction for %u comparisons.\n",
                                comparisons);

@@ -12,7 +12,7 @@ static void estimate(Crossover *crossover, const Samples *samples, guint variant
     guint runs, count = 0;
     const Sample *list = samples_of(samples, variant, crossover->before, metric, &runs);
     g_autofree double *x = g_new(double, runs + 1), *y = g_new(double, runs + 1);
-    /* x and y contain the differences between the two variants: x at the point `before`, y at the point `after`. */
+    /* For each replication, x is `variant` - `against` at the first sweep point, and y at the second. */
     for (guint i = 0; i < runs; i++) {
         uint32_t replication = list[i].replication;
         x[count] = list[i].value - samples_at(samples, against, crossover->before, metric, replication);

@@ -92,7 +92,7 @@ char *export_quantiles(const Samples *samples)
 
 /* ---- runs ---- */
 
-/* Writes one line for each replication of a variant at a sweep point that has a value of some metric. */
+/* Writes one line for each replication of a variant at a sweep point.  Skips replications without results. */
 static void write_runs(const Samples *samples, guint variant, guint point, GString *out)
 {
     g_autoptr(GArray) all = g_array_new(FALSE, FALSE, sizeof(uint32_t));

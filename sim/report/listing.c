@@ -100,8 +100,8 @@ static void write_line(const char *text, TableStyle style, GString *out)
     g_string_append_printf(out, "%s\n\n", safe);
 }
 
-/* The beginning of the LaTeX text.  It begins a document only if the text is not included in another document.  Inside
- * a document, \@nodocument equals \relax. */
+/* LaTeX code that begins a document, unless another document includes this text.  In that case, LaTeX has already set
+ * \@nodocument to \relax. */
 static const char latex_head[] =
     "% Compile this file, or include it with \\input.\n"
     "\\expandafter\\ifx\\csname @nodocument\\endcsname\\relax\\let\\banyanend\\relax\\else\n"

@@ -86,9 +86,10 @@ static const char *unit_of(const char *metric)
 
 bool measure_is_share(const char *metric) { return strcmp(unit_of(metric), "%") == 0; }
 
-/* Values of at least `from` are multiplied by `factor` and shown in `unit`.  Arrays begin with the largest `from`. */
+/* Values of at least `from` are multiplied by `factor` and shown in `unit`. */
 typedef struct { double from, factor; const char *unit; } Step;
 
+/* `steps` is sorted by `from`, in descending order. */
 static Scale step_for(const Step *steps, double largest)
 {
     while (steps->from > largest) steps++;
@@ -143,7 +144,7 @@ static char *fixed(double value, int places)
     return g_string_free(text, FALSE);
 }
 
-/* Formats a percentage.  "100" and "0" always mean exactly 100 % and 0 %: for 99.97 %, the text is ">99.9". */
+/* Formats a percentage.  Never rounds to 100 or to 0: 99.97 becomes ">99.9". */
 static char *percent(double value)
 {
     if (value > 99.9 && value < 100) return g_strdup(">99.9");

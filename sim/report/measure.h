@@ -50,8 +50,8 @@ char *measure_number(double value, Scale scale);
 /* Formats a number of things, or the mean of such numbers: "1,100" or "2.5".  Free the result. */
 char *measure_count(double count);
 
-/* Formats the mean like measure_number().  Sets *half to a text for the confidence interval.  This is usually "± 6",
- * but "(0–100)" if "±" would be wrong, and "" if the interval is unknown or within 5 % of the mean.  Free both. */
+/* Formats the mean like measure_number(), and sets *half to its confidence interval: "± 6", or "(0–100)" if it is not
+ * symmetric.  *half is "" if the interval is unknown or within 5 % of the mean.  Free both texts. */
 char *measure_estimate(const Estimate *estimate, Scale scale, char **half);
 
 /* Formats a value with its unit for a sentence: "45 ± 6 %", "212 ms", "10 min 13 s".  Free the result. */

@@ -12,15 +12,15 @@ static void fail(Samples *samples)
     if (!samples->error) database_fail(samples->db, sqlite3_db_filename(samples->db, "main"), &samples->error);
 }
 
-sqlite3_stmt *query_new(Samples *samples, const char *sql, const char *kinds, ...)
+sqlite3_stmt *query_new(Samples *samples, const char *sql, const char *types, ...)
 {
     sqlite3_stmt *query = NULL;
     if (sqlite3_prepare_v2(samples->db, sql, -1, &query, NULL) != SQLITE_OK) fail(samples);
     va_list values;
-    va_start(values, kinds);
-    for (int i = 1; *kinds; kinds++, i++)
-        if (*kinds == 's') sqlite3_bind_text(query, i, va_arg(values, const char *), -1, SQLITE_STATIC);
-        else if (*kinds == 'd') sqlite3_bind_double(query, i, va_arg(values, double));
+    va_start(values, types);
+    for (int i = 1; *types; types++, i++)
+        if (*types == 's') sqlite3_bind_text(query, i, va_arg(values, const char *), -1, SQLITE_STATIC);
+        else if (*types == 'd') sqlite3_bind_double(query, i, va_arg(values, double));
         else sqlite3_bind_int64(query, i, va_arg(values, gint64));
     va_end(values);
     return query;

@@ -9,9 +9,9 @@
 #include "experiment/database.h"
 #include "report/samples.h"
 
-/* Starts a query.  Each letter of `kinds` gives the type of one parameter: i (gint64), d (double), s (const char *,
- * which must remain valid). */
-sqlite3_stmt *query_new(Samples *samples, const char *sql, const char *kinds, ...);
+/* Starts a query.  `types` has one letter for each SQL parameter that follows: i (gint64), d (double) or s (const char
+ * *; the text is not copied). */
+sqlite3_stmt *query_new(Samples *samples, const char *sql, const char *types, ...);
 
 /* Reads the next row.  Returns false after the last row, or after an error. */
 bool query_next(Samples *samples, sqlite3_stmt *row);

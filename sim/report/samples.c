@@ -88,8 +88,8 @@ bool samples_add(Samples *samples, const char *sql)
     return !samples->error;
 }
 
-/* Selects the metrics of all runs, sorted by run.  An unfinished run gives one row with NULL as its metric.  Without
- * this row, its variant or sweep point could appear in the wrong order. */
+/* Selects the metrics of all runs, sorted by run.  An unfinished run gives one row whose metric is NULL, so that
+ * variants and sweep points keep the order of the scenario file. */
 static const char all_metrics[] =
     "SELECT run.id, variant, point, replication, name, value, numerator, denominator FROM run LEFT JOIN metric "
     "ON metric.run = run.id AND run.status = 'done' "

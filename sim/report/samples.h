@@ -10,7 +10,7 @@
 #define SAMPLES_CONFIDENCE 0.95
 
 typedef struct {
-    uint32_t replication;                       /* first member, so that compare_u32() compares samples */
+    uint32_t replication;                       /* must be the first member, because compare_u32() reads it */
     double value, numerator, denominator;       /* numerator, denominator: NaN if the metric is not a ratio */
 } Sample;
 
@@ -18,7 +18,7 @@ typedef struct {
 typedef struct {
     uint32_t first, last;       /* first and last replication */
     uint64_t run;               /* read only the run with this id; 0: all runs */
-    bool finished;              /* leave out variants and sweep points without a finished run */
+    bool finished;              /* true: ignore variants and sweep points that have no finished run */
 } SampleRange;
 
 #define SAMPLES_ALL ((SampleRange){ .last = UINT32_MAX })
@@ -90,8 +90,8 @@ Estimate samples_pooled(const Samples *samples, guint variant, guint point, guin
 /* Returns the value of a metric in one replication; NaN if it is not known. */
 double samples_at(const Samples *samples, guint variant, guint point, guint metric, uint32_t replication);
 
-/* Returns the mean difference `cell` - `against` with its confidence interval.  Both arguments have the form { variant,
- * sweep point }. Uses only replications that have both values. */
+/* Returns the mean of `cell` - `against` over the replications that have both values.  Each of the two arrays is {
+ * variant, sweep point }. */
 Paired samples_paired(const Samples *samples, guint metric, const guint cell[2], const guint against[2]);
 
 /* Like samples_paired(), but compares two variants at the same sweep point. */

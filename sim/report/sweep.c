@@ -8,9 +8,9 @@
 #include "report/layout.h"
 #include "report/query.h"
 
-/* Words that describe a swept key.  The entry applies only to sections of the kind `of` (NULL: to all sections).  In a
- * sentence, `phrase` follows the value of the key. */
-typedef struct { const char *key, *of, *heading, *phrase; } Words;
+/* Words for a swept key.  An entry applies only to sections with `kind` (NULL: all sections).  `heading` is for tables;
+ * `phrase` follows the value in a sentence. */
+typedef struct { const char *key, *kind, *heading, *phrase; } Words;
 static const Words words[] = {
     { "fraction", "crash", "nodes crashed", "of the nodes crashed" },
     { "fraction", "link-cut", "links cut", "of the links cut" },
@@ -48,7 +48,7 @@ static const Words *words_of(GKeyFile *scenario, const char *key)
 {
     g_autofree char *kind = kind_of(scenario, key);
     for (guint i = 0; i < G_N_ELEMENTS(words); i++)
-        if (strcmp(words[i].key, short_key(key)) == 0 && (!words[i].of || g_strcmp0(words[i].of, kind) == 0))
+        if (strcmp(words[i].key, short_key(key)) == 0 && (!words[i].kind || g_strcmp0(words[i].kind, kind) == 0))
             return &words[i];
     return NULL;
 }
@@ -91,10 +91,9 @@ int sweep_find(const Samples *samples, const char *key)
 
 /* ---- the axis of a figure ---- */
 
-/* The units for an axis, the largest first.  If `whole` is true, the unit is only used for whole numbers: 2 min, but
- * not 1.5 min. */
+/* A unit for an axis.  If `whole` is true, the unit needs whole numbers: 2 min, but 90 s instead of 1.5 min. */
 typedef struct { const char *name; double factor; bool whole; } Shown;
-static const Shown scales[][7] = {
+static const Shown scales[][7] = {      /* in each row, the largest unit is first */
     [UNIT_NONE] = { { NULL, 1, false } },
     [UNIT_TIME] = { { "h", 3600e9, true }, { "min", 60e9, true }, { "s", 1e9, false }, { "ms", 1e6, false },
                     { "µs", 1e3, false }, { "ns", 1, false } },
@@ -148,8 +147,7 @@ static const char *scale(SweepKey *key, Unit unit)
     return shown->name;
 }
 
-/* True if the scenario gives the values of this key in percent.  The database does not show this: it has 0.2 for
- * 20 %. */
+/* True if the scenario file writes the values of this key with "%".  The database stores only 0.2 for 20 %. */
 static bool in_percent(const Samples *samples, const char *key)
 {
     g_autofree char *values = g_key_file_get_value(samples->scenario, "sweep", key, NULL);

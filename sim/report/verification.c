@@ -10,13 +10,10 @@
 static const char *const compared[] = { "delivery_ratio", "messages", "latency_p50_ms", "latency_p99_ms" };
 enum { METRICS = G_N_ELEMENTS(compared) };
 
-/* A measurement is unreliable if the machine delays messages by more than 5 % of their latency, or if it loses more
- * than 0.1 % of the datagrams. */
-static const double late_most = 0.05, lost_most = 0.001;
-
-/* The clocks of two machines can differ.  The text mentions this error only if it is at least this large. */
-#define CLOCK_SHOWN_MS 0.1
-#define WAITS_SHOWN 0.05        /* the text mentions waits for a processor if they take this share of the time */
+#define MOST_DELAY 0.05         /* a reliable machine delays messages by at most 5 % of their latency */
+#define MOST_LOST 0.001         /* a reliable machine loses at most 0.1 % of the datagrams */
+#define CLOCK_SHOWN_MS 0.1      /* the text does not mention smaller differences between the clocks */
+#define WAITS_SHOWN 0.05        /* the text mentions waits for a processor if they take at least 5 % of the time */
 
 /* The comparison of two variants at one sweep point. */
 typedef struct {
@@ -38,7 +35,7 @@ static bool is_reliable(const Samples *samples, VerificationPair pair, guint poi
     double late = mean_of(samples, pair.measured, point, "hop_delay_ms");
     double datagrams = mean_of(samples, pair.measured, point, "datagrams");
     double lost = mean_of(samples, pair.measured, point, "datagrams_lost");
-    return !(late > late_most * latency / hops) && !(lost > lost_most * datagrams);
+    return !(late > MOST_DELAY * latency / hops) && !(lost > MOST_LOST * datagrams);
 }
 
 static Finding finding_of(const Samples *samples, VerificationPair pair, guint point, const char *metric)
@@ -73,8 +70,8 @@ static GArray *blocks_of(const Samples *samples, const GArray *pairs)
     return blocks;
 }
 
-/* If `different` is true, describes the significant differences.  Otherwise lists the metrics that have none: "nodes
- * reached, messages and latency p50". */
+/* If `different` is true, lists the significant differences.  Otherwise lists the metrics without a significant
+ * difference. */
 static char *labels(const Block *block, bool different)
 {
     g_autoptr(GPtrArray) list = g_ptr_array_new_with_free_func(g_free);
@@ -160,7 +157,7 @@ static void write_delays(const Samples *samples, const Block *block, guint width
     layout_paragraph(out, text->str, width);
 }
 
-/* Writes a heading with the name of the variant and the sweep point.  Only needed if there are several comparisons. */
+/* Writes a heading with the name of the variant and the sweep point. */
 static void write_heading(const Samples *samples, const Block *block, guint width, GString *out)
 {
     g_autofree char *phrase = sweep_phrase(samples, block->point), *clean = table_clean(phrase);
@@ -184,7 +181,7 @@ char *verification_text(const Samples *samples, const GArray *pairs, guint width
         write_delays(samples, block, width, out);
         g_string_append_c(out, '\n');
     }
-    g_autofree char *foot = g_strdup_printf("Mean of %u runs each.  A difference compares runs with the same seed, "
+    g_autofree char *foot = g_strdup_printf("Mean of %u runs each.  Difference: mean over pairs with the same seed, "
                                             "± 95" NO_BREAK "%% confidence interval.", samples->replications);
     layout_paragraph(out, foot, width);
     return g_string_free(out, FALSE);

@@ -6,8 +6,8 @@
 
 #include "report/layout.h"
 
-/* Describes a sweep over two keys.  For each value of the first key, names the highest value of the second key with
- * which 90 % of the nodes are reached.  Returns NULL if there is not always such a value. */
+/* Describes a sweep over two keys.  For each value of the first key, it names the highest value of the second key that
+ * still reaches 90 % of the nodes.  Returns NULL if a value of the first key never reaches 90 %. */
 static char *threshold_text(const Question *question)
 {
     const Samples *samples = question->samples;
@@ -25,14 +25,13 @@ static char *threshold_text(const Question *question)
         if (!out->len)
             g_string_append_printf(out, "With %s, at least 90" NO_BREAK "%% of the %s are reached with up to %s", first,
                                    answer_receivers(samples, question->metric), second);
-        else g_string_append_printf(out, "; with %s, with up to %s", first, sweep_value(samples, (guint)held, 1)->text);
+        else g_string_append_printf(out, "; with %s, the limit is %s", first, sweep_value(samples, (guint)held, 1)->text);
     }
     return g_strconcat(out->str, ".", NULL);
 }
 
-/* Sets *from and *to to the sweep points with the smallest and the largest value of the metric, in the order of the
- * sweep.  Prefers the first and the last point if they differ almost as much.  Returns false if all values are
- * equal. */
+/* Finds the two sweep points with the smallest and the largest value of the metric; *from is the earlier one.  Takes
+ * the two ends of the sweep instead if they differ almost as much.  Returns false if all values are equal. */
 static bool extreme_settings(const Question *question, guint *from, guint *to)
 {
     const Samples *samples = question->samples;

@@ -3,7 +3,7 @@
 #pragma once
 #include "report/sweep.h"
 
-/* ---- what `banyan run` prints at its end (overview.c): at most 24 lines ---- */
+/* ---- the summary that `banyan run` prints, at most 24 lines (overview.c) ---- */
 
 typedef struct {
     const char *results;        /* directory of the results; part of the suggested commands */
@@ -45,8 +45,8 @@ bool choice_differs(const Samples *samples, guint metric);
  * is a share, else by at least 2 %. */
 bool choice_varies(const Samples *samples, guint metric);
 
-/* Selects the sweep point to show: the first one at which the variants differ by more than half of their largest
- * difference.  If there is only one variant, compares each point with the first point instead. */
+/* Selects the first sweep point at which the variants differ clearly, by more than half of the largest difference in
+ * the sweep.  With only one variant, it compares each point with the first point. */
 guint choice_point(const Samples *samples, guint metric);
 
 /* ---- communication models, such as sockets and queues (exchange.c) ---- */

@@ -30,16 +30,16 @@ char *answer_price(const Question *question, guint variant, bool full);
  * for the section "reader" of the scenario.  Free it. */
 char *answer_label(const Samples *samples, guint metric);
 
-/* Returns the word between the label of a metric and its value: "is" (latency is 5 ms), "are", or "after" (last message
- * received after 3 s). */
+/* Returns the word that joins the label of a metric and its value in a sentence: "latency is 5 ms", "messages are 70",
+ * or "last message received after 3 s". */
 const char *answer_verb(const char *label);
 
-/* Joins the two texts to a sentence that begins with a capital letter.  A name from the scenario, as in "reader:
- * latency", keeps its small letter.  Free the text. */
+/* Joins the two texts and capitalizes the first letter, unless the text begins with a section name ("reader: …").  Free
+ * the text. */
 char *answer_sentence(const char *first, const char *rest);
 
-/* Returns a noun for the receivers in a delivery ratio: "members" if the scenario has groups, "other nodes" if some
- * nodes are down, else "nodes". */
+/* Returns the noun for a sentence such as "45 % of the nodes are reached".  It is "members" if the scenario has groups,
+ * "other nodes" if some nodes have crashed, and otherwise "nodes". */
 const char *answer_receivers(const Samples *samples, guint metric);
 
 /* True if the metric is not 0 in at least one run. */
@@ -69,9 +69,8 @@ char *exchange_answer(const Samples *samples);
  * table.  If sections are left out, sets *omitted to a sentence with their number, else to "".  Free both texts. */
 char *exchange_tables(const Samples *samples, TableRoom room, char **omitted);
 
-/* Counts of the messages that were dropped or missed.  `reason` is the most frequent reason, and `most` is its count.
- * `several` is true if there are other reasons, too. */
-typedef struct { double total, most; const char *reason; bool several; } Losses;
+/* Counts messages that were dropped or missed.  `most` of the `total` messages have the most frequent `reason`. */
+typedef struct { double total, most; const char *reason; } Losses;
 
 /* Counts the messages that a section missed or dropped.  `kind` is the kind of the section, such as "consumer". */
 Losses exchange_losses(const Samples *samples, const Model *model, const char *kind, const char *name);

@@ -169,8 +169,7 @@ static char *two_keys(const Sheet *sheet, guint rows)
 
 typedef char *Form(const Sheet *sheet, guint rows);
 
-/* Makes the table with at most *rows rows.  Leaves out rows if the table has too many lines for the screen.  Sets
- * *rows to the number of rows in the table. */
+/* Makes the table, and reduces *rows until the table fits on the screen. */
 static char *fit(const Sheet *sheet, Form *form, guint *rows)
 {
     for (;; (*rows)--) {
@@ -180,8 +179,8 @@ static char *fit(const Sheet *sheet, Form *form, guint *rows)
     }
 }
 
-/* True if the table `text` had room for a second metric, or needs none.  Each metric has a column for the first
- * variant, so the function looks for the name of this variant twice. */
+/* True if the table `text` shows at least two metrics, or if only one was chosen.  The name of the first variant occurs
+ * once per metric. */
 static bool shows_two_metrics(const Sheet *sheet, const char *text)
 {
     const char *name = samples_variant(sheet->samples, 0), *second = strstr(text, name);

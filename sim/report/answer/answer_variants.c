@@ -98,8 +98,8 @@ static const char *separator(const GArray *groups, guint i)
     return i == 0 ? "" : i + 1 < groups->len ? ", " : lists ? ", and " : " and ";
 }
 
-/* If all variants sent the same number of messages, and each message had at most one receiver, returns this number.
- * Otherwise returns 0. */
+/* Returns the number of messages that each variant sent.  Returns 0 if this number differs between the variants, or if
+ * messages had several receivers. */
 static double sent_by_all(const Question *question)
 {
     const Samples *samples = question->samples;
@@ -201,12 +201,12 @@ char *answer_price(const Question *question, guint variant, bool full)
     return g_strdup_printf(", for %s%s%s", text, full ? " " : "", full ? label : "");
 }
 
-/* Says how many nodes each variant reaches.  Of two variants, the better one comes first, and each has its message
- * cost.  Of more variants, the best ones come last, because the next sentence refers to them. */
+/* Says how many nodes each variant reaches.  If there are two variants, the better one comes first, and the text
+ * includes the message costs.  Otherwise the best variants come last, because the next sentence is about them. */
 static char *reach_clause(const Question *question, const GArray *groups)
 {
     GString *out = g_string_new("");
-    /* The number of messages is only known for the whole run, not for the time before, during or after a failure. */
+    /* Metrics such as "delivery_ratio[during]" describe a part of the run, for which the costs are unknown. */
     bool whole = !strchr(samples_metric(question->samples, question->metric), '[');
     bool pair = groups->len == 2 && question->samples->variants->len == 2, priced = pair && whole;
     for (guint i = 0; i < groups->len; i++) {

@@ -25,8 +25,8 @@ bool choice_of_models(const Samples *samples)
     return false;
 }
 
-/* Appends the index of the metric that `key` names in a section to `named`.  "metric = consumer_taken" together with
- * "of = reader" names the metric "consumer_taken[reader]". */
+/* Reads a metric name from `key` in `section`, and appends its index to `named`.  If the section also has "of =
+ * reader", prefers the metric with the suffix "[reader]". */
 static void add_named(const Samples *samples, const char *section, const char *key, GArray *named)
 {
     g_autofree char *metric = g_key_file_get_value(samples->scenario, section, key, NULL);

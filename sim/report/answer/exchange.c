@@ -39,8 +39,7 @@ static int metric_of(const Part *part, const char *metric, guint section)
     return samples_find(part->samples->metrics, name);
 }
 
-/* True if the metric gets a column.  It must have a rank or be in `chosen`, and some section must have a value other
- * than 0. */
+/* True if the metric gets a column: it is important (rank > 0) or in `chosen`, and it is not 0 in all sections. */
 static bool is_column(const Part *part, const MetricName *metric, const GArray *chosen)
 {
     if (!describes(part, metric->name)) return false;
@@ -114,7 +113,7 @@ static Grid *part_grid(const Part *part, const GArray *chosen, guint rows)
         for (guint c = 0; c < columns->len; c++) add_value(part, grid, columns->pdata[c], i);
         Losses losses = losses_of(part, i);
         g_autofree char *count = measure_count(losses.total);
-        g_autofree char *why = g_strconcat(losses.several ? "mostly: " : "", losses.reason, NULL);
+        g_autofree char *why = g_strconcat(losses.most < losses.total ? "mostly: " : "", losses.reason, NULL);
         if (lost) grid_cell(grid, losses.total ? count : "–", "");
         if (lost) grid_cell(grid, why, "");
     }

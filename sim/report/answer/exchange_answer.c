@@ -19,7 +19,6 @@ static double mean_in(const Samples *samples, const char *metric, const char *ob
 
 static void add(Losses *losses, double count, const char *reason)
 {
-    losses->several = losses->several || (losses->total > 0 && count > 0);
     losses->total += count;
     if (count > losses->most) {
         losses->most = count;
@@ -66,7 +65,7 @@ static char *dropped_text(const Samples *samples)
     if (!sum.total) return g_strdup("");
     g_autofree char *count = measure_count(sum.total);
     return g_strdup_printf("; %s %s dropped (%s%s)", count, sum.total == 1 ? "was" : "were",
-                           sum.several ? "mostly: " : "", sum.reason);
+                           sum.most < sum.total ? "mostly: " : "", sum.reason);
 }
 
 /* ---- sentences ---- */

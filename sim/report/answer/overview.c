@@ -45,7 +45,7 @@ static const char *dash_note(const Samples *samples, const char *table)
     double least = NAN, most;
     if (recovered >= 0) samples_extremes(samples, (guint)recovered, &least, &most);
     if (least == 0 && strstr(table, "recover"))
-        return "\"–\" means no recovery: each run ended with less than 99" NO_BREAK "% of the nodes reached.";
+        return "\"–\" means no recovery: no run reached 99" NO_BREAK "% of the nodes again.";
     return "\"–\" means that no run has a value.";
 }
 

@@ -7,10 +7,10 @@
 #include "report/expectation.h"
 #include "report/table.h"
 
-/* Totals of one metric over all runs.  `affected` counts the runs in which the metric is above its usual value. */
+/* Totals of one metric over all runs.  `affected` counts the runs in which the metric is above `limit`. */
 typedef struct { guint runs, affected; double sum; } Tally;
 
-static Tally tally(const Samples *samples, const char *metric, double usual)
+static Tally tally(const Samples *samples, const char *metric, double limit)
 {
     Tally tally = { 0 };
     int m = samples_find(samples->metrics, metric);
@@ -19,7 +19,7 @@ static Tally tally(const Samples *samples, const char *metric, double usual)
         const Sample *list = samples_of(samples, i / samples->points->len, i % samples->points->len, (guint)m, &count);
         tally.runs += count;
         for (guint r = 0; r < count; r++) {
-            tally.affected += list[r].value > usual;
+            tally.affected += list[r].value > limit;
             tally.sum += list[r].value;
         }
     }

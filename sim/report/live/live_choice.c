@@ -49,7 +49,7 @@ GArray *live_choice_set(Text *text, const GArray *entries, const char *section, 
 {
     GArray *made = g_array_new(FALSE, FALSE, sizeof(Entry));
     const Variant *kind = strcmp(key, "kind") == 0 ? kind_of(section, value) : NULL;
-    /* A new kind of overlay replaces all keys that begin with "overlay."; the same holds for a protocol. */
+    /* If the kind changes, remove the keys of the old kind: all that begin with "overlay." or "protocol.". */
     g_autofree char *own = kind ? g_strconcat(section, ".", NULL) : g_strdup("");
     g_autofree char *path = g_strconcat(own, key, NULL);
     for (guint i = 0; i < entries->len; i++) {

@@ -8,7 +8,7 @@
 #include "scenario/text.h"
 #include "world/world.h"
 
-/* Crash time for nodes that are down before the publication starts: 1000 ms before it. */
+/* Time of a failure that begins before the publication, in ms relative to the publication. */
 #define LIVE_BEFORE (-1000.0)
 
 /* A node, or a link, that is down for some time. */
@@ -22,8 +22,7 @@ struct LiveWorld {
     Text *text;                 /* the scenario, without the sections and keys that the page sets itself */
     char *path, *title;
     uint32_t nodes;
-    /* True if the scenario uses communication models instead of publications.  Then the following members are
-     * unused. */
+    /* True if the scenario has communication models and no publications.  All members below are unused in this case. */
     bool has_models;
     uint64_t seed;
     SimTime start;              /* time of the publication in the run */
@@ -31,14 +30,14 @@ struct LiveWorld {
     NodeId source;
     NodeId *order;              /* all nodes in random order; "crash 20 %" takes the nodes from the beginning */
     uint64_t shuffles;          /* how many times `order` was shuffled so far */
-    uint64_t repeats;           /* number of runs that "Publish 50 times" has made; each run uses it as its seed */
+    uint64_t repeats;           /* counts the runs of the button "Publish 50 times"; gives each a new seed */
 };
 
 /* ---- what viewers can choose (live_choice.c) ---- */
 
 bool live_choice_is_offered(const char *section, const char *key, const char *value);
-/* Returns a copy of the lines of a section (`entries`) with one value changed.  A new kind of overlay or protocol is
- * set in the lines of a [variant] section, where keys have the form "overlay.kind". */
+/* Returns a copy of `entries` in which `key` has the new value.  If `key` is "kind", `entries` must belong to a
+ * [variant] section, and the function sets "overlay.kind" or "protocol.kind". */
 GArray *live_choice_set(Text *text, const GArray *entries, const char *section, const char *key, const char *value);
 void live_choices_write(JsonBuilder *json);     /* writes a JSON object with everything that viewers can choose */
 
@@ -50,7 +49,7 @@ char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArra
 char *live_answer_spread(const LiveWorld *world, const RunResult *result, guint variant);
 char *live_answer_dots(const GPtrArray *results, double share);
 
-/* ---- the scenario that `banyan run` needs to repeat what the page shows (live_text.c) ---- */
+/* ---- writing the state of the page as a scenario file (live_text.c) ---- */
 
 #define LIVE_TEXT_HEAD "# Saved from the live page of Banyan.\n"
 
@@ -60,15 +59,14 @@ void live_text_add(Text *text, GArray *entries, const char *key, const char *val
 /* Writes a section of the scenario, including the additional lines in `more`. */
 void live_text_write(GString *out, const Section *section, const char *more);
 
-/* Returns the text of the scenario with this seed.  `share` is the share of the nodes that crash, chosen at random.  If
- * it is NaN, the scenario has the failures in world->failures instead.  Free the text. */
+/* Returns the text of the scenario with this seed; free it.  A random `share` of the nodes crashes.  If `share` is NaN,
+ * the text contains world->failures instead. */
 char *live_text(const LiveWorld *world, uint64_t seed, double share);
 
 /* ---- communication models, for which the page shows a sequence chart (live_talk.c) ---- */
 
-/* Adds a failure: `kind` is process-crash, host-crash or link-down, `target` is written as in a [failure] section, and
- * `at` is the time in ms.  If the scenario does not allow this failure, changes nothing, returns false and sets
- * *error. */
+/* Adds a [failure] section with this `kind` (process-crash, host-crash or link-down) and `target`.  `at` is in ms.  If
+ * the section is invalid, changes nothing, returns false and sets *error. */
 bool live_talk_fail(LiveWorld *world, const char *kind, const char *target, double at, GError **error);
 void live_talk_clear(LiveWorld *world);         /* removes all failures, also those of the scenario */
 

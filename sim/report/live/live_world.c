@@ -109,7 +109,8 @@ static void set_share(LiveWorld *world, double share, double at)
             fail(world, world->order[i], NODE_NONE, at), down++;
 }
 
-/* Prepares the next publication.  Removes failures that have ended; all others now begin before the publication. */
+/* Prepares the next publication: removes the failures that have ended, and moves the start of the others to the time
+ * before the publication. */
 static void begin_again(LiveWorld *world)
 {
     for (guint i = world->failures->len; i-- > 0;) {
@@ -156,7 +157,7 @@ static bool spread(const Request *request)
     return true;
 }
 
-/* Returns the time of a change, ms.  A change at time 0 applies to the next publication, which is prepared here. */
+/* Returns the time in the request, ms.  Time 0 means "before the next publication", so it also calls begin_again(). */
 static double prepare_change(const Request *request)
 {
     double at = number(request, "at", 0, LONGEST_TIME, 0);
@@ -236,8 +237,8 @@ static bool do_save(const Request *request)
     return true;
 }
 
-/* Finds a section; NULL if it does not exist. [variant default] is created on request if the scenario has no
- * variants. */
+/* Returns a section, or NULL if it does not exist.  If the scenario has no variants, asking for [variant default]
+ * creates this section. */
 static Section *section_of(Text *text, const char *kind, const char *name)
 {
     bool any = false;

@@ -20,13 +20,13 @@ enum {
 static const char *const common[] = { "core.js", "charts.js", "overlay.js", "timeline.js", "sequence_rows.js",
                                       "sequence.js", "base.css", "stage.css", "sequence.css" };
 
-/* Returns the scripts (`ending` is ".js") or the style sheets (".css") of a page: the common files, then `own`. */
-static char *join(const char *ending, const char *own)
+/* Joins the files in `common` that have this `ending` (".js" or ".css"), and appends the file `last`. */
+static char *join(const char *ending, const char *last)
 {
     GString *text = g_string_new(NULL);
     for (size_t i = 0; i < G_N_ELEMENTS(common); i++)
         if (g_str_has_suffix(common[i], ending)) g_string_append(text, plot_script_text(common[i]));
-    g_string_append(text, plot_script_text(own));
+    g_string_append(text, plot_script_text(last));
     return g_string_free(text, FALSE);
 }
 

@@ -17,8 +17,8 @@
 
 enum { BAD = 1, SETUP = 2, TRANSPORT = 4 };         /* bits that describe a row of a chart */
 
-/* The charts share about MOST_ALL rows, so that the page stays below 1.5 MB. Each chart may use at least LEAST_ROWS. */
-enum { MOST_ALL = 6000, LEAST_ROWS = 200 };
+enum { MOST_ALL = 6000 };       /* maximum number of rows in all charts together; keeps the page below 1.5 MB */
+enum { LEAST_ROWS = 200 };      /* each chart may have this many rows, even if the total exceeds MOST_ALL */
 
 static void add_columns(JsonBuilder *json, const Chart *chart)
 {

@@ -89,8 +89,8 @@ static void add_variants(JsonBuilder *json, const Samples *samples)
 
 /* ---- settings ---- */
 
-/* Describes a sweep point without the key `main`, which is the x axis: "4 neighbors per node".  Returns "" if each
- * value of `main` has only one sweep point.  Free the text. */
+/* Describes the values of all swept keys except `main` at a sweep point: "4 neighbors per node".  Returns "" if `main`
+ * alone identifies the sweep point.  Free the text. */
 static char *combo_of(const Samples *samples, guint point, guint main)
 {
     GString *name = g_string_new("");

@@ -72,8 +72,8 @@ void page_failed(Page *page)
     if (failed) page_paragraph(page, sentence);
 }
 
-/* Writes the comment at the top of the scenario.  Leaves out its first paragraph: the question of the experiment, which
- * the page shows elsewhere. */
+/* Writes the comment at the top of the scenario, without its first paragraph.  The page already shows that paragraph as
+ * the question of the experiment. */
 static void write_comment(Page *page)
 {
     g_autoptr(GArray) blocks = comment_blocks(page->samples->text);

@@ -56,7 +56,7 @@ void page_failures(Page *page)
     }
     if (!count && page->format == TABLE_HTML) return;
     page_section(page, "Failures", "when they began and ended");
-    g_autofree char *run = g_strdup_printf("Failures in the run that the figures show%s%s.", *where ? ", " : "", where);
+    g_autofree char *run = g_strdup_printf("The table is for the same run as the figures%s%s.", *where ? ", " : "", where);
     page_paragraph(page, count ? run : "No failures in these runs.");
     if (count) page_table(page, g_steal_pointer(&table));
     if (count <= MOST_FAILURES) return;
@@ -83,7 +83,7 @@ void page_repeat(Page *page)
     add_meta(table, samples, "libraries", "libraries");
     add_meta(table, samples, "hash of the scenario", "hash");
     add_meta(table, samples, "set on the command line", "overrides");
-    page_section(page, "Repeat it", "the command, the scenario, the versions");
+    page_section(page, "How to repeat the experiment", "the command, the scenario, the versions");
     page_table(page, table);
     bool special = strpbrk(samples->stem, " '\"$`\\;&|<>()*?[]#~!");
     g_autofree char *file = g_strconcat(samples->stem, ".ini", NULL);

@@ -9,8 +9,8 @@ typedef struct {
     GString *out;
     bool in_section;            /* only for HTML: page_section() has opened an element that is not closed yet */
     Samples *samples;
-    const GArray *chosen;       /* array of guint: indices of the metrics to show; the metric of the answer is first */
-    guint start;                /* index of the setting that is shown first */
+    const GArray *chosen;       /* array of guint: indices of the metrics to show, the most important first */
+    guint start;                /* index of the sweep point that the page shows first */
 } Page;
 
 /* ---- elements of a report (page_write.c); all functions escape their texts ---- */
@@ -29,7 +29,7 @@ void page_figure(Page *page, const char *file);                     /* an image 
 /* ---- sections of the report, in the order of the page ---- */
 
 void page_failed(Page *page);           /* a sentence about expectations that fail, if there are any */
-void page_sections(Page *page);         /* one table for each kind of section of the communication models */
+void page_sections(Page *page);         /* tables of the producers, consumers, queues and other parts of the models */
 void page_numbers(Page *page);          /* the values of all metrics that are shown */
 void page_differences(Page *page);      /* differences to the first variant */
 void page_expectations(Page *page);     /* the comment of the scenario, and the results of [expect] */

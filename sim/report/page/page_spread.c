@@ -15,9 +15,8 @@
 #include "report/figure/plot_picture.h"
 #include "report/page/page_private.h"
 
-/* Limits that keep the page below 1.5 MB. MOST_ALL (nodes) and MOST_LINKS are totals for all overlays.  Each overlay
- * may show an equal part of MOST_ALL, but at least LEAST_NODES and at most MOST_NODES. */
-enum { MOST_ALL = 36000, LEAST_NODES = 300, MOST_NODES = 4000, MOST_LINKS = 50000 };
+enum { ALL_NODES = 36000, ALL_LINKS = 50000 };      /* limits for all overlays together; keep the page below 1.5 MB */
+enum { LEAST_NODES = 300, MOST_NODES = 4000 };      /* range of the limit for the nodes of one overlay */
 
 typedef struct {
     const Page *page;
@@ -51,14 +50,14 @@ static char *world_text(const Picture *picture, guint all)
     return json_end(json);
 }
 
-/* Stores the nodes and links of a picture in spreads->worlds, unless an equal overlay is already there.  Returns the
- * index.  Leaves out the links if the page would have too many. */
+/* Returns the index of the picture's overlay in spreads->worlds, and adds the overlay if it is new.  Leaves out its
+ * links if the page would have too many. */
 static guint world_of(Spreads *spreads, Picture *picture, guint all)
 {
     g_autofree char *text = world_text(picture, all);
     int known = samples_find(spreads->worlds, text);
     if (known >= 0) return (guint)known;
-    if (picture->links->len + spreads->links > MOST_LINKS && picture->links->len) {
+    if (picture->links->len + spreads->links > ALL_LINKS && picture->links->len) {
         g_array_set_size(picture->links, 0);
         return world_of(spreads, picture, all);
     }
@@ -137,7 +136,7 @@ void page_spreads(JsonBuilder *json, const Page *page)
     g_autoptr(GPtrArray) worlds = g_ptr_array_new_with_free_func(g_free);
     g_autofree int *drawn = g_new(int, cells + 1);
     g_autofree Picture **first = g_new0(Picture *, points + 1);
-    Spreads spreads = { page, CLAMP(MOST_ALL / MAX(cells, 1), LEAST_NODES, MOST_NODES), 0, worlds, drawn, first };
+    Spreads spreads = { page, CLAMP(ALL_NODES / MAX(cells, 1), LEAST_NODES, MOST_NODES), 0, worlds, drawn, first };
     json_add(json, "spreads: [");
     for (guint cell = 0; cell < cells; cell++) add_result(json, &spreads, cell / points, cell % points);
     json_add(json, "], worlds: [");

@@ -50,7 +50,7 @@ void page_paragraph(Page *page, const char *text)
     put(page, marks[page->format].paragraph, text);
 }
 
-/* HTML and LaTeX lines are escaped, so that the text cannot end the code block.  Markdown lines are only indented. */
+/* Escapes the text in HTML and LaTeX, so that it cannot end the code block.  In Markdown, indentation is enough. */
 void page_code(Page *page, const char *text)
 {
     g_auto(GStrv) lines = g_strsplit(text, "\n", -1);

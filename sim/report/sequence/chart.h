@@ -22,7 +22,7 @@ typedef struct {
     enum { CHART_ARRIVED, CHART_LOST, CHART_IN_FLIGHT } fate;
     char *text;                 /* for example "deliver #506" */
     char *plain;                /* `text` without the number, for example "deliver" */
-    char *tail;                 /* if the row is a box: its second line of text; otherwise NULL */
+    char *tail;                 /* second line of text in a box that replaces rows; NULL for other rows */
     guint packets;
     guint cycle;                /* if the row is a box for a repeated sequence: length of the sequence, in rows */
     bool setup;                 /* true if the packet is part of the set-up of a connection */
@@ -36,11 +36,11 @@ typedef struct {
     enum { CHART_WAITS, CHART_WORKS, CHART_OUTAGE, CHART_LINE } kind;
     guint column;               /* index of the lifeline; G_MAXUINT if `kind` is CHART_LINE */
     SimTime begin, end;         /* `end` is -1 if the bar or outage does not end */
-    /* The label of an outage or a line, such as "host down".  A bar stores the name of its first event here. */
+    /* The label of an outage or a line, such as "host down".  For a bar: the name of the event that began it. */
     const char *text;
     guint lost;                 /* for an outage: number of messages that were lost at this node */
-    /* Name of a queue or socket: the one that a bar belongs to, or the one that lost messages during an outage.  NULL
-     * if several lost messages. */
+    /* For a bar: the name of its queue or socket.  For an outage: the name of the queue or socket that lost messages,
+     * or NULL if there are several. */
     const char *object;
     gint64 message;             /* for a bar: id of the message that the process handles or waits for */
     bool elsewhere;             /* true if the mark shows the failure or restart of a node that has no lifeline */
@@ -93,5 +93,6 @@ void chart_remove_idle(Chart *chart);
 /* Replaces repeated rows by one box. */
 void chart_fold(Chart *chart);
 
-/* Keeps the rows around the first failure and its end.  If `whole` is set, keeps all rows, up to a maximum. */
+/* Keeps only the rows near the start and the end of the first failure.  If `whole` is true, keeps the first 40 rows
+ * instead. */
 void chart_select(Chart *chart, bool whole);

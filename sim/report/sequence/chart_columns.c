@@ -28,8 +28,8 @@ static bool fails_first(const Chart *chart, guint column, SimTime first)
     return false;
 }
 
-/* Returns the importance of a node.  Nodes that fail first are the most important.  Then come the nodes with the most
- * lost packets, then the nodes that exchange the most packets with a node that fails first. */
+/* Returns the importance of a node for the chart.  It grows most if the node is the first to fail, less with each lost
+ * packet, and least with each packet to or from the node that fails first. */
 static guint64 importance_of(const Chart *chart, guint column, SimTime first)
 {
     guint64 importance = fails_first(chart, column, first) ? FIRST_FAILURE : 0;
@@ -62,8 +62,8 @@ static void remove_column(Chart *chart, guint column)
     g_ptr_array_remove_index(chart->columns, column);
 }
 
-/* Removes the least important columns, until at most `most` are left and none has the importance 0.  Keeps at least two
- * columns. */
+/* Removes columns with the importance 0, and then the least important ones until at most `most` are left.  Always keeps
+ * two columns. */
 static void remove_unimportant(Chart *chart, guint most)
 {
     const ChartMark *outage = chart_first_outage(chart);

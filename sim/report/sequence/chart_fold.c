@@ -160,7 +160,8 @@ void chart_fold(Chart *chart)
 
 /* ---- the part to show ---- */
 
-/* Finds the begin and the end of the first failure.  *begin is -1 if there is none; *end is -1 if it does not end. */
+/* Finds the start and the end of the first failure.  *begin is -1 if nothing fails; *end is -1 if the failure is
+ * permanent. */
 static void find_failure(const Chart *chart, SimTime *begin, SimTime *end)
 {
     const ChartMark *outage = chart_first_outage(chart);
@@ -220,7 +221,7 @@ void chart_select(Chart *chart, bool whole)
         if (rows > recovery + AFTER) skip(chart, recovery + AFTER, rows - 1);
         if (recovery > failure + AFTER + 1) skip(chart, failure + AFTER, recovery - 2);
         guint first = failure > BEFORE ? failure - BEFORE : 0;
-        /* If a box for repetitions remains, also keep the rows above it, which show what is repeated. */
+        /* A box such as "repeated 9 times" refers to the rows above it, so keep these rows, too. */
         for (guint i = first; i <= MIN(failure, chart->rows->len - 1); i++)
             first = MIN(first, i - chart_row(chart, i)->cycle);
         if (first) skip(chart, 0, first - 1);

@@ -23,8 +23,8 @@ static guint right_of(const ChartRow *row)
     return row->from == row->to ? row->to + 1 : MAX(row->from, row->to);
 }
 
-/* Separates arrows that would cover each other, because they start at the same time between the same lifelines.  Delays
- * each such arrow, and its reply, by 1 ns more than the previous one. */
+/* Arrows that start at the same time between the same lifelines would cover each other.  To separate them, this
+ * function delays the second by 1 ns, the third by 2 ns, and so on.  Replies get the same delay. */
 static void separate_arrows(Chart *chart)
 {
     g_autofree SimTime *shift = g_new0(SimTime, chart->rows->len);
@@ -186,8 +186,8 @@ static bool move_apart(const ChartPlan *plan, double *gaps)
     return false;
 }
 
-/* If an arrow crosses the text of another event, moves the later of the two events down, with all events after it.
- * `moved` sums these moves for each event, to limit them.  Returns false if nothing was moved. */
+/* Finds an arrow that crosses the text of another event, and moves the later event down. moved[i] is how far event i
+ * has moved so far; this distance is limited.  Returns false if nothing was moved. */
 static bool move_off_arrows(const ChartPlan *plan, double *gaps, double *moved)
 {
     enum { STEP = 3, FARTHEST = 30 };

@@ -16,7 +16,7 @@ typedef struct {
     SimTime time;               /* time of the event that the text describes */
     double left, right, base;   /* base: y of the baseline */
     double height;
-    char *text;                 /* NULL: the rectangle only reserves space for a box, a line or a cross */
+    char *text;                 /* NULL: no text; the area is only kept free for a box, a line or a cross */
     CanvasFont font;
 } ChartText;
 

@@ -57,7 +57,7 @@ static const char *const of_setup[] = {
     "consume", "consume-ok", "greeting", "ready", "subscribe", "init", "accept", NULL
 };
 
-/* Removes the numbers in which messages of one kind differ: "deliver #506" becomes "deliver". */
+/* Removes the message number from a label: "deliver #506" becomes "deliver". */
 static char *plain_text(const char *text)
 {
     static GRegex *numbers;
@@ -74,10 +74,10 @@ static char *short_label(const char *label)
     return named ? g_strdup_printf("%.*s%s", (int)(space - label), label, rest ? rest : "") : g_strdup(label);
 }
 
-static const char payload[] = "data";           /* text of a stream packet without a label */
+static const char payload[] = "data";           /* text that the chart shows for a data packet without a label */
 
-/* Adds the row of a packet.  Packets with the same label, times and lifelines share one arrow, such as "deliver ×3".
- * Packets without a label continue a long message, so they do not count if the arrow has a label. */
+/* Adds the row of a packet.  Packets with the same label, times and lifelines share one arrow, such as "deliver ×3".  A
+ * packet without a label is a later part of a long message, so it does not increase that count. */
 static void add_packet(Chart *chart, ChartRow *row)
 {
     for (guint i = chart->rows->len; i-- > 0;) {
@@ -104,7 +104,7 @@ static void add_packet(Chart *chart, ChartRow *row)
     g_array_append_val(chart->rows, *row);
 }
 
-/* True if `reply` answers a message that is part of the set-up of a connection. */
+/* True if `reply` is the answer to a message that sets up a connection. */
 static bool answers_setup(const Chart *chart, const ChartRow *reply)
 {
     for (guint i = chart->rows->len; i-- > 0 && strcmp(reply->plain, "reply") == 0;) {
@@ -160,7 +160,7 @@ static const char first_failure[] =
     "SELECT time_s FROM step WHERE run = ?1 AND event IN ('proc.crash', 'amqp.killed', 'amqp.stopped'))), "
     "(SELECT min(sent_s) FROM packet WHERE run = ?1 AND fate = 'lost'), 0)";
 
-/* Returns the start time of the chart, which is BEFORE packets earlier than the first failure. */
+/* Returns the start time of the chart: the send time of the 200th packet (BEFORE) before the first failure. */
 static SimTime start_of(Samples *samples, gint64 run)
 {
     g_autoptr(sqlite3_stmt) failure = query_new(samples, first_failure, "i", run);

@@ -142,7 +142,7 @@ static ChartRow *row_ending(Chart *chart, SimTime time, guint column)
     return chart_row(chart, at);
 }
 
-/* Adds a note to the row that ends at this time.  Equal notes become one, with their number: "10 back in the queue". */
+/* Adds a note to the row that ends at this time.  If the row already has this note, counts it instead: "10 expired". */
 static void add_note(Chart *chart, SimTime time, guint column, const char *text)
 {
     ChartRow *row = row_ending(chart, time, column);
@@ -202,7 +202,7 @@ static const struct { const char *kind, *words; } line_words[] = {
     { "loss", "packets get lost" }, { "spike", "latency increases" }, { "normal", "normal again" },
 };
 
-/* Adds a line across the chart, unless the last line has the same time. */
+/* Adds a horizontal line across the chart, unless there is already one at this time. */
 static void add_line(Chart *chart, SimTime time, const char *text, bool elsewhere)
 {
     for (guint i = chart->marks->len; i-- > 0; ) {
@@ -236,8 +236,8 @@ static void take_event(Reader *reader, SimTime time, sqlite3_stmt *row)
         if (strcmp(line_words[i].kind, kind) == 0) add_line(reader->chart, time, line_words[i].words, false);
 }
 
-/* Selects the rows of the tables `event` (failures) and `step`, sorted by time; at equal times, failures come first.
- * Reads the whole run, because a failure may begin before the first row of the chart. */
+/* Selects all failures (table `event`) and steps of a run, sorted by time; at equal times, failures come first.  It has
+ * no time limit, because a failure that began before the chart may still last. */
 static const char both[] =
     "SELECT time_s, event, node, NULL, process, object, message, reason, 1 AS place, rowid FROM step WHERE run = ?1 "
     "UNION ALL SELECT time_s, kind, node, other, NULL, NULL, NULL, NULL, 0, rowid FROM event WHERE run = ?1 "

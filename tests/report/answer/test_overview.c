@@ -112,7 +112,7 @@ static void a_missing_recovery_is_explained(Results *results, gconstpointer unus
     g_autoptr(Samples) samples = results_make(results, fill_recovery);
     g_autofree char *text = text_of(samples);
     g_test_message("%s", text);
-    g_assert_nonnull(strstr(text, "\n\"–\" means no recovery: each run ended with less than 99 % of the nodes reached.\n"));
+    g_assert_nonnull(strstr(text, "\n\"–\" means no recovery: no run reached 99 % of the nodes again.\n"));
 }
 
 /* The tree reaches no node, so it has no latency. */
