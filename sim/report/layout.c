@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/layout.h"
 
+#include <string.h>
+
 #include "report/table.h"
 
 /* Characters that mark where a colour starts, where bold text starts, and where the colour or the bold text ends.  They
@@ -37,9 +39,10 @@ void layout_pad(GString *out, const char *text, guint width, bool left)
     g_string_append_printf(out, "%*s%s%*s", left ? 0 : space, "", text, left ? space : 0, "");
 }
 
-void layout_trim(GString *out)
+void layout_end_line(GString *out)
 {
     while (g_str_has_suffix(out->str, " ")) g_string_truncate(out, out->len - 1);
+    g_string_append_c(out, '\n');
 }
 
 GPtrArray *layout_wrap(const char *text, guint width)
@@ -63,6 +66,19 @@ void layout_paragraph(GString *out, const char *text, guint width)
 {
     g_autoptr(GPtrArray) lines = layout_wrap(text, width);
     for (guint i = 0; i < lines->len; i++) g_string_append_printf(out, "%s\n", (char *)lines->pdata[i]);
+}
+
+char *layout_list(const GPtrArray *texts)
+{
+    GString *out = g_string_new("");
+    for (guint i = 0; i < texts->len; i++)
+        g_string_append_printf(out, "%s%s", !i ? "" : i + 1 == texts->len ? " and " : ", ", (char *)texts->pdata[i]);
+    return g_string_free(out, FALSE);
+}
+
+char *layout_shell(const char *text)
+{
+    return strpbrk(text, " '\"$`\\;&|<>()*?[]#~!") ? g_shell_quote(text) : g_strdup(text);
 }
 
 static char *mark(const char *text, gunichar begin)

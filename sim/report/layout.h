@@ -18,8 +18,8 @@ guint layout_lines(const char *text);
 /* Appends the text, padded with spaces to `width` columns.  It is aligned left if `left` is true, else right. */
 void layout_pad(GString *out, const char *text, guint width, bool left);
 
-/* Removes the spaces at the end. */
-void layout_trim(GString *out);
+/* Removes the spaces at the end, and appends a line feed. */
+void layout_end_line(GString *out);
 
 /* Splits the text at spaces into lines of at most `width` columns.  A longer word gets a line of its own.  Returns an
  * array of char *; free it with g_ptr_array_unref(). */
@@ -27,6 +27,12 @@ GPtrArray *layout_wrap(const char *text, guint width);
 
 /* Appends the text to `out`, in lines of at most `width` columns. */
 void layout_paragraph(GString *out, const char *text, guint width);
+
+/* Joins an array of char * to a list: "a, b and c".  Free the result. */
+char *layout_list(const GPtrArray *texts);
+
+/* Returns a copy of `text` for a shell command, in quotes if it has special characters.  Free it. */
+char *layout_shell(const char *text);
 
 /* Marks `text` with the colour of variant number `variant`, and replaces control characters in it.  Free the result. */
 char *layout_variant(const char *text, guint variant);

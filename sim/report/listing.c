@@ -45,13 +45,11 @@ static void add_cells(const Sheet *sheet, Table *table, guint point, guint metri
  * users need for the option --metric. */
 static Table *start(const Sheet *sheet, const char *corner, bool named)
 {
-    guint columns = sheet->samples->variants->len - sheet->differences;
-    g_autofree char *numbers = g_strnfill(columns, 'r'), *kinds = g_strconcat("l", numbers, named ? "l" : "", NULL);
-    Table *table = table_new(kinds);
-    table_add(table, corner);
+    Table *table = table_new("");
+    table_column(table, 'l', corner, "");
     for (guint v = sheet->differences; v < sheet->samples->variants->len; v++)
-        table_add(table, samples_variant(sheet->samples, v));
-    if (named) table_add(table, "name");
+        table_column(table, 'r', samples_variant(sheet->samples, v), "");
+    if (named) table_column(table, 'l', "name", "");
     return table;
 }
 

@@ -6,21 +6,24 @@
 #include "report/layout.h"
 
 struct Table {
-    char *columns;
-    GPtrArray *cells;           /* texts of the cells (char *), row by row */
+    GString *aligns;            /* 'l' or 'r' for each column */
+    GPtrArray *texts;           /* main text of each heading and cell (char *), row by row */
+    GPtrArray *extras;          /* for each element of `texts`: a subheading, a confidence interval, or "" */
 };
 
 Table *table_new(const char *columns)
 {
     Table *table = g_new(Table, 1);
-    *table = (Table){ g_strdup(columns), g_ptr_array_new_with_free_func(g_free) };
+    *table = (Table){ .aligns = g_string_new(columns), .texts = g_ptr_array_new_with_free_func(g_free),
+                      .extras = g_ptr_array_new_with_free_func(g_free) };
     return table;
 }
 
 void table_free(Table *table)
 {
-    g_free(table->columns);
-    g_ptr_array_unref(table->cells);
+    g_string_free(table->aligns, TRUE);
+    g_ptr_array_unref(table->texts);
+    g_ptr_array_unref(table->extras);
     g_free(table);
 }
 
@@ -37,10 +40,25 @@ char *table_clean(const char *text)
     return g_string_free(out, FALSE);
 }
 
-void table_add(Table *table, const char *text)
+void table_add_pair(Table *table, const char *number, const char *interval)
 {
-    g_ptr_array_add(table->cells, table_clean(text));
+    g_ptr_array_add(table->texts, table_clean(number));
+    g_ptr_array_add(table->extras, table_clean(interval));
 }
+
+void table_column(Table *table, char align, const char *heading, const char *subheading)
+{
+    g_string_append_c(table->aligns, align);
+    table_add_pair(table, heading, subheading);
+}
+
+void table_estimate(Table *table, const Estimate *estimate, Scale scale)
+{
+    g_autofree char *interval = NULL, *number = measure_estimate(estimate, scale, &interval);
+    table_add_pair(table, number, interval);
+}
+
+void table_add(Table *table, const char *text) { table_add_pair(table, text, ""); }
 
 void table_take(Table *table, char *text)
 {
@@ -55,6 +73,12 @@ void table_row(Table *table, ...)
     for (const char *text; (text = va_arg(texts, const char *)); ) table_add(table, text);
     va_end(texts);
 }
+
+static guint columns_of(const Table *table) { return (guint)table->aligns->len; }
+
+guint table_rows(const Table *table) { return table->texts->len / columns_of(table) - 1; }
+
+/* ---- documents and plain text ---- */
 
 /* What to write for characters that have a special meaning in LaTeX, or that its default fonts lack. */
 static const struct { const char *plain, *latex; } specials[] = {
@@ -107,16 +131,23 @@ char *table_escape(const char *text, TableStyle style)
 /* What each style writes before, between and after the cells of a row. */
 static const struct { const char *before, *between, *after; } frames[] = {
     [TABLE_HTML] = { "<tr>", "", "</tr>\n" }, [TABLE_MARKDOWN] = { "| ", " | ", " |\n" },
-    [TABLE_LATEX] = { "", " & ", " \\\\\n" }, [TABLE_PLAIN] = { "", "  ", "\n" },
+    [TABLE_LATEX] = { "", " & ", " \\\\\n" }, [TABLE_PLAIN] = { "", "  ", NULL },
 };
+
+/* Returns the whole text of cell `i`, with special characters escaped.  Free it. */
+static char *cell_text(const Table *table, guint i, TableStyle style)
+{
+    const char *text = table->texts->pdata[i], *extra = table->extras->pdata[i];
+    g_autofree char *both = g_strconcat(text, *text && *extra ? " " : "", extra, NULL);
+    return table_escape(both, style);
+}
 
 /* Writes cell `i`.  In plain text, it gets the width of its column. */
 static void write_cell(const Table *table, TableStyle style, guint i, guint width, GString *out)
 {
-    guint columns = (guint)strlen(table->columns);
-    bool right = table->columns[i % columns] == 'r';
-    const char *tag = i < columns ? "th" : "td";
-    g_autofree char *text = table_escape(table->cells->pdata[i], style);
+    bool right = table->aligns->str[i % columns_of(table)] == 'r';
+    const char *tag = i < columns_of(table) ? "th" : "td";
+    g_autofree char *text = cell_text(table, i, style);
     if (style == TABLE_PLAIN) layout_pad(out, text, width, !right);
     else if (style == TABLE_HTML)
         g_string_append_printf(out, "<%s%s>%s</%s>", tag, right ? " class=\"r\"" : "", text, tag);
@@ -128,28 +159,143 @@ static void write_rule(const Table *table, TableStyle style, GString *out)
 {
     if (style == TABLE_LATEX) g_string_append(out, "\\hline\n");
     if (style != TABLE_MARKDOWN) return;
-    for (const char *c = table->columns; *c; c++) g_string_append(out, *c == 'r' ? "| ---: " : "| --- ");
+    for (const char *c = table->aligns->str; *c; c++) g_string_append(out, *c == 'r' ? "| ---: " : "| --- ");
     g_string_append(out, "|\n");
 }
 
 void table_end(Table *table, TableStyle style, GString *out)
 {
-    guint columns = (guint)strlen(table->columns);
-    g_assert(table->cells->len % columns == 0);
+    guint columns = columns_of(table);
+    g_assert(table->texts->len % columns == 0);
     g_autofree guint *widths = g_new0(guint, columns);
-    for (guint i = 0; i < table->cells->len; i++)
-        widths[i % columns] = MAX(widths[i % columns], layout_width(table->cells->pdata[i]));
+    for (guint i = 0; i < table->texts->len; i++) {
+        g_autofree char *text = cell_text(table, i, TABLE_PLAIN);
+        widths[i % columns] = MAX(widths[i % columns], layout_width(text));
+    }
     if (style == TABLE_HTML) g_string_append(out, "<div class=\"scroll\"><table>\n");
-    if (style == TABLE_LATEX) g_string_append_printf(out, "\\begin{tabular}{%s}\n\\hline\n", table->columns);
-    for (guint i = 0; i < table->cells->len; i++) {
+    if (style == TABLE_LATEX) g_string_append_printf(out, "\\begin{tabular}{%s}\n\\hline\n", table->aligns->str);
+    for (guint i = 0; i < table->texts->len; i++) {
         g_string_append(out, i % columns ? frames[style].between : frames[style].before);
         write_cell(table, style, i, widths[i % columns], out);
         if (i % columns != columns - 1) continue;
-        if (style == TABLE_PLAIN) layout_trim(out);
-        g_string_append(out, frames[style].after);
+        if (style == TABLE_PLAIN) layout_end_line(out);
+        else g_string_append(out, frames[style].after);
         if (i == columns - 1) write_rule(table, style, out);
     }
     if (style == TABLE_HTML) g_string_append(out, "</table></div>\n");
     if (style == TABLE_LATEX) g_string_append(out, "\\hline\n\\end{tabular}\n");
     table_free(table);
+}
+
+/* ---- tables that must fit a terminal ---- */
+
+enum { GAP = 3 };                       /* number of spaces between two columns */
+enum { NARROWEST = 12 };                /* a heading is not wrapped to fewer characters per line than this */
+
+/* The layout of a column.  Widths are in characters. */
+typedef struct {
+    guint width;
+    guint decimals;                     /* width of the longest decimal part, such as ".25" */
+    guint interval;                     /* width of the longest confidence interval, with the space before it */
+    guint span;                         /* number of columns under the heading that begins here; 0: none begins here */
+    GPtrArray *heading;                 /* lines of the heading (char *); NULL if `span` is 0 */
+} Column;
+
+/* Returns the width of the decimal point and the text after it: 3 for "7.25". */
+static guint decimals_of(const char *text)
+{
+    const char *point = strchr(text, '.');
+    return point && g_ascii_isdigit(text[strlen(text) - 1]) ? layout_width(point) : 0;
+}
+
+static Column measure_column(const Table *table, guint c, guint rows)
+{
+    Column column = { 0 };
+    guint integer = 0;
+    for (guint row = 1; row <= rows; row++) {
+        guint i = row * columns_of(table) + c, interval = layout_width(table->extras->pdata[i]);
+        guint decimals = table->aligns->str[c] == 'r' ? decimals_of(table->texts->pdata[i]) : 0;
+        integer = MAX(integer, layout_width(table->texts->pdata[i]) - decimals);
+        column.decimals = MAX(column.decimals, decimals);
+        if (interval) column.interval = MAX(column.interval, interval + 1);
+    }
+    column.width = MAX(integer + column.decimals + column.interval, layout_width(table->extras->pdata[c]));
+    return column;
+}
+
+/* Returns the width of `count` neighboring columns, with the gaps between them. */
+static guint total_width(const Column *columns, guint count)
+{
+    guint width = GAP * (count - 1);
+    for (guint c = 0; c < count; c++) width += columns[c].width;
+    return width;
+}
+
+/* Wraps the heading that begins at column `c`.  Widens the last column below it if a word is too long. */
+static void wrap_heading(const Table *table, Column *columns, guint c)
+{
+    const char *text = table->texts->pdata[c];
+    Column *first = &columns[c];
+    first->span = 1;
+    while (*text && c + first->span < columns_of(table) && strcmp(table->texts->pdata[c + first->span], text) == 0)
+        first->span++;
+    guint room = total_width(first, first->span), needed = room;
+    first->heading = layout_wrap(text, MAX(room, NARROWEST));
+    for (guint i = 0; i < first->heading->len; i++) needed = MAX(needed, layout_width(first->heading->pdata[i]));
+    first[first->span - 1].width += needed - room;
+}
+
+static void write_field(const Table *table, guint c, const char *text, guint width, GString *out)
+{
+    g_string_append_printf(out, "%*s", c ? GAP : 0, "");
+    layout_pad(out, text, width, table->aligns->str[c] == 'l');
+}
+
+/* Writes the headings of the first `count` columns, and their subheadings if there are any. */
+static void write_headings(const Table *table, const Column *columns, guint count, GString *out)
+{
+    guint height = 0;
+    for (guint c = 0; c < count; c += columns[c].span) height = MAX(height, columns[c].heading->len);
+    for (guint left = height; left; left--) {
+        for (guint c = 0; c < count; c += columns[c].span) {
+            const GPtrArray *lines = columns[c].heading;
+            const char *text = left > lines->len ? "" : lines->pdata[lines->len - left];
+            write_field(table, c, text, total_width(&columns[c], columns[c].span), out);
+        }
+        layout_end_line(out);
+    }
+    g_autoptr(GString) line = g_string_new("");
+    for (guint c = 0; c < count; c++) write_field(table, c, table->extras->pdata[c], columns[c].width, line);
+    layout_end_line(line);
+    if (line->len > 1) g_string_append(out, line->str);
+}
+
+static void write_row(const Table *table, const Column *columns, guint count, guint row, GString *out)
+{
+    for (guint c = 0, i = row * columns_of(table); c < count; c++, i++) {
+        const char *text = table->texts->pdata[i];
+        int missing = columns[c].decimals ? (int)(columns[c].decimals - decimals_of(text)) : 0;
+        g_autofree char *padded = g_strdup_printf("%s%*s", text, missing, "");
+        g_autofree char *interval = g_strconcat(columns[c].interval ? " " : "", table->extras->pdata[i], NULL);
+        write_field(table, c, padded, columns[c].width - columns[c].interval, out);
+        layout_pad(out, interval, columns[c].interval, true);
+    }
+    layout_end_line(out);
+}
+
+char *table_screen(const Table *table, guint rows, guint width)
+{
+    guint all = columns_of(table), shown = 0;
+    g_autofree Column *columns = g_new(Column, all);
+    for (guint c = 0; c < all; c++) columns[c] = measure_column(table, c, rows);
+    for (guint headings = 0; shown < all; headings++) {
+        wrap_heading(table, columns, shown);
+        if (headings >= 2 && total_width(columns, shown + columns[shown].span) > width) break;
+        shown += columns[shown].span;
+    }
+    GString *out = g_string_new("");
+    write_headings(table, columns, shown, out);
+    for (guint row = 1; row <= rows; row++) write_row(table, columns, shown, row, out);
+    for (guint c = 0; c < all; c++) g_clear_pointer(&columns[c].heading, g_ptr_array_unref);
+    return g_string_free(out, FALSE);
 }

@@ -3,23 +3,43 @@
 #pragma once
 #include <glib.h>
 
+#include "report/measure.h"
+
 typedef enum { TABLE_HTML, TABLE_MARKDOWN, TABLE_LATEX, TABLE_PLAIN } TableStyle;
 
 typedef struct Table Table;
 
-/* Makes an empty table.  `columns` has one letter per column: "l" aligns the column left, "r" right. */
+/* Makes an empty table.  `columns` has one letter per column: "l" aligns the column left, "r" right.  The first cells
+ * that are added become the headings. */
 Table *table_new(const char *columns);
 void table_free(Table *table);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Table, table_free)
 
-/* Adds a cell with a copy of the text.  The cells of the first row come first; they are the headings. */
+/* Adds a column with its heading to a table that has no rows yet.  `align` is 'l' (left) or 'r' (right).  On a
+ * terminal, neighboring columns with an equal `heading` share it, and `subheading` is below.  Both may be "". */
+void table_column(Table *table, char align, const char *heading, const char *subheading);
+
+/* Adds the next cell, row by row, with a copy of the text. */
 void table_add(Table *table, const char *text);
 
 /* Like table_add(), but also frees `text`. */
 void table_take(Table *table, char *text);
 
+/* Adds a cell with a number and its confidence interval, such as "± 6" or "". */
+void table_add_pair(Table *table, const char *number, const char *interval);
+
+/* Like table_add_pair(), for the texts from measure_estimate(). */
+void table_estimate(Table *table, const Estimate *estimate, Scale scale);
+
 /* Adds several cells; the last argument is NULL. */
 void table_row(Table *table, ...) G_GNUC_NULL_TERMINATED;
+
+/* Returns the number of rows, without the headings. */
+guint table_rows(const Table *table);
+
+/* Formats the headings and the first `rows` rows for a terminal, with aligned decimal points.  If the table is wider
+ * than `width`, leaves out headings with their columns at the right, but keeps at least two.  Free the text. */
+char *table_screen(const Table *table, guint rows, guint width);
 
 /* Appends the table to `out`, and frees it. */
 void table_end(Table *table, TableStyle style, GString *out);

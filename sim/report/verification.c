@@ -4,8 +4,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/grid.h"
 #include "report/layout.h"
+#include "report/table.h"
 
 static const char *const compared[] = { "delivery_ratio", "messages", "latency_p50_ms", "latency_p99_ms" };
 enum { METRICS = G_N_ELEMENTS(compared) };
@@ -80,10 +80,7 @@ static char *labels(const Block *block, bool different)
         if (!finding->other.count || (finding_kind(finding) == FINDING_DIFFERENT) != different) continue;
         g_ptr_array_add(list, different ? finding_clause(finding, finding->variant) : measure_label(finding->metric));
     }
-    GString *text = g_string_new("");
-    for (guint i = 0; i < list->len; i++)
-        g_string_append_printf(text, "%s%s", i == 0 ? "" : i + 1 == list->len ? " and " : ", ", (char *)list->pdata[i]);
-    return g_string_free(text, FALSE);
+    return layout_list(list);
 }
 
 static void write_sentence(const Block *block, guint width, GString *out)
@@ -105,35 +102,29 @@ static void write_sentence(const Block *block, guint width, GString *out)
 }
 
 /* Adds a table cell with the difference in one metric, or with "unreliable" if the measurement is unreliable. */
-static void write_difference(const Block *block, guint metric, double factor, Grid *grid)
+static void write_difference(const Block *block, guint metric, double factor, Table *table)
 {
     Estimate difference = digits_scaled(block->findings[metric].paired.difference, factor);
     g_autofree char *text = block->reliable ? digits_difference(&difference) : g_strdup("unreliable");
     char *half = strstr(text, "±");
     if (half) half[-1] = '\0';
-    grid_cell(grid, text, half ? half : "");
+    table_add_pair(table, text, half ? half : "");
 }
 
 static void write_table(const Block *block, guint width, GString *out)
 {
-    g_autoptr(Grid) grid = grid_new();
-    grid_column(grid, "", "");
-    grid_column(grid, "", "simulated");
-    grid_column(grid, "", "measured");
-    grid_column(grid, "", "difference");
+    g_autoptr(Table) table = table_new("lrrr");
+    table_row(table, "", "simulated", "measured", "difference", NULL);
     for (guint m = 0; m < METRICS; m++) {
         const Finding *finding = &block->findings[m];
         if (!finding->paired.difference.count) continue;
         Scale scale = measure_scale(finding->metric, fmax(finding->base.value, finding->other.value));
-        g_autofree char *heading = measure_heading(finding->metric, scale);
-        g_autofree char *base = measure_number(finding->base.value, scale);
-        g_autofree char *other = measure_number(finding->other.value, scale);
-        grid_cell(grid, heading, "");
-        grid_cell(grid, base, "");
-        grid_cell(grid, other, "");
-        write_difference(block, m, scale.factor, grid);
+        table_take(table, measure_heading(finding->metric, scale));
+        table_take(table, measure_number(finding->base.value, scale));
+        table_take(table, measure_number(finding->other.value, scale));
+        write_difference(block, m, scale.factor, table);
     }
-    g_autofree char *text = grid_text(grid, width);
+    g_autofree char *text = table_screen(table, table_rows(table), width);
     g_string_append_printf(out, "%s\n", text);
 }
 

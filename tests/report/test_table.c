@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/table.h"
 
-#include "report/grid.h"
-
 static void tables_align_and_escape(void)
 {
     static const struct { TableStyle style; const char *text; } rows[] = {
@@ -37,12 +35,11 @@ static void markdown_from_names_stays_text(void)
 
 static void decimal_points_align_before_wide_characters(void)
 {
-    g_autoptr(Grid) grid = grid_new();
-    grid_column(grid, "", "");
-    grid_column(grid, "", "");
+    g_autoptr(Table) table = table_new("lr");
+    table_row(table, "", "", NULL);
     static const char *const cells[] = { "a", "2.5 ± 0.3", "b", "12.5" };
-    for (size_t i = 0; i < G_N_ELEMENTS(cells); i++) grid_cell(grid, cells[i], "");
-    g_autofree char *text = grid_text(grid, 80);
+    for (size_t i = 0; i < G_N_ELEMENTS(cells); i++) table_add(table, cells[i]);
+    g_autofree char *text = table_screen(table, 2, 80);
     g_assert_cmpstr(text, ==, "a    2.5 ± 0.3\nb   12.5\n");
 }
 

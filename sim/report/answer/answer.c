@@ -15,17 +15,16 @@ static char *threshold_text(const Question *question)
     g_autoptr(GString) out = g_string_new("");
     for (guint i = 0; i < count; ) {
         const char *outer = sweep_value(samples, samples->order[i], 0)->text;
-        int held = -1;
+        guint best = G_MAXUINT;
         for (; i < count && strcmp(sweep_value(samples, samples->order[i], 0)->text, outer) == 0; i++)
             if (samples_mean(samples, 0, samples->order[i], question->metric).value >= 0.9)
-                held = (int)samples->order[i];
-        if (held < 0) return NULL;
-        g_autofree char *first = sweep_phrase_of(samples, (guint)held, 0),
-                        *second = sweep_phrase_of(samples, (guint)held, 1);
+                best = samples->order[i];
+        if (best == G_MAXUINT) return NULL;
+        g_autofree char *first = sweep_phrase_of(samples, best, 0), *second = sweep_phrase_of(samples, best, 1);
         if (!out->len)
             g_string_append_printf(out, "With %s, at least 90" NO_BREAK "%% of the %s are reached with up to %s", first,
                                    answer_receivers(samples, question->metric), second);
-        else g_string_append_printf(out, "; with %s, the limit is %s", first, sweep_value(samples, (guint)held, 1)->text);
+        else g_string_append_printf(out, "; with %s, the limit is %s", first, sweep_value(samples, best, 1)->text);
     }
     return g_strconcat(out->str, ".", NULL);
 }

@@ -55,8 +55,8 @@ guint choice_point(const Samples *samples, guint metric);
 bool exchange_applies(const Samples *samples);
 
 /* Makes a complete table for each kind of section, such as producers, consumers and queues.  Each table has one row
- * per section.  Returns an array of Grid *; free it with g_ptr_array_unref(). */
-GPtrArray *exchange_grids(const Samples *samples);
+ * per section.  Returns an array of Table *; free it with g_ptr_array_unref(). */
+GPtrArray *exchange_tables(const Samples *samples);
 
 /* ---- the delivery ratio before, during and after a failure in the middle of the run (phases.c) ---- */
 

@@ -65,10 +65,6 @@ char *answer_table(const Samples *samples, const GArray *chosen, TableRoom room,
  * received the fewest: 250."  Free the text. */
 char *exchange_answer(const Samples *samples);
 
-/* Makes a table for each kind of section, such as producers, consumers and queues.  `room` limits the size of each
- * table.  If sections are left out, sets *omitted to a sentence with their number, else to "".  Free both texts. */
-char *exchange_tables(const Samples *samples, TableRoom room, char **omitted);
-
 /* Counts messages that were dropped or missed.  `most` of the `total` messages have the most frequent `reason`. */
 typedef struct { double total, most; const char *reason; } Losses;
 

@@ -4,8 +4,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/grid.h"
 #include "report/layout.h"
+#include "report/table.h"
 
 enum { MOST_ACROSS = 3 };       /* maximum number of variants as columns; more variants become rows */
 
@@ -18,11 +18,10 @@ typedef struct {
 
 static guint metric_at(const Sheet *sheet, guint i) { return g_array_index(sheet->chosen, guint, i); }
 
-static void add_value(const Sheet *sheet, Grid *grid, guint variant, guint point, guint metric)
+static void add_value(const Sheet *sheet, Table *table, guint variant, guint point, guint metric)
 {
     Estimate mean = samples_mean(sheet->samples, variant, point, metric);
-    g_autofree char *half = NULL, *number = measure_estimate(&mean, samples_scale(sheet->samples, metric), &half);
-    grid_cell(grid, number, half);
+    table_estimate(table, &mean, samples_scale(sheet->samples, metric));
 }
 
 static char *heading_of(const Sheet *sheet, guint metric)
@@ -43,31 +42,27 @@ static bool has_parts(const Sheet *sheet, const char *metric)
 
 /* Adds one column per metric.  The columns for "delivery_ratio", "delivery_ratio[before]" and "delivery_ratio[after]"
  * share a heading; below it, they are called "overall", "before" and "after". */
-static void add_metric_columns(const Sheet *sheet, Grid *grid)
+static void add_metric_columns(const Sheet *sheet, Table *table)
 {
     for (guint i = 0; i < sheet->chosen->len; i++) {
         const char *metric = samples_metric(sheet->samples, metric_at(sheet, i));
         g_autofree char *plain = measure_base(metric), *object = measure_object(metric);
         g_autofree char *heading = measure_heading(plain, samples_scale(sheet->samples, metric_at(sheet, i)));
-        grid_column(grid, heading, object ? object : has_parts(sheet, plain) ? "overall" : "");
+        table_column(table, 'r', heading, object ? object : has_parts(sheet, plain) ? "overall" : "");
     }
 }
 
-/* Makes the table for one variant without a sweep.  Each row is a metric. */
-static char *metric_rows(const Sheet *sheet, guint rows)
+/* Fills the table for one variant without a sweep.  Each row is a metric. */
+static void metric_rows(const Sheet *sheet, Table *table, guint rows)
 {
-    g_autoptr(Grid) grid = grid_new();
-    grid_column(grid, "", "");
-    grid_column(grid, "", "");
+    table_column(table, 'l', "", "");
+    table_column(table, 'r', "", "");
     for (guint i = 0; i < rows; i++) {
-        guint metric = metric_at(sheet, i);
-        Estimate mean = samples_mean(sheet->samples, 0, 0, metric);
-        g_autofree char *label = measure_label(samples_metric(sheet->samples, metric));
-        g_autofree char *text = measure_text(samples_metric(sheet->samples, metric), &mean);
-        grid_cell(grid, label, "");
-        grid_cell(grid, text, "");
+        const char *metric = samples_metric(sheet->samples, metric_at(sheet, i));
+        Estimate mean = samples_mean(sheet->samples, 0, 0, metric_at(sheet, i));
+        table_take(table, measure_label(metric));
+        table_take(table, measure_text(metric, &mean));
     }
-    return grid_text(grid, sheet->room.width);
 }
 
 /* True if variant `a` comes before `b` in the table: it is better in the first metric in which they differ. */
@@ -84,8 +79,8 @@ static bool goes_before(const Sheet *sheet, guint a, guint b)
     return false;
 }
 
-/* Makes the table for several variants at one sweep point.  Each row is a variant. */
-static char *variant_rows(const Sheet *sheet, guint rows)
+/* Fills the table for several variants at one sweep point.  Each row is a variant. */
+static void variant_rows(const Sheet *sheet, Table *table, guint rows)
 {
     guint count = sheet->samples->variants->len;
     g_autofree guint *order = g_new(guint, count + 1);
@@ -94,57 +89,51 @@ static char *variant_rows(const Sheet *sheet, guint rows)
         for (; at && goes_before(sheet, v, order[at - 1]); at--) order[at] = order[at - 1];
         order[at] = v;
     }
-    g_autoptr(Grid) grid = grid_new();
-    grid_column(grid, "", "");
-    add_metric_columns(sheet, grid);
+    table_column(table, 'l', "", "");
+    add_metric_columns(sheet, table);
     for (guint i = 0; i < rows; i++) {
-        g_autofree char *name = layout_variant(samples_variant(sheet->samples, order[i]), order[i]);
-        grid_cell(grid, name, "");
+        table_take(table, layout_variant(samples_variant(sheet->samples, order[i]), order[i]));
         for (guint m = 0; m < sheet->chosen->len; m++)
-            add_value(sheet, grid, order[i], sheet->point, metric_at(sheet, m));
+            add_value(sheet, table, order[i], sheet->point, metric_at(sheet, m));
     }
-    return grid_text(grid, sheet->room.width);
 }
 
 /* Lists the values of the swept keys at a sweep point; if `point` is -1, lists the headings of the keys. */
 static char *setting_name(const Samples *samples, int point)
 {
-    g_autoptr(GString) name = g_string_new("");
+    GString *name = g_string_new("");
     for (guint key = 0; key < samples->keys->len; key++) {
         const char *text = point < 0 ? sweep_key(samples, key)->heading : sweep_value(samples, (guint)point, key)->text;
         g_string_append_printf(name, "%s%s", key ? ", " : "", text);
     }
-    return table_clean(name->str);
+    return g_string_free(name, FALSE);
 }
 
-/* Makes the table for a sweep.  Each row is a sweep point; each metric has one column per variant. */
-static char *setting_rows(const Sheet *sheet, guint rows)
+/* Fills the table for a sweep.  Each row is a sweep point; each metric has one column per variant. */
+static void setting_rows(const Sheet *sheet, Table *table, guint rows)
 {
     guint variants = sheet->samples->variants->len, points = sheet->samples->points->len;
-    g_autoptr(Grid) grid = grid_new();
     g_autofree char *keys = setting_name(sheet->samples, -1);
-    grid_column(grid, keys, "");
+    table_column(table, 'l', keys, "");
     for (guint m = 0; m < sheet->chosen->len; m++) {
         g_autofree char *heading = heading_of(sheet, metric_at(sheet, m));
         for (guint v = 0; v < variants; v++) {
             g_autofree char *name = variants > 1 ? layout_variant(samples_variant(sheet->samples, v), v) : g_strdup("");
-            grid_column(grid, heading, name);
+            table_column(table, 'r', heading, name);
         }
     }
     for (guint i = 0; i < rows; i++) {
         /* If there are more sweep points than rows, select evenly spaced points. */
         guint point = sheet->samples->order[i * (points - 1) / MAX(rows - 1, 1)];
-        g_autofree char *name = setting_name(sheet->samples, (int)point);
-        grid_cell(grid, name, "");
+        table_take(table, setting_name(sheet->samples, (int)point));
         for (guint m = 0; m < sheet->chosen->len; m++)
-            for (guint v = 0; v < variants; v++) add_value(sheet, grid, v, point, metric_at(sheet, m));
+            for (guint v = 0; v < variants; v++) add_value(sheet, table, v, point, metric_at(sheet, m));
     }
-    return grid_text(grid, sheet->room.width);
 }
 
-/* Makes a table of one metric for a sweep over two keys.  The key with more values gives the rows, the other one the
+/* Fills a table of one metric for a sweep over two keys.  The key with more values gives the rows, the other one the
  * columns. */
-static char *two_keys(const Sheet *sheet, guint rows)
+static void two_keys(const Sheet *sheet, Table *table, guint rows)
 {
     const SweepKey *first = sweep_key(sheet->samples, 0), *second = sweep_key(sheet->samples, 1);
     bool turned = first->count > second->count;
@@ -152,28 +141,28 @@ static char *two_keys(const Sheet *sheet, guint rows)
     guint points = sheet->samples->points->len;
     g_autofree char *metric = heading_of(sheet, sheet->subject);
     g_autofree char *heading = g_strdup_printf("%s, by %s", metric, across->heading);
-    g_autoptr(Grid) grid = grid_new();
-    grid_column(grid, down->heading, "");
-    for (guint i = 0; i < across->count; i++) grid_column(grid, heading, across->values[i].text);
+    table_column(table, 'l', down->heading, "");
+    for (guint i = 0; i < across->count; i++) table_column(table, 'r', heading, across->values[i].text);
     for (guint i = 0; i < MIN(rows, down->count); i++) {
-        grid_cell(grid, down->values[i].text, "");
+        table_add(table, down->values[i].text);
         for (guint j = 0; j < across->count; j++) {
             guint point = 0;
             while (point < points && (down->places[point] != i || across->places[point] != j)) point++;
-            if (point == points) grid_cell(grid, "–", "");
-            else add_value(sheet, grid, 0, point, sheet->subject);
+            if (point == points) table_add(table, "–");
+            else add_value(sheet, table, 0, point, sheet->subject);
         }
     }
-    return grid_text(grid, sheet->room.width);
 }
 
-typedef char *Form(const Sheet *sheet, guint rows);
+typedef void Form(const Sheet *sheet, Table *table, guint rows);
 
 /* Makes the table, and reduces *rows until the table fits on the screen. */
 static char *fit(const Sheet *sheet, Form *form, guint *rows)
 {
     for (;; (*rows)--) {
-        char *text = form(sheet, *rows);
+        g_autoptr(Table) table = table_new("");
+        form(sheet, table, *rows);
+        char *text = table_screen(table, table_rows(table), sheet->room.width);
         if (layout_lines(text) <= sheet->room.lines || *rows <= 2) return text;
         g_free(text);
     }
@@ -204,9 +193,34 @@ static char *omission(const Sheet *sheet, guint variants, guint points)
     return g_string_free(out, FALSE);
 }
 
+/* Appends a table to `out`.  If there is not enough room, leaves out its last rows, or the whole table if only one row
+ * would remain.  Returns the number of rows left out. */
+static guint append_table(const Table *table, TableRoom room, GString *out)
+{
+    guint all = table_rows(table);
+    for (guint rows = all; rows >= MIN(all, 2); rows--) {
+        g_autofree char *text = table_screen(table, rows, room.width);
+        if (layout_lines(out->str) + (out->len > 0) + layout_lines(text) > room.lines) continue;
+        g_string_append_printf(out, "%s%s", out->len ? "\n" : "", text);
+        return all - rows;
+    }
+    return all;
+}
+
+/* Like answer_table(), for communication models: makes a table for each kind of section. */
+static char *section_tables(const Samples *samples, TableRoom room, char **omitted)
+{
+    g_autoptr(GPtrArray) tables = exchange_tables(samples);
+    GString *out = g_string_new("");
+    guint more = 0;
+    for (guint i = 0; i < tables->len; i++) more += append_table(tables->pdata[i], room, out);
+    *omitted = more ? g_strdup_printf("%u more section%s: add --all.", more, more == 1 ? "" : "s") : g_strdup("");
+    return g_string_free(out, FALSE);
+}
+
 char *answer_table(const Samples *samples, const GArray *chosen, TableRoom room, char **omitted)
 {
-    if (exchange_applies(samples)) return exchange_tables(samples, room, omitted);
+    if (exchange_applies(samples)) return section_tables(samples, room, omitted);
     guint variants = samples->variants->len, points = samples->points->len, subject = answer_subject(samples, chosen);
     Sheet sheet = { samples, chosen, room, subject, choice_point(samples, subject) };
     guint rows = points;

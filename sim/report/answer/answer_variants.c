@@ -55,14 +55,12 @@ static GArray *variant_groups(const Question *question)
 /* The names of the variants in a group: "flood, plumtree and hybrid". */
 static char *names_of(const Question *question, const Group *group)
 {
-    GString *names = g_string_new("");
-    guint count = group->variants->len;
-    for (guint i = 0; i < count; i++) {
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < group->variants->len; i++) {
         guint v = g_array_index(group->variants, guint, i);
-        g_autofree char *name = layout_variant(samples_variant(question->samples, v), v);
-        g_string_append_printf(names, "%s%s", i == 0 ? "" : i + 1 == count ? " and " : ", ", name);
+        g_ptr_array_add(names, layout_variant(samples_variant(question->samples, v), v));
     }
-    return g_string_free(names, FALSE);
+    return layout_list(names);
 }
 
 char *answer_label(const Samples *samples, guint metric)

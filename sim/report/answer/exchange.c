@@ -5,8 +5,7 @@
 #include <string.h>
 
 #include "registry.h"
-#include "report/grid.h"
-#include "report/layout.h"
+#include "report/table.h"
 
 bool exchange_applies(const Samples *samples)
 {
@@ -64,14 +63,6 @@ static Scale scale_of(const Part *part, const char *metric)
     return measure_scale(metric, most);
 }
 
-static void add_value(const Part *part, Grid *grid, const char *metric, guint section)
-{
-    Estimate mean = mean_of(part, metric, section);
-    g_autofree char *half = NULL, *number = measure_estimate(&mean, scale_of(part, metric), &half);
-    bool none = !mean.count || mean.value == 0;
-    grid_cell(grid, none ? "–" : number, none ? "" : half);
-}
-
 static Losses losses_of(const Part *part, guint section)
 {
     return exchange_losses(part->samples, part->model, part->kind, part->names->pdata[section]);
@@ -87,62 +78,60 @@ static bool did_something(const Part *part, guint section)
     return losses_of(part, section).total > 0;
 }
 
-/* Makes the table for one kind of section, with at most `rows` rows.  Returns NULL if there is nothing to show. */
-static Grid *part_grid(const Part *part, const GArray *chosen, guint rows)
+static Table *part_table(const Part *part, const GArray *chosen)
 {
-    g_autoptr(Grid) grid = grid_new();
+    Table *table = table_new("");
     g_autoptr(GPtrArray) columns = g_ptr_array_new();
-    grid_column(grid, part->kind, "");
+    table_column(table, 'l', part->kind, "");
     for (const MetricName *metric = part->model->metrics; metric && metric->name; metric++) {
         if (!is_column(part, metric, chosen)) continue;
         Scale scale = scale_of(part, metric->name);
         g_autofree char *heading = scale.whole ? measure_label(metric->name) : measure_heading(metric->name, scale);
         g_ptr_array_add(columns, (gpointer)metric->name);
-        grid_column(grid, heading, "");
+        table_column(table, 'r', heading, "");
     }
     bool lost = false;
     for (guint i = 0; i < part->names->len; i++) lost = lost || losses_of(part, i).total > 0;
     if (lost) {
-        grid_column(grid, part->model->books ? "dropped" : "missed", "");
-        grid_column(grid, "why", "");
+        table_column(table, 'r', part->model->books ? "dropped" : "missed", "");
+        table_column(table, 'r', "why", "");
     }
-    if (!columns->len && !lost) return NULL;
-    for (guint i = 0; i < MIN(rows, part->names->len); i++) {
-        g_autofree char *name = table_clean(part->names->pdata[i]);
-        grid_cell(grid, name, "");
-        for (guint c = 0; c < columns->len; c++) add_value(part, grid, columns->pdata[c], i);
+    for (guint i = 0; i < part->names->len; i++) {
+        table_add(table, part->names->pdata[i]);
+        for (guint c = 0; c < columns->len; c++) {
+            Estimate mean = mean_of(part, columns->pdata[c], i);
+            if (mean.count && mean.value != 0) table_estimate(table, &mean, scale_of(part, columns->pdata[c]));
+            else table_add(table, "–");
+        }
+        if (!lost) continue;
         Losses losses = losses_of(part, i);
-        g_autofree char *count = measure_count(losses.total);
-        g_autofree char *why = g_strconcat(losses.most < losses.total ? "mostly: " : "", losses.reason, NULL);
-        if (lost) grid_cell(grid, losses.total ? count : "–", "");
-        if (lost) grid_cell(grid, why, "");
+        table_take(table, losses.total ? measure_count(losses.total) : g_strdup("–"));
+        table_take(table, g_strconcat(losses.most < losses.total ? "mostly: " : "", losses.reason, NULL));
     }
-    return g_steal_pointer(&grid);
+    return table;
 }
 
-static void part_clear(void *part) { g_ptr_array_unref(((Part *)part)->names); }
-
-/* Appends the active sections of one kind to `parts`, unless there are none. */
-static void find_part(const Samples *samples, const Model *model, const char *kind, GArray *parts)
+/* Appends a table for the active sections of one kind to `tables`, unless there are none. */
+static void add_table(const Samples *samples, const Model *model, const char *kind, const GArray *chosen,
+                      GPtrArray *tables)
 {
-    Part part = { samples, model, kind, g_ptr_array_new_with_free_func(g_free) };
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    Part part = { samples, model, kind, names };
     g_auto(GStrv) groups = g_key_file_get_groups(samples->scenario, NULL);
     size_t length = strlen(kind);
     for (char **group = groups; *group; group++)
-        if (strncmp(*group, kind, length) == 0 && (*group)[length] == ' ')
-            g_ptr_array_add(part.names, g_strdup(*group + length + 1));
-    for (guint i = part.names->len; i--; )
-        if (!did_something(&part, i)) g_ptr_array_remove_index(part.names, i);
-    if (part.names->len) g_array_append_val(parts, part);
-    else part_clear(&part);
+        if (strncmp(*group, kind, length) == 0 && (*group)[length] == ' ') g_ptr_array_add(names, *group + length + 1);
+    for (guint i = names->len; i--; )
+        if (!did_something(&part, i)) g_ptr_array_remove_index(names, i);
+    if (names->len) g_ptr_array_add(tables, part_table(&part, chosen));
 }
 
-/* Returns one table for each kind of section.  The order is mostly the reverse of `models`: producers and consumers
- * come first, clients before their servers, and queues before their brokers. */
-static GArray *parts_of(const Samples *samples)
+/* Goes backwards through the models and their sections, so that clients come before servers and queues before brokers.
+ * Only the model "traffic" keeps its order: producers, then consumers. */
+GPtrArray *exchange_tables(const Samples *samples)
 {
-    GArray *parts = g_array_new(FALSE, FALSE, sizeof(Part));
-    g_array_set_clear_func(parts, part_clear);
+    GPtrArray *tables = g_ptr_array_new_with_free_func((GDestroyNotify)table_free);
+    g_autoptr(GArray) chosen = choice_key_metrics(samples);
     guint last = 0;
     while (models[last]) last++;
     while (last--) {
@@ -151,45 +140,7 @@ static GArray *parts_of(const Samples *samples)
         while (model->sections[count]) count++;
         bool forward = strcmp(model->variant.name, "traffic") == 0;
         for (guint i = 0; i < count; i++)
-            find_part(samples, model, model->sections[forward ? i : count - 1 - i]->name, parts);
+            add_table(samples, model, model->sections[forward ? i : count - 1 - i]->name, chosen, tables);
     }
-    return parts;
-}
-
-/* Appends one table.  If there is not enough room, leaves out its last rows, or the whole table if only one row would
- * remain.  Returns the number of rows left out. */
-static guint add_part(const Part *part, const GArray *chosen, TableRoom room, GString *out)
-{
-    for (guint rows = part->names->len; rows >= MIN(part->names->len, 2); rows--) {
-        g_autoptr(Grid) grid = part_grid(part, chosen, rows);
-        if (!grid) return 0;
-        g_autofree char *text = grid_text(grid, room.width);
-        if (layout_lines(out->str) + (out->len > 0) + layout_lines(text) > room.lines) continue;
-        g_string_append_printf(out, "%s%s", out->len ? "\n" : "", text);
-        return part->names->len - rows;
-    }
-    return part->names->len;
-}
-
-char *exchange_tables(const Samples *samples, TableRoom room, char **omitted)
-{
-    g_autoptr(GArray) chosen = choice_key_metrics(samples);
-    GString *out = g_string_new("");
-    g_autoptr(GArray) parts = parts_of(samples);
-    guint more = 0;
-    for (guint i = 0; i < parts->len; i++) more += add_part(&g_array_index(parts, Part, i), chosen, room, out);
-    *omitted = more ? g_strdup_printf("%u more section%s: add --all.", more, more == 1 ? "" : "s") : g_strdup("");
-    return g_string_free(out, FALSE);
-}
-
-GPtrArray *exchange_grids(const Samples *samples)
-{
-    GPtrArray *grids = g_ptr_array_new_with_free_func((GDestroyNotify)grid_free);
-    g_autoptr(GArray) chosen = choice_key_metrics(samples);
-    g_autoptr(GArray) parts = parts_of(samples);
-    for (guint i = 0; i < parts->len; i++) {
-        Grid *grid = part_grid(&g_array_index(parts, Part, i), chosen, G_MAXUINT);
-        if (grid) g_ptr_array_add(grids, grid);
-    }
-    return grids;
+    return tables;
 }

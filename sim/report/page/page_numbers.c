@@ -3,42 +3,24 @@
  * them. */
 #include "report/answer/answer.h"
 #include "report/comparison.h"
-#include "report/grid.h"
 #include "report/page/page_private.h"
 
 enum { MOST_ROWS = 60, MOST_COMPARED = 4 };
 
 static guint metric_at(const Page *page, guint i) { return g_array_index(page->chosen, guint, i); }
 
-static char *heading_of(const Page *page, guint i)
-{
-    Scale scale = samples_scale(page->samples, metric_at(page, i));
-    g_autofree char *label = page_label(samples_metric(page->samples, metric_at(page, i)));
-    return *scale.unit ? g_strdup_printf("%s (%s)", label, scale.unit) : g_steal_pointer(&label);
-}
-
 /* Starts a table with a column for each variant.  If `compared` is true, adds a column that compares two variants. */
 static Table *table_of(const Samples *samples, const char *corner, bool compared)
 {
     guint variants = samples->variants->len;
-    g_autofree char *numbers = g_strnfill(variants, 'r');
-    g_autofree char *columns = g_strconcat("l", numbers, compared ? "l" : "", NULL);
-    Table *table = table_new(columns);
-    table_add(table, corner);
-    for (guint v = 0; v < variants; v++) table_add(table, variants > 1 ? samples_variant(samples, v) : "mean");
-    if (compared)
-        table_take(table, g_strdup_printf("%s against %s", samples_variant(samples, 1), samples_variant(samples, 0)));
+    Table *table = table_new("");
+    table_column(table, 'l', corner, "");
+    for (guint v = 0; v < variants; v++)
+        table_column(table, 'r', variants > 1 ? samples_variant(samples, v) : "mean", "");
+    if (!compared) return table;
+    g_autofree char *both = g_strdup_printf("%s against %s", samples_variant(samples, 1), samples_variant(samples, 0));
+    table_column(table, 'l', both, "");
     return table;
-}
-
-/* Adds the means of a metric for all variants, in the unit of the heading, such as "45 ± 6". */
-static void add_means(Table *table, const Samples *samples, guint point, guint metric)
-{
-    for (guint v = 0; v < samples->variants->len; v++) {
-        Estimate mean = samples_mean(samples, v, point, metric);
-        g_autofree char *half = NULL, *number = measure_estimate(&mean, samples_scale(samples, metric), &half);
-        table_take(table, g_strconcat(number, *half ? " " : "", half, NULL));
-    }
 }
 
 /* Writes a table with a row per metric.  If there is a sweep, writes a table per metric, with a row per setting. */
@@ -48,12 +30,17 @@ static void write_tables(Page *page)
     bool swept = samples->points->len > 1, compared = swept && samples->variants->len == 2;
     Table *table = NULL;
     for (guint i = 0; i < page->chosen->len; i++) {
-        g_autofree char *heading = heading_of(page, i);
+        Scale scale = samples_scale(samples, metric_at(page, i));
+        g_autofree char *label = page_label(samples_metric(samples, metric_at(page, i)));
+        g_autofree char *heading = *scale.unit ? g_strdup_printf("%s (%s)", label, scale.unit) : g_strdup(label);
         if (!table) table = table_of(samples, swept ? "setting" : "metric", compared);
         for (guint p = 0; p < MIN(samples->points->len, MOST_ROWS); p++) {
             guint point = samples->order[p];
             table_take(table, swept ? sweep_phrase(samples, point) : g_strdup(heading));
-            add_means(table, samples, point, metric_at(page, i));
+            for (guint v = 0; v < samples->variants->len; v++) {
+                Estimate mean = samples_mean(samples, v, point, metric_at(page, i));
+                table_estimate(table, &mean, scale);
+            }
             if (compared) table_take(table, comparison_verdict(samples, 1, 0, point, metric_at(page, i)));
         }
         if (!swept && i + 1 < page->chosen->len) continue;
@@ -65,8 +52,8 @@ static void write_tables(Page *page)
 void page_sections(Page *page)
 {
     if (!exchange_applies(page->samples)) return;
-    g_autoptr(GPtrArray) grids = exchange_grids(page->samples);
-    for (guint i = 0; i < grids->len; i++) page_table(page, grid_table(grids->pdata[i]));
+    g_autoptr(GPtrArray) tables = exchange_tables(page->samples);
+    while (tables->len) page_table(page, g_ptr_array_steal_index(tables, 0));
 }
 
 void page_numbers(Page *page)

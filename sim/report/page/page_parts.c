@@ -4,6 +4,7 @@
 
 #include "experiment/database.h"
 #include "report/figure/plot_setting.h"
+#include "report/layout.h"
 #include "report/page/page_private.h"
 
 enum { MOST_FAILURES = 100 };
@@ -56,7 +57,7 @@ void page_failures(Page *page)
     }
     if (!count && page->format == TABLE_HTML) return;
     page_section(page, "Failures", "when they began and ended");
-    g_autofree char *run = g_strdup_printf("The table is for the same run as the figures%s%s.", *where ? ", " : "", where);
+    g_autofree char *run = g_strdup_printf("The figures show the same run%s%s.", *where ? ", " : "", where);
     page_paragraph(page, count ? run : "No failures in these runs.");
     if (count) page_table(page, g_steal_pointer(&table));
     if (count <= MOST_FAILURES) return;
@@ -85,10 +86,8 @@ void page_repeat(Page *page)
     add_meta(table, samples, "set on the command line", "overrides");
     page_section(page, "How to repeat the experiment", "the command, the scenario, the versions");
     page_table(page, table);
-    bool special = strpbrk(samples->stem, " '\"$`\\;&|<>()*?[]#~!");
-    g_autofree char *file = g_strconcat(samples->stem, ".ini", NULL);
-    g_autofree char *stem = special ? g_shell_quote(file) : g_strdup(file);
-    g_autofree char *command = g_strdup_printf("banyan run %s --seed %" G_GUINT64_FORMAT " --replications %u", stem,
+    g_autofree char *file = g_strconcat(samples->stem, ".ini", NULL), *quoted = layout_shell(file);
+    g_autofree char *command = g_strdup_printf("banyan run %s --seed %" G_GUINT64_FORMAT " --replications %u", quoted,
                                                samples->seed, samples->replications);
     page_code(page, command);
     page_paragraph(page, "The scenario:");
