@@ -52,27 +52,14 @@ char *expectation_text(const Expect *expect)
     return g_strconcat(ops[expect->op].sign, low, expect->op == EXPECT_WITHIN ? " to " : NULL, high, NULL);
 }
 
-/* True if both texts give the same quantity, such as "20 %" and "0.2", or "10 ms" and "0.01 s". */
-static bool same_value(const char *a, const char *b)
-{
-    if (strcmp(a, b) == 0) return true;
-    for (Unit unit = UNIT_NONE; unit <= UNIT_SHARE; unit++) {
-        double x, y;
-        if (parse_quantity(a, unit, &x, NULL) && parse_quantity(b, unit, &y, NULL)) return x == y;
-    }
-    return false;
-}
-
+/* True if the point meets all conditions "key=value" in `where`.  The plan writes each value exactly as in [sweep]. */
 static bool point_matches(const Plan *plan, const Point *point, char **where)
 {
     for (; where && *where; where++) {
-        const char *equals = strchr(*where, '=');
-        if (!equals) return false;
-        g_autofree char *key = g_strstrip(g_strndup(*where, (size_t)(equals - *where)));
-        g_autofree char *value = g_strstrip(g_strdup(equals + 1));
+        g_auto(GStrv) parts = g_strsplit(*where, "=", 2);
         uint32_t axis = 0;
-        while (axis < plan->axis_count && strcmp(plan->axes[axis].key, key) != 0) axis++;
-        if (axis == plan->axis_count || !same_value(point->values[axis], value)) return false;
+        while (axis < plan->axis_count && strcmp(plan->axes[axis].key, parts[0]) != 0) axis++;
+        if (axis == plan->axis_count || strcmp(point->values[axis], parts[1]) != 0) return false;
     }
     return true;
 }
@@ -109,11 +96,10 @@ static Verdict judge(const Expect *expect, const Plan *plan, const Samples *samp
             Estimate observed = observed_in(expect, samples, plan->variants[v], point->json);
             bool holds = is_met(expect, &observed);
             if (verdict.variant && holds) continue;
-            verdict.holds = holds;
-            verdict.observed = observed.value;
-            if (expect->against) verdict.low = observed.low, verdict.high = observed.high;
-            verdict.variant = plan->variants[v];
-            verdict.point = point->json;
+            verdict = (Verdict){ .expect = expect, .holds = holds, .observed = observed.value,
+                                 .low = expect->against ? observed.low : NAN,
+                                 .high = expect->against ? observed.high : NAN,
+                                 .variant = plan->variants[v], .point = point->json };
             if (!holds) return verdict;
         }
     }

@@ -42,7 +42,7 @@ static void operators(Results *results, gconstpointer unused)
         { "delivery_ratio", NULL, NULL, false, EXPECT_GE, 0.6, 0, false, 0.5, "ge 0.6" },     /* the tree fails it */
         { "hops_mean", NULL, NULL, false, EXPECT_EQ, 3, 0, false, 6, "eq 3" },                /* at the second point */
         { "hops_mean", NULL, "failure.crashes.fraction=10 %", false, EXPECT_EQ, 3, 0, true, 3, "eq 3" },
-        { "hops_mean", NULL, "failure.crashes.fraction = 0.2", false, EXPECT_EQ, 6, 0, true, 6, "eq 6" },
+        { "hops_mean", NULL, "failure.crashes.fraction=20 %", false, EXPECT_EQ, 6, 0, true, 6, "eq 6" },
         { "hops_mean", NULL, "failure.crashes.fraction=0.3", false, EXPECT_EQ, 6, 0, false, NAN, "eq 6" },
         { "hops_mean", NULL, NULL, true, EXPECT_GE, 0, 0, false, NAN, "ge 0" },               /* is no ratio */
         { "stretch_mean", NULL, NULL, false, EXPECT_NE, 0, 0, false, NAN, "ne 0" },           /* not measured */
