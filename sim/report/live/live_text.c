@@ -6,23 +6,35 @@
 
 #include "report/measure.h"
 
+/* True if the live page does not use sections of this kind, or writes them itself. */
+static bool is_unused_section(const char *kind, bool has_models)
+{
+    static const char *const always[] = { "sweep", "expect", "plot", "record", NULL };
+    static const char *const with_publications[] = { "workload", "failure", NULL };
+    return g_strv_contains(always, kind) || (!has_models && g_strv_contains(with_publications, kind));
+}
+
+/* True if the live page does not use this key of [scenario], or writes it itself. */
+static bool is_unused_key(const char *key, bool has_models)
+{
+    static const char *const always[] = { "replications", "replications-max", "first-replication", "precision",
+                                          "precision-metric", NULL };
+    static const char *const with_publications[] = { "title", "seed", "duration", "warmup", NULL };
+    return g_strv_contains(always, key) || (!has_models && g_strv_contains(with_publications, key));
+}
+
 void live_text_reduce(Text *text, bool has_models)
 {
-    /* A scenario with communication models keeps the first two of these sections and the first four of these keys. */
-    static const char *const sections[] = { "workload", "failure", "sweep", "expect", "plot", "record", NULL };
-    static const char *const keys[] = { "title", "seed", "duration", "warmup", "replications", "replications-max",
-                                        "first-replication", "precision", "precision-metric", NULL };
     for (guint i = text->sections->len; i-- > 0;) {
         const Section *section = text->sections->pdata[i];
         bool is_scenario = strcmp(section->kind, "scenario") == 0;
         for (guint k = section->entries->len; k-- > 0;) {
             const char *key = g_array_index(section->entries, Entry, k).key, *dot = strchr(key, '.');
             g_autofree char *of = g_strndup(key, dot ? (gsize)(dot - key) : 0);     /* "overlay" in "overlay.kind" */
-            if (g_strv_contains(sections, of) || (is_scenario && g_strv_contains(keys + (has_models ? 4 : 0), key)))
+            if (is_unused_section(of, false) || (is_scenario && is_unused_key(key, has_models)))
                 g_array_remove_index(section->entries, k);
         }
-        if (g_strv_contains(sections + (has_models ? 2 : 0), section->kind))
-            g_ptr_array_remove_index(text->sections, i);
+        if (is_unused_section(section->kind, has_models)) g_ptr_array_remove_index(text->sections, i);
     }
 }
 

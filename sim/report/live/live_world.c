@@ -19,26 +19,27 @@ static const char tree_and_mesh[] =
 
 /* ---- running ---- */
 
-static Plan *plan_of(const LiveWorld *world, double share, uint64_t seed, GError **error)
-{
-    g_autofree char *text = live_text(world, seed, share);
-    return plan_parse(text, strlen(text), world->path, NULL, error);
-}
-
-static bool is_too_large(const Plan *plan, GError **error)
+static bool is_small_enough(const Plan *plan, GError **error)
 {
     for (uint32_t i = 0; i < plan->variant_count; i++) {
         const Scenario *scenario = plan->scenarios[i];
         uint64_t bytes;
         double messages;
         world_estimate(scenario, &bytes, &messages);
-        if (scenario->nodes <= MOST_NODES && messages <= MOST_MESSAGES) continue;
-        error_set(error, SIM_ERROR_RANGE,
-                  "%u nodes and about %.0f messages are too many for the live page; use at most %d nodes",
-                  scenario->nodes, messages, MOST_NODES);
-        return true;
+        if (scenario->nodes > MOST_NODES || messages > MOST_MESSAGES)
+            return error_set(error, SIM_ERROR_RANGE,
+                             "%u nodes and about %.0f messages are too many for the live page; use at most %d nodes",
+                             scenario->nodes, messages, MOST_NODES);
     }
-    return false;
+    return true;
+}
+
+/* Returns the plan for live_text().  If it is invalid or too large, returns NULL and sets *error. */
+static Plan *plan_of(const LiveWorld *world, double share, uint64_t seed, GError **error)
+{
+    g_autofree char *text = live_text(world, seed, share);
+    g_autoptr(Plan) plan = plan_parse(text, strlen(text), world->path, NULL, error);
+    return plan && is_small_enough(plan, error) ? g_steal_pointer(&plan) : NULL;
 }
 
 /* Runs all variants.  If `drawn` is true, records the overlay and the deliveries.  Returns an array of RunResult *.  On
@@ -46,7 +47,6 @@ static bool is_too_large(const Plan *plan, GError **error)
 static GPtrArray *run_all(const Plan *plan, bool drawn, GError **error)
 {
     g_autoptr(GPtrArray) results = g_ptr_array_new_with_free_func((GDestroyNotify)result_free);
-    if (is_too_large(plan, error)) return NULL;
     const Recording recording = { .overlay = drawn, .deliveries = drawn ? DELIVERIES_ALL : DELIVERIES_NONE };
     uint64_t seed = random_replication_seed(plan->seed, 0);
     for (uint32_t i = 0; i < plan->variant_count; i++) {
@@ -102,11 +102,15 @@ static uint32_t nodes_down(const LiveWorld *world)
 static void set_share(LiveWorld *world, double share, double at)
 {
     uint32_t wanted = (uint32_t)lround(share * world->nodes), down = nodes_down(world);
-    for (uint32_t i = world->nodes; i-- > 0 && down > wanted;)
-        if (find_open(world, world->order[i], NODE_NONE)) revive(world, world->order[i], NODE_NONE, at), down--;
-    for (uint32_t i = 0; i < world->nodes && down < wanted; i++)
-        if (is_node(world, world->order[i]) && !find_open(world, world->order[i], NODE_NONE))
-            fail(world, world->order[i], NODE_NONE, at), down++;
+    for (uint32_t i = world->nodes; i-- > 0 && down > wanted;) {
+        down -= find_open(world, world->order[i], NODE_NONE) != NULL;
+        revive(world, world->order[i], NODE_NONE, at);
+    }
+    for (uint32_t i = 0; i < world->nodes && down < wanted; i++) {
+        if (!is_node(world, world->order[i]) || find_open(world, world->order[i], NODE_NONE)) continue;
+        fail(world, world->order[i], NODE_NONE, at);
+        down++;
+    }
 }
 
 /* Prepares the next publication: removes the failures that have ended, and moves the start of the others to the time
@@ -155,6 +159,15 @@ static bool spread(const Request *request)
     for (guint i = 0; i < results->len; i++)
         g_ptr_array_add(request->answers, live_answer_spread(request->world, results->pdata[i], i));
     return true;
+}
+
+/* Sends everything that the page shows: the sequence charts, or the overlays and the last publication. */
+static bool send_all(const Request *request)
+{
+    LiveWorld *world = request->world;
+    char *answer = world->has_models ? live_talk_look(world, request->error) : describe(world);
+    if (answer) g_ptr_array_add(request->answers, answer);
+    return answer && (world->has_models || spread(request));
 }
 
 /* Returns the time in the request, ms.  Time 0 means "before the next publication", so it also calls begin_again(). */
@@ -267,12 +280,13 @@ static bool do_set(const Request *request)
         GArray *before = changed->entries;
         changed->entries = live_choice_set(world->text, before, section, key, value);
         g_autoptr(Plan) plan = plan_of(world, NAN, world->seed, request->error);
-        bool good = plan && !is_too_large(plan, request->error);
-        g_array_unref(good ? before : changed->entries);
-        if (!good) return changed->entries = before, false;
+        g_array_unref(plan ? before : changed->entries);
+        if (!plan) {
+            changed->entries = before;
+            return false;
+        }
     }
-    g_ptr_array_add(request->answers, describe(world));
-    return spread(request);
+    return send_all(request);
 }
 
 /* Handles a message about communication models, such as
@@ -285,22 +299,14 @@ static bool handle_talk(const Request *request, const char *action)
     if (g_strcmp0(action, "repair") == 0) live_talk_clear(world);
     if (g_strcmp0(action, "break") == 0 &&
         !live_talk_fail(world, text(request, "kind"), text(request, "target"), at, request->error)) return false;
-    char *charts = live_talk_look(world, request->error);
-    if (charts) g_ptr_array_add(request->answers, charts);
-    return charts != NULL;
+    return send_all(request);
 }
 
 void live_world_look(LiveWorld *world, GPtrArray *answers)
 {
     g_autoptr(GError) error = NULL;
-    if (world->has_models) {
-        char *charts = live_talk_look(world, &error);
-        g_ptr_array_add(answers, charts ? charts : live_answer_text("problem", error->message));
-        return;
-    }
-    const Request request = { .world = world, .answers = answers, .error = &error };
-    g_ptr_array_add(answers, describe(world));
-    if (!spread(&request)) g_ptr_array_add(answers, live_answer_text("problem", error->message));
+    send_all(&(Request){ .world = world, .answers = answers, .error = &error });
+    if (error) g_ptr_array_add(answers, live_answer_text("problem", error->message));
 }
 
 static bool handle(const Request *request)
@@ -333,7 +339,7 @@ void live_world_handle(LiveWorld *world, const char *line, GPtrArray *answers)
 static bool prepare_publications(LiveWorld *world, GError **error)
 {
     g_autoptr(Plan) plan = plan_of(world, NAN, world->seed, error);
-    if (!plan || is_too_large(plan, error)) return false;
+    if (!plan) return false;
     for (uint32_t i = 0; i < plan->variant_count; i++)
         if (scenario_overlay(plan->scenarios[i])->live) world->start = 30 * SIM_S;
     world->order = g_new(NodeId, world->nodes);
