@@ -26,19 +26,25 @@ Finding comparison_finding(const Samples *samples, guint variant, guint against,
     };
 }
 
+void findings_correct(Finding *findings, guint count)
+{
+    g_autofree double *p = g_new(double, count + 1);
+    for (guint i = 0; i < count; i++) p[i] = findings[i].p;
+    statistics_holm(p, count);
+    for (guint i = 0; i < count; i++) findings[i].p = p[i];
+}
+
 /* Compares all variants with `against` by one metric at all sweep points, and corrects the p-values with Holm's method.
  * The index in the returned array is variant × number of points + point.  Free the array. */
 static Finding *findings_of(const Samples *samples, guint against, guint metric)
 {
     guint points = samples->points->len, count = samples->variants->len * points;
     Finding *findings = g_new(Finding, count + 1);
-    g_autofree double *p = g_new(double, count + 1);
     for (guint i = 0; i < count; i++) {
         findings[i] = comparison_finding(samples, i / points, against, i % points, metric);
-        p[i] = i / points == against ? NAN : findings[i].p;
+        if (i / points == against) findings[i].p = NAN;
     }
-    statistics_holm(p, count);
-    for (guint i = 0; i < count; i++) findings[i].p = p[i];
+    findings_correct(findings, count);
     return findings;
 }
 

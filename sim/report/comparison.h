@@ -37,6 +37,9 @@ typedef enum {
 /* Compares two variants.  The p-value is not adjusted yet. */
 Finding comparison_finding(const Samples *samples, guint variant, guint against, guint point, guint metric);
 
+/* Corrects the p-values of `count` findings for multiple comparisons (Holm's method).  Ignores NaN. */
+void findings_correct(Finding *findings, guint count);
+
 FindingKind finding_kind(const Finding *finding);
 
 /* Describes a significant difference, such as "latency p99 is 61.0 ± 4.2 ms lower" or "mesh has 6.1 times the

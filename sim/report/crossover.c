@@ -23,7 +23,8 @@ static void estimate(Crossover *crossover, const Samples *samples, guint variant
         b += y[count++];
     }
     if (!count) return;
-    a /= count, b /= count;
+    a /= count;
+    b /= count;
     if (a * b >= 0) return;
     crossover->share = a / (a - b);
     for (guint i = 0; i < count; i++)
@@ -57,9 +58,8 @@ GArray *crossover_find(const Samples *samples, guint variant, guint against, gui
         Estimate here = samples_difference(samples, variant, against, p, metric).difference;
         if (!here.count || here.value == 0) continue;
         if (earlier >= 0 && (here.value > 0) != (at_earlier.value > 0)) {
-            Crossover crossover = {
-                (guint)earlier, p, excludes_zero(&here) && excludes_zero(&at_earlier), NAN, NAN, NAN
-            };
+            Crossover crossover = { .before = (guint)earlier, .after = p, .share = NAN, .low = NAN, .high = NAN,
+                                    .certain = excludes_zero(&here) && excludes_zero(&at_earlier) };
             estimate(&crossover, samples, variant, against, metric);
             g_array_append_val(found, crossover);
         }

@@ -20,7 +20,7 @@ typedef struct {
     VerificationPair pair;
     guint point;
     bool reliable;
-    Finding findings[METRICS];
+    Finding *findings;          /* one for each metric in `compared` */
 } Block;
 
 static double mean_of(const Samples *samples, guint variant, guint point, const char *metric)
@@ -38,36 +38,19 @@ static bool is_reliable(const Samples *samples, VerificationPair pair, guint poi
     return !(late > MOST_DELAY * latency / hops) && !(lost > MOST_LOST * datagrams);
 }
 
-static Finding finding_of(const Samples *samples, VerificationPair pair, guint point, const char *metric)
+/* Compares a pair of variants at a sweep point.  Stores the results in `findings`, which has METRICS elements. */
+static Block block_of(const Samples *samples, VerificationPair pair, guint point, Finding *findings)
 {
-    int found = samples_find(samples->metrics, metric);
-    Finding finding = found < 0 ? (Finding){ .p = NAN } :
-                      comparison_finding(samples, pair.measured, pair.simulated, point, (guint)found);
-    finding.metric = metric;
-    finding.variant = "the measurement";
-    finding.against = "the simulation";
-    return finding;
-}
-
-/* Compares each pair of variants at each sweep point.  Adjusts the p-values, because there are many comparisons. */
-static GArray *blocks_of(const Samples *samples, const GArray *pairs)
-{
-    GArray *blocks = g_array_new(FALSE, FALSE, sizeof(Block));
-    guint points = samples->points->len, count = pairs->len * points;
-    g_autofree double *p = g_new(double, count * METRICS + 1);
-    for (guint b = 0; b < count; b++) {
-        Block block = { .pair = g_array_index(pairs, VerificationPair, b / points), .point = b % points };
-        block.reliable = is_reliable(samples, block.pair, block.point);
-        for (guint m = 0; m < METRICS; m++) {
-            block.findings[m] = finding_of(samples, block.pair, block.point, compared[m]);
-            p[b * METRICS + m] = block.reliable ? block.findings[m].p : NAN;
-        }
-        g_array_append_val(blocks, block);
+    bool reliable = is_reliable(samples, pair, point);
+    for (guint m = 0; m < METRICS; m++) {
+        int found = samples_find(samples->metrics, compared[m]);
+        findings[m] = found < 0 ? (Finding){ .metric = compared[m], .p = NAN }
+                                : comparison_finding(samples, pair.measured, pair.simulated, point, (guint)found);
+        findings[m].variant = "the measurement";
+        findings[m].against = "the simulation";
+        if (!reliable) findings[m].p = NAN;
     }
-    statistics_holm(p, count * METRICS);
-    for (guint i = 0; i < count * METRICS; i++)
-        g_array_index(blocks, Block, i / METRICS).findings[i % METRICS].p = p[i];
-    return blocks;
+    return (Block){ .pair = pair, .point = point, .reliable = reliable, .findings = findings };
 }
 
 /* If `different` is true, lists the significant differences.  Otherwise lists the metrics without a significant
@@ -159,14 +142,20 @@ static void write_heading(const Samples *samples, const Block *block, guint widt
 
 char *verification_text(const Samples *samples, const GArray *pairs, guint width)
 {
-    g_autoptr(GArray) blocks = blocks_of(samples, pairs);
+    guint points = samples->points->len, count = pairs->len * points;
+    g_autofree Block *blocks = g_new(Block, count);
+    g_autofree Finding *findings = g_new(Finding, count * METRICS);
+    for (guint b = 0; b < count; b++)
+        blocks[b] = block_of(samples, g_array_index(pairs, VerificationPair, b / points), b % points,
+                             &findings[b * METRICS]);
+    findings_correct(findings, count * METRICS);
     GString *out = g_string_new("");
     g_autofree char *title = table_clean(samples->title), *bold = layout_bold(title);
     layout_paragraph(out, bold, width);
     g_string_append_c(out, '\n');
-    for (guint b = 0; b < blocks->len; b++) {
-        const Block *block = &g_array_index(blocks, Block, b);
-        if (blocks->len > 1) write_heading(samples, block, width, out);
+    for (guint b = 0; b < count; b++) {
+        const Block *block = &blocks[b];
+        if (count > 1) write_heading(samples, block, width, out);
         write_sentence(block, width, out);
         write_table(block, width, out);
         write_delays(samples, block, width, out);

@@ -183,11 +183,9 @@ static char *reach_text(const Question *question, const Group *group, bool full)
 {
     const char *verb = group->variants->len > 1 ? "reach" : "reaches";
     const char *noun = answer_receivers(question->samples, question->metric);
-    if (group->value == 1)
-        return full ? g_strdup_printf("%s all %s", verb, noun) : g_strdup_printf("%s all of them", verb);
-    if (group->value == 0)
-        return full ? g_strdup_printf("%s none of the %s", verb, noun) : g_strdup_printf("%s none", verb);
-    return g_strdup_printf("%s %s%s%s", verb, group->text, full ? " of the " : "", full ? noun : "");
+    if (group->value == 1) return g_strdup_printf("%s all %s", verb, full ? noun : "of them");
+    const char *amount = group->value == 0 ? "none" : group->text;
+    return full ? g_strdup_printf("%s %s of the %s", verb, amount, noun) : g_strdup_printf("%s %s", verb, amount);
 }
 
 char *answer_price(const Question *question, guint variant, bool full)
@@ -311,8 +309,10 @@ static char *late_text(const Question *question, const GArray *groups)
     for (guint v = 0; v < question->samples->variants->len; v++) {
         double late = samples_value(question->samples, v, question->point, "latency_p99_ms");
         double last = samples_value(question->samples, v, question->point, "latency_max_ms");
-        if (!answer_contains(best, v)) others = fmax(others, late);
-        else least = fmin(least, late), longest = fmax(longest, last);
+        if (answer_contains(best, v)) {
+            least = fmin(least, late);
+            longest = fmax(longest, last);
+        } else others = fmax(others, late);
     }
     bool during = strcmp(samples_metric(question->samples, question->metric), PHASE_DURING) == 0;
     if (!during || groups->len < 2 || !longest || least <= MUCH * others) return g_strdup("");

@@ -80,10 +80,9 @@ static bool equal_values(const Samples *samples, guint a, guint b)
 static bool is_repetition(const Samples *samples, guint a, guint b)
 {
     const char *x = samples_metric(samples, a), *y = samples_metric(samples, b);
-    g_autofree char *one = measure_label(x), *other = measure_label(y);
-    if (strcmp(one, other) == 0) return true;
-    size_t length = strcspn(x, "[");
-    return length == strcspn(y, "[") && strncmp(x, y, length) == 0 && equal_values(samples, a, b);
+    g_autofree char *label_x = measure_label(x), *label_y = measure_label(y);
+    g_autofree char *base_x = measure_base(x), *base_y = measure_base(y);
+    return strcmp(label_x, label_y) == 0 || (strcmp(base_x, base_y) == 0 && equal_values(samples, a, b));
 }
 
 static void add_metric(const Samples *samples, guint metric, GArray *chosen)

@@ -88,48 +88,50 @@ static char *calls_text(const Samples *samples)
     return g_string_free(out, FALSE);
 }
 
-/* Says how many subscribers received all messages, and which one received the fewest.  If a section has several
- * subscribers, their own counts are unknown, so the text only gives the total. */
-static char *subscribers_text(const Samples *samples)
+/* What the [consumer] sections received. */
+typedef struct {
+    guint count, complete;      /* number of all sections, and of those that received every message */
+    double fewest, most;        /* smallest and largest number of messages that one section received */
+    const char *fewest_metric;  /* name of the metric with the value `fewest`, such as "consumer_taken[reader]" */
+    double received;            /* total without consumers that forward messages, so that no message counts twice */
+    bool all_subscribe;         /* true if all consumers are ZeroMQ subscribers */
+} Consumers;
+
+static Consumers count_consumers(const Samples *samples)
 {
-    double published = mean_of(samples, "producer_sent"), fewest = INFINITY, most = 0;
-    guint count = 0, complete = 0;
-    g_autofree char *last = NULL;
+    Consumers all = { .fewest = INFINITY, .fewest_metric = "", .all_subscribe = true };
     for (guint m = 0; m < samples->metrics->len; m++) {
         const char *metric = samples_metric(samples, m);
         if (!g_str_has_prefix(metric, "consumer_taken[")) continue;
+        g_autofree char *name = measure_object(metric), *section = g_strconcat("consumer ", name, NULL);
+        g_autofree char *from = g_key_file_get_value(samples->scenario, section, "from", NULL);
+        g_autofree char *only_subscribers = g_strdup_printf("zmq_missed_early[%s]", from ? from : "");
         double taken = samples_mean(samples, 0, 0, m).value;
-        count++;
-        complete += taken >= published;
-        most = fmax(most, taken);
-        if (taken >= fewest) continue;
-        fewest = taken;
-        g_free(last);
-        last = measure_object(metric);
+        if (samples_find(samples->metrics, only_subscribers) < 0) all.all_subscribe = false;
+        if (!g_key_file_has_key(samples->scenario, section, "forward", NULL)) all.received += taken;
+        if (taken < all.fewest) all.fewest_metric = metric;
+        all.fewest = fmin(all.fewest, taken);
+        all.most = fmax(all.most, taken);
+        all.complete += taken >= mean_of(samples, "producer_sent");
+        all.count++;
     }
-    g_autofree char *all = measure_count(published), *least = measure_count(fewest),
-                    *copies = measure_count(mean_of(samples, "consumer_taken"));
-    if (most > published)
-        return g_strdup_printf("%s messages were published; the subscribers received %s copies.", all, copies);
-    if (complete == count)
-        return g_strdup_printf("%s messages were published; all %u subscribers received all of them.", all, count);
-    return g_strdup_printf("%s messages were published. %u of %u subscribers received all of them; "
-                           "%s received the fewest: %s.", all, complete, count, last, least);
+    return all;
 }
 
-/* Counts the messages that consumers received.  Leaves out consumers that forward their messages, so that no message
- * counts twice. */
-static double received(const Samples *samples)
+/* Says how many subscribers received all messages, and which one received the fewest.  If one [consumer] section has
+ * several subscribers, the text gives only the total, because the results have no count per subscriber. */
+static char *subscribers_text(const Samples *samples, const Consumers *consumers)
 {
-    double sum = 0;
-    for (guint m = 0; m < samples->metrics->len; m++) {
-        if (!g_str_has_prefix(samples_metric(samples, m), "consumer_taken[")) continue;
-        g_autofree char *name = measure_object(samples_metric(samples, m)),
-                        *section = g_strconcat("consumer ", name, NULL);
-        if (!g_key_file_has_key(samples->scenario, section, "forward", NULL))
-            sum += samples_mean(samples, 0, 0, m).value;
-    }
-    return sum;
+    double published = mean_of(samples, "producer_sent");
+    g_autofree char *all = measure_count(published), *copies = measure_count(mean_of(samples, "consumer_taken"));
+    g_autofree char *name = measure_object(consumers->fewest_metric), *fewest = measure_count(consumers->fewest);
+    if (consumers->most > published)
+        return g_strdup_printf("%s messages were published; the subscribers received %s copies.", all, copies);
+    if (consumers->complete == consumers->count)
+        return g_strdup_printf("%s messages were published; all %u subscribers received all of them.", all,
+                               consumers->count);
+    return g_strdup_printf("%s messages were published. %u of %u subscribers received all of them; "
+                           "%s received the fewest: %s.", all, consumers->complete, consumers->count, name, fewest);
 }
 
 /* Counts the messages that are still in a queue at the end of the run, in all communication models. */
@@ -145,10 +147,10 @@ static double queued(const Samples *samples)
 
 /* Describes messages: "3,000 messages were sent and 3,008 received, 8 of them more than once; 4 were dropped (peer
  * disconnected)." */
-static char *messages_text(const Samples *samples)
+static char *messages_text(const Samples *samples, double taken)
 {
     double refused = mean_of(samples, "producer_failed"), twice = mean_of(samples, "consumer_duplicates");
-    double taken = received(samples), left = queued(samples);
+    double left = queued(samples);
     g_autofree char *sent = measure_count(mean_of(samples, "producer_sent")),
                     *arrived = taken ? measure_count(taken) : g_strdup("none");
     g_autofree char *no = measure_count(refused), *copies = measure_count(twice), *rest = measure_count(left),
@@ -190,25 +192,12 @@ static char *connections_text(const Samples *samples)
     return g_string_free(out, FALSE);
 }
 
-/* True if all consumers are ZeroMQ subscribers: only these have the metric zmq_missed_early. */
-static bool all_subscribe(const Samples *samples)
-{
-    for (guint m = 0; m < samples->metrics->len; m++) {
-        if (!g_str_has_prefix(samples_metric(samples, m), "consumer_taken[")) continue;
-        g_autofree char *name = measure_object(samples_metric(samples, m)),
-                        *section = g_strconcat("consumer ", name, NULL);
-        g_autofree char *from = g_key_file_get_value(samples->scenario, section, "from", NULL);
-        g_autofree char *metric = g_strdup_printf("zmq_missed_early[%s]", from ? from : "");
-        if (samples_find(samples->metrics, metric) < 0) return false;
-    }
-    return true;
-}
-
 char *exchange_answer(const Samples *samples)
 {
+    Consumers consumers = count_consumers(samples);
     if (mean_of(samples, "rpc_calls")) return calls_text(samples);
-    if (all_subscribe(samples) && mean_of(samples, "consumer_taken")) return subscribers_text(samples);
-    if (mean_of(samples, "producer_sent")) return messages_text(samples);
+    if (consumers.all_subscribe && mean_of(samples, "consumer_taken")) return subscribers_text(samples, &consumers);
+    if (mean_of(samples, "producer_sent")) return messages_text(samples, consumers.received);
     if (mean_of(samples, "socket_attempts")) return connections_text(samples);
     return g_strdup("No messages were sent.");
 }

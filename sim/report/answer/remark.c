@@ -2,7 +2,6 @@
 #include "report/answer/answer_private.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "report/expectation.h"
 #include "report/table.h"

@@ -105,11 +105,10 @@ static char *combo_of(const Samples *samples, guint point, guint main)
 static void add_combos(JsonBuilder *json, const Samples *samples, guint main)
 {
     const SweepKey *axis = sweep_key(samples, main);
-    g_autoptr(GPtrArray) combos = g_ptr_array_new_with_free_func(g_free), known = g_ptr_array_new();
+    g_autoptr(GPtrArray) combos = g_ptr_array_new_with_free_func(g_free);
     for (guint p = 0; p < samples->points->len; p++) g_ptr_array_add(combos, combo_of(samples, p, main));
     for (guint first = 0; first < combos->len; first++) {
-        if (samples_find(known, combos->pdata[first]) >= 0) continue;
-        g_ptr_array_add(known, combos->pdata[first]);
+        if (samples_find(combos, combos->pdata[first]) != (int)first) continue;
         json_add(json, "{ name: %s, points: [", combos->pdata[first]);
         for (guint i = 0; i < axis->count; i++) {
             int point = -1;

@@ -23,7 +23,7 @@ typedef struct {
     guint most;                 /* maximum number of nodes that the page shows per overlay */
     guint links;                /* number of links in all elements of `worlds` */
     GPtrArray *worlds;          /* nodes and links of the overlays, as JSON texts (char *) */
-    int *drawn;
+    int *drawn;                 /* for each variant and sweep point: index of the run that is shown; -1: none */
     Picture **first;            /* for each sweep point: the picture of the first variant, or NULL */
 } Spreads;
 
@@ -136,7 +136,8 @@ void page_spreads(JsonBuilder *json, const Page *page)
     g_autoptr(GPtrArray) worlds = g_ptr_array_new_with_free_func(g_free);
     g_autofree int *drawn = g_new(int, cells + 1);
     g_autofree Picture **first = g_new0(Picture *, points + 1);
-    Spreads spreads = { page, CLAMP(ALL_NODES / MAX(cells, 1), LEAST_NODES, MOST_NODES), 0, worlds, drawn, first };
+    Spreads spreads = { .page = page, .most = CLAMP(ALL_NODES / MAX(cells, 1), LEAST_NODES, MOST_NODES),
+                        .worlds = worlds, .drawn = drawn, .first = first };
     json_add(json, "spreads: [");
     for (guint cell = 0; cell < cells; cell++) add_result(json, &spreads, cell / points, cell % points);
     json_add(json, "], worlds: [");

@@ -8,6 +8,17 @@
 
 static const char ink[] = "#14181d", soft[] = "#59626d", line_ink[] = "#23528f", down_ink[] = "#bf230a";
 
+static const CanvasFont note_font = { .size = CHART_SMALL, .colour = soft, .halo = true, .anchor = CANVAS_LEFT };
+static const CanvasFont failure_font = { .size = CHART_SMALL, .colour = down_ink, .bold = true, .halo = true,
+                                         .anchor = CANVAS_LEFT };
+
+/* Keeps a rectangle free of other texts. */
+static void reserve(ChartPlan *plan, SimTime time, double left, double right, double bottom, double height)
+{
+    ChartText area = { .time = time, .left = left, .right = right, .base = bottom, .height = height };
+    g_array_append_val(plan->texts, area);
+}
+
 static ChartText *add_text(ChartPlan *plan, SimTime time, double at, double base, const char *text,
                            const CanvasFont *font)
 {
@@ -36,9 +47,7 @@ static void add_box(ChartPlan *plan, const ChartRow *row)
 {
     double left, right, y = chart_plan_y(plan, row->begin);
     chart_plan_box(plan, row, &left, &right);
-    ChartText frame = { .time = row->begin, .left = left, .right = right, .base = y + 5 + CHART_BOX,
-                        .height = CHART_BOX };
-    g_array_append_val(plan->texts, frame);
+    reserve(plan, row->begin, left, right, y + 5 + CHART_BOX, CHART_BOX);
     CanvasFont head = { .size = CHART_SMALL, .colour = row->bad ? down_ink : ink, .bold = true,
                         .anchor = CANVAS_CENTER };
     CanvasFont tail = { .size = CHART_SMALL, .colour = soft, .anchor = CANVAS_CENTER };
@@ -95,9 +104,7 @@ static void add_label(ChartPlan *plan, const ChartRow *row, ChartArrow arrow)
         if (chart_plan_crossing(plan, label, row) < 0 || i + 1 == G_N_ELEMENTS(shares)) break;
         g_array_set_size(plan->texts, plan->texts->len - 1);
     }
-    ChartText cross = { .time = row->begin, .left = arrow.x1 - 5, .right = arrow.x1 + 5, .base = arrow.y1 + 4,
-                        .height = 8 };
-    if (row->fate == CHART_LOST) g_array_append_val(plan->texts, cross);
+    if (row->fate == CHART_LOST) reserve(plan, row->begin, arrow.x1 - 5, arrow.x1 + 5, arrow.y1 + 4, 8);
 }
 
 static void add_notes(ChartPlan *plan, const ChartRow *row, bool flat, double end)
@@ -106,12 +113,11 @@ static void add_notes(ChartPlan *plan, const ChartRow *row, bool flat, double en
     double x = plan->x[row->to], room = row->to + 1 == columns ? plan->width - x - 13 : (plan->x[row->to + 1] - x) - 28;
     /* Notes are to the right of the lifeline.  If the arrow comes from the right, move them below the arrow. */
     double y = end + (row->from > row->to ? 11 : 3.5);
-    CanvasFont font = { .size = CHART_SMALL, .colour = soft, .halo = true, .anchor = CANVAS_LEFT };
     for (guint i = 0; row->notes && i < row->notes->len; i++) {
         g_auto(GStrv) lines = font_wrap(row->notes->pdata[i], room, CHART_SMALL, false);
         for (guint k = 0; lines[k]; k++, y += CHART_LEAD) {
             g_autofree char *text = font_shorten(lines[k], room, CHART_SMALL, false);
-            add_text(plan, flat ? row->begin : row->end, x + 11, y, text, &font);
+            add_text(plan, flat ? row->begin : row->end, x + 11, y, text, &note_font);
         }
     }
 }
@@ -119,15 +125,13 @@ static void add_notes(ChartPlan *plan, const ChartRow *row, bool flat, double en
 static void add_outage(ChartPlan *plan, const ChartMark *outage)
 {
     double y = chart_plan_y(plan, outage->begin) + 9, x = plan->x[outage->column] + 24;
-    CanvasFont bold = { .size = CHART_SMALL, .colour = down_ink, .bold = true, .halo = true, .anchor = CANVAS_LEFT };
-    CanvasFont plain = { .size = CHART_SMALL, .colour = soft, .halo = true, .anchor = CANVAS_LEFT };
     g_autofree char *time = chart_duration(outage->end - outage->begin);
     g_autofree char *length = outage->end < 0 ? g_strdup("until the end") : g_strconcat("for ", time, NULL);
-    add_text(plan, outage->begin, x, y, outage->text, &bold);
-    add_text(plan, outage->begin, x, y + CHART_LEAD, length, &plain);
+    add_text(plan, outage->begin, x, y, outage->text, &failure_font);
+    add_text(plan, outage->begin, x, y + CHART_LEAD, length, &note_font);
     if (!outage->lost) return;
     g_autofree char *lost = g_strdup_printf("%s: %u lost", outage->object ? outage->object : "messages", outage->lost);
-    add_text(plan, outage->begin, x, y + 2 * CHART_LEAD, lost, &bold);
+    add_text(plan, outage->begin, x, y + 2 * CHART_LEAD, lost, &failure_font);
 }
 
 void chart_plan_texts(ChartPlan *plan)
@@ -139,13 +143,9 @@ void chart_plan_texts(ChartPlan *plan)
     for (guint i = 0; i < chart->marks->len; i++) {
         const ChartMark *line = chart_mark(chart, i);
         if (line->kind != CHART_LINE) continue;
-        CanvasFont font = { .size = CHART_SMALL, .colour = down_ink, .bold = true, .halo = true,
-                            .anchor = CANVAS_LEFT };
         double width = font_width(line->text, CHART_SMALL, true), y = chart_plan_y(plan, line->begin);
-        add_text(plan, line->begin, plan->width - width - 2, y - 3, line->text, &font);
-        ChartText stroke = { .time = line->begin, .left = plan->gutter, .right = plan->width, .base = y + 1,
-                             .height = 2 };
-        g_array_append_val(plan->texts, stroke);
+        add_text(plan, line->begin, plan->width - width - 2, y - 3, line->text, &failure_font);
+        reserve(plan, line->begin, plan->gutter, plan->width, y + 1, 2);
     }
     for (guint i = 0; i < chart->rows->len; i++) {
         const ChartRow *row = chart_row(chart, i);
