@@ -88,7 +88,7 @@ static char *charts_of(const LiveWorld *world, const Plan *plan, const char *dir
 char *live_talk_look(const LiveWorld *world, GError **error)
 {
     g_autoptr(Plan) plan = plan_of(world, error);
-    g_autofree char *directory = plan ? g_dir_make_tmp("banyan-live-XXXXXX", NULL) : NULL;
+    g_autofree char *directory = plan ? g_dir_make_tmp("banyan-live-XXXXXX", error) : NULL;
     if (!directory) return NULL;
     const Experiment experiment = { .plan = plan, .directory = directory, .workers = 1 };
     Outcome outcome = { 0 };

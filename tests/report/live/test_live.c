@@ -77,6 +77,21 @@ static void a_scenario_without_variants_has_choices(void)
     live_world_free(world);
 }
 
+static void a_missing_temporary_directory_is_reported(void)
+{
+    if (!g_test_subprocess()) {
+        g_test_trap_subprocess(NULL, 0, 0);
+        g_test_trap_assert_passed();
+        return;
+    }
+    g_setenv("TMPDIR", "/nowhere", TRUE);
+    g_setenv("G_TEST_TMPDIR", "/nowhere", TRUE);
+    LiveWorld *world = live_world_open("scenarios/ipc/rpc-server-crash.ini", NULL);
+    g_autoptr(GPtrArray) answers = ask(world, "{\"do\":\"repair\"}");
+    g_assert_nonnull(said(answers, "problem"));
+    live_world_free(world);
+}
+
 static void a_process_that_crashes_is_in_the_chart(void)
 {
     LiveWorld *world = live_world_open("scenarios/ipc/rpc-server-crash.ini", NULL);
@@ -117,6 +132,7 @@ int main(int argc, char **argv)
     g_test_add_func("/live/a_crash_during_the_replay_keeps_the_past", a_crash_during_the_replay_keeps_the_past);
     g_test_add_func("/live/choices_are_checked", choices_are_checked);
     g_test_add_func("/live/a_scenario_without_variants_has_choices", a_scenario_without_variants_has_choices);
+    g_test_add_func("/live/a_missing_temporary_directory_is_reported", a_missing_temporary_directory_is_reported);
     g_test_add_func("/live/a_process_that_crashes_is_in_the_chart", a_process_that_crashes_is_in_the_chart);
     g_test_add_func("/live/bad_messages_are_answered", bad_messages_are_answered);
     return g_test_run();
