@@ -8,7 +8,7 @@
 
 enum { ADDED_MOST = 64 };               /* maximum number of protocols, of overlays, … that plug-ins can add */
 
-/* Declares the kinds of a list in registry.h, and defines an array of pointers to them with space for plug-ins. */
+/* TABLE defines an array such as `protocols` from a list in registry.h.  The array has extra space for plug-ins. */
 #define ONE(name) + 1
 #define TABLE(type, singular, LIST) \
     LIST(singular##_DECLARE) \
@@ -46,7 +46,7 @@ const Model *const models[] = { MODELS(model_ENTRY) NULL };
 COMMANDS(command_DECLARE)
 const Command *const commands[] = { COMMANDS(command_ENTRY) NULL };
 
-/* The cast works because every Protocol, Overlay, … starts with its Variant. */
+/* Each Protocol, Overlay, … starts with a Variant, so their arrays can be read as arrays of Variants. */
 #define CATEGORY(section, summary) \
     { #section "s", #section, summary, (const Variant *const *)section##s, G_N_ELEMENTS(section##s) }
 
@@ -100,8 +100,8 @@ bool registry_add(const char *section, const Variant *variant, GError **error)
     size_t last = 0;
     while (category->variants[last]) last++;
     if (last + 1 == category->capacity)
-        return error_set(error, SIM_ERROR_RANGE, "more than %d additional %ss", ADDED_MOST, section);
-    /* The array is also read through another pointer type.  With memcpy(), the compiler must allow for that. */
+        return error_set(error, SIM_ERROR_RANGE, "plug-ins can add at most %d %ss", ADDED_MOST, section);
+    /* An assignment would break C's aliasing rules, because the array is declared with another pointer type. */
     memcpy((void *)&category->variants[last], &variant, sizeof variant);
     return true;
 }

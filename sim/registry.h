@@ -151,7 +151,7 @@
     X(topology) \
     X(verify)
 
-/* Each array contains the kinds from the list above, then those that registry_add() has added, and ends with NULL. */
+/* Each array has the built-in kinds, then the kinds from plug-ins, and ends with NULL. */
 extern const Network *networks[];
 extern const Overlay *overlays[];
 extern const Protocol *protocols[];
@@ -161,13 +161,13 @@ extern const Metric *metrics[];
 extern const Model *const models[];
 extern const Command *const commands[];
 
-/* All kinds of one category, for code that handles all categories in the same way. */
+/* A category, such as the overlays or the protocols, with all its kinds. */
 typedef struct {
     const char *name;                   /* for example "overlays", as in `banyan list overlays` */
-    const char *section;                /* for example "overlay": the section of a scenario that names the kind */
+    const char *section;                /* the section in which a scenario chooses a kind, for example "overlay" */
     const char *summary;                /* description in one line */
     const Variant *const *variants;     /* the array of the kinds, such as `overlays`; the last element is NULL */
-    size_t capacity;                    /* length of the array `variants`: largest number of kinds + 1 */
+    size_t capacity;                    /* length of the array `variants`, including its unused elements */
 } Category;
 
 /* All categories, in the order of a scenario.  The last element has the name NULL. */
@@ -180,13 +180,11 @@ const Variant *category_find(const Category *category, const char *name, GError 
 /* Returns the category of a section such as "overlay"; NULL if the section belongs to no category. */
 const Category *category_of(const char *section);
 
-/* Returns the communication model that defines this section and sets *which to the section's description; NULL if
- * no model defines it. */
+/* Returns the communication model to which a section belongs, and sets *which to the declaration of the section.
+ * Returns NULL if there is no such model. */
 const Model *model_of(const char *section, const Variant **which);
 
-/* Adds a kind from a plug-in to the category of `section`.  `variant` is the first member of a
- * struct such as Protocol, which must stay valid until the program ends.  Call this before a
- * scenario is read, from one thread.  On failure, returns false and sets *error:
- * SIM_ERROR_UNKNOWN (unknown category) or SIM_ERROR_RANGE (name missing or taken, too many
- * kinds). */
+/* Adds a kind from a plug-in, for example a protocol if `section` is "protocol".  `variant` is the first member of its
+ * struct, which must stay valid.  Call this before a scenario is read.  Returns false and sets *error if the section is
+ * unknown, the name is missing or in use, or there are too many kinds. */
 bool registry_add(const char *section, const Variant *variant, GError **error);

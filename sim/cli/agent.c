@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* `agent`: runs nodes of a measurement that another machine has started. */
+/* `agent`: runs some nodes of a scenario on this machine, under the control of `banyan verify` on another machine. */
 #include "cli/cli.h"
 #include "cli/plugin.h"
 #include "world/real/remote.h"
@@ -18,7 +18,7 @@ static bool run(char **arguments, GError **error)
 const Command command_agent = {
     .name = "agent",
     .usage = "ADDRESS:PORT/KEY",
-    .summary = "run nodes for the command `verify` of another machine",
+    .summary = "run nodes here for `banyan verify` on another machine",
     .details = "`banyan verify --listen` prints the address and the key.  Both machines need the same program and the "
                "same input files, with the same paths.  The nodes stop when the connection closes.  The agent ends "
                "after the last run.",

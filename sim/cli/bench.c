@@ -27,13 +27,12 @@ static const GOptionEntry options[] = {
     { "repeats", 'r', 0, G_OPTION_ARG_INT, &repeats,
       "number of runs; prints the run with the median time (default: 3; 1 for 10000000 nodes and more)", "N" },
     { "threads", 0, 0, G_OPTION_ARG_INT, &threads,
-      "threads of each run (default: 1); with several threads, the event loop is measured in clock time, not processor "
-      "time", "N" },
+      "threads per run (default: 1); with more than 1, wall-clock time is measured instead of processor time", "N" },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &output, "write the results as JSON", "FILE" },
     { "format", 0, 0, G_OPTION_ARG_STRING, &format,
       "output format: table (default), lines (name=value) or none", "NAME" },
     { "edges", 0, 0, G_OPTION_ARG_FILENAME, &edges,
-      "write the links for other simulators, with latencies rounded to microseconds", "FILE" },
+      "write the overlay to FILE for other simulators; latencies are rounded to microseconds", "FILE" },
     { 0 }
 };
 
@@ -43,12 +42,12 @@ enum { LARGE = 10000000, SETUP_LEAST = 1000000 };
 
 typedef struct {
     double setup_s, ns_per_event, bytes_per_event, bytes_per_node;
-    /* Peak memory divided by the intended memory: 100 B per node, 8 B per directed link and 32 B per pending event. */
+    /* Peak memory divided by the design goal: 100 bytes per node, 8 per directed link and 32 per pending event. */
     double budget;
 } Derived;
 
-/* The time of the event loop.  With one thread it is processor time, on which other programs have less effect; with
- * several threads it is clock time. */
+/* Returns the time of the event loop.  With one thread this is processor time, because other programs hardly affect it.
+ * With several threads it is wall-clock time. */
 static double loop_time(const BenchResult *result) { return threads > 1 ? result->loop_s : result->cost.loop_cpu_s; }
 
 static Derived derive(const BenchTask *task, const BenchResult *result)
@@ -250,9 +249,9 @@ const Command command_bench = {
         "events maintain the overlay.  By default, they are measured with up to 100000 nodes.\n\n"
         "The workloads random-regular, erdos-renyi, barabasi-albert, watts-strogatz, kary-tree and grid measure only "
         "the set-up.  Without WORKLOAD, all except stream are measured.  Each run has its own process.\n\n"
-        "An event is a received message, a timer or a publication.  Prints events per second of the event loop and of "
-        "the whole process, nanoseconds per event, memory per pending event and per node, the duration of each stage "
-        "of the set-up, and the peak memory as a share of the budget: 100 bytes per node, 8 per directed link and 32 "
-        "per pending event.",
+        "An event is a received message, a timer or a publication.  The table shows events per second, for the event "
+        "loop and for the whole process.  It also shows the time per event, the memory per pending event and per node, "
+        "and the time of each stage of the set-up.  The column `budget` compares the peak memory with the design goal: "
+        "100 bytes per node, 8 per directed link and 32 per pending event.",
     .options = options, .least = 0, .most = -1, .run = run,
 };

@@ -7,7 +7,7 @@
 typedef struct {
     const char *name;
     const char *text;           /* the scenario, without the numbers of nodes and publications */
-    uint32_t publications[5];   /* default number of publications with 10^3, 10^4 … 10^7 nodes; 0 counts as 1 */
+    uint32_t publications[5];   /* default number of publications for 10^3, 10^4 … 10^7 nodes; 0 means 1 */
     uint32_t nodes_most;        /* largest number of nodes that is measured by default; 0: no limit */
     const Protocol *protocol;   /* replaces the protocol of the scenario; may be NULL */
     bool setup;                 /* true if only the set-up is measured */
@@ -15,8 +15,8 @@ typedef struct {
 
 extern const BenchLoad bench_loads[];   /* the last entry has the name NULL */
 
-/* Returns the text of the scenario; free it.  If `publications` is 0, the scenario has the default number.  If
- * load->protocol is set, `publications` is the length of the run in seconds instead. */
+/* Returns the text of the scenario; free it.  `publications` is the number of publications, or 0 for the default.  For
+ * the workload `timers`, it is the length of the run in seconds instead. */
 char *bench_load_text(const BenchLoad *load, uint32_t nodes, uint32_t publications);
 
 typedef struct {

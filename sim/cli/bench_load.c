@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "cli/bench.h"
 
-/* A protocol for the workload `timers`: each node sends heartbeats to its neighbors and has a timeout
- * for each of them.  With each heartbeat, one timer fires, one timer is cancelled, and two timers are set. */
+/* The protocol of the workload `timers`, which measures the speed of timers.  Each node sends heartbeats to its
+ * neighbors.  When a heartbeat arrives, the receiver restarts its timeout for the sender. */
 enum { WATCHED_MOST = 8, TAG_BEAT = WATCHED_MOST };
 
 #define BEAT (1000 * SIM_MS)

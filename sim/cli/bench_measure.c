@@ -14,8 +14,8 @@
 #include "world/real/control.h"
 #include "world/world.h"
 
-/* With --edges, `rounded` replaces the network of the scenario.  It rounds latencies to whole microseconds, because
- * the other simulators, which read the written links, use this unit. */
+/* With --edges, the network `rounded` replaces the network of the scenario.  It rounds latencies down to whole
+ * microseconds, the unit of the other simulators. */
 static Network rounded;
 static const Network *rounded_from;
 
@@ -51,8 +51,8 @@ static bool edges_write(FILE *file, const Graph *graph)
     return !ferror(file);
 }
 
-/* Builds the overlay of a run with this seed again and writes it as int32 numbers: the number of nodes, the number of
- * links, and for each link both ends and the latency in us. */
+/* Writes the overlay of the run with this seed to a binary file of int32 numbers.  The file starts with the numbers of
+ * nodes and links.  Then each link follows: its two nodes and its latency in microseconds. */
 static bool edges_save(const Scenario *scenario, uint64_t seed, const char *path, GError **error)
 {
     g_autoptr(Topology) overlay = world_overlay(scenario, seed, error);

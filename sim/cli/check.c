@@ -104,7 +104,7 @@ static void print_end(const Plan *plan)
         g_autofree char *other = end_text(plan->scenarios[i]);
         same = strcmp(first, other) == 0;
     }
-    g_print("  a run ends    %s%s\n", first, same ? "" : " (the first; others differ)");
+    g_print("  a run ends    %s%s\n", first, same ? "" : " (first run; other runs differ)");
 }
 
 static void print_effort(const Plan *plan, const Effort *effort)

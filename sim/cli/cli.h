@@ -7,8 +7,8 @@
 typedef struct {
     const char *name;
     const char *usage;              /* the arguments as text, for example "SCENARIO [options]" */
-    const char *summary;            /* one line for `help` */
-    const char *details;            /* for `help NAME` and the man page; may be NULL */
+    const char *summary;            /* description in one line, shown by `banyan help` */
+    const char *details;            /* longer description for the help and the man page; may be NULL */
 
     /* The options; the last entry is { 0 }.  May be NULL.  main() sets the variables that the entries point to. */
     const GOptionEntry *options;

@@ -72,11 +72,11 @@ const Command command_compare = {
     .name = "compare",
     .usage = "SCENARIO|RESULTS [--against VARIANT] [--metric NAME]...",
     .summary = "compare variants and test whether they differ significantly",
-    .details = "RESULTS is a directory with results.db, or that file.  If results of a SCENARIO are missing, it is run "
-               "first.  Prints the differences as sentences and as a table: shares in percentage points, durations "
-               "in ms, counts as a ratio.  Replications are compared in pairs, because all variants have the same "
-               "failures, network and workload.  The column `variance` shows how much the comparison in pairs changes "
-               "the variance of the difference.  If a metric is compared more than once, the p-values are adjusted "
-               "with Holm's method.  For a sweep, the command prints at which values another variant becomes better.",
+    .details = "RESULTS is a results.db or its directory.  With a SCENARIO, missing runs are done first.  Differences "
+               "are shown in percentage points for shares, in ms for durations, and as a ratio for counts.  For a "
+               "sweep, the command also prints where the best variant changes.\n\n"
+               "Within one replication, all variants have the same failures, network and workload.  So the runs are "
+               "compared in pairs.  The column `variance` shows how much this changes the variance of the difference.  "
+               "If a metric is compared more than once, the p-values are adjusted with Holm's method.",
     .options = options, .least = 1, .most = 1, .run = run,
 };

@@ -14,7 +14,7 @@ static const GOptionEntry options[] = { PLUGIN_OPTION(&plugins), { 0 } };
 
 typedef struct {
     const char *name;           /* the argument of `explain` */
-    const char *section;        /* the section in a name such as `section.key`; NULL: any section */
+    const char *section;        /* "overlay" if the argument is "overlay.degree"; NULL: any section */
     const char *key;
     unsigned found;             /* number of descriptions printed */
     GPtrArray *names;           /* all known names, to suggest a similar one */
@@ -88,7 +88,7 @@ static bool is_wanted(Search *search, const char *name)
     return strcmp(name, search->name) == 0;
 }
 
-/* Prints each key in `params` that has the wanted name.  `where` says to what the key belongs: "the overlay ring". */
+/* Prints the keys in `params` that have the wanted name.  `where` describes their owner, such as "the overlay ring". */
 static void search_keys(Search *search, const char *section, const char *where, const Param *params)
 {
     if (search->section && strcmp(search->section, section) != 0) return;
@@ -154,7 +154,7 @@ static void search_models(Search *search)
             if (reason) row.name = search->name;
             if (reason || strcmp(name, search->name) == 0)
                 print_metric(search, &row,
-                             "message accounting: each message counts once: delivered, dropped, queued or in flight");
+                             "each message is counted once, as delivered, dropped, queued or in flight");
         }
     }
 }
@@ -182,9 +182,9 @@ static bool run(char **arguments, GError **error)
 {
     if (!plugins_load(plugins, error)) return false;
     g_autofree char *name = g_strdup(arguments[0] + (*arguments[0] == '['));
-    name[strcspn(name, "[](")] = '\0';                   /* rpc_executions[NAME] becomes rpc_executions */
+    name[strcspn(name, "[](")] = '\0';                   /* remove a suffix such as [NAME] or (5) */
     g_strchomp(name);
-    /* In a name such as `overlay.degree` or `failure.NAME.at`, the first part is the section, the last is the key. */
+    /* A name can have the form SECTION.KEY or SECTION.NAME.KEY. */
     const char *dot = strrchr(name, '.');
     g_autofree char *section = dot ? g_strndup(name, strcspn(name, ".")) : NULL;
     g_autoptr(GPtrArray) names = g_ptr_array_new();

@@ -27,7 +27,7 @@ static void heading(GString *out, const char *request, const char *text)
     g_string_append(out, "\"\n");
 }
 
-/* Appends a summary, which begins with a small letter, as a sentence. */
+/* Appends a summary as a sentence, with a capital letter and a full stop. */
 static void put_sentence(GString *out, const char *summary)
 {
     g_autofree char *first = g_utf8_strup(summary, g_utf8_next_char(summary) - summary);
@@ -88,7 +88,7 @@ static void put_keys(GString *out, const Param *params)
 static void put_sections(GString *out)
 {
     heading(out, ".SH", "SCENARIO FILES");
-    g_string_append(out, "Sections with keys and values in UTF\\-8.  A comment starts with # on its own line.\n");
+    g_string_append(out, "A scenario is a UTF\\-8 text with sections and keys.  Comment lines start with #.\n");
     for (const SectionKind *kind = section_kinds(); kind->name; kind++) {
         g_autofree char *title = g_strdup_printf(kind->named ? "[%s NAME]" : "[%s]", kind->name);
         heading(out, ".SS", title);

@@ -31,7 +31,7 @@ static bool run(char **arguments, GError **error)
     bool done = plot_results(&order, drawn, error);
     for (guint i = 0; i < drawn->len; i++) puts(drawn->pdata[i]);
     if (done && !drawn->len)
-        fputs("banyan: plot: no figure fits these results; name one in a [plot NAME] section of the scenario\n",
+        fputs("banyan: plot: no default figure fits these results; add a [plot NAME] section to the scenario\n",
               stderr);
     return done;
 }
@@ -54,8 +54,8 @@ const Command command_plot = {
         "  cdf(latency)        a distribution; also ccdf, histogram or box of latency, hops, degree or load\n"
         "  overlay             nodes and links, and which nodes one publication reached\n"
         "  sequence            the messages between processes around the first failure\n"
-        "y is the metric that is drawn. Distributions and overlays show only one point of the sweep: the one "
-        "where the variants differ most. To choose another one, give the value of its key: 'at = 20 %'. "
+        "y is the metric that is drawn. Distributions and overlays show only the sweep point at which the variants "
+        "differ most. The key `at` chooses another point, for example 'at = 20 %'. "
         "Without [plot] sections, the figures depend on what the scenario varies.\n"
         "\n"
         "Comments above [variant NAME] and [plot NAME] are the captions of svg and png figures.\n"

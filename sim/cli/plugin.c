@@ -7,8 +7,8 @@
 #include "registry.h"
 #include "scenario/inputs.h"
 
-/* With this flag, a plug-in uses its own functions even if the program has functions of the same names.  The address
- * sanitizer does not support this flag. */
+/* If a plug-in and the program define a function with the same name, RTLD_DEEPBIND makes the plug-in call its own one.
+ * The address sanitizer does not support this flag. */
 #if defined RTLD_DEEPBIND && !defined __SANITIZE_ADDRESS__
 enum { OWN_FIRST = RTLD_DEEPBIND };
 #else
@@ -32,8 +32,7 @@ static bool load(const char *path, GError **error)
     if (*contract != BANYAN_CONTRACT) return refuse(path, "built for another version of banyan; build it again", error);
     for (const Category *category = categories; category->name; category++) {
         g_autofree char *symbol = g_strconcat("banyan_", category->name, NULL);
-        /* Each Protocol starts with its Variant, so a list of pointers to Protocols is also a list of pointers to
-         * Variants.  The same is true for the other kinds. */
+        /* The list can be read as a list of Variants, because each Protocol, Overlay, … starts with a Variant. */
         for (const Variant *const *list = dlsym(plugin, symbol); list && *list; list++, count++)
             if (!registry_add(category->section, *list, error))
                 return g_prefix_error(error, "--plugin %s: ", path), false;

@@ -26,8 +26,8 @@ GArray *print_metrics(const Samples *samples, const PrintOrder *order, GError **
     g_autoptr(GArray) chosen = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint m = 0; all && m < samples->metrics->len; m++) {
         const char *name = samples_metric(samples, m);
-        bool again = strcmp(name, "delivery_ratio_at_send") == 0;       /* another name of delivery_ratio */
-        if (!again && !samples_measures_machine(name)) g_array_append_val(chosen, m);
+        bool alias = strcmp(name, "delivery_ratio_at_send") == 0;       /* has the same values as delivery_ratio */
+        if (!alias && !samples_measures_machine(name)) g_array_append_val(chosen, m);
     }
     for (char *const *name = order->metrics; !all && *name; name++) {
         int found = samples_find(samples->metrics, *name);

@@ -8,7 +8,7 @@
 typedef struct {
     const char *results;        /* the directory of the results */
     const char *format;         /* table, json, csv, markdown, latex or none; NULL: table */
-    char *const *metrics;       /* arguments of --metric, ended by NULL; `metrics` is NULL without this option */
+    char *const *metrics;       /* the names given with --metric, ended by NULL; NULL if there are none */
     bool all;                   /* print every metric for every variant and sweep point */
 } PrintOrder;
 

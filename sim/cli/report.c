@@ -53,9 +53,9 @@ const Command command_report = {
         "RESULTS is the directory that 'banyan run' wrote, or its results.db.\n"
         "\n"
         "The HTML page has everything in one file and makes no network requests, so you can send, print and archive "
-        "it. Choose a variant or a setting of the sweep with the slider or the arrow keys: the answer, the figures and "
-        "the tables then show its results. The page begins with a question: the first comment of the scenario.\n"
+        "it. Use the slider or the arrow keys to choose the variant or sweep point that the page shows. The first "
+        "comment of the scenario appears as a question at the top.\n"
         "\n"
-        "md and tex are for the appendix of a paper; their figures are in plots/ next to the results.",
+        "The formats md and tex are for the appendix of a paper. They use the figures in plots/ next to the results.",
     .options = options, .least = 1, .most = 1, .run = run,
 };

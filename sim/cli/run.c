@@ -74,8 +74,7 @@ static char **all_overrides(void)
     return (char **)g_ptr_array_free(list, FALSE);
 }
 
-/* Prints the number of runs and their time to standard error, so that standard output is the same whenever the command
- * is repeated. */
+/* Prints the number of runs and their time.  This goes to standard error, so that standard output is reproducible. */
 static void print_effort(const Outcome *outcome, const char *place)
 {
     if (!isatty(STDERR_FILENO)) return;
@@ -158,19 +157,18 @@ const Command command_run = {
     .name = "run",
     .usage = "SCENARIO [--set section.key=value]... [options]",
     .summary = "run a scenario: all variants, points and replications",
-    .details = "Writes results.db, summary.csv, summary.json, runs.csv (one line per run) and quantiles.csv, and "
-               "prints the answer: a sentence, one table, and notes on unusual results.  --all and --metric print "
-               "complete tables.  `banyan compare` prints the differences between variants.  Runs that are already "
-               "stored are not repeated: after Ctrl-C or a crash the same command continues, and with more "
-               "replications only the new ones are run.  If the directory has results of other settings, the command "
+    .details = "Writes results.db, summary.csv, summary.json, runs.csv (one line per run) and quantiles.csv.  Prints a "
+               "summary with one table; --all and --metric print complete tables.  `banyan compare` prints the "
+               "differences between variants.\n"
+               "\n"
+               "Runs that are already stored are not repeated.  So the same command continues after Ctrl-C or a crash, "
+               "and you can add replications later.  If the directory has results of other settings, the command "
                "fails; --fresh deletes them first.\n"
                "\n"
-               "Each worker process (-j) does one run at a time.  --threads N divides each run among N threads.  The "
-               "results are equal to the last byte.  Threads help if many messages arrive within the minimum latency "
-               "of the network.  A flood over a million nodes is about 1.7 times as fast with 2 threads.  With small "
-               "overlays threads do not help.  "
-               "For --trace, communication models, coded publications, failure detectors on live overlays, and "
-               "networks without a minimum latency, one thread is used, and a note says so.\n"
+               "Each worker process (-j) does one run at a time.  --threads N divides each run among N threads, with "
+               "exactly the same results.  Threads help only in large runs: flooding a million nodes is about 1.7 "
+               "times as fast with 2 threads.  Only one thread is used with --trace, communication models, coded "
+               "publications, failure detectors on live overlays, or a network without a minimum latency.\n"
                "\n"
                "With an MPI launcher, as in `mpirun -n 64 banyan run SCENARIO`, rank 0 stores the results and every "
                "other rank does one run at a time; -j has no effect.  The results are the same.\n"

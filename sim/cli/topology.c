@@ -13,7 +13,7 @@
 #include "scenario/plan.h"
 #include "world/world.h"
 
-/* A complete overlay is drawn only if it has at most this number of nodes.  More links would form a black area. */
+/* Largest number of nodes for which a complete graph is drawn.  More links would only form a black area. */
 enum { COMPLETE_DRAWN_MOST = 300 };
 
 static char *output, *drawing;
@@ -24,19 +24,19 @@ static const GOptionEntry options[] = {
     { 0 }
 };
 
-/* Returns the text of a scenario with one overlay.  words[0] is the path of its file if `is_file` is true, else the
- * kind of the overlay. */
+/* Returns the text of a scenario with the overlay that `words` describe.  words[0] is a path if `is_file` is true, else
+ * a kind of overlay. */
 static char *scenario_text(char *const *words, bool is_file)
 {
     GString *text = g_string_new("[scenario]\nduration = 1 s\n[network]\nlatency = 1 ms\n[protocol]\nkind = flood\n"
                                  "[overlay]\n");
-    bool shows_all = is_file;           /* accept files with several components, unless the user sets `disconnected` */
+    bool keeps_all = is_file;           /* by default, keep all components of a disconnected graph */
     g_string_append_printf(text, is_file ? "kind = file\npath = %s\n" : "kind = %s\n", words[0]);
     for (int i = 1; words[i]; i++) {
         g_string_append_printf(text, "%s\n", words[i]);
-        shows_all = shows_all && !g_str_has_prefix(words[i], "disconnected=");
+        keeps_all = keeps_all && !g_str_has_prefix(words[i], "disconnected=");
     }
-    if (shows_all) g_string_append(text, "disconnected = keep\n");
+    if (keeps_all) g_string_append(text, "disconnected = keep\n");
     return g_string_free(text, FALSE);
 }
 
@@ -62,8 +62,7 @@ static void add_note(Topology *topology, const char *text)
     g_string_append(notes, text);
 }
 
-/* Makes the topology that words[0] names, which is a kind of overlay or a file.  The other words are keys of [overlay],
- * as key=value. */
+/* Builds or reads a topology.  words[0] is a kind of overlay or a file.  The other words have the form key=value. */
 static Topology *make(char *const *words, GError **error)
 {
     bool is_file = !category_find(category_of("overlay"), words[0], error);
@@ -149,7 +148,7 @@ static void print_figures(const Topology *topology, const Figures *figures)
     row("clustering", "%s", clustering);
 }
 
-/* Prints the attributes of the links with their ranges, and the key `latency` with which a scenario can use them. */
+/* Prints the attributes of the links with their ranges.  Also prints a line that sets the latencies in a scenario. */
 static void print_columns(const Topology *topology)
 {
     uint32_t links = topology->graph ? topology->graph->first[topology->nodes] : 0;
@@ -198,10 +197,10 @@ const Command command_topology = {
     .name = "topology",
     .usage = "KIND|FILE [key=value]… [-o FILE] [--draw FILE]",
     .summary = "build or read an overlay; show, convert and draw it",
-    .details = "KIND is a static overlay from `banyan list overlays`, with the keys of its section: "
-               "`banyan topology random-regular nodes=100 degree=4 seed=7`. The format of a FILE is detected; "
-               "format=NAME sets it. To use the latencies of the file, copy the output line `latency` into section "
-               "[network] of a scenario.\n\n"
+    .details = "KIND is a static overlay from `banyan list overlays`. Its keys follow, for example "
+               "`banyan topology random-regular nodes=100 degree=4 seed=7`. The format of a FILE is detected, unless "
+               "you add format=NAME. To use the latencies of the file, copy the output line `latency` into the "
+               "section [network] of a scenario.\n\n"
                "Diameter and mean path are in hops, over connected pairs of nodes. For large graphs, the diameter is a "
                "lower bound, and the mean path is estimated from 64 random start nodes.",
     .options = options, .least = 1, .most = -1, .run = run,

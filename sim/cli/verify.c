@@ -28,13 +28,13 @@ static const GOptionEntry options[] = {
       "directory for the results (default: results/<scenario>-verify)", "DIR" },
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results of this directory first", NULL },
     { "listen", 0, 0, G_OPTION_ARG_STRING, &address,
-      "run the nodes on other machines; the agents there connect to this address", "ADDRESS:PORT[/KEY]" },
+      "run the nodes on other machines, where `banyan agent` connects to this address", "ADDRESS:PORT[/KEY]" },
     PLUGIN_OPTION(&plugins),
     { 0 }
 };
 
-/* Returns the text of the scenario with additional variants: for each variant, a copy that runs on sockets.  Adds no
- * variants if the scenario already has variants on sockets. */
+/* Returns the text of the scenario with a copy of each variant that runs on sockets.  Adds nothing if a variant already
+ * sets `run-on`. */
 static char *with_measured_variants(const char *bytes, gsize length, const char *path)
 {
     GString *added = g_string_new("\n");
@@ -83,8 +83,8 @@ static bool is_measured(const Plan *plan, guint variant)
     return plan->scenarios[variant * plan->point_count]->settings.run_on == RUN_ON_SOCKETS;
 }
 
-/* Pairs the variants on sockets with simulated variants.  The variant "NAME-measured" is paired with the variant
- * "NAME".  A variant with another name is paired with all simulated variants. */
+/* Returns the pairs of variants to compare.  A variant "NAME-measured" is compared with the simulated variant "NAME".
+ * Other variants on sockets are compared with all simulated variants. */
 static GArray *pairs_of(const Plan *plan)
 {
     GArray *pairs = g_array_new(FALSE, FALSE, sizeof(VerificationPair));
@@ -148,17 +148,16 @@ const Command command_verify = {
     .name = "verify",
     .usage = "SCENARIO [--set section.key=value]... [options]",
     .summary = "run a scenario in the simulator and on real sockets, and compare",
-    .details = "On sockets, several processes on this machine share the nodes and exchange datagrams in real time, one "
-               "run after the other.  Protocol, overlay, latencies, failures and metrics are the same code as in the "
-               "simulator; only clock and transport differ.  The machine delays each message a little.  If the delays "
-               "are too long, the table says that the measurement is unreliable.  With --set scenario.transport=tcp, "
-               "the messages travel over TCP connections.\n\n"
+    .details = "On sockets, the nodes run in several processes and exchange UDP datagrams in real time.  For TCP, add "
+               "--set scenario.transport=tcp.  Only the clock and the transport differ from the simulator; all other "
+               "code is the same.  If the machine delays messages too much, the table marks the measurement as "
+               "unreliable.\n\n"
                "Not supported on sockets: bandwidth and processing times, communication models, coded publications, "
                "warm-up, synchronous rounds.\n\n"
                "With --listen, the nodes run in agent processes on other machines.  `scenario.agents` sets the number "
                "of agents.  Start each with the command that is printed, or choose a key (hexadecimal digits) and use "
                "a launcher: `srun banyan agent ADDRESS:PORT/KEY`.  The agents end after the last run.\n\n"
-               "The command adds a variant with run-on = sockets for each variant of the scenario.  A file can also "
-               "have such variants itself; then `run` shows them too.",
+               "The command copies each variant of the scenario and sets run-on = sockets in the copy.  You can also "
+               "write such variants yourself; then `banyan run` runs them too.",
     .options = options, .least = 1, .most = 1, .run = run,
 };

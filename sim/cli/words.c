@@ -18,9 +18,9 @@ const ValueForm node_set_forms[] = {
 
 char *words_range(const Param *param)
 {
-    const double years = 9e17;                  /* 28 years, in ns; a limit of at least this length is not shown */
+    const double endless = 9e17;                /* 28 years in ns; longer limits are not worth showing */
     Param shown = *param;
-    if (param->type == PARAM_DURATION && param->max >= years) shown.max = INFINITY;
+    if (param->type == PARAM_DURATION && param->max >= endless) shown.max = INFINITY;
     return param_range_text(&shown);
 }
 

@@ -3,8 +3,7 @@
 #pragma once
 #include "scenario/sections.h"
 
-/* Returns the type, range and default of a key, for example "whole number, 1 to 100; default 8".  The text of a key
- * without a default ends with "; required".  Free it. */
+/* Returns the type, range and default of a key, for example "whole number, 1 to 100; default 8".  Free it. */
 char *words_value(const Param *param);
 
 /* Returns the range of a key, for example "1 to 100"; NULL if it has none.  Free it. */
@@ -20,14 +19,14 @@ char *words_option(const GOptionEntry *option);
  * suggestion). */
 const Command *words_command(const char *name, GError **error);
 
-/* The maximum length of a line: words_print() and words_row() break longer lines.  The default is no limit.
- * If the output is a terminal, main() sets its width here, but at most 100. */
+/* Number of characters after which words_print() and words_row() break a line.  Unlimited unless the output is a
+ * terminal. */
 extern guint words_columns;
 
 /* Prints a line.  If it is too long, it continues in lines that are indented by `indent` columns. */
 void words_print(guint indent, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
-/* Prints "  name   text"; `width` is the width of the column of names. */
+/* Prints one row of a list with two columns.  `width` is the width of the first column. */
 void words_row(int width, const char *name, const char *text);
 
 /* Returns the man page banyan(1) as roff source; free it. */

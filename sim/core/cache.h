@@ -10,7 +10,7 @@ enum { CACHE_LINE = 64 };       /* size of a cache line, bytes */
 static inline void line_fetch(const void *address)
 {
     __builtin_prefetch(address);
-    __asm__ volatile("");       /* without this, gcc removes the calls of functions that only prefetch */
+    __asm__ volatile("");       /* stops gcc from removing functions that only prefetch */
 }
 
 /* Like line_fetch(), for all cache lines of the given memory range. */

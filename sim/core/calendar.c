@@ -3,15 +3,15 @@
 
 #include <string.h>
 
-/* Number of chunks per allocation.  The first allocation has SLAB_FIRST chunks, and each further one twice as many, up
- * to SLAB_MOST.  So small runs need little memory. */
+/* Chunks are allocated in large pieces, called slabs.  The first slab has SLAB_FIRST chunks.  Each further slab is
+ * twice as large, up to SLAB_MOST chunks. */
 enum { SLAB_FIRST = 32, SLAB_MOST = 512 };
 
 G_STATIC_ASSERT(sizeof(Chunk) <= CHUNK_BYTES);
 
 static size_t slab_chunks(guint slab) { return slab < 5 ? SLAB_FIRST << slab : SLAB_MOST; }
 
-/* Frees a chunk; returns the next one. */
+/* Puts a chunk on the list of free chunks.  Returns the chunk that followed it. */
 static inline Chunk *chunk_done(Calendar *calendar, Chunk *chunk)
 {
     Chunk *next = chunk->next;
@@ -126,15 +126,15 @@ static inline void add_event(Calendar *calendar, Event event)
     calendar_add(calendar, event.time, event.class, event.to, event.from, event.word);
 }
 
-/* Empties a list of the far ring, or the list `farthest`.  Adds each event to the list to which it now belongs. */
+/* Removes all events from `list` and adds them to the calendar again.  Events that are now due soon move to a list for
+ * earlier times. */
 static void redistribute(Calendar *calendar, List *list)
 {
     for (Chunk *chunk = list_take(list).head; chunk; chunk = chunk_done(calendar, chunk))
         for (uint32_t i = 0; i < chunk->count; i++) add_event(calendar, chunk->far[i]);
 }
 
-/* Moves all events before the end of group number `group` from the list `farthest` to the far ring.  A group is a time
- * span of BLOCKS * BUCKETS buckets. */
+/* Moves the events of all groups up to number `group` from the list `farthest` to the array `far`. */
 static void groups_move(Calendar *calendar, int64_t group)
 {
     if (group <= calendar->group_far) return;
@@ -142,8 +142,7 @@ static void groups_move(Calendar *calendar, int64_t group)
     redistribute(calendar, &calendar->farthest);
 }
 
-/* Moves all events before the end of block number `block` from the far ring to the near ring.  A block is a time span
- * of BUCKETS buckets. */
+/* Moves the events of all blocks up to number `block` from the array `far` to the array `near`. */
 static void blocks_move(Calendar *calendar, int64_t block)
 {
     int64_t from = calendar->block_near + 1;
@@ -165,8 +164,7 @@ static int64_t least_bucket(const Calendar *calendar, const List *list)
     return least;
 }
 
-/* Returns the number of the first bucket with an event in the far ring.  If the far ring is empty, searches the list
- * `farthest` instead. */
+/* Returns the number of the first bucket that contains an event.  Call it only if the array `near` has no events. */
 static int64_t first_far_bucket(const Calendar *calendar)
 {
     if (!calendar->far_count) return least_bucket(calendar, &calendar->farthest);
@@ -175,8 +173,7 @@ static int64_t first_far_bucket(const Calendar *calendar)
     return least_bucket(calendar, &calendar->far[block % (2 * BLOCKS)]);
 }
 
-/* Returns the number of the first bucket after the current bucket that contains an event.  Searches only the near ring,
- * which must not be empty. */
+/* Returns the number of the first bucket that contains an event.  Call it only if the array `near` has events. */
 static int64_t first_near_bucket(const Calendar *calendar)
 {
     int64_t bucket = calendar->bucket + 1;

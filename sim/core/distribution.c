@@ -11,7 +11,7 @@
 #include "core/suggest.h"
 #include "core/text.h"
 
-#define MOST 0x1p62         /* largest sample: 146 years in ns, or 4.6 exabytes */
+#define MOST 0x1p62         /* upper limit of a random value: 146 years in ns, or 4.6 exabytes */
 
 const ValueForm distribution_forms[] = {
     { "constant", "constant(VALUE)", "always the same value; the short form is VALUE" },
@@ -106,7 +106,7 @@ void distribution_clear(Distribution *law)
     law->kind = LAW_ABSENT;
 }
 
-/* Returns the quantile `u` of a normal distribution that is cut off below 0. */
+/* Returns the quantile for the probability `u` of a normal distribution without its negative values. */
 static double normal_quantile(double mean, double deviation, double u)
 {
     if (deviation == 0) return mean;
@@ -116,9 +116,9 @@ static double normal_quantile(double mean, double deviation, double u)
     return fmax(0, mean + deviation * z);
 }
 
-/* Quantile of the gamma distribution with scale 1, by Newton's method between a lower and an
- * upper bound.  The lower bound follows from P(x) <= x^shape / Gamma(shape + 1).  The function
- * in GSL cannot be used: it ends the process for shapes below 0.3 and for some large shapes. */
+/* Returns a quantile of the gamma distribution with scale 1, computed by Newton's method.  The function of the GSL
+ * library cannot be used, because it aborts for shapes below 0.3 and for some large shapes.  The first lower bound
+ * comes from the inequality P(X <= x) <= x^shape / Gamma(shape + 1). */
 static double gamma_quantile(double shape, double u)
 {
     double low = exp((log(u) + lgamma(shape + 1)) / shape), high = INFINITY, x = fmax(low, shape - 1);
@@ -183,7 +183,7 @@ double distribution_mean(const Distribution *law)
     case LAW_WEIBULL:   return law->a * tgamma(1 + 1 / law->b);
     case LAW_NORMAL: {
         if (law->b == 0) return law->a;
-        double z = law->a / law->b;         /* negative values are never drawn, so the mean is above law->a */
+        double z = law->a / law->b;         /* without negative values, the mean is larger than law->a */
         return law->a + law->b * exp(-z * z / 2) / sqrt(2 * G_PI) / gsl_cdf_ugaussian_P(z);
     }
     case LAW_EMPIRICAL:

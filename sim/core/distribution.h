@@ -24,7 +24,7 @@ typedef enum {
 /* distribution_clear() frees `values`; the other fields own no memory. */
 typedef struct {
     LawKind kind;
-    double a, b;            /* first and second argument, in the base unit (units.h); shape and sigma have no unit */
+    double a, b;            /* first and second argument; durations in ns, sizes in bytes, bandwidths in bit/s */
     double *values;         /* only for LAW_EMPIRICAL: the values from the file, ascending */
     uint32_t count;         /* number of `values` */
 } Distribution;
@@ -35,10 +35,10 @@ typedef struct {
 bool distribution_parse(const char *text, Unit unit, const char *directory, Distribution *out, GError **error);
 void distribution_clear(Distribution *law);
 
-/* One way to write a distribution or a set of nodes in a scenario. */
+/* Describes for users how to write a distribution or a set of nodes. */
 typedef struct {
-    const char *name;           /* such as "uniform" */
-    const char *form;           /* such as "uniform(LOW, HIGH)" */
+    const char *name;           /* for example "uniform" */
+    const char *form;           /* for example "uniform(LOW, HIGH)" */
     const char *help;
 } ValueForm;
 
@@ -48,11 +48,11 @@ extern const ValueForm distribution_forms[];
 /* The name of distribution number `i`, for example "pareto"; NULL after the last. */
 const char *distribution_name(unsigned i);
 
-/* Draws one sample in the base unit, 0 to 2^62.  Takes one random number from the
- * stream, or none if the distribution is constant. */
+/* Draws a random value from 0 to 2^62, in ns, bytes or bit/s.  Takes one random number from the stream, or none if the
+ * distribution is constant. */
 double distribution_draw(const Distribution *law, Random *random);
 
-/* Converts 64 random bits to a sample, as distribution_draw() does.  The result never decreases as `bits` grows. */
+/* Converts 64 random bits to a value of the distribution.  Larger `bits` give a larger or equal value. */
 double distribution_value(const Distribution *law, uint64_t bits);
 
 /* Draws one sample as a duration in whole ns, at most 2^62 (146 years). */

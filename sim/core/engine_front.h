@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Inline access to the next events, for event loops that take millions of them per second. */
+/* Inline functions that read the next events of the engine.  They make the event loop faster. */
 #pragma once
 #include "core/batch.h"
 
-/* The data of one timer.  Later timers reuse the slot, but each of them has a new
- * generation number, so the id of an old timer cannot cancel a new one. */
+/* The data of one timer.  Slots are reused.  The id of a timer contains `generation`, so an old id cannot cancel a new
+ * timer in the same slot. */
 typedef struct {
-    uint32_t epoch;             /* a free slot uses this field for 1 + the index of the next free slot */
+    uint32_t epoch;             /* if the slot is free: 1 + index of the next free slot */
     uint32_t tag;
-    uint32_t generation;        /* increases when a timer is added, fires or is cancelled; odd: the timer is pending */
+    uint32_t generation;        /* counts the starts and ends of timers; odd while a timer is pending */
 } Slot;
 
 static inline bool timer_is_pending(const Slot *slot) { return slot->generation & 1; }
@@ -18,15 +18,15 @@ typedef struct {
     Pending *batch;             /* the current bucket, sorted */
     uint32_t count,             /* number of events in `batch` */
              next;              /* index of the next event */
-    uint32_t plain;             /* engine_step() takes its fast path while `next` is below this index */
-    uint32_t round;             /* round of the last returned event; engine.h explains rounds */
+    uint32_t plain;             /* engine_step() can return events below this index without further checks */
+    uint32_t round;             /* orders events with equal times (see engine.h); value of the last event */
     uint32_t to;                /* node that receives the last returned event */
     SimTime start;              /* start time of the current bucket */
     SimTime now;
     Slot *timers;
 } EngineFront;
 
-/* Like engine_next(), but inline.  `end` must not be lower than in the previous call. */
+/* A faster version of engine_next().  The time `end` must not decrease from one call to the next. */
 static inline bool engine_step(Engine *engine, SimTime end, Event *event)
 {
     EngineFront *front = (EngineFront *)engine;
@@ -49,7 +49,7 @@ static inline const Pending *engine_ahead(const Engine *engine, uint32_t ahead)
 /* True if the last returned event was the first of its bucket. */
 static inline bool engine_bucket_begins(const Engine *engine) { return ((const EngineFront *)engine)->next == 1; }
 
-/* Returns the array of timers.  `word` in an event of the class EVENT_TIMER is an index into this array. */
+/* Returns the array of all timers.  A timer event has the index of its timer in the field `word`. */
 static inline const Slot *engine_timer_slots(const Engine *engine)
 {
     return ((const EngineFront *)engine)->timers;

@@ -34,7 +34,7 @@ static bool is_hidden(gunichar c)
 
 char *error_text(const char *text)
 {
-    enum { HEAD = 700, TAIL = 200 };            /* bytes of a long text that are kept at its start and end */
+    enum { HEAD = 700, TAIL = 200 };            /* a long text is cut to its first HEAD and last TAIL bytes */
     size_t length = strlen(text);
     GString *all = g_string_new_len(text, (gssize)MIN(length, HEAD + TAIL));
     if (length > HEAD + TAIL) {

@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* All errors are GError values of the domain SIM_ERROR.
+/* Errors.  All of them are GError values of the domain SIM_ERROR.
  *
- * Functions report mistakes of the user through `GError **`, always the last
- * argument, and leave their results untouched on failure.  Mistakes in this
- * program are caught by g_assert(), which stays in release builds.
- */
+ * A function reports wrong input through its last argument, `GError **`, and then does not change its results.  Bugs in
+ * the program are caught by g_assert(), also in release builds. */
 #pragma once
 #include <glib.h>
 #include <stdbool.h>

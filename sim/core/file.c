@@ -8,8 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* Compression makes text files 3 to 50 times smaller.  A file that unpacks to much more is an attack or a
- * mistake, so the unpacked size is limited to UNPACKED_BASE bytes plus UNPACKED_RATIO times the packed size. */
+/* Protects against a small gzip file that fills the memory.  The unpacked size is limited to UNPACKED_BASE bytes plus
+ * UNPACKED_RATIO times the packed size.  Normal text files have a ratio of 3 to 50. */
 enum { UNPACKED_BASE = 1 << 26, UNPACKED_RATIO = 100, BLOCK = 1 << 16 };
 
 /* Common binary files, recognised by their first bytes. */
@@ -36,10 +36,10 @@ static const struct { const char *start; gsize length; const char *what; } binar
     BINARY("%PDF", "a PDF document; export the table as CSV"),
     BINARY("\x89PNG", "an image; export the data itself, for example as CSV or GraphML"),
     BINARY("\xff\xd8\xff", "an image; export the data itself, for example as CSV or GraphML"),
-    BINARY("<!DOCTYPE html", "a web page; download the file that it shows"),
-    BINARY("<!doctype html", "a web page; download the file that it shows"),
-    BINARY("<html", "a web page; download the file that it shows"),
-    BINARY("version https://git-lfs", "a pointer of Git LFS; get the file with 'git lfs pull'"),
+    BINARY("<!DOCTYPE html", "a web page, not data; download the raw file instead"),
+    BINARY("<!doctype html", "a web page, not data; download the raw file instead"),
+    BINARY("<html", "a web page, not data; download the raw file instead"),
+    BINARY("version https://git-lfs", "a Git LFS placeholder; download the real file with 'git lfs pull'"),
 };
 
 static bool fail(const char *path, GError **error, const char *what)
@@ -81,8 +81,8 @@ static GByteArray *read_file(const char *path, GError **error)
     return bytes;
 }
 
-/* A gzip file consists of one or more parts, called members.  Unpacks the member that starts at packed[*at],
- * appends it to `plain`, and sets *at to its end.  Stops early at a NUL byte, because then the file is not a text. */
+/* Unpacks one part ("member") of a gzip file and appends it to `plain`.  *at is the position of the part in `packed`,
+ * and is moved to its end.  Stops at a NUL byte, because such a file is not a text. */
 static bool unpack_member(const GByteArray *packed, gsize *at, gsize most, GByteArray *plain, GError **error)
 {
     g_autoptr(GZlibDecompressor) gzip = g_zlib_decompressor_new(G_ZLIB_COMPRESSOR_FORMAT_GZIP);

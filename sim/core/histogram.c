@@ -5,7 +5,7 @@
 #include <math.h>
 #include <string.h>
 
-/* The octave of a value.  Octave 0 holds 0 to 127, octave 1 holds 128 to 255, octave 2 holds 256 to 511. */
+/* Returns the number of the range ("octave") of a value: 0 for 0 to 127, 1 for 128 to 255, 2 for 256 to 511, … */
 static inline uint32_t octave_of(uint64_t value)
 {
     return value < HISTOGRAM_STEPS ? 0 : 57 - (uint32_t)__builtin_clzll(value);

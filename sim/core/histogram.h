@@ -14,7 +14,7 @@
 
 enum { HISTOGRAM_STEPS = 128, HISTOGRAM_OCTAVES = 58 };
 
-/* `count` is the number of values in the bucket; `above` is the sum of (value - lower limit of the bucket). */
+/* `count` is the number of values in the bucket.  `above` is the sum of their distances from its lower limit. */
 typedef struct { uint64_t count, above; } HistogramBucket;
 
 /* All fields are zero in an empty histogram.  histogram_clear() frees the octaves. */
@@ -32,11 +32,11 @@ void histogram_clear(Histogram *histogram);
 /* The mean of all values, or 0 if the histogram is empty.  It is exact except for the rounding to a double. */
 double histogram_mean(const Histogram *histogram);
 
-/* Nearest-rank percentile: the ceil(share * count)-th smallest value, within 1 %.
- * `share` is above 0 and at most 1.  Returns 0 if the histogram is empty. */
+/* Returns the value at position ceil(share * count) in ascending order, with an error below 1 %. `share` is above 0 and
+ * at most 1.  Returns 0 if the histogram is empty. */
 double histogram_quantile(const Histogram *histogram, double share);
 
-/* The value at position `rank` in ascending order, within 1 %.  `rank` is from 1 to the number of values. */
+/* Returns the value at position `rank` in ascending order, with an error below 1 %. The first position is 1. */
 double histogram_rank(const Histogram *histogram, uint64_t rank);
 
 /* Iterates over the buckets that are not empty, from small to large values.  Set *position

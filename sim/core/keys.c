@@ -74,7 +74,7 @@ void faults_add(Faults *faults, int line, const char *section, const char *key, 
     va_end(args);
 }
 
-/* True if `missing` reports a missing key, and another error in its section asks "did you mean" this key. */
+/* True if the error `missing` reports a missing key, and another error already shows that this key was mistyped. */
 static bool is_mistyped(const Faults *faults, const Fault *missing)
 {
     if (!missing->key || !strstr(missing->text, "' is missing")) return false;
@@ -168,8 +168,8 @@ int keys_line(const Keys *keys, const char *key)
     return given ? given->line : keys->line;
 }
 
-/* Returns a larger number for a key that comes later in the file.  The number is lowest for a key that is not set, and
- * highest for a key from the command line (line 0). */
+/* Returns a number that orders keys: first keys that are not set, then keys of the file by line, then keys from the
+ * command line. */
 static guint rank(const Keys *keys, const char *key)
 {
     return keys && keys_given(keys, key) ? (guint)keys_line(keys, key) - 1 : 0;

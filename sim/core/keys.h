@@ -15,8 +15,7 @@ Faults *faults_new(const char *file);
 void faults_free(Faults *faults);
 unsigned faults_count(const Faults *faults);
 
-/* Number of errors reported so far, repeated ones included.  To find out if a function
- * reports an error, compare this number before and after its call. */
+/* Returns the number of errors reported so far.  Unlike faults_count(), it also counts repeated errors. */
 unsigned faults_reports(const Faults *faults);
 
 /* Adds an error; `section` and `key` may be NULL.  Repeated errors are stored once.
@@ -30,8 +29,8 @@ char *faults_text(const Faults *faults);
 
 typedef struct Keys Keys;
 
-/* `section` is the text between [ and ], such as "failure crash".  Relative file names in the section refer to
- * `directory`.  `faults` is not copied and must live longer than the result. */
+/* Creates an empty set of keys.  `section` is the text between [ and ], such as "failure crash".  Relative paths start
+ * at `directory`.  `faults` must live longer than the result. */
 Keys *keys_new(Faults *faults, const char *section, int line, const char *directory);
 void keys_free(Keys *keys);
 void keys_add(Keys *keys, const char *key, const char *value, int line);
@@ -51,9 +50,8 @@ int keys_line(const Keys *keys, const char *key);
 /* Reports an error in the line of this key (see keys_line()).  If `key` is NULL, the message names no key. */
 void keys_fault(const Keys *keys, const char *key, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
-/* Reports that two keys cannot be combined, at the line of the key that comes later in the file.  The
- * message names both keys.  `a` is the section of `key_a`, and `b` is the section of `key_b`; NULL if the
- * scenario does not have this section. */
+/* Reports that `key_a` of section `a` cannot be combined with `key_b` of section `b`.  The error is shown at the later
+ * of the two lines, so `format` should name both keys.  A missing section is NULL. */
 void keys_conflict(const Keys *a, const char *key_a, const Keys *b, const char *key_b, const char *format, ...)
     G_GNUC_PRINTF(5, 6);
 

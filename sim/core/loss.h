@@ -26,7 +26,7 @@ typedef struct {
     double turn_good;           /* probability that a bad state becomes good after a message */
 } Loss;
 
-/* State of one link.  It is LOSS_UNKNOWN until the first message.  Then loss_next() chooses a random state. */
+/* The state of one link.  loss_next() replaces LOSS_UNKNOWN by a random state at the first message. */
 typedef enum { LOSS_UNKNOWN, LOSS_GOOD, LOSS_BAD } LossState;
 
 /* Parses "1 %" or "gilbert-elliott(P, R, GOOD, BAD)".  Returns true and sets *out, or returns false and sets *error

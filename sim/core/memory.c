@@ -15,7 +15,7 @@ void *big_new(size_t count, size_t size)
     size_t bytes;
     if (!g_size_checked_mul(&bytes, count, size)) g_error("%zu items of %zu bytes are too many", count, size);
     if (!bytes) return g_malloc0(1);
-    /* If a type is aligned to cache lines, its size is a multiple of CACHE_LINE. */
+    /* Items of such a size may have a type that must start at a cache line. */
     if (bytes < BIG) return size % CACHE_LINE == 0 ? own_lines_new(bytes) : g_malloc0(bytes);
     void *memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     if (memory == MAP_FAILED) g_error("not enough memory for %zu bytes", bytes);
@@ -30,13 +30,13 @@ void big_free(void *memory, size_t count, size_t size)
     else (void)munmap(memory, count * size);
 }
 
-/* Extends the heap by RESERVED bytes, and allows huge pages in the new part.  The function requests a little more
- * memory than the heap has free.  So malloc() must extend the heap, and it adds the padding set with M_TOP_PAD. */
+/* Extends the heap by RESERVED bytes and allows huge pages in the new part.  To force this growth, it allocates more
+ * memory than the heap has free.  malloc() then requests M_TOP_PAD extra bytes from the kernel. */
 void heap_use_huge_pages(void)
 {
     enum { RESERVED = 1 << 30, PAD = 1 << 17, MAPPED = 1 << 25 };
     (void)mallopt(M_MMAP_THRESHOLD, MAPPED);
-    (void)mallopt(M_TRIM_THRESHOLD, RESERVED + MAPPED);         /* keep the reserved space */
+    (void)mallopt(M_TRIM_THRESHOLD, RESERVED + MAPPED);         /* free() must not shrink the heap again */
     (void)mallopt(M_TOP_PAD, RESERVED);
     char *before = sbrk(0);
     g_free(g_try_malloc(mallinfo2().keepcost + PAD));

@@ -34,8 +34,8 @@
         at_; \
     })
 
-/* Binary search in a list that is sorted by `member`: returns the index of the first item with `member` >= `value`.
- * It uses arithmetic instead of `if`, because the processor could not predict such a branch. */
+/* Binary search in a list that is sorted by `member`.  Returns the index of the first item with `member` >= `value`.
+ * The loop has no `if`, because mispredicted branches are slow. */
 #define list_place(list, count, member, value) \
     ({ \
         uint32_t low_ = 0, left_ = (count); \
@@ -56,8 +56,8 @@ static inline size_t size_round_up(size_t size, size_t unit) { return (size + un
 void *big_new(size_t count, size_t size);
 void big_free(void *memory, size_t count, size_t size);
 
-/* Makes later small allocations use huge pages, if the kernel supports them.  Reserves address space, but no memory.
- * Use it before many nodes allocate their lists. */
+/* Makes malloc() use huge pages from now on, if the kernel supports them.  This speeds up runs in which many nodes
+ * allocate small lists. */
 void heap_use_huge_pages(void);
 
 /* Allocates zeroed memory that shares no cache line with other memory.  Use it for a struct that one thread writes

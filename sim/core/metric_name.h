@@ -7,8 +7,8 @@ typedef enum { BETTER_NEITHER, BETTER_HIGHER, BETTER_LOWER } MetricBetter;
 
 typedef struct {
     const char *name;                   /* name of the column in the results, such as "latency_p99_ms" */
-    const char *unit;                   /* "%" for a share, which is stored as 0 to 1 and shown as 0 to 100 %; "1" for
-                                         * a plain number; else the unit ("ms") or the counted things ("messages") */
+    const char *unit;                   /* for example "ms" or "messages"; "1": no unit; "%": a share, which is stored
+                                         * as a number from 0 to 1 */
     const char *label;                  /* name in texts and figures, without the unit, such as "latency p99" */
     MetricBetter better;
     int rank;                           /* position in reports, from 1; 0: reports show the metric only on request */

@@ -37,7 +37,7 @@ void names_free(Names *names)
 
 static bool is_number(const char *word) { return *word && !word[strspn(word, "0123456789")]; }
 
-/* Appends the number of the node `word` to `out`.  Returns false if the word is neither a number nor a name. */
+/* Appends the number of a node to `out`.  `word` is its number or its name.  Returns false if it is neither. */
 static bool add_node(const Names *names, char *word, GString *out, GError **error)
 {
     g_strstrip(word);
@@ -50,8 +50,8 @@ static bool add_node(const Names *names, char *word, GString *out, GError **erro
     return true;
 }
 
-/* Replaces the names in "A..B" or "A-B".  A name can contain the separator, too, so this function
- * tries each place where the separator occurs. */
+/* Converts a pair of nodes such as "Oslo-Riga" to numbers.  Tries each occurrence of `separator`, because names can
+ * contain it, too. */
 static bool add_pair(const Names *names, const char *word, const char *separator, GString *out, GError **error)
 {
     for (const char *at = word; (at = strstr(at, separator)); at++) {
@@ -66,8 +66,7 @@ static bool add_pair(const Names *names, const char *word, const char *separator
     return false;
 }
 
-/* True for words such as "none" and "random(5)": they are not names of nodes, but a key that selects nodes accepts
- * them. */
+/* True if `word` selects nodes without naming one, as "none" and "random(5)" do. */
 static bool is_known(const char *word)
 {
     static const char *const words[] = { "none", "off", "source", "", NULL };

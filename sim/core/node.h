@@ -17,38 +17,36 @@ typedef struct Node Node;               /* one node of a run */
  * MESSAGE_PAYLOAD is set; otherwise it is a control message. */
 typedef struct {
     uint64_t word;              /* a number whose meaning depends on `kind` */
-    const void *data;           /* further data, or NULL; it is copied when the message is sent, and valid during
-                                 * receive() */
+    const void *data;           /* further data, or NULL; sending copies it; valid until receive() returns */
     uint32_t data_size;         /* bytes at `data` */
     uint32_t publication;       /* number of the publication that the message is about, or PUBLICATION_NONE */
     uint32_t size;              /* bytes on the wire, without the network's header */
     uint16_t hops;              /* number of overlay hops; the simulator increases it when the message is sent */
     uint8_t kind;               /* kind of the message; each protocol and overlay defines its own kinds */
-    uint8_t flags;              /* MESSAGE_PAYLOAD or 0; only the simulator uses the other bits */
+    uint8_t flags;              /* MESSAGE_PAYLOAD or 0; the other bits are reserved for the simulator */
 } Message;
 
 enum { MESSAGE_PAYLOAD = 1 };
 
-/* Returns a control message that carries `list`.  `bytes` is the length of the list in memory.  `size` is the size of
- * the whole message on the wire, in bytes. */
+/* Returns a control message whose data is `list`, which has `bytes` bytes in memory.  `size` is the simulated size of
+ * the message in bytes. */
 static inline Message message_list(uint8_t kind, uint64_t word, uint32_t size, const void *list, size_t bytes)
 {
     return (Message){ .word = word, .publication = PUBLICATION_NONE, .size = size, .kind = kind, .data = list,
                       .data_size = (uint32_t)bytes };
 }
 
-/* An event that a node will handle soon.  It is the argument of fetch(), an optional function of protocols and live
- * overlays that makes large runs faster.  fetch() calls line_fetch() for the memory that the event will need.
- * - fetch() must change nothing.  The state can still change before the event is handled.
+/* An event that a node will handle soon.  Protocols and overlays can have a function fetch(), which receives this
+ * struct and loads memory into the cache with line_fetch().  This makes large runs faster.
+ * - fetch() must change nothing.  The state of the node can still change before the event is handled.
  * - Only the first 64 bytes of the state are already in the cache.
- * - fetch() is also called for nodes that are down.  Their state is all zeros, or as stop() left it.  So stop() must
- *   clear each pointer that fetch() follows. */
+ * - fetch() is also called for nodes that are down.  So stop() must clear each pointer that fetch() follows. */
 typedef struct {
     const void *state;          /* state of the protocol or overlay on this node */
     const Message *message;     /* the message that arrives; NULL if a timer expires */
     uint32_t tag;               /* tag of the timer */
     NodeId node, from;          /* this node, and the sender of the message */
-    bool again;                 /* true in the second call for this event; see FETCH_AGAIN */
+    bool again;                 /* true in the second call of fetch() for this event; see FETCH_AGAIN */
 } Upcoming;
 
 /* fetch() returns a combination of these bits.  They tell the simulator what else the event will probably need. */
@@ -56,7 +54,7 @@ enum {
     FETCH_SENDS = 1,            /* the node will send messages */
     FETCH_NEIGHBORS = 2,        /* the node will use its list of neighbors */
     FETCH_RANDOM = 4,           /* the node will draw random numbers */
-    FETCH_AGAIN = 8,            /* call fetch() once more, a little later, to follow pointers that it has just loaded */
+    FETCH_AGAIN = 8,            /* requests a second call of fetch(), when the prefetched memory has arrived */
     FETCH_RANDOM_SENDS = FETCH_SENDS | FETCH_NEIGHBORS | FETCH_RANDOM,  /* the node will send to random neighbors */
 };
 

@@ -13,10 +13,10 @@ typedef enum {
     NODES_LISTED,           /* only the nodes in `ranges` */
     NODES_ALL,
     NODES_RANDOM,           /* `count` different nodes, chosen at random for each run */
-    NODES_EACH,             /* "random": a new random node at each use */
+    NODES_EACH,             /* written as "random": a node is drawn again each time one is needed */
     NODES_MEMBERS,          /* the members of `group` */
-    NODES_COUNT,            /* only for [group]: `count` nodes, chosen for each run */
-    NODES_SHARE,            /* only for [group]: a share of all nodes (see `share`), chosen for each run */
+    NODES_COUNT,            /* members of a group: `count` nodes, chosen for each run */
+    NODES_SHARE,            /* members of a group: a share of all nodes, chosen for each run */
 } NodesKind;
 
 typedef struct { NodeId first, last; } NodeRange;
@@ -24,9 +24,9 @@ typedef struct { NodeId first, last; } NodeRange;
 /* nodes_clear() frees `ranges` and `group`; the other fields own no memory. */
 typedef struct {
     NodesKind kind;
-    uint32_t count;         /* NODES_LISTED: number of ranges; NODES_RANDOM, NODES_COUNT: number of nodes to choose */
-    double share;           /* NODES_SHARE: share of the nodes to choose, from 0 to 1 */
-    bool up;                /* NODES_EACH: choose only among the nodes that are up ("random-up") */
+    uint32_t count;         /* number of `ranges`, or number of nodes to choose at random */
+    double share;           /* share of the nodes to choose, from 0 to 1; only for NODES_SHARE */
+    bool up;                /* true for "random-up": draw only from the nodes that are up */
     NodeRange *ranges;
     char *group;
 } Nodes;
@@ -43,9 +43,8 @@ void nodes_clear(Nodes *nodes);
 /* Returns the largest node number in the set, or NODE_NONE if the kind of the set is not NODES_LISTED. */
 NodeId nodes_largest(const Nodes *nodes);
 
-/* Returns an array of the nodes in the set, in ascending order, and sets *count to their
- * number.  Free the array.  For NODES_MEMBERS, `members` are the nodes of the group.  For
- * NODES_EACH, the result is all nodes.  `total` is the number of nodes in the run; nodes
- * that the run does not have are left out. */
+/* Returns the nodes of the set in ascending order, and sets *count to their number.  Free the array.  `total` is the
+ * number of nodes in the run; larger node numbers are ignored.  A set of the kind NODES_MEMBERS gives a copy of
+ * `members`, and NODES_EACH gives all nodes. */
 NodeId *nodes_resolve(const Nodes *nodes, uint32_t total, const NodeId *members, uint32_t member_count,
                       Random *random, uint32_t *count);

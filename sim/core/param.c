@@ -102,24 +102,24 @@ static char **choice_names(const Param *param)
     return names;
 }
 
-/* Returns the value that a choice gives to the key named `row`, or NULL; free it.  Example: the choice is declared as
- * expiration(quantum), `row` is "quantum" and `text` is "expiration(5 s)".  Then the result is "5 s". */
-static char *choice_argument(const Param *choice, const char *row, const char *text)
+/* Returns the argument in `text` that sets the key `key`, or NULL. Free it.  For example, if a choice is declared as
+ * after(wait), the text "after(5 s)" sets the key `wait` to "5 s". */
+static char *choice_argument(const Param *choice, const char *key, const char *text)
 {
     size_t length = text ? strlen(text) : 0, name = text ? strcspn(text, "(") : 0;
     if (choice->type != PARAM_CHOICE || name == length || text[length - 1] != ')') return NULL;
     g_auto(GStrv) names = g_strsplit(choice->choices, "|", -1);
-    g_autofree char *wanted = g_strdup_printf("%.*s(%s)", (int)name, text, row);
+    g_autofree char *wanted = g_strdup_printf("%.*s(%s)", (int)name, text, key);
     if (!g_strv_contains((const char *const *)names, wanted)) return NULL;
     return g_strstrip(g_strndup(text + name + 1, length - name - 2));
 }
 
-/* True if the user's `text` selects the choice `name`.  `written` is `name` with its argument, if it has one.
- * Examples: "poll(50 ms)" selects poll(interval), and "20 %" selects 20%. */
-static bool is_choice(const char *name, const char *written, const char *text)
+/* True if the user's `text` selects the choice `name`.  `declared` is the declaration of this choice.  Examples:
+ * "poll(50 ms)" selects the choice poll(interval), and "20 %" selects the choice 20%. */
+static bool is_choice(const char *name, const char *declared, const char *text)
 {
     size_t length = strlen(name);
-    bool call = written[length] == '(' && strncmp(name, text, length) == 0 && text[length] == '(' &&
+    bool call = declared[length] == '(' && strncmp(name, text, length) == 0 && text[length] == '(' &&
                 g_str_has_suffix(text, ")");
     if (call || strcmp(name, text) == 0) return true;
     return g_ascii_isdigit(*text) && g_str_has_suffix(text, " %") && g_str_has_suffix(name, "%") &&
@@ -128,9 +128,9 @@ static bool is_choice(const char *name, const char *written, const char *text)
 
 static bool read_choice(const Param *param, const char *text, void *field, GError **error)
 {
-    g_auto(GStrv) names = choice_names(param), written = g_strsplit(param->choices, "|", -1);
+    g_auto(GStrv) names = choice_names(param), declared = g_strsplit(param->choices, "|", -1);
     for (int i = 0; names[i]; i++)
-        if (is_choice(names[i], written[i], text)) {
+        if (is_choice(names[i], declared[i], text)) {
             *(int *)field = i;
             return true;
         }
@@ -206,8 +206,8 @@ void params_fill(const Param *params, const Keys *keys, void *config)
     }
 }
 
-/* For an argument "name = value", returns the name and sets *value; free the name.  Returns NULL if the argument has
- * no name. */
+/* Splits an argument of the form "name = value".  Returns the name (free it) and sets *value.  Returns NULL for other
+ * arguments. */
 static char *argument_name(const char *arg, const char **value)
 {
     size_t length = strspn(arg, "abcdefghijklmnopqrstuvwxyz-");
@@ -237,7 +237,7 @@ void params_fill_call(const Param *params, const char *inner, const Keys *keys, 
         if (row < rows && texts[row]) keys_fault(keys, key, "argument '%s' is repeated; remove one", params[row].name);
         else if (row < rows) texts[row] = value;
     }
-    if (unnamed > rows) keys_fault(keys, key, "%u arguments are too many; use at most %u", g_strv_length(args), rows);
+    if (unnamed > rows) keys_fault(keys, key, "too many arguments (%u); use at most %u", g_strv_length(args), rows);
     for (unsigned i = 0; i < rows; i++) fill(&params[i], texts[i], keys, key, config);
 }
 

@@ -12,8 +12,8 @@
 #include "core/nodes.h"
 #include "core/units.h"
 
-/* The type of a parameter, and how the configuration stores it.  A key has no value, for
- * example, if it is "off". */
+/* The type of a key, and the C type in which its value is stored.  An optional key can have no value, for example if it
+ * is set to "off". */
 typedef enum {
     PARAM_END_TYPE,
     PARAM_COUNT,            /* a whole number, stored as uint32_t; PARAM_NO_COUNT if the key has no value */
@@ -29,7 +29,7 @@ typedef enum {
     PARAM_CHOICE,           /* one of the words in `choices`, stored as int: the position of the word in the list */
     PARAM_NODES,            /* a set of nodes, stored as Nodes; NODES_ABSENT if the key has no value */
     PARAM_MEMBERS,          /* the members of a group, stored as Nodes; users write a share, a count or a range */
-    PARAM_LOSS,             /* a share, or gilbert-elliott(P, R, GOOD, BAD), stored as Loss */
+    PARAM_LOSS,             /* a probability of loss or a model of burst loss (loss.h), stored as Loss */
     PARAM_DURATION_LAW,     /* a distribution in ns, stored as Distribution; LAW_ABSENT if the key has no value */
     PARAM_SIZE_LAW,         /* a distribution in bytes, stored as Distribution; LAW_ABSENT if the key has no value */
     PARAM_BANDWIDTH_LAW,    /* a distribution in bit/s, stored as Distribution; LAW_ABSENT if the key has no value */
@@ -38,15 +38,15 @@ typedef enum {
 #define PARAM_NO_COUNT UINT32_MAX
 
 typedef struct {
-    const char *name;       /* the key, with hyphens */
+    const char *name;       /* the key as users write it, for example "first-replication" */
     ParamType type;
     size_t offset;          /* position of the field in the configuration: offsetof(Config, field) */
-    const char *fallback;   /* the default, as a user would write it.  NULL: the key is required.  "", "off" or
-                             * "unlimited": the key has no value by default. */
-    double min, max;        /* smallest and largest allowed value, in the base unit; both 0: no limits */
+    const char *fallback;   /* the default as text, for example "5 s"; NULL: the key is required; "", "off" or
+                             * "unlimited": by default the key has no value */
+    double min, max;        /* allowed range; durations in ns, sizes in bytes; both 0: no limits */
     const char *help;       /* one line: what the key does */
-    const char *choices;    /* only for PARAM_CHOICE: the allowed values, such as "push|pull|push-pull".  If a
-                             * value is declared as after(wait), then after(5 s) also sets the key `wait` to 5 s */
+    const char *choices;    /* the allowed values of a PARAM_CHOICE, such as "push|pull".  A value can name another key,
+                             * as in "after(wait)".  Then after(5 s) sets the key `wait` to 5 s. */
 } Param;
 
 #define PARAM_END { .type = PARAM_END_TYPE }
@@ -54,18 +54,16 @@ typedef struct {
 /* The offset of a field in Config, the struct that stores the values of the keys. */
 #define FIELD(field) offsetof(Config, field)
 
-/* Parses `text` and stores it in the field at `config` + offset; does not free the
- * previous value.  Returns true, or returns false and sets *error (SIM_ERROR). */
+/* Parses `text` and stores the value in its field of `config`.  Does not free the previous value.  On failure, returns
+ * false and sets *error. */
 bool param_read(const Param *param, const char *text, const char *directory, void *config, GError **error);
 
 /* Fills `config` from the keys of a section and from the defaults.  Reports every error.
  * After an error in a value, its field gets the default, or zeroes if there is none. */
 void params_fill(const Param *params, const Keys *keys, void *config);
 
-/* Fills `config` from the arguments of `key = name(a, b, …)`.  `inner` is the text between
- * the parentheses.  The arguments are in the order of `params`, or are written as
- * `name = value`, for example matrix(FILE, ms, rtt, missing = drop).  Arguments with a
- * default can be left out. */
+/* Fills `config` from a value with arguments, such as matrix(FILE, ms, missing = drop).  `inner` is the text between
+ * the parentheses.  Arguments without a name are in the order of `params`.  Errors are reported at `key`. */
 void params_fill_call(const Param *params, const char *inner, const Keys *keys, const char *key, void *config);
 
 /* Frees the memory that the fields of `config` own. */

@@ -66,7 +66,7 @@ typedef uint64_t Eight __attribute__((vector_size(64)));
 /* Multiplies the lower 32 bits of each of eight numbers by the lower 32 bits of `factor`. */
 #define TIMES(eight, factor) (Eight)_mm512_mul_epu32((__m512i)(eight), _mm512_set1_epi64((long long)(factor)))
 
-/* random_firsts() for 32 streams, with AVX-512 instructions.  It is twice as fast as the library Random123. */
+/* Does the work of random_firsts() for 32 numbers at once.  The AVX-512 instructions make it twice as fast. */
 static __attribute__((target("avx512f,avx512dq"))) void firsts_wide(uint64_t key, uint64_t *numbers)
 {
     const uint64_t factor = PHILOX_M2x64_0;
@@ -103,7 +103,7 @@ double random_open(Random *random)
     return random_open_from(random_bits(random));
 }
 
-/* The slow path of random_below(): draws again as long as `product` would make some results more likely. */
+/* The rare case of random_below(): draws new numbers as long as `product` would give a biased result. */
 static G_GNUC_NO_INLINE uint64_t below_again(Random *random, uint64_t bound, unsigned __int128 product)
 {
     g_assert(bound > 0);
@@ -147,8 +147,8 @@ static void sample_dense(Random *random, uint32_t count, uint32_t take, uint32_t
     }
 }
 
-/* Floyd's method: each step draws a number from 0 to `bound`, and `bound` grows by 1 per step.  If the number is
- * already taken, the step takes `bound` instead. */
+/* Floyd's sampling algorithm.  Each step draws a number from 0 to `bound`, and `bound` grows by 1 per step.  If the
+ * drawn number was chosen before, `bound` is chosen instead. */
 static void sample_sparse(Random *random, uint32_t count, uint32_t take, uint32_t *out)
 {
     g_autoptr(GHashTable) taken = g_hash_table_new(NULL, NULL);

@@ -16,11 +16,11 @@ typedef struct {
     uint64_t key;           /* hash of the seed and the name of the stream */
     uint64_t index;         /* distinguishes the streams with the same name */
     uint64_t drawn;         /* random numbers taken so far */
-    uint64_t spare;         /* second number of the last Philox block; the next draw uses it */
+    uint64_t spare;         /* numbers are generated in pairs; this is the second one of the last pair */
 } Random;
 
-/* Returns a random stream.  Streams with the same name differ in `index`.  The same arguments always give the same
- * stream, on every machine.  The form of a name is directory/kind, for example "failure/crash". */
+/* Returns the random stream with this name and index.  The same arguments give the same stream on every machine.  Names
+ * have the form directory/kind, for example "failure/crash". */
 Random random_stream(uint64_t seed, const char *name, uint64_t index);
 
 /* Like random_stream(), but faster for code that needs millions of streams with one name.  `key` is the result of
@@ -31,7 +31,7 @@ uint64_t random_key(uint64_t seed, const char *name);
 
 #define RANDOM_STEP UINT64_C(0x9e3779b97f4a7c15)   /* the increment of the generator SplitMix64 */
 
-/* Maps each number to a different number that looks random.  This is one step of SplitMix64 from the state x. */
+/* A hash function without collisions.  It is one step of the random generator SplitMix64. */
 static inline uint64_t random_hash(uint64_t x)
 {
     x += RANDOM_STEP;
@@ -56,7 +56,7 @@ double random_unit(Random *random);
 
 /* A uniform random number in (0, 1), without 0 and 1, for quantile functions. */
 double random_open(Random *random);
-/* The number that random_open() makes from these 64 random bits. */
+/* Converts 64 random bits to a number between 0 and 1, as random_open() does. */
 static inline double random_open_from(uint64_t bits) { return ((double)(int64_t)(bits >> 12) + 0.5) * 0x1p-52; }
 
 /* A uniform random whole number in [0, bound), without bias; bound > 0. */

@@ -4,7 +4,7 @@
 #include <gsl/gsl_cdf.h>
 #include <math.h>
 
-#define MOST 0x1p62         /* maximum length of a period: 146 years in ns (the same value as in distribution.c) */
+#define MOST 0x1p62         /* maximum length of a period: 146 years in ns */
 
 bool residual_exists(const Distribution *law)
 {
@@ -20,7 +20,8 @@ static double normal_part(const Distribution *law, double x)
     return law->a * below - law->b * (exp(-to * to / 2) - exp(-from * from / 2)) / sqrt(2 * G_PI);
 }
 
-/* Computes by_length() for a normal distribution by bisection, because there is no formula for it. */
+/* Returns a quantile of the length-biased normal distribution (see by_length()).  There is no formula for it, so it is
+ * found by bisection. */
 static double normal_by_length(const Distribution *law, double u)
 {
     if (law->b == 0) return law->a;
@@ -42,9 +43,9 @@ static double empirical_by_length(const Distribution *law, double u)
     return law->values[law->count - 1];
 }
 
-/* Periods follow each other, and their lengths have the distribution `law`.  A randomly chosen time falls more often
- * into a long period than into a short one.  So the length of the chosen period has the density x f(x) / m, where f is
- * the density of `law` and m is its mean.  Returns the quantile `u` of this length-biased distribution. */
+/* Returns the quantile for the probability `u` of the length-biased form of `law`.  In this form, the probability of
+ * each value is weighted by the value itself.  It describes the period that contains a randomly chosen time, because
+ * such a time falls more often into long periods. */
 static double by_length(const Distribution *law, double u)
 {
     Distribution other = *law;
@@ -59,8 +60,8 @@ static double by_length(const Distribution *law, double u)
         other.b = law->b - 1;
         return distribution_quantile(&other, u);
     case LAW_GAMMA: case LAW_EXPONENTIAL: case LAW_WEIBULL: {
-        /* These three cases lead to a gamma distribution.  Its shape is k + 1 for gamma with shape k, and 2 for
-         * exponential.  For weibull with shape k, (length / scale)^k is gamma-distributed with shape 1 + 1/k. */
+        /* All three results come from a gamma distribution.  If `law` has the shape k, the new shape is k + 1 for
+         * gamma, 1 + 1/k for Weibull, and 2 for exponential. */
         double shape = law->kind == LAW_GAMMA ? law->b + 1 : law->kind == LAW_WEIBULL ? 1 + 1 / law->b : 2;
         other = (Distribution){ .kind = LAW_GAMMA, .a = shape, .b = shape };
         double x = distribution_quantile(&other, u);

@@ -15,7 +15,7 @@ static char *find_line(Text *text, char separator)
     return text->next = NULL;
 }
 
-/* True if blanks separate the columns and all commas are decimal commas, such as in "a b 1,5". */
+/* True if all commas in the line are decimal commas and do not separate columns, as in "a b 1,5". */
 static bool has_decimal_commas(const char *line, const char *end)
 {
     unsigned blanks = 0;

@@ -35,6 +35,6 @@ static inline const char *table_field(const Table *table, guint i) { return tabl
 /* True if the field is a finite number, also with a decimal comma. */
 bool table_is_number(const Table *table, const char *field, double *out);
 
-/* Like table_is_number(), but sets *error if it returns false.  `what` describes the field in the error message.
- * Refuses a mix of decimal points and decimal commas. */
+/* Parses a field as a number.  Returns false and sets *error if it is not a number, or if the table mixes decimal
+ * points and decimal commas.  `what` describes the field in the error message. */
 bool table_number(Table *table, const char *field, const char *what, double *out, GError **error);

@@ -127,7 +127,7 @@ char *format_duration(SimTime time)
     static const struct { const char *name; SimTime ns; } scale[] = {
         { "s", SIM_S }, { "ms", SIM_MS }, { "us", SIM_US }, { "ns", 1 }
     };
-    /* Times above this limit are written as whole numbers, because a fraction could not be parsed exactly. */
+    /* Above this limit, a time with a decimal point would not be read back exactly. */
     const SimTime fraction_most = 1ll << 50;
     if (time == 0) return g_strdup("0 s");
     for (size_t i = 0; ; i++) {
@@ -145,7 +145,7 @@ char *format_number(double value)
     char text[G_ASCII_DTOSTR_BUF_SIZE];
     if (isnan(value)) return g_strdup("nan");           /* g_ascii_formatd() could print "-nan" */
     if (fabs(value) < 1e15 && value == trunc(value)) return g_strdup_printf("%.0f", value == 0 ? 0 : value);
-    /* Try 15 digits first.  They are enough if the user wrote at most 15 digits. */
+    /* Use the fewest digits that give the same number when the text is parsed. */
     static const char *const formats[] = { "%.15g", "%.16g", "%.17g" };
     for (size_t i = 0; i < G_N_ELEMENTS(formats); i++) {
         g_ascii_formatd(text, sizeof text, formats[i], value);

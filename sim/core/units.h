@@ -24,7 +24,7 @@ static inline SimTime time_rounded(double ns)
     return whole + (ns - (double)whole >= 0.5);
 }
 
-typedef uint32_t NodeId;                /* 0 .. nodes-1 */
+typedef uint32_t NodeId;                /* number of a node, from 0 */
 #define NODE_NONE UINT32_MAX
 
 /* The kind of a quantity; determines which units are allowed. */
@@ -42,10 +42,10 @@ typedef enum {
  * (SYNTAX), or if the value is negative, infinite or a share above 1 (RANGE). */
 bool parse_quantity(const char *text, Unit unit, double *out, GError **error);
 
-/* Parses a duration and rounds it to whole ns; sets *error (RANGE) above 292 years. */
+/* Parses a duration and rounds it to whole ns.  More than 292 years is an error (SIM_ERROR_RANGE). */
 bool parse_duration(const char *text, SimTime *out, GError **error);
 
-/* Parses a whole number without unit, 0 to 2^64-1; sets *error (SYNTAX) for a sign, point or exponent. */
+/* Parses a whole number from 0 to 2^64-1.  It must consist only of digits. */
 bool parse_count(const char *text, uint64_t *out, GError **error);
 
 /* Parses a number without unit, positive or negative. */

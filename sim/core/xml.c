@@ -87,8 +87,7 @@ static void passthrough(GMarkupParseContext *context, const char *part, gsize le
                    "entity declarations are not supported; replace each &name; by the text that it stands for");
 }
 
-/* Passes the text to the parser line by line.  So `text->line` is the line of the tag when the parser calls
- * start(). */
+/* Passes the text to the parser line by line, so that `text->line` always has the line number of the current tag. */
 static bool feed_lines(Text *text, GMarkupParseContext *context, GError **error)
 {
     const char *last = text->data + text->size;

@@ -9,12 +9,11 @@
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(sqlite3_stmt, sqlite3_finalize)
 
-/* This number in a database file marks it as results of banyan.  Its bytes are the letters "BANY". */
+/* The application id that marks an SQLite file as results of banyan: the letters "BANY". */
 #define DATABASE_APPLICATION 0x42414e59
 
-/* Sets *error to the last failure of `db`, and returns false.  If `db` is NULL, the failure is "out of memory".
- * The codes are SIM_ERROR_MACHINE (disk full or broken, out of memory), SIM_ERROR_RESULT (in use, damaged, not
- * a database) and SIM_ERROR_FILE (no permission). */
+/* Sets *error to the last error of `db`, and returns false.  The code is SIM_ERROR_MACHINE (disk or memory),
+ * SIM_ERROR_FILE (no permission) or SIM_ERROR_RESULT (all others). */
 bool database_fail(sqlite3 *db, const char *path, GError **error);
 
 /* Runs SQL statements that return no rows. */
@@ -34,8 +33,7 @@ sqlite3 *database_read(const char *path, GError **error);
  * sets *error (SIM_ERROR_RESULT). */
 bool database_is_current(sqlite3 *db, const char *path, GError **error);
 
-/* Returns the URI with which SQLite can read a database in a read-only directory.  SQLite normally creates files next
- * to a database, but it does not need them if there is no write-ahead log.  Free the URI. */
+/* Returns a URI for `path` with which SQLite can read the database even if the directory is read-only.  Free it. */
 char *database_uri(const char *path);
 
 /* Returns PATH/results.db if `path` is a directory; else a copy of `path`.  Free it. */

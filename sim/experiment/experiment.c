@@ -13,7 +13,7 @@
 #include "experiment/statistics.h"
 #include "scenario/metrics.h"
 
-/* This bit of a job number means that the run also records the data for figures. */
+/* If this bit is set in a job number, the run also records the data for figures. */
 #define FOR_FIGURES ((uint64_t)1 << 63)
 
 typedef enum { TO_DO, DONE, RESUMED, FAILED } State;
@@ -28,7 +28,7 @@ enum { FAILURES_LISTED = 10 };
 
 /* All replications of one variant at one point of the sweep. */
 typedef struct {
-    uint32_t judged;            /* number of replications that judge_group() has checked */
+    uint32_t judged;            /* number of finished replications whose precision was checked */
     bool enough;                /* true if these replications reach `precision`, so no more are needed */
 } Replications;
 
@@ -41,8 +41,8 @@ typedef struct {
     Replications *groups;
     uint64_t group_count;
     uint64_t total;             /* largest possible number of runs */
-    uint64_t next, end;         /* the pool does the runs with the numbers from `next` to `end` - 1 */
-    uint64_t details;           /* added to each job number: FOR_FIGURES or 0 */
+    uint64_t next, end;         /* the runs with the numbers from `next` to `end` - 1 are not started yet */
+    uint64_t details;           /* FOR_FIGURES if the runs record the data for figures; else 0 */
     Run *runs;
     uint64_t only;              /* number of the run that --only selects; UINT64_MAX: do all runs */
     bool repeats;               /* true if the runs are repeated, only to record the data for figures */
@@ -50,8 +50,8 @@ typedef struct {
 
 static bool adaptive(const Course *course) { return !isnan(course->plan->precision) && course->only == UINT64_MAX; }
 
-/* Returns the path of the file for [record] trace; NULL: no trace.  Removes an existing file, so that the run
- * does not write to the target of a symbolic link. */
+/* Returns the path of the trace file of a run; NULL if `name` is NULL. Deletes an existing file, because it could be a
+ * symbolic link to another file. */
 static char *trace_file(const Course *course, uint64_t run, const char *name)
 {
     if (!name) return NULL;
@@ -75,7 +75,7 @@ static RunResult *work(void *data, uint64_t job, GError **error)
     return (experiment->work ? experiment->work : world_run)(scenario, key.seed, &recording, error);
 }
 
-/* True if the runs of this replication record less than figures need. */
+/* True if a normal run of this replication does not record all data that figures need. */
 static bool lacks_details(const Scenario *scenario, uint32_t replication)
 {
     Recording plain = world_recording(scenario, replication, false);
@@ -145,9 +145,8 @@ static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const
     Course *course = data;
     uint64_t run = job & ~FOR_FIGURES;
     RunKey key = numbering_key(course->plan, run);
-    /* Ignore two kinds of results: a late result that an MPI rank sends for an earlier pool_run(), and the failure of a
-     * run that was repeated only for figures. */
-    if ((job & FOR_FIGURES) != course->details || (course->repeats && !result)) return POOL_CONTINUE;
+    if ((job & FOR_FIGURES) != course->details) return POOL_CONTINUE;   /* an MPI rank has finished a cancelled job */
+    if (course->repeats && !result) return POOL_CONTINUE;               /* keep the results of the first attempt */
     bool stored = result ? store_put(course->store, &key, result, error)
                          : store_fail(course->store, &key, failure->message, error);
     if (!stored) return POOL_FAILED;
@@ -261,8 +260,8 @@ static bool forget_details(const Course *course, uint32_t replication, GError **
     return true;
 }
 
-/* Chooses the replication that figures show: the one that is closest to the mean, or the first one if the scenario
- * sets deliveries = first.  Repeats the runs of this replication, to record the data for figures and replays. */
+/* Chooses the replication that figures show, and repeats its runs to record more data.  This is the replication closest
+ * to the mean, or the first one if the scenario sets deliveries = first. */
 static bool record_drawn(Course *course, const Pool *pool, GError **error)
 {
     uint32_t earlier = store_drawn(course->store), drawn, first = course->plan->first_replication;
@@ -298,8 +297,8 @@ static bool run_all(Course *course, GError **error)
     return trim(course, error) && record_drawn(course, &pool, error);
 }
 
-/* Returns an error that lists the failed runs; NULL if there are none.  Ignores runs with numbers from `limit` on.
- * `runs` is the total for the message "3 of 10 runs failed". */
+/* Returns an error that lists the failed runs with numbers below `limit`; NULL if there are none.  `runs` is the number
+ * of all runs. */
 static GError *failures_error(const Course *course, uint64_t limit, uint64_t runs)
 {
     g_autoptr(GString) list = g_string_new(NULL);

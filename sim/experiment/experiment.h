@@ -19,7 +19,7 @@ typedef struct {
     bool fresh;                         /* delete earlier results */
     const char *only;                   /* repeat one run, "VARIANT:POINT:REPLICATION"; NULL: all runs */
     bool adds_variants;                 /* true for `verify`, which adds variants to those of the scenario file */
-    const char *trace;                  /* with `only`: file to which one line per event is written; or NULL */
+    const char *trace;                  /* file to which the run `only` writes one line per event; NULL: none */
     bool progress;                      /* show the progress on standard error */
 
     /* For tests: a function that replaces world_run(); NULL: none. */
@@ -32,20 +32,20 @@ typedef struct {
     uint64_t resumed;                   /* number of these runs that were already stored before this command */
     uint64_t events;                    /* number of events in all runs that were not already stored */
     double seconds;
-    char *one_thread;                   /* why some runs used only one thread; NULL: all used `threads` */
-    bool capped;                        /* `replications-max` was reached before `precision` */
+    char *one_thread;                   /* why some runs used only one thread; NULL if all runs used the requested
+                                         * number */
+    bool capped;                        /* true if the largest allowed number of replications did not give the wanted
+                                         * precision */
     GError *problem;                    /* lists failed runs and how to repeat them; NULL: none */
 } Outcome;
 
 void outcome_clear(Outcome *outcome);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Outcome, outcome_clear)
 
-/* Does all runs and sets *outcome.  Returns true even if some runs failed.  Returns false and sets *error in
- * these cases: store_open() fails; `only` is not a run of the plan (SIM_ERROR_UNKNOWN, RANGE or SYNTAX); there
- * is a problem with the disk, the memory or the processes (SIM_ERROR_MACHINE); or the user presses Ctrl-C
- * (SIM_ERROR_INTERRUPTED). */
+/* Does all runs and sets *outcome.  Failed runs are only reported in *outcome.  Returns false and sets *error if the
+ * experiment cannot start or continue, for example because the disk is full or the user presses Ctrl-C. */
 bool experiment_run(const Experiment *experiment, Outcome *outcome, GError **error);
 
-/* Called by all MPI ranks except 0 (ranks.h): does runs until rank 0 ends.  If this rank could not read the plan,
- * `failure` is the reason; else NULL. */
+/* Does runs for MPI rank 0 until it ends.  All other ranks call this function.  `failure` is the error from reading the
+ * scenario, or NULL. */
 void experiment_serve(const Experiment *experiment, const GError *failure);

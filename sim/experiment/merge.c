@@ -10,7 +10,7 @@
 #include "experiment/schema.h"
 #include "experiment/settings.h"
 
-/* Indexes in the result of origin_read(): the path of a source, and values from its table `meta`. */
+/* origin_read() returns an array with these texts: the path of a database, and four values from its table `meta`. */
 enum { PATH, HASH, VERSION, SCENARIO, OVERRIDES, FACTS };
 
 static char **origin_read(const char *source, GError **error)
@@ -58,7 +58,7 @@ static bool overlaps(sqlite3 *db, const char *file, GError **error)
                        "WHERE id IN (SELECT id FROM main.run) ORDER BY id LIMIT 1", -1, &row, NULL);
     int code = sqlite3_step(row);
     if (code == SQLITE_ROW)
-        error_set(error, SIM_ERROR_RESULT, "%s: %d runs are also in the files before this one, for example %s %s, "
+        error_set(error, SIM_ERROR_RESULT, "%s: %d runs are also in an earlier file, for example %s %s, "
                   "replication %d; use a different first-replication on each machine", file, sqlite3_column_int(row, 3),
                   (const char *)sqlite3_column_text(row, 0), (const char *)sqlite3_column_text(row, 1),
                   sqlite3_column_int(row, 2));
@@ -66,8 +66,7 @@ static bool overlaps(sqlite3 *db, const char *file, GError **error)
     return code != SQLITE_DONE;
 }
 
-/* Copies the runs of one source.  Figures show a replication of the first source, so the data for figures is not
- * copied from the other sources. */
+/* Copies the runs of the database `file`.  The data for figures is copied only from the first database. */
 static bool copy(sqlite3 *db, const char *file, const char *target, bool first, GError **error)
 {
     g_autoptr(GString) sql = g_string_new("BEGIN IMMEDIATE;INSERT INTO main.run SELECT * FROM source.run ORDER BY id;");

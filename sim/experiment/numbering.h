@@ -29,9 +29,8 @@ RunKey numbering_key(const Plan *plan, uint64_t run);
 /* Sets *run to the number of the run with this id.  Returns false if the plan has no such run. */
 bool numbering_run(const Plan *plan, uint64_t id, uint64_t *run);
 
-/* Sets *run to the number of the run "VARIANT:POINT:REPLICATION", for example "mesh:0:3".  Points and
- * replications start at 0.  If there is no such run, returns false and sets *error (SIM_ERROR_SYNTAX, UNKNOWN
- * or RANGE). */
+/* Parses a text such as "mesh:0:3" (variant, sweep point, replication) and sets *run to the number of this run.  If
+ * there is no such run, returns false and sets *error. */
 bool numbering_find(const Plan *plan, const char *text, uint64_t *run, GError **error);
 
 /* Returns a file name for one run, for example "trace-mesh-0-3.tsv" if `file` is "trace.tsv".  Free it. */

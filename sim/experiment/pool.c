@@ -16,11 +16,12 @@
 
 enum { TICK_MS = 100 };
 
-/* One worker, as seen by its parent or by rank 0. */
+/* The state of one worker, kept by the process that distributes the jobs. */
 typedef struct {
-    pid_t process;                  /* 0: the worker is on another MPI rank */
+    pid_t process;                  /* process id; 0 if the worker is on another MPI rank */
     int connection;                 /* socket to the worker */
-    GByteArray *received;           /* length of the result (8 bytes), then the result; NULL: worker not started */
+    GByteArray *received;           /* bytes of the next result, with its length first; NULL: the worker is not
+                                     * running */
     uint64_t job;
     bool busy;                      /* `job` is not finished yet */
     bool again;                     /* this is the second attempt at `job`, after a crash */
@@ -38,8 +39,8 @@ static volatile sig_atomic_t interrupted;
 
 static void store_interrupt(int number) { interrupted = number; }
 
-/* Makes SIGINT and SIGTERM set `interrupted`, and blocks them until ppoll() is called.  Ignores SIGPIPE.  Saves the
- * previous settings in *before. */
+/* Installs the signal handlers of the pool, and saves the old ones in *before.  SIGINT and SIGTERM set `interrupted`,
+ * but only while ppoll() waits. */
 static void signals_take(Signals *before)
 {
     struct sigaction store = { .sa_handler = store_interrupt }, ignore = { .sa_handler = SIG_IGN };
@@ -83,8 +84,8 @@ void pool_serve(const Pool *pool, int connection)
     _exit(0);
 }
 
-/* Starts a worker process, or accepts another MPI rank as worker.  Returns false if no rank waits for jobs
- * now.  On failure, returns false and sets *error. */
+/* Starts a worker process, or accepts an MPI rank as a worker.  Returns false and sets *error on failure.  Returns
+ * false without an error if no rank is ready. */
 static bool start(Worker *worker, const Pool *pool, GError **error)
 {
     worker->process = pool->ranks ? 0 : control_fork(&worker->connection);
@@ -120,8 +121,8 @@ static unsigned busy_count(const Crew *crew)
     return busy;
 }
 
-/* Gives each idle worker a job, and starts workers if necessary.  A worker is started before next() is called for its
- * job, so no job is lost if the start fails. */
+/* Gives each idle worker a job.  Starts a missing worker before it takes a job for it, so that no job is lost if the
+ * start fails. */
 static bool hand_out(Crew *crew, GError **error)
 {
     const Pool *pool = crew->pool;
@@ -130,7 +131,7 @@ static bool hand_out(Crew *crew, GError **error)
         g_autoptr(GError) failure = NULL;
         if (worker->busy ? worker->received != NULL : crew->no_more) continue;
         if (!worker->received && !start(worker, pool, &failure)) {
-            /* This is not an error if no MPI rank is ready yet, or if other local workers can do the jobs. */
+            /* Continue if no MPI rank is ready yet, or if other worker processes can do the jobs. */
             if (!failure || (!pool->ranks && busy_count(crew) > worker->busy)) continue;
             g_propagate_error(error, g_steal_pointer(&failure));
             return false;
@@ -143,8 +144,8 @@ static bool hand_out(Crew *crew, GError **error)
     return true;
 }
 
-/* Handles the result of a worker.  With several workers, the next job is sent before the result is stored.  With one
- * worker, it is sent afterwards, so that the program never uses more than one core. */
+/* Passes the result of a worker to done().  With several workers, the worker first gets its next job.  A single worker
+ * must wait, so that the program uses only one core. */
 static PoolVerdict took_result(Crew *crew, Worker *worker, GError **error)
 {
     g_autoptr(GError) failure = NULL;
@@ -158,7 +159,8 @@ static PoolVerdict took_result(Crew *crew, Worker *worker, GError **error)
     return crew->pool->done(crew->pool->data, job, result, failure, error);
 }
 
-/* Handles the crash of a worker.  hand_out() then repeats its job once. */
+/* Handles the crash of a worker.  After the first crash, its job is repeated.  After the second crash, the job
+ * fails. */
 static PoolVerdict lost_worker(Crew *crew, Worker *worker, GError **error)
 {
     g_autofree char *how = end(worker, false);

@@ -58,10 +58,9 @@ int ranks_accept(const char *hash, GError **error)
 #include "world/real/control.h"
 #include "world/real/remote.h"
 
-enum { LOST_MS = 60000 };       /* ms without an answer, after which rank 0 gives the job to another rank */
+enum { LOST_MS = 60000 };       /* if a rank does not answer for this time, another rank gets its job */
 
-/* The first data that a rank sends when it connects.  `word` is the hash of its plan, or "!" and an error message.  A
- * longer message is cut off. */
+/* The first message of a rank to rank 0.  `word` is the hash of its scenario, or "!" followed by an error message. */
 typedef struct { uint64_t key; int rank; char word[4096]; } Greeting;
 
 static Meeting meeting;         /* the address of rank 0, and a secret key */
@@ -73,8 +72,8 @@ static void leave(int status, void *unused)
     MPI_Finalize();
 }
 
-/* Rank 0 starts to listen for the other ranks, and writes its address to `text`.  If all ranks are on this machine,
- * other machines cannot connect. */
+/* Opens the socket on which rank 0 listens, and writes its address to `text`.  The socket accepts other machines only
+ * if a rank runs on another machine. */
 static bool listen_for_ranks(char *text, size_t size)
 {
     int near;

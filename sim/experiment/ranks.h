@@ -17,10 +17,10 @@ int ranks_count(void);          /* number of ranks; 1 without a launcher */
 int ranks_number(void);         /* rank of this process, from 0 */
 int ranks_listener(void);       /* the socket on which rank 0 listens */
 
-/* Called by all ranks except 0: does jobs until rank 0 ends.  Uses only work() and `data` of the pool.  `hash`
- * is the hash of this rank's plan.  If this rank could not read the plan, `failure` is the reason; else NULL. */
+/* Does jobs with work->work() until rank 0 ends.  All other ranks call this function.  `hash` identifies the scenario
+ * that this rank has read.  `failure` is the error from reading it, or NULL. */
 void ranks_serve(const Pool *work, const char *hash, const GError *failure);
 
-/* Called by rank 0: returns the connection of a rank that waits for jobs, or -1 if there is none.  If the rank has
- * no plan or a plan with another hash, also sets *error (SIM_ERROR_MACHINE). */
+/* Accepts the connection of another rank; only rank 0 calls this function.  Returns the socket, or -1 if no rank is
+ * waiting.  If the other rank has not read the scenario with this hash, returns -1 and sets *error. */
 int ranks_accept(const char *hash, GError **error);

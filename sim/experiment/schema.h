@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The tables and views of results.db; the columns of most tables are those of world/result.h.
+/* The tables and views of results.db.  world/result.h defines the columns of most tables.
  *
- * For figures and replays: row `drawn` of table `meta` has the number of the replication to show.  The
- * runs of this replication have rows in the tables node, link, publication, delivery (only the last publication,
- * unless the scenario sets deliveries = yes), packet and step.  The command `run` writes these tables; `plot` and
- * `report` only read them. */
+ * Figures and replays show one replication.  Its number is stored in the table `meta` under the key `drawn`.  Its runs
+ * also fill the tables in schema_detail_tables.  The table `delivery` has only the last publication, unless the
+ * scenario sets deliveries = yes. */
 #pragma once
 #include "experiment/database.h"
 
@@ -12,9 +11,8 @@
  * sets *error. */
 bool schema_create(sqlite3 *db, const char *path, GError **error);
 
-/* Names of the tables, except `run`, in which each row belongs to a run.  The last element is NULL. */
+/* Names of the tables that have a column `run`.  The last element is NULL. */
 extern const char *const schema_run_tables[];
 
-/* Names of the tables that only figures and replays need.  The last element is NULL.  If they have rows for only one
- * replication, the table `meta` has the row details = "figures". */
+/* Names of the tables that only figures and replays need.  The last element is NULL. */
 extern const char *const schema_detail_tables[];

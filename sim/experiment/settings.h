@@ -2,12 +2,11 @@
 /* Compares the settings of two scenarios. */
 #pragma once
 
-/* Lists the settings that differ between the scenario texts `then` and `now`, one per line.  A line such as
- * "- [gossip] fanout = 4" is only in `then`, and a line with "+" is only in `now`.  `set_then` and `set_now` are
- * the texts of --set, one per line.  Ignores settings that do not influence results, and lists at most 40.
- * Returns "" if there are no differences.  Free it. */
+/* Lists up to 40 settings that differ between the scenario texts `then` and `now`, one per line; free the result.  Old
+ * settings are marked with "-", new ones with "+".  `set_then` and `set_now` are the values of --set, one per line.
+ * Ignores settings that do not affect results. */
 char *settings_difference(const char *then, const char *set_then, const char *now, const char *set_now);
 
-/* Lists the input files in `now` whose content has changed since `then`, one per line.  Both texts have the
- * format of Plan.inputs.  Free the result. */
+/* Lists the input files whose content has changed, one per line; free the result.  `then` and `now` are the old and the
+ * new value of Plan.inputs. */
 char *settings_changed_files(const char *then, const char *now);

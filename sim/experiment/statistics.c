@@ -14,7 +14,7 @@ double estimate_half_width(const Estimate *estimate)
 
 Estimate estimate_of_share(Estimate estimate, double confidence)
 {
-    double value = estimate.value, spread = value * (1 - value);        /* spread: the Bernoulli variance p(1 - p) */
+    double value = estimate.value, spread = value * (1 - value);        /* variance of a value that is either 0 or 1 */
     if (!(estimate.variance > 0) || !(spread > 0) || estimate.least < 0 || estimate.most > 1) return estimate;
     double t = statistics_student((1 + confidence) / 2, (double)estimate.count - 1);
     double w = t * t * estimate.variance / (double)estimate.count / spread;
@@ -54,7 +54,7 @@ Estimate statistics_mean(const double *values, size_t count, double confidence)
     double sum = 0, squares = 0;
     estimate.least = estimate.most = values[0];
     for (size_t i = 0; i < count; i++) {
-        sum += values[i] - values[0];           /* summing differences keeps the mean of equal values exact */
+        sum += values[i] - values[0];           /* avoids rounding errors if all values are equal */
         estimate.least = MIN(estimate.least, values[i]);
         estimate.most = MAX(estimate.most, values[i]);
     }
@@ -115,8 +115,8 @@ bool statistics_precise(const double *values, size_t count, bool share, double l
     if (share) mean = estimate_of_share(mean, 0.95);
     double width = estimate_half_width(&mean);
     if (!share) return width == 0 || width < limit * fabs(mean.value);
-    /* If all values are 0, or all are 1, the interval has the width 0, although the next run could differ.  So use the
-     * 95 % upper bound for the probability that a run differs (about 3 / count). */
+    /* If all values are 0 or all are 1, the interval has no width, although the next run could differ.  Use the "rule
+     * of three" instead: a run differs with a probability below about 3 / count. */
     if (mean.least == mean.most && (mean.value == 0 || mean.value == 1)) width = -expm1(log1p(-0.95) / (double)count);
     return width < limit;
 }
@@ -126,7 +126,8 @@ bool statistics_quantile_ranks(size_t count, double share, double confidence, si
 {
     double tail = (1 - confidence) / 2;
     unsigned n = (unsigned)count, l = 0, h = 0;
-    /* The number of values below the true quantile has a binomial distribution.  Cut off both of its tails. */
+    /* The number of values below the true quantile has a binomial distribution.  Find the range that leaves out the
+     * probability `tail` at each end. */
     while (l < n && gsl_cdf_binomial_P(l, share, n) <= tail) l++;
     if (!l) return false;
     while (h < n && gsl_cdf_binomial_Q(h, share, n) > tail) h++;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Confidence intervals and tests for independent replications.
  *
- * The sampling unit is the run, because deliveries within one run depend on each other.  Shares
+ * Each run counts as one value, because the deliveries within a run depend on each other.  Shares
  * and `confidence` are numbers from 0 to 1, such as 0.95.  Results are NaN if there are too few values.
  *
  * Sources: A. M. Law, "Simulation Modeling and Analysis", 5th ed., 2015 (paired
@@ -27,9 +27,8 @@ typedef struct {
 /* Half the width of the interval, or NaN. */
 double estimate_half_width(const Estimate *estimate);
 
-/* Replaces the confidence interval of a mean share by one that stays between 0 and 1: Wilson's interval, but with the
- * variance of the values and Student's t distribution.  For means near 0 and 1, this interval contains the true value
- * more often than the usual symmetric one. */
+/* Gives an estimate of a share a confidence interval that stays between 0 and 1.  Near 0 and 1, it is more accurate
+ * than the usual symmetric interval.  The method is Wilson's interval with the sample variance and Student's t. */
 Estimate estimate_of_share(Estimate estimate, double confidence);
 
 /* Limits the confidence interval of a difference between two shares to the range from -1 to 1. */
@@ -41,7 +40,7 @@ Estimate statistics_mean(const double *values, size_t count, double confidence);
 /* Compares values in pairs: `difference` is the mean of a[i] - b[i]. */
 typedef struct {
     Estimate difference;
-    double variance_ratio;      /* Var(a - b) / (Var a + Var b): below 1 if pairing reduces the variance */
+    double variance_ratio;      /* Var(a - b) / (Var(a) + Var(b)); below 1 if pairing reduces the variance */
     double p;                   /* two-sided p-value for the hypothesis "no difference"; NaN if count < 2 */
 } Paired;
 
@@ -55,9 +54,9 @@ Estimate statistics_ratio(const double *numerators, const double *denominators, 
  * absolute; else it is relative to the mean. */
 bool statistics_precise(const double *values, size_t count, bool share, double limit);
 
-/* Finds a confidence interval for the quantile `share` of any distribution.  Its ends are two of the `count`
- * sorted values; *low and *high are their positions, from 1.  *coverage is the exact probability that the
- * interval contains the quantile, at least `confidence`.  Returns false if `count` is too small. */
+/* Finds a confidence interval for the quantile `share` of `count` sorted values.  Sets *low and *high to the positions
+ * of its ends, counted from 1.  Sets *coverage to the exact confidence level, which is at least `confidence`.  Returns
+ * false if there are too few values. */
 bool statistics_quantile_ranks(size_t count, double share, double confidence, size_t *low, size_t *high,
                                double *coverage);
 

@@ -32,7 +32,7 @@ const char *store_path(const Store *store)
 
 static bool fail(const Store *store, GError **error) { return database_fail(store->db, store->path, error); }
 
-/* Runs SQL statements.  `format` is a format of sqlite3_mprintf(): as in printf(), but %Q inserts a quoted text. */
+/* Runs SQL statements.  `format` is like that of printf(), but %Q inserts a text in SQL quotes. */
 static bool exec(const Store *store, GError **error, const char *format, ...)
 {
     va_list args;
@@ -93,8 +93,8 @@ static bool lock_directory(Store *store, const char *directory, GError **error)
                   error);
 }
 
-/* Opens the database, waits until no other program reads it, and locks it until it is closed.  With this exclusive
- * lock, SQLite's write-ahead log needs no shared memory, so it also works on network file systems. */
+/* Opens the database and locks it until it is closed.  Waits for programs that still read it.  The exclusive lock also
+ * lets SQLite work on network file systems, because then it needs no shared memory. */
 static bool lock(Store *store, int64_t *tables, GError **error)
 {
     int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
@@ -161,8 +161,7 @@ static bool prepare_insert(const Store *store, const ResultTable *table, guint c
     return sqlite3_prepare_v2(store->db, sql->str, -1, statement, NULL) == SQLITE_OK || fail(store, error);
 }
 
-/* Prepares the statements that insert rows.  From now on, if a run is deleted from table `run`, its rows in all other
- * tables are deleted, too. */
+/* Prepares the INSERT statements.  Also creates a trigger: deleting a run deletes its rows in all other tables. */
 static bool prepare_rows(Store *store, GError **error)
 {
     for (guint i = 0; result_tables[i].name; i++) {
@@ -248,13 +247,13 @@ static bool put_tables(Store *store, uint64_t run, const RunResult *result)
             if (!put_rows(store, i, run, array->data + r * result_tables[i].row_size, count)) return false;
         }
     }
-    /* Add two rows to the table `metric`, which has the index 0. */
+    /* Table number 0 is `metric`.  Add the time and the speed of the run to it. */
     return put_rows(store, 0, run, &(MetricRow){ "wall_s", result->wall_s, NAN, NAN }, 1) &&
            put_rows(store, 0, run, &(MetricRow){ "events_per_s", speed, NAN, NAN }, 1);
 }
 
-/* Begins a transaction that replaces a run, and adds its row to table `run`.  `values` is an SQL text with the values
- * of the last three columns. */
+/* Begins a transaction and replaces the row of a run in the table `run`.  `values` are its status, number of events and
+ * duration, in SQL syntax. */
 static bool begin(const Store *store, const RunKey *key, const char *values, GError **error)
 {
     return exec(store, error, "BEGIN IMMEDIATE; DELETE FROM run WHERE id = %lld;"

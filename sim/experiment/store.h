@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* results.db: all results of an experiment.
+/* Writes the results of an experiment to the SQLite database results.db.
  *
- * An SQLite database, locked exclusively while runs are stored.  Each run is one transaction, so a
- * crash loses only the runs in progress.  SQLite has only signed numbers, so a query must use
- * printf('%u', seed) to show the seed of a run.
- */
+ * Each run is stored in one transaction, so a crash loses only unfinished runs.  Seeds are stored as signed numbers; to
+ * show one in a query, use printf('%u', seed). */
 #pragma once
 #include <stdbool.h>
 
@@ -22,11 +20,9 @@ typedef struct {
     uint64_t seed;
 } RunKey;
 
-/* Opens or creates DIRECTORY/results.db.  `overrides` contains the texts of --set, or is NULL.  If `fresh` is
- * true, all earlier results are deleted.  Otherwise they must come from the same settings and input files, unless
- * all their runs failed.  On failure, returns NULL and sets *error: SIM_ERROR_RESULT (in use, not a results
- * database, or other settings, which the message lists), SIM_ERROR_FILE (no permission) or SIM_ERROR_MACHINE
- * (disk full or broken). */
+/* Opens or creates DIRECTORY/results.db and locks it.  `overrides` are the values of --set, or NULL. Earlier results
+ * are deleted if `fresh` is true or if all their runs failed.  Other earlier results must come from the same settings
+ * and input files.  On failure, returns NULL and sets *error, with the codes of database_fail(). */
 Store *store_open(const char *directory, const Plan *plan, const char *const *overrides, bool fresh, GError **error);
 
 void store_free(Store *store);
@@ -47,13 +43,13 @@ bool store_forget_after(Store *store, const RunKey *key, uint32_t last, GError *
 bool store_finished(Store *store, const char *metric, void (*visit)(void *data, uint64_t id, double value), void *data,
                     GError **error);
 
-/* Finds a typical replication: its delivery ratios are closest to the mean ratios of all replications.  The search
- * covers `replications` replications from number `first` on, but only complete ones.  A complete replication has
- * `groups` finished runs.  Sets *found to UINT32_MAX if none is complete. */
+/* Sets *found to the replication whose delivery ratios are closest to the mean.  The candidates are `replications`
+ * replications, starting with number `first`.  A candidate must have `groups` finished runs; if none has, *found is
+ * UINT32_MAX. */
 bool store_typical(Store *store, uint32_t first, uint64_t replications, uint64_t groups, uint32_t *found,
                    GError **error);
 
-/* Returns the replication that figures and replays show (row `drawn` of table `meta`); UINT32_MAX: none yet. */
+/* Returns the number of the replication that figures and replays show; UINT32_MAX if none was chosen yet. */
 uint32_t store_drawn(const Store *store);
 bool store_set_drawn(Store *store, uint32_t replication, GError **error);
 

@@ -22,7 +22,7 @@ outcome $? "run adds replications to joined results"
 rows whole > whole.rows; rows joined > joined.rows; cmp -s whole.rows joined.rows
 outcome $? "after more replications, all rows equal those of one machine, with those for figures"
 
-shows 2 'runs are also in the files before this one, for example tree' "sources with the same run are refused" "$BANYAN" merge a b a -o twice
+shows 2 'runs are also in an earlier file, for example tree' "sources with the same run are refused" "$BANYAN" merge a b a -o twice
 [ ! -e twice/results.db ] && [ -z "$(ls twice)" ]; outcome $? "refused sources leave no file"
 "$BANYAN" run two.ini -o other --set overlay.nodes=41 --set scenario.first-replication=9 --replications 1 --format none
 shows 2 '\+ --set overlay.nodes=41' "other settings are refused and listed" "$BANYAN" merge a other -o mixed

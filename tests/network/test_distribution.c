@@ -93,7 +93,7 @@ static void wrong_distributions_are_refused(void)
         { "uniform(9 ms, 3 ms)", "x.ini:2: [network] latency: 'uniform(9 ms, 3 ms)': the first value is larger than "
                                  "the second; exchange them" },
         { "-5 ms", "x.ini:2: [network] latency: '-5 ms' is out of range; use 0 or more" },
-        { "5 ms, 6 ms", "x.ini:2: [network] latency: 2 arguments are too many; use at most 1" },
+        { "5 ms, 6 ms", "x.ini:2: [network] latency: too many arguments (2); use at most 1" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         Fixture *f = fixture_read(rows[i].text);

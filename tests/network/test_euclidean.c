@@ -52,7 +52,7 @@ static void wrong_widths_are_refused(void)
         { "euclidean()", "'width' is missing; add it (duration): side length of the square, as one-way latency; "
                          "the mean latency between nodes is 0.52 * width" },
         { "euclidean(100)", "unit missing in '100'; use ns, us, ms, s, min or h" },
-        { "euclidean(1 s, 2 s)", "2 arguments are too many; use at most 1" },
+        { "euclidean(1 s, 2 s)", "too many arguments (2); use at most 1" },
         { "euclidean(-1 s)", "'-1 s' is out of range; use 0 or more" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {

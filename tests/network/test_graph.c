@@ -77,7 +77,7 @@ static void wrong_files_and_arguments_are_refused(void)
         { known, "edges, weight, ms", "unknown value 'edges'; *" },
         { known, "edgelist", "'attribute' is missing; add it: link attribute that contains the latencies; "
           "great-circle: computed from the distance, 200 km per ms" },
-        { known, "edgelist, weight, ms, largest, refuse, 5", "7 arguments are too many; use at most 6" },
+        { known, "edgelist, weight, ms, largest, refuse, 5", "too many arguments (7); use at most 6" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree char *got = NULL, *want = g_strconcat("x.ini:2: [network] latency: ", rows[i].fault, NULL);

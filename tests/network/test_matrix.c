@@ -221,7 +221,7 @@ static void wrong_files_are_refused_with_their_line(void)
             "m.txt:2: value 'inf' in column 1 is not a finite number; write NaN if there is no value" },
         { "0,1\n1,0\n\xff\n", "ms, rtt",
             "m.txt:3: a byte that is not UTF-8; save the file as UTF-8, or convert it with iconv" },
-        { "<html>\n", "ms, rtt", "m.txt: is a web page; download the file that it shows" },
+        { "<html>\n", "ms, rtt", "m.txt: is a web page, not data; download the raw file instead" },
         { "\x1f\x8bxyz", "ms, rtt", "m.txt: damaged or incomplete gzip data; copy the file again (" },
         { "a,b,c,d\n1,2,3,4\n", "ms, rtt",
             "m.txt:1: the columns are a, b, c, d; set 'from', 'to' and 'value' to three of them" },
