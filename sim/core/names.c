@@ -43,10 +43,9 @@ static bool add_node(const Names *names, char *word, GString *out, GError **erro
     g_strstrip(word);
     gpointer node = g_hash_table_lookup(names->nodes, word);
     if (is_number(word)) g_string_append(out, word);
-    else if (node == SEVERAL)
-        error_set(error, SIM_ERROR_UNKNOWN, "'%s' is the name of several nodes; use a node number", word);
-    else if (node) g_string_append_printf(out, "%u", GPOINTER_TO_UINT(node) - 1);
-    else return false;
+    else if (!node) return false;
+    else if (node != SEVERAL) g_string_append_printf(out, "%u", GPOINTER_TO_UINT(node) - 1);
+    else if (!*error) error_set(error, SIM_ERROR_UNKNOWN, "'%s' is the name of several nodes; use a node number", word);
     return true;
 }
 

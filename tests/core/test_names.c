@@ -59,6 +59,7 @@ static void unknown_and_repeated_names_are_errors(void)
     fail("Riga, Paris", "unknown node 'Paris'; use one of: Oslo, Riga, Bad-Ems, New York, Washington, DC, 7, Twin, "
                         "Twin, n3");
     fail("Twin", "'Twin' is the name of several nodes; use a node number");
+    fail("Twin-Twin", "'Twin' is the name of several nodes; use a node number");
 }
 
 int main(int argc, char **argv)
