@@ -134,14 +134,6 @@ static void redistribute(Calendar *calendar, List *list)
         for (uint32_t i = 0; i < chunk->count; i++) add_event(calendar, chunk->far[i]);
 }
 
-/* Moves the events of all groups up to number `group` from the list `farthest` to the array `far`. */
-static void groups_move(Calendar *calendar, int64_t group)
-{
-    if (group <= calendar->group_far) return;
-    calendar->group_far = group;
-    redistribute(calendar, &calendar->farthest);
-}
-
 /* Moves the events of all blocks up to number `block` from the array `far` to the array `near`. */
 static void blocks_move(Calendar *calendar, int64_t block)
 {
@@ -201,7 +193,10 @@ int64_t calendar_first(Calendar *calendar, SimTime end)
     int64_t bucket = calendar_next(calendar);
     if (bucket < 0 || bucket > end >> calendar->width_bits) return -1;
     int64_t block = bucket / BUCKETS;
-    groups_move(calendar, block / BLOCKS + 1);
+    if (block / BLOCKS + 1 > calendar->group_far) {                 /* a new group begins: fill the array `far` */
+        calendar->group_far = block / BLOCKS + 1;
+        redistribute(calendar, &calendar->farthest);
+    }
     calendar->block_near = MAX(calendar->block_near, block - 1);    /* earlier blocks have no events */
     blocks_move(calendar, block + 1);
     return bucket;
@@ -250,13 +245,6 @@ uint32_t chunks_copy(const Chunk *chunks, Pending *out)
     for (const Chunk *chunk = chunks; chunk; count += chunk->count, chunk = chunk->next)
         memcpy(&out[count], chunk->near, chunk->count * sizeof(Pending));
     return count;
-}
-
-void calendar_take(Calendar *calendar, int64_t bucket, Pending *out)
-{
-    List list = calendar_detach(calendar, bucket);
-    chunks_copy(list.head, out);
-    calendar_recycle(calendar, &list);
 }
 
 void calendar_resize(Calendar *calendar, uint32_t width_bits)

@@ -4,7 +4,6 @@
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_randist.h>
 #include <math.h>
-#include <string.h>
 
 #include "core/compare.h"
 #include "core/error.h"
@@ -27,35 +26,23 @@ const ValueForm distribution_forms[] = {
     { NULL, NULL, NULL },
 };
 
-static bool empirical_values(Text *text, Unit unit, GArray *values, GError **error)
-{
-    g_autoptr(GError) reason = NULL;
-    double value;
-    for (char *line; (line = text_data_line(text)); g_array_append_val(values, value))
-        if (!parse_quantity(line, unit, &value, &reason))
-            return text_fault(text, SIM_ERROR_SYNTAX, error, "%s", reason->message);
-    return values->len ||
-           text_fault(text, SIM_ERROR_FILE, error, "no values found; write one value with its unit per line");
-}
-
 static bool empirical_read(const char *name, Unit unit, const char *directory, Distribution *out, GError **error)
 {
-    Text text;
+    g_auto(Text) text = { 0 };
     g_autofree char *path = g_canonicalize_filename(name, directory);
-    g_autoptr(GArray) values = g_array_new(FALSE, FALSE, sizeof(double));
     if (!text_open(&text, path, error)) return false;
-    bool ok = empirical_values(&text, unit, values, error);
-    text_clear(&text);
-    if (!ok) return false;
+    g_autoptr(GArray) values = g_array_new(FALSE, FALSE, sizeof(double));
+    g_autoptr(GError) reason = NULL;
+    double value;
+    for (char *line; (line = text_data_line(&text)); g_array_append_val(values, value))
+        if (!parse_quantity(line, unit, &value, &reason))
+            return text_fault(&text, SIM_ERROR_SYNTAX, error, "%s", reason->message);
+    if (!values->len)
+        return text_fault(&text, SIM_ERROR_FILE, error, "no values found; write one value with its unit per line");
     g_array_sort(values, compare_doubles);
     *out = (Distribution){ .kind = LAW_EMPIRICAL, .count = values->len };
     out->values = (double *)g_array_free(g_steal_pointer(&values), FALSE);
     return true;
-}
-
-const char *distribution_name(unsigned i)
-{
-    return i < G_N_ELEMENTS(distribution_forms) ? distribution_forms[i].name : NULL;
 }
 
 /* Reads the second argument.  It has a unit for uniform and normal; otherwise it is a positive number. */
@@ -88,10 +75,10 @@ bool distribution_parse(const char *text, Unit unit, const char *directory, Dist
     }
     const ValueForm *form = find_named(distribution_forms, sizeof *form, "distribution", name, error);
     if (!form) return false;
-    law.kind += form - distribution_forms;
+    law.kind = LAW_CONSTANT + (form - distribution_forms);
     if (law.kind == LAW_EMPIRICAL) return empirical_read(inner, unit, directory, out, error);
     g_auto(GStrv) args = parse_list(inner);
-    if (g_strv_length(args) != (strchr(form->form, ',') ? 2u : 1u))
+    if (g_strv_length(args) != (law.kind == LAW_CONSTANT || law.kind == LAW_EXPONENTIAL ? 1u : 2u))
         return error_set(error, SIM_ERROR_SYNTAX, "wrong arguments in '%s'; write %s", text, form->form);
     if (!parse_quantity(args[0], unit, &law.a, error)) return false;
     if (args[1] && !second_read(args[1], unit, &law, error)) return false;

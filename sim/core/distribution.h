@@ -45,9 +45,6 @@ typedef struct {
 /* All distributions, in the order of the enum LawKind.  The last entry has the name NULL. */
 extern const ValueForm distribution_forms[];
 
-/* The name of distribution number `i`, for example "pareto"; NULL after the last. */
-const char *distribution_name(unsigned i);
-
 /* Draws a random value from 0 to 2^62, in ns, bytes or bit/s.  Takes one random number from the stream, or none if the
  * distribution is constant. */
 double distribution_draw(const Distribution *law, Random *random);

@@ -36,13 +36,9 @@ char *error_text(const char *text)
 {
     enum { HEAD = 700, TAIL = 200 };            /* a long text is cut to its first HEAD and last TAIL bytes */
     size_t length = strlen(text);
-    GString *all = g_string_new_len(text, (gssize)MIN(length, HEAD + TAIL));
-    if (length > HEAD + TAIL) {
-        g_string_truncate(all, HEAD);
-        g_string_append_printf(all, "…%s", text + length - TAIL);
-    }
-    g_autofree char *valid = g_utf8_make_valid(all->str, (gssize)all->len);
-    g_string_truncate(all, 0);
+    g_autofree char *cut = length > HEAD + TAIL ? g_strdup_printf("%.*s…%s", HEAD, text, text + length - TAIL) : NULL;
+    g_autofree char *valid = g_utf8_make_valid(cut ? cut : text, -1);
+    GString *all = g_string_new(NULL);
     for (const char *p = valid; *p; p = g_utf8_next_char(p)) {
         gunichar c = g_utf8_get_char(p);
         if (c == '\n') g_string_append(all, "\\n");

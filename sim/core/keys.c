@@ -15,6 +15,11 @@ struct Faults {
     unsigned reports;
 };
 
+static char *copy(GStringChunk *strings, const char *text)
+{
+    return text ? g_string_chunk_insert(strings, text) : NULL;
+}
+
 Faults *faults_new(const char *file)
 {
     Faults *faults = g_new0(Faults, 1);
@@ -57,9 +62,7 @@ static void add(Faults *faults, int line, const char *section, const char *key, 
     g_string_append(text, what);
     g_autofree char *shown = error_text(text->str);
     if (g_hash_table_contains(faults->texts, shown)) return;
-    Fault fault = { line, g_string_chunk_insert(faults->strings, shown),
-                    section ? g_string_chunk_insert(faults->strings, section) : NULL,
-                    key ? g_string_chunk_insert(faults->strings, key) : NULL };
+    Fault fault = { line, copy(faults->strings, shown), copy(faults->strings, section), copy(faults->strings, key) };
     g_hash_table_add(faults->texts, fault.text);
     guint at = faults->list->len;
     while (at && g_array_index(faults->list, Fault, at - 1).line > line) at--;
@@ -102,21 +105,16 @@ struct Keys {
     Faults *faults;
     char *section, *directory;
     int line;
-    GArray *given;
+    GArray *given;                  /* array of Given, in the order of the file */
+    GStringChunk *strings;          /* owns all strings of this struct */
 };
-
-static void given_clear(gpointer data)
-{
-    Given *given = data;
-    g_free(given->key);
-    g_free(given->value);
-}
 
 Keys *keys_new(Faults *faults, const char *section, int line, const char *directory)
 {
     Keys *keys = g_new(Keys, 1);
-    *keys = (Keys){ faults, g_strdup(section), g_strdup(directory), line, g_array_new(FALSE, FALSE, sizeof(Given)) };
-    g_array_set_clear_func(keys->given, given_clear);
+    GStringChunk *strings = g_string_chunk_new(256);
+    *keys = (Keys){ .faults = faults, .section = copy(strings, section), .directory = copy(strings, directory),
+                    .line = line, .given = g_array_new(FALSE, FALSE, sizeof(Given)), .strings = strings };
     return keys;
 }
 
@@ -124,14 +122,13 @@ void keys_free(Keys *keys)
 {
     if (!keys) return;
     g_array_unref(keys->given);
-    g_free(keys->section);
-    g_free(keys->directory);
+    g_string_chunk_free(keys->strings);
     g_free(keys);
 }
 
 void keys_add(Keys *keys, const char *key, const char *value, int line)
 {
-    Given given = { g_strdup(key), g_strdup(value), line };
+    Given given = { copy(keys->strings, key), copy(keys->strings, value), line };
     g_array_append_val(keys->given, given);
 }
 
@@ -140,10 +137,10 @@ const char *keys_directory(const Keys *keys)
     return keys->directory;
 }
 
-static const Given *find(const Keys *keys, const char *key)
+static Given *find(const Keys *keys, const char *key)
 {
     for (guint i = 0; i < keys->given->len; i++) {
-        const Given *given = &g_array_index(keys->given, Given, i);
+        Given *given = &g_array_index(keys->given, Given, i);
         if (g_strcmp0(given->key, key) == 0) return given;
     }
     return NULL;
@@ -151,9 +148,7 @@ static const Given *find(const Keys *keys, const char *key)
 
 void keys_replace(Keys *keys, const char *key, const char *value)
 {
-    Given *given = (Given *)find(keys, key);
-    g_free(given->value);
-    given->value = g_strdup(value);
+    find(keys, key)->value = copy(keys->strings, value);
 }
 
 const char *keys_value(const Keys *keys, const char *key)

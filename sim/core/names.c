@@ -10,7 +10,8 @@
 
 struct Names {
     GHashTable *nodes;              /* maps a name to its node number + 1, or to SEVERAL if several nodes have it */
-    GPtrArray *list;                /* all names, as const char * */
+    char *const *list;              /* list[i] is the name of node i */
+    uint32_t count;
 };
 
 #define SEVERAL GUINT_TO_POINTER(UINT32_MAX)
@@ -18,11 +19,10 @@ struct Names {
 Names *names_new(char *const *list, uint32_t count)
 {
     Names *names = g_new(Names, 1);
-    *names = (Names){ g_hash_table_new(g_str_hash, g_str_equal), g_ptr_array_new() };
+    *names = (Names){ g_hash_table_new(g_str_hash, g_str_equal), list, count };
     for (uint32_t i = 0; i < count; i++) {
         bool again = g_hash_table_contains(names->nodes, list[i]);
         g_hash_table_insert(names->nodes, list[i], again ? SEVERAL : GUINT_TO_POINTER(i + 1));
-        g_ptr_array_add(names->list, list[i]);
     }
     return names;
 }
@@ -31,7 +31,6 @@ void names_free(Names *names)
 {
     if (!names) return;
     g_hash_table_unref(names->nodes);
-    g_ptr_array_unref(names->list);
     g_free(names);
 }
 
@@ -82,9 +81,9 @@ static bool add_item(const Names *names, const char *item, GString *out, GError 
     size_t length = strlen(word);
     if (length > 1 && *word == '"' && word[length - 1] == '"') memmove(word, word + 1, length), word[length - 2] = '\0';
     if (add_node(names, word, out, error) || add_pair(names, word, "..", out, error) ||
-        add_pair(names, word, "-", out, error)) return !error || !*error;
+        add_pair(names, word, "-", out, error)) return !*error;
     if (!is_known(word)) {
-        g_autofree char *hint = suggest_from(word, names->list);
+        g_autofree char *hint = suggest_among(word, names->list, names->count);
         return error_set(error, SIM_ERROR_UNKNOWN, "unknown node '%s'%s", word, hint);
     }
     g_string_append(out, word);

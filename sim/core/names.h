@@ -6,7 +6,7 @@
 
 typedef struct Names Names;
 
-/* names[i] is the name of node i.  The names are not copied and must live longer than the result. */
+/* names[i] is the name of node i.  The array and its names must live longer than the result. */
 Names *names_new(char *const *names, uint32_t count);
 void names_free(Names *names);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Names, names_free)

@@ -116,12 +116,12 @@ static NodeId *listed(const Nodes *nodes, uint32_t total, uint32_t *count)
 NodeId *nodes_resolve(const Nodes *nodes, uint32_t total, const NodeId *members, uint32_t member_count,
                       Random *random, uint32_t *count)
 {
-    uint32_t take = total;
     if (nodes->kind == NODES_LISTED) return listed(nodes, total, count);
     if (nodes->kind == NODES_MEMBERS) {
         *count = member_count;
         return g_memdup2(members, member_count * sizeof *members);
     }
+    uint32_t take = total;
     if (nodes->kind == NODES_RANDOM || nodes->kind == NODES_COUNT) take = MIN(nodes->count, total);
     if (nodes->kind == NODES_SHARE) take = (uint32_t)floor(nodes->share * total + 0.5);
     NodeId *out = g_new(NodeId, (size_t)take + 1);

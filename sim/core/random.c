@@ -11,12 +11,13 @@
 
 #include "core/compare.h"
 
-static uint64_t mix(uint64_t a, uint64_t b)
+/* The generator Philox: computes two random numbers from a key and the counter (a, b). */
+static inline philox2x64_ctr_t philox(uint64_t key, uint64_t a, uint64_t b)
 {
-    philox2x64_ctr_t counter = { { a, b } };
-    philox2x64_key_t key = { { 0x62616e79616e2121u } };
-    return philox2x64(counter, key).v[0];
+    return philox2x64(((philox2x64_ctr_t){ { a, b } }), ((philox2x64_key_t){ { key } }));
 }
+
+static uint64_t mix(uint64_t a, uint64_t b) { return philox(0x62616e79616e2121u, a, b).v[0]; }
 
 uint64_t random_key(uint64_t seed, const char *name)
 {
@@ -43,9 +44,7 @@ Random random_stream(uint64_t seed, const char *name, uint64_t index)
 /* Computes the next two numbers of a stream.  Returns the first one and stores the second one. */
 static G_GNUC_NO_INLINE uint64_t block_next(Random *random)
 {
-    philox2x64_ctr_t counter = { { random->index, random->drawn >> 1 } };
-    philox2x64_key_t key = { { random->key } };
-    philox2x64_ctr_t block = philox2x64(counter, key);
+    philox2x64_ctr_t block = philox(random->key, random->index, random->drawn >> 1);
     random->spare = block.v[1];
     return block.v[0];
 }
@@ -57,7 +56,7 @@ uint64_t random_bits(Random *random)
 
 uint64_t random_first(uint64_t key, uint64_t index)
 {
-    return philox2x64(((philox2x64_ctr_t){ { index, 0 } }), ((philox2x64_key_t){ { key } })).v[0];
+    return philox(key, index, 0).v[0];
 }
 
 #ifdef __x86_64__

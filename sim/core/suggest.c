@@ -23,7 +23,7 @@ static int distance(const char *a, const char *b)
     return d[n][m];
 }
 
-static char *choose(const char *name, char *const *names, size_t count)
+char *suggest_among(const char *name, char *const *names, size_t count)
 {
     const char *best = NULL;
     size_t length = strlen(name);
@@ -42,12 +42,12 @@ static char *choose(const char *name, char *const *names, size_t count)
 
 char *suggest(const char *name, const char *const *names)
 {
-    return choose(name, (char *const *)names, g_strv_length((char **)names));
+    return suggest_among(name, (char *const *)names, g_strv_length((char **)names));
 }
 
 char *suggest_from(const char *name, const GPtrArray *names)
 {
-    return choose(name, (char *const *)names->pdata, names->len);
+    return suggest_among(name, (char *const *)names->pdata, names->len);
 }
 
 const void *find_named(const void *table, size_t row_size, const char *what, const char *name, GError **error)

@@ -6,7 +6,8 @@
 /* Returns a hint for an unknown name; free it.  The hint is "; did you mean 'fanout'?" if one of the `names` is
  * similar, else "; use one of: a, b, c".  `names` ends with NULL. */
 char *suggest(const char *name, const char *const *names);
-/* Like suggest(), for an array of char * without a NULL at the end. */
+/* Like suggest(), for arrays of names without a NULL at the end. */
+char *suggest_among(const char *name, char *const *names, size_t count);
 char *suggest_from(const char *name, const GPtrArray *names);
 
 /* Searches an array of structs whose first member is a name.  The last struct has the name NULL. Returns the struct

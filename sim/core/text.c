@@ -6,26 +6,31 @@
 
 #include "core/file.h"
 
-static bool check_bytes(Text *text, GError **error)
+/* Sets *error to a syntax error in the line that contains the byte at `byte`.  Returns false. */
+static bool wrong_byte(const Text *text, const char *byte, const char *what, GError **error)
+{
+    Text at = { .file = text->file, .line = 1 };
+    for (const char *p = text->data; p < byte; p++) at.line += *p == '\n';
+    return text_fault(&at, SIM_ERROR_SYNTAX, error, "%s", what);
+}
+
+static bool check_bytes(const Text *text, GError **error)
 {
     if (strspn(text->data, " \t\r\n") == text->size)
         return error_set(error, SIM_ERROR_FILE, "%s: the file is empty", text->file);
     const char *nul = memchr(text->data, '\0', text->size);
-    if (!nul) return true;
-    for (const char *p = text->data; p < nul; p++) text->line += *p == '\n';
-    return text_fault(text, SIM_ERROR_SYNTAX, error, "a NUL byte; use a text file");
+    return !nul || wrong_byte(text, nul, "a NUL byte; use a text file", error);
 }
 
 bool text_open(Text *text, const char *path, GError **error)
 {
-    *text = (Text){ .file = g_strdup(path), .line = 1 };
+    *text = (Text){ .file = g_strdup(path) };
     if (!file_read(path, &text->data, &text->size, error) || !check_bytes(text, error)) {
         text_clear(text);
         return false;
     }
     if (!strchr(text->data, '\n')) g_strdelimit(text->data, "\r", '\n');       /* old Mac programs end lines with \r */
     text->next = text->data;
-    text->line = 0;
     return true;
 }
 
@@ -40,31 +45,20 @@ bool text_check_encoding(Text *text, GError **error)
 {
     const char *end;
     if (g_utf8_validate(text->data, (gssize)text->size, &end)) return true;
-    Text at = { .file = text->file, .line = 1 };
-    for (const char *p = text->data; p < end; p++) at.line += *p == '\n';
-    return text_fault(&at, SIM_ERROR_SYNTAX, error,
-                      "a byte that is not UTF-8; save the file as UTF-8, or convert it with iconv");
-}
-
-/* The next line without its line end, or NULL after the last. */
-static char *next_line(Text *text)
-{
-    if (!text->next || text->next == text->data + text->size) return NULL;
-    char *line = text->next, *end = strchr(line, '\n');
-    text->line++;
-    text->next = end ? end + 1 : NULL;
-    if (!end) end = line + strlen(line);
-    if (end > line && end[-1] == '\r') end--;
-    *end = '\0';
-    return line;
+    return wrong_byte(text, end, "a byte that is not UTF-8; save the file as UTF-8, or convert it with iconv", error);
 }
 
 char *text_filled_line(Text *text)
 {
-    char *line;
-    do line = next_line(text);
-    while (line && !line[strspn(line, " \t\r")]);
-    return line;
+    while (text->next && text->next != text->data + text->size) {
+        char *line = text->next, *end = line + strcspn(line, "\n");
+        text->line++;
+        text->next = *end ? end + 1 : NULL;
+        if (end > line && end[-1] == '\r') end--;
+        *end = '\0';
+        if (line[strspn(line, " \t\r")]) return line;
+    }
+    return NULL;
 }
 
 char *text_data_line(Text *text)

@@ -8,33 +8,21 @@ enum { ELEMENTS_MOST = 20000000 };          /* 20 million elements need about 3 
 /* An element whose end tag has not been read yet. */
 typedef struct {
     XmlElement *element;
-    XmlElement *last;           /* last child of `element` that was read; NULL: none */
-    GString *text;
+    gsize start;                /* position in Parser.content at which the text of the element starts */
 } Open;
 
 typedef struct {
     Xml *xml;
     Text *text;
     GArray *open;               /* array of Open: from the root to the current element */
+    GString *content;           /* the texts of all open elements, one after the other */
+    XmlElement **link;          /* the pointer that will point to the next element */
 } Parser;
-
-static void open_clear(gpointer open) { g_string_free(((Open *)open)->text, TRUE); }
-
-static void element_free(gpointer data)
-{
-    g_free(((XmlElement *)data)->attributes);
-    g_free(data);
-}
 
 static const char *without_prefix(const char *name)
 {
     const char *colon = strchr(name, ':');
     return colon ? colon + 1 : name;
-}
-
-static Open *innermost(const Parser *parser)
-{
-    return parser->open->len ? &g_array_index(parser->open, Open, parser->open->len - 1) : NULL;
 }
 
 static void start(GMarkupParseContext *context, const char *name, const char **names, const char **values,
@@ -47,35 +35,34 @@ static void start(GMarkupParseContext *context, const char *name, const char **n
         text_fault(parser->text, SIM_ERROR_RANGE, error, "more than 20000000 XML elements; use a smaller file");
         return;
     }
-    XmlElement *element = g_new0(XmlElement, 1);
+    XmlElement *element = g_malloc0(sizeof *element + (2 * (gsize)count + 1) * sizeof(char *));
     g_ptr_array_add(xml->elements, element);
     element->name = g_string_chunk_insert_const(xml->strings, without_prefix(name));
     element->line = parser->text->line;
-    element->attributes = g_new0(char *, 2 * (gsize)count + 1);
     for (guint i = 0; i < count; i++) {
         element->attributes[2 * i] = g_string_chunk_insert_const(xml->strings, without_prefix(names[i]));
         element->attributes[2 * i + 1] = g_string_chunk_insert_const(xml->strings, values[i]);
     }
-    Open *parent = innermost(parser), open = { element, NULL, g_string_new(NULL) };
-    if (!parent) xml->root = element;
-    else if (parent->last) parent->last->next = element;
-    else parent->element->first = element;
-    if (parent) parent->last = element;
-    g_array_append_val(parser->open, open);
+    if (parser->open->len) *parser->link = element;
+    else xml->root = element;
+    parser->link = &element->first;
+    g_array_append_vals(parser->open, &(Open){ element, parser->content->len }, 1);
 }
 
 static void end(GMarkupParseContext *context, const char *name, gpointer data, GError **error)
 {
-    const Parser *parser = data;
-    const Open *open = innermost(parser);
-    open->element->text = g_string_chunk_insert_const(parser->xml->strings, g_strstrip(open->text->str));
+    Parser *parser = data;
+    Open open = g_array_index(parser->open, Open, parser->open->len - 1);
     g_array_set_size(parser->open, parser->open->len - 1);
+    char *content = g_strstrip(parser->content->str + open.start);
+    open.element->text = g_string_chunk_insert_const(parser->xml->strings, content);
+    g_string_truncate(parser->content, open.start);
+    parser->link = &open.element->next;
 }
 
 static void text_part(GMarkupParseContext *context, const char *part, gsize length, gpointer data, GError **error)
 {
-    const Open *open = innermost(data);
-    if (open) g_string_append_len(open->text, part, (gssize)length);
+    g_string_append_len(((Parser *)data)->content, part, (gssize)length);
 }
 
 static void passthrough(GMarkupParseContext *context, const char *part, gsize length, gpointer data, GError **error)
@@ -121,10 +108,10 @@ static bool convert(Text *text, GError **error)
 bool xml_parse(Xml *xml, Text *text, GError **error)
 {
     static const GMarkupParser calls = { start, end, text_part, passthrough, NULL };
-    *xml = (Xml){ .elements = g_ptr_array_new_with_free_func(element_free), .strings = g_string_chunk_new(4096) };
+    *xml = (Xml){ .elements = g_ptr_array_new_with_free_func(g_free), .strings = g_string_chunk_new(4096) };
     g_autoptr(GArray) open = g_array_new(FALSE, FALSE, sizeof(Open));
-    Parser parser = { xml, text, open };
-    g_array_set_clear_func(open, open_clear);
+    g_autoptr(GString) content = g_string_new(NULL);
+    Parser parser = { .xml = xml, .text = text, .open = open, .content = content };
     g_autoptr(GError) reason = NULL;
     g_autoptr(GMarkupParseContext) context =
         g_markup_parse_context_new(&calls, G_MARKUP_TREAT_CDATA_AS_TEXT, &parser, NULL);
@@ -145,7 +132,7 @@ void xml_clear(Xml *xml)
 
 const char *xml_attribute(const XmlElement *element, const char *name)
 {
-    for (char **at = element->attributes; *at; at += 2)
+    for (char *const *at = element->attributes; *at; at += 2)
         if (strcmp(*at, name) == 0) return at[1];
     return NULL;
 }

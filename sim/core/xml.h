@@ -10,11 +10,11 @@
 typedef struct XmlElement XmlElement;
 struct XmlElement {
     const char *name;           /* name of the element, without namespace prefix */
-    char **attributes;          /* name 1 (without prefix), value 1, name 2, value 2, …, NULL */
     const char *text;           /* text directly inside the element, without blanks around it; never NULL */
     XmlElement *first;          /* first child */
     XmlElement *next;           /* next element with the same parent */
     unsigned line;              /* line in which the start tag ends */
+    char *attributes[];         /* name and value of each attribute, then NULL; names have no namespace prefix */
 };
 
 /* An XML document.  xml_clear() frees all its elements and texts. */

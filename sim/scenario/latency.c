@@ -8,9 +8,7 @@
 
 static bool is_distribution(const char *name)
 {
-    for (unsigned i = 0; distribution_name(i); i++)
-        if (strcmp(distribution_name(i), name) == 0) return true;
-    return false;
+    return find_named(distribution_forms, sizeof(ValueForm), "distribution", name, NULL) != NULL;
 }
 
 /* Returns the kind of network in `text`, and sets *inner to its arguments.  Returns NULL if the name is unknown. */
@@ -38,7 +36,7 @@ void making_latency(Making *making)
         g_autofree char *name = g_strchomp(g_strndup(text, strcspn(text, "(")));
         g_autoptr(GPtrArray) names = g_ptr_array_new();
         for (guint i = 0; networks[i]; i++) g_ptr_array_add(names, (gpointer)networks[i]->variant.name);
-        for (unsigned i = 0; distribution_name(i); i++) g_ptr_array_add(names, (gpointer)distribution_name(i));
+        for (const ValueForm *f = distribution_forms; f->name; f++) g_ptr_array_add(names, (gpointer)f->name);
         g_autofree char *hint = suggest_from(name, names);
         keys_fault(keys, "latency", "unknown network or distribution '%s'%s", name, hint);
         return;

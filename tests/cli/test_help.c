@@ -96,9 +96,9 @@ static void list_and_explain_contain_every_name(void)
     assert_prints(named("explain"), "wall_s", "machine");
     assert_prints(named("explain"), "random(5)", "drawn at random");
     assert_prints(named("explain"), "members(GROUP)", "the members of [group GROUP]");
-    for (unsigned i = 0; distribution_name(i); i++) {
-        assert_prints(named("explain"), distribution_name(i), "a distribution: ");
-        assert_prints(named("list"), "distributions", distribution_name(i));
+    for (const ValueForm *form = distribution_forms; form->name; form++) {
+        assert_prints(named("explain"), form->name, "a distribution: ");
+        assert_prints(named("list"), "distributions", form->name);
     }
     assert_prints(named("explain"), "overlay.kind", "banyan list overlays");
 }

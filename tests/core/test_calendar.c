@@ -40,6 +40,13 @@ static void add(Pair *pair, SimTime time)
     pair->waiting++;
 }
 
+static void take_bucket(Calendar *calendar, int64_t bucket, Pending *out)
+{
+    List events = calendar_detach(calendar, bucket);
+    chunks_copy(events.head, out);
+    calendar_recycle(calendar, &events);
+}
+
 /* Takes the first bucket; all other pending events must be later. */
 static SimTime take(Pair *pair)
 {
@@ -50,7 +57,7 @@ static SimTime take(Pair *pair)
     g_assert_cmpuint(count, >, 0);
     g_autofree Pending *out = g_new(Pending, count);
     g_autoptr(GHashTable) last = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL);
-    calendar_take(calendar, bucket, out);
+    take_bucket(calendar, bucket, out);
     for (uint32_t i = 0; i < count; i++) {
         uint32_t number = out[i].word;
         SimTime time = (bucket << bits) + (out[i].key >> KEY_CLASS_BITS);
@@ -131,7 +138,7 @@ static void chunks_are_reused(void)
         int64_t bucket = calendar_first(&pair->calendar, SIM_NEVER);
         Pending out[500];
         g_assert_cmpuint(calendar_count(&pair->calendar, bucket), ==, 500);
-        calendar_take(&pair->calendar, bucket, out);
+        take_bucket(&pair->calendar, bucket, out);
         end = (bucket + 1) << 10;
     }
     g_assert_cmpuint(calendar_bytes(&pair->calendar), <, 1 << 20);
