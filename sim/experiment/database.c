@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "experiment/database.h"
 
+#include <errno.h>
+
 #include "core/error.h"
 
 bool database_fail(sqlite3 *db, const char *path, GError **error)
@@ -50,6 +52,13 @@ char *database_path(const char *path)
 {
     if (g_file_test(path, G_FILE_TEST_IS_DIR)) return g_build_filename(path, "results.db", NULL);
     return g_strdup(path);
+}
+
+bool database_make_directory(const char *directory, GError **error)
+{
+    if (g_mkdir_with_parents(directory, 0777) == 0) return true;
+    return error_set(error, errno == ENOSPC || errno == EDQUOT ? SIM_ERROR_MACHINE : SIM_ERROR_FILE,
+                     "%s: cannot create the directory: %s; choose another with -o", directory, g_strerror(errno));
 }
 
 /* Checks that no table was replaced by a view or a virtual table, because reading these could take forever. */

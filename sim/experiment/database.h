@@ -36,5 +36,8 @@ bool database_is_current(sqlite3 *db, const char *path, GError **error);
 /* Returns a URI for `path` with which SQLite can read the database even if the directory is read-only.  Free it. */
 char *database_uri(const char *path);
 
+/* Creates a directory for results, and its parents if necessary. */
+bool database_make_directory(const char *directory, GError **error);
+
 /* Returns PATH/results.db if `path` is a directory; else a copy of `path`.  Free it. */
 char *database_path(const char *path);

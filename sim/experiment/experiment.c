@@ -233,11 +233,12 @@ static void explain_interrupt(const Course *course, GError **error)
 {
     if (!g_error_matches(*error, SIM_ERROR, SIM_ERROR_INTERRUPTED)) return;
     uint64_t stored = count_states(course, DONE) + count_states(course, RESUMED);
+    g_autofree char *path = g_build_filename(course->experiment->directory, "results.db", NULL);
     g_clear_error(error);
     error_set(error, SIM_ERROR_INTERRUPTED,
               "interrupted: %" G_GUINT64_FORMAT " of %s%" G_GUINT64_FORMAT
               " runs are stored in %s; repeat the command to continue", stored, adaptive(course) ? "at most " : "",
-              course->total, store_path(course->store));
+              course->total, path);
 }
 
 /* Deletes the results of replications that were not needed to reach `precision`. */

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "core/error.h"
-#include "experiment/database.h"
 #include "experiment/schema.h"
 #include "experiment/settings.h"
 
@@ -41,15 +40,6 @@ static bool same_origin(char *const *first, char *const *other, GError **error)
                      difference);
 }
 
-static bool attach(sqlite3 *db, const char *file, GError **error)
-{
-    g_autofree char *uri = database_uri(file);
-    char *sql = sqlite3_mprintf("ATTACH %Q AS source", uri);
-    bool attached = database_exec(db, file, sql, error);
-    sqlite3_free(sql);
-    return attached;
-}
-
 /* Returns true and sets *error if at least one run is in both databases, or if the check fails. */
 static bool overlaps(sqlite3 *db, const char *file, GError **error)
 {
@@ -79,7 +69,10 @@ static bool copy(sqlite3 *db, const char *file, const char *target, bool first, 
                                " WHERE (SELECT value FROM meta WHERE key = 'details') <> 'figures'" : "");
     }
     g_string_append(sql, "COMMIT; DETACH source");
-    return attach(db, file, error) && !overlaps(db, file, error) && database_exec(db, target, sql->str, error);
+    g_autofree char *uri = database_uri(file);          /* contains no quotes, because they are escaped */
+    g_autofree char *attach = g_strdup_printf("ATTACH '%s' AS source", uri);
+    return database_exec(db, file, attach, error) && !overlaps(db, file, error) &&
+           database_exec(db, target, sql->str, error);
 }
 
 static bool fill(sqlite3 *db, const char *const *sources, const char *target, GError **error)
@@ -96,9 +89,13 @@ static bool fill(sqlite3 *db, const char *const *sources, const char *target, GE
     return true;
 }
 
-/* Writes the results to a temporary file and renames it at the end, so that results.db is always complete. */
-static bool make(const char *const *sources, const char *path, GError **error)
+bool merge_results(const char *const *sources, const char *directory, GError **error)
 {
+    g_autofree char *path = g_build_filename(directory, "results.db", NULL);
+    if (g_file_test(path, G_FILE_TEST_EXISTS))
+        return error_set(error, SIM_ERROR_RESULT, "%s: exists already; choose another directory with -o", path);
+    if (!database_make_directory(directory, error)) return false;
+    /* Write to a temporary file and rename it at the end, so that results.db is always complete. */
     g_autofree char *unfinished = g_strconcat(path, ".part", NULL);
     sqlite3 *db = NULL;
     g_unlink(unfinished);
@@ -110,14 +107,4 @@ static bool make(const char *const *sources, const char *path, GError **error)
         ok = error_set(error, SIM_ERROR_MACHINE, "%s: cannot write: %s", path, g_strerror(errno));
     if (!ok) g_unlink(unfinished);
     return ok;
-}
-
-bool merge_results(const char *const *sources, const char *directory, GError **error)
-{
-    g_autofree char *path = g_build_filename(directory, "results.db", NULL);
-    if (g_file_test(path, G_FILE_TEST_EXISTS))
-        return error_set(error, SIM_ERROR_RESULT, "%s: exists already; choose another directory with -o", path);
-    if (g_mkdir_with_parents(directory, 0777) < 0)
-        return error_set(error, SIM_ERROR_FILE, "%s: cannot create the directory: %s", directory, g_strerror(errno));
-    return make(sources, path, error);
 }

@@ -33,14 +33,6 @@ bool numbering_run(const Plan *plan, uint64_t id, uint64_t *run)
     return true;
 }
 
-static bool find_variant(const Plan *plan, const char *text, const char *name, uint32_t *variant, GError **error)
-{
-    for (*variant = 0; *variant < plan->variant_count; ++*variant)
-        if (strcmp(plan->variants[*variant], name) == 0) return true;
-    g_autofree char *names = g_strjoinv(", ", plan->variants);
-    return error_set(error, SIM_ERROR_UNKNOWN, "--only %s: unknown variant '%s'; use one of: %s", text, name, names);
-}
-
 /* Reads the number after the last colon, and removes the colon and the number from `text`. */
 static bool cut_number(char *text, uint64_t *number)
 {
@@ -54,12 +46,16 @@ bool numbering_find(const Plan *plan, const char *text, uint64_t *run, GError **
 {
     g_autofree char *name = g_strdup(text);
     uint64_t point, replication;
-    uint32_t variant, count = numbering_replications(plan), first = plan->first_replication;
+    uint32_t variant = 0, count = numbering_replications(plan), first = plan->first_replication;
     if (!cut_number(name, &replication) || !cut_number(name, &point))
         return error_set(error, SIM_ERROR_SYNTAX,
                          "--only: '%s' is not a run; write VARIANT:POINT:REPLICATION, for example %s:0:%u", text,
                          plan->variants[0], first);
-    if (!find_variant(plan, text, name, &variant, error)) return false;
+    while (variant < plan->variant_count && strcmp(plan->variants[variant], name) != 0) variant++;
+    if (variant == plan->variant_count) {
+        g_autofree char *all = g_strjoinv(", ", plan->variants);
+        return error_set(error, SIM_ERROR_UNKNOWN, "--only %s: unknown variant '%s'; use one of: %s", text, name, all);
+    }
     if (point >= plan->point_count)
         return error_set(error, SIM_ERROR_RANGE, "--only %s: unknown point; use 0 to %u", text, plan->point_count - 1);
     if (replication < first || replication - first >= count)
@@ -74,8 +70,8 @@ char *numbering_file(const Plan *plan, uint64_t run, const char *file)
     RunKey key = numbering_key(plan, run);
     const char *dot = strrchr(file, '.'), *slash = strrchr(file, '/');
     if (!dot || (slash && dot < slash)) dot = file + strlen(file);
-    return g_strdup_printf("%.*s-%s-%u-%u%s", (int)(dot - file), file, key.variant, numbering_point(plan, run),
-                           key.replication, dot);
+    return g_strdup_printf("%.*s-%s-%u-%u%s", (int)(dot - file), file, key.variant,
+                           (uint32_t)(run % plan->point_count), key.replication, dot);
 }
 
 static void append_option(GString *text, const char *option, const char *value)
@@ -88,7 +84,7 @@ void numbering_explain(const Experiment *experiment, uint64_t run, const char *w
 {
     const Plan *plan = experiment->plan;
     RunKey key = numbering_key(plan, run);
-    uint32_t point = numbering_point(plan, run);
+    uint32_t point = (uint32_t)(run % plan->point_count);
     const char *label = plan->points[point].label;
     g_string_append_printf(text, "\n  %s%s%s, replication %u, seed %" G_GUINT64_FORMAT ": %s", key.variant,
                            *label ? ", " : "", label, key.replication, key.seed, why);

@@ -17,11 +17,6 @@ static inline uint64_t numbering_groups(const Plan *plan)
 /* The largest number of replications that the plan allows. */
 uint32_t numbering_replications(const Plan *plan);
 
-static inline uint32_t numbering_point(const Plan *plan, uint64_t run)
-{
-    return (uint32_t)(run % numbering_groups(plan) % plan->point_count);
-}
-
 /* Returns the key of a run in results.db.  The texts in the key belong to the plan.  The id in the key depends only on
  * variant, point and replication, so results of several machines can be merged. */
 RunKey numbering_key(const Plan *plan, uint64_t run);

@@ -187,9 +187,11 @@ static PoolVerdict read_worker(Crew *crew, Worker *worker, GError **error)
     }
 }
 
-/* Waits until a worker has sent something, but at most TICK_MS.  Reads what has arrived. */
-static PoolVerdict wait_for_workers(Crew *crew, const sigset_t *outside, GError **error)
+/* Distributes jobs, waits up to TICK_MS for results and reads them.  `outside` is the signal mask while it waits. */
+static PoolVerdict step(Crew *crew, const sigset_t *outside, GError **error)
 {
+    if (!hand_out(crew, error)) return POOL_FAILED;
+    if (crew->no_more && !busy_count(crew)) return POOL_ENOUGH;
     unsigned count = crew->pool->workers;
     g_autofree struct pollfd *polled = g_new0(struct pollfd, count + 1);
     for (unsigned i = 0; i < count; i++) {
@@ -205,18 +207,8 @@ static PoolVerdict wait_for_workers(Crew *crew, const sigset_t *outside, GError 
         PoolVerdict verdict = read_worker(crew, &crew->workers[i], error);
         if (verdict != POOL_CONTINUE) return verdict;
     }
+    if (crew->pool->tick) crew->pool->tick(crew->pool->data);
     return POOL_CONTINUE;
-}
-
-static PoolVerdict work_through(Crew *crew, const sigset_t *outside, GError **error)
-{
-    for (;;) {
-        if (!hand_out(crew, error)) return POOL_FAILED;
-        if (crew->no_more && !busy_count(crew)) return POOL_ENOUGH;
-        PoolVerdict verdict = wait_for_workers(crew, outside, error);
-        if (verdict != POOL_CONTINUE) return verdict;
-        if (crew->pool->tick) crew->pool->tick(crew->pool->data);
-    }
 }
 
 bool pool_run(const Pool *pool, GError **error)
@@ -226,7 +218,8 @@ bool pool_run(const Pool *pool, GError **error)
     Crew crew = { .pool = pool, .workers = workers };
     Signals before;
     signals_take(&before);
-    PoolVerdict verdict = work_through(&crew, &before.mask, error);
+    PoolVerdict verdict = POOL_CONTINUE;
+    while (verdict == POOL_CONTINUE) verdict = step(&crew, &before.mask, error);
     for (unsigned i = 0; i < pool->workers; i++)
         if (workers[i].received) g_free(end(&workers[i], true));
     signals_give_back(&before);

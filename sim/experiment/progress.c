@@ -20,9 +20,7 @@ static void append_speed(GString *text, double speed)
     static const char *const prefixes[] = { "", " k", " M", " G" };
     size_t step = 0;
     for (; speed >= 1000 && step + 1 < G_N_ELEMENTS(prefixes); step++) speed /= 1000;
-    char digits[G_ASCII_DTOSTR_BUF_SIZE];
-    g_ascii_formatd(digits, sizeof digits, speed < 10 ? "%.1f" : "%.0f", speed);
-    g_string_append_printf(text, "  %s%s events/s", digits, prefixes[step]);
+    g_string_append_printf(text, "  %.*f%s events/s", speed < 10 ? 1 : 0, speed, prefixes[step]);
 }
 
 /* Appends the remaining time, for example "1 h 05 min left". */
@@ -55,7 +53,6 @@ void progress_wipe(Progress *progress)
 {
     if (!progress->width) return;
     fprintf(stderr, "\r%*s\r", progress->width, "");
-    fflush(stderr);
     progress->width = 0;
 }
 
@@ -67,7 +64,6 @@ void progress_draw(Progress *progress)
     int width = (int)strlen(text), bar = BAR + 2, rest = MAX(width, progress->width) - bar;
     fprintf(stderr, "\r%s%.*s%s%-*s", progress->colored ? "\033[32m" : "", bar, text,
             progress->colored ? "\033[0m" : "", rest, text + bar);
-    fflush(stderr);
     progress->width = width;
     progress->drawn = now;
 }

@@ -7,6 +7,8 @@
 
 #include "core/compare.h"
 
+static const Estimate unknown = { .value = NAN, .low = NAN, .high = NAN, .variance = NAN, .least = NAN, .most = NAN };
+
 double estimate_half_width(const Estimate *estimate)
 {
     return (estimate->high - estimate->low) / 2;
@@ -49,7 +51,8 @@ static void set_interval(Estimate *estimate, double confidence)
 
 Estimate statistics_mean(const double *values, size_t count, double confidence)
 {
-    Estimate estimate = { count, NAN, NAN, NAN, NAN, NAN, NAN, false };
+    Estimate estimate = unknown;
+    estimate.count = count;
     if (!count) return estimate;
     double sum = 0, squares = 0;
     estimate.least = estimate.most = values[0];
@@ -87,7 +90,8 @@ Paired statistics_paired(const double *a, const double *b, size_t count, double 
 
 Estimate statistics_ratio(const double *numerators, const double *denominators, size_t count, double confidence)
 {
-    Estimate estimate = { count, NAN, NAN, NAN, NAN, NAN, NAN, false };
+    Estimate estimate = unknown;
+    estimate.count = count;
     double above = 0, below = 0;
     for (size_t i = 0; i < count; i++) above += numerators[i], below += denominators[i];
     if (!(below > 0)) return estimate;
@@ -95,8 +99,8 @@ Estimate statistics_ratio(const double *numerators, const double *denominators, 
     for (size_t i = 0; i < count; i++) {
         if (!(denominators[i] > 0)) continue;
         double share = numerators[i] / denominators[i];
-        estimate.least = isnan(estimate.least) ? share : MIN(estimate.least, share);
-        estimate.most = isnan(estimate.most) ? share : MAX(estimate.most, share);
+        estimate.least = fmin(estimate.least, share);
+        estimate.most = fmax(estimate.most, share);
     }
     if (count < 2) return estimate;
     double squares = 0, mean_below = below / (double)count;
@@ -137,18 +141,17 @@ bool statistics_quantile_ranks(size_t count, double share, double confidence, si
     return true;
 }
 
-typedef struct { double p; size_t place; } Ranked;     /* `p` is first, so compare_doubles() can sort these */
+static int by_value(const void *a, const void *b) { return compare_doubles(*(double *const *)a, *(double *const *)b); }
 
 void statistics_holm(double *p, size_t count)
 {
-    g_autofree Ranked *ranked = g_new(Ranked, count + 1);
-    size_t known = 0;
+    g_autoptr(GPtrArray) sorted = g_ptr_array_new();
     for (size_t i = 0; i < count; i++)
-        if (!isnan(p[i])) ranked[known++] = (Ranked){ p[i], i };
-    qsort(ranked, known, sizeof *ranked, compare_doubles);
+        if (!isnan(p[i])) g_ptr_array_add(sorted, &p[i]);
+    g_ptr_array_sort(sorted, by_value);
     double most = 0;
-    for (size_t i = 0; i < known; i++) {
-        most = MAX(most, MIN(1, ranked[i].p * (double)(known - i)));
-        p[ranked[i].place] = most;
+    for (guint i = 0; i < sorted->len; i++) {
+        double *value = sorted->pdata[i];
+        *value = most = MAX(most, MIN(1, *value * (sorted->len - i)));
     }
 }

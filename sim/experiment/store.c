@@ -9,7 +9,6 @@
 #include <unistd.h>
 
 #include "core/error.h"
-#include "experiment/database.h"
 #include "experiment/schema.h"
 #include "experiment/settings.h"
 
@@ -24,11 +23,6 @@ struct Store {
     sqlite3_stmt *one[TABLES_MOST];     /* for each table in result_tables: statement that inserts 1 row */
     sqlite3_stmt *groups[TABLES_MOST];  /* for each table in result_tables: statement that inserts GROUP rows */
 };
-
-const char *store_path(const Store *store)
-{
-    return store->path;
-}
 
 static bool fail(const Store *store, GError **error) { return database_fail(store->db, store->path, error); }
 
@@ -57,29 +51,9 @@ void store_free(Store *store)
     g_free(store);
 }
 
-static bool make_directory(const char *directory, GError **error)
-{
-    if (g_mkdir_with_parents(directory, 0777) == 0) return true;
-    int code = errno == ENOSPC || errno == EDQUOT ? SIM_ERROR_MACHINE : SIM_ERROR_FILE;
-    return error_set(error, code, "%s: cannot create the directory: %s; choose another with -o", directory,
-                     g_strerror(errno));
-}
-
 static bool refuse(const Store *store, int code, const char *why, GError **error)
 {
     return error_set(error, code, "%s: %s", store->path, why);
-}
-
-/* Sets *tables to the number of tables.  If the database belongs to another program, returns false and sets *error. */
-static bool check_owner(const Store *store, int64_t *tables, GError **error)
-{
-    int64_t application;
-    if (!database_number(store->db, store->path, "PRAGMA application_id", &application, error) ||
-        !database_number(store->db, store->path, "SELECT count(*) FROM sqlite_master", tables, error))
-        return false;
-    if (!*tables || application == DATABASE_APPLICATION) return true;
-    return refuse(store, SIM_ERROR_RESULT,
-                  "is a database of another program; move it away, or choose another directory with -o", error);
 }
 
 /* Locks the directory, so that two experiments cannot use it at the same time.  If the file system has no flock(),
@@ -93,8 +67,8 @@ static bool lock_directory(Store *store, const char *directory, GError **error)
                   error);
 }
 
-/* Opens the database and locks it until it is closed.  Waits for programs that still read it.  The exclusive lock also
- * lets SQLite work on network file systems, because then it needs no shared memory. */
+/* Opens and locks the database, and sets *tables to the number of its tables.  Waits for programs that still read it.
+ * The exclusive lock also lets SQLite work on network file systems, because then it needs no shared memory. */
 static bool lock(Store *store, int64_t *tables, GError **error)
 {
     int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
@@ -103,8 +77,14 @@ static bool lock(Store *store, int64_t *tables, GError **error)
     if (sqlite3_db_readonly(store->db, "main") == 1)
         return refuse(store, SIM_ERROR_FILE, "is read-only; choose another directory with -o", error);
     sqlite3_busy_timeout(store->db, READERS_MS);
-    return exec(store, error, "PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; COMMIT") &&
-           check_owner(store, tables, error);
+    int64_t application;
+    if (!exec(store, error, "PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; COMMIT") ||
+        !database_number(store->db, store->path, "PRAGMA application_id", &application, error) ||
+        !database_number(store->db, store->path, "SELECT count(*) FROM sqlite_master", tables, error))
+        return false;
+    if (!*tables || application == DATABASE_APPLICATION) return true;
+    return refuse(store, SIM_ERROR_RESULT,
+                  "is a database of another program; move it away, or choose another directory with -o", error);
 }
 
 /* Deletes all tables.  Keeps the file itself, because this program has locked it. */
@@ -191,7 +171,7 @@ static bool prepare(Store *store, const Plan *plan, const char *set, bool fresh,
 
 Store *store_open(const char *directory, const Plan *plan, const char *const *overrides, bool fresh, GError **error)
 {
-    if (!make_directory(directory, error)) return NULL;
+    if (!database_make_directory(directory, error)) return NULL;
     g_autofree char *set = overrides ? g_strjoinv("\n", (char **)overrides) : g_strdup("");
     Store *store = g_new0(Store, 1);
     store->path = g_build_filename(directory, "results.db", NULL);
@@ -318,17 +298,17 @@ bool store_typical(Store *store, uint32_t first, uint64_t replications, uint64_t
                    GError **error)
 {
     int64_t replication;
-    char *sql = sqlite3_mprintf(
+    g_autofree char *sql = g_strdup_printf(
         "SELECT ifnull((SELECT replication FROM ("
         "  SELECT replication, value - avg(value) OVER (PARTITION BY variant, point) AS distance"
         "  FROM run LEFT JOIN metric ON metric.run = run.id AND name = 'delivery_ratio'"
-        "  WHERE status = 'done' AND replication >= %u AND replication < %lld) "
-        "GROUP BY replication HAVING count(*) = %lld ORDER BY total(distance * distance), replication LIMIT 1), %u)",
+        "  WHERE status = 'done' AND replication >= %u AND replication < %" G_GUINT64_FORMAT ") "
+        "GROUP BY replication HAVING count(*) = %" G_GUINT64_FORMAT
+        " ORDER BY total(distance * distance), replication LIMIT 1), %u)",
         first, first + replications, groups, UINT32_MAX);
-    bool read = database_number(store->db, store->path, sql, &replication, error);
-    sqlite3_free(sql);
-    if (read) *found = (uint32_t)replication;
-    return read;
+    if (!database_number(store->db, store->path, sql, &replication, error)) return false;
+    *found = (uint32_t)replication;
+    return true;
 }
 
 uint32_t store_drawn(const Store *store)

@@ -55,6 +55,3 @@ bool store_set_drawn(Store *store, uint32_t replication, GError **error);
 
 /* Deletes the data for figures of one run: the overlay, publications, deliveries and packets. */
 bool store_forget_details(Store *store, uint64_t id, GError **error);
-
-/* Returns the path of the database, for error messages.  The store owns this text. */
-const char *store_path(const Store *store);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Converts the result of a run to bytes, which a worker process sends to its parent.  Numbers are copied from memory,
- * because both processes run the same program on the same kind of machine.  Each text is sent only once. */
+ * because both processes run the same program on the same kind of machine. */
 #pragma once
 #include "world/result.h"
 
