@@ -7,7 +7,6 @@
 
 #include "cli/print.h"
 #include "cli/words.h"
-#include "core/error.h"
 #include "core/suggest.h"
 #include "experiment/version.h"
 
@@ -26,7 +25,7 @@ static void explain_option(const Command *command, GError **error)
     const char *dashes = strstr((*error)->message, "--");
     if (!g_error_matches(*error, G_OPTION_ERROR, G_OPTION_ERROR_UNKNOWN_OPTION) || !dashes) return;
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
-    for (const GOptionEntry *o = command->options; o && o->long_name; o++)
+    for (const GOptionEntry *o = command->options; o->long_name; o++)
         g_ptr_array_add(names, g_strconcat("--", o->long_name, NULL));
     g_ptr_array_add(names, g_strdup("--help"));
     g_autofree char *name = g_strndup(dashes, strcspn(dashes, "="));
@@ -43,7 +42,7 @@ static char **split_short(const Command *command, char **arguments)
     for (char **word = arguments; *word; word++) {
         bool split = false;
         options = options && strcmp(*word, "--") != 0;
-        for (const GOptionEntry *o = command->options; options && o && o->long_name; o++)
+        for (const GOptionEntry *o = command->options; options && o->long_name; o++)
             split |= o->short_name && o->arg != G_OPTION_ARG_NONE && (*word)[0] == '-' && (*word)[1] == o->short_name &&
                      (*word)[2] != '\0' && (*word)[2] != '=';
         if (split) g_ptr_array_add(out, g_strndup(*word, 2));
@@ -60,7 +59,7 @@ static bool parse_options(const Command *command, char ***arguments, gboolean *h
     g_autoptr(GOptionContext) context = g_option_context_new(NULL);
     g_option_context_set_help_enabled(context, FALSE);
     g_option_context_add_main_entries(context, own, NULL);
-    if (command->options) g_option_context_add_main_entries(context, command->options, NULL);
+    g_option_context_add_main_entries(context, command->options, NULL);
     if (g_option_context_parse_strv(context, arguments, error)) return true;
     explain_option(command, error);
     g_prefix_error(error, "%s: ", command->name);

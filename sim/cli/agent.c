@@ -1,17 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* `agent`: runs some nodes of a scenario on this machine, under the control of `banyan verify` on another machine. */
-#include "cli/cli.h"
 #include "cli/plugin.h"
 #include "world/real/remote.h"
-
-static char **plugins;
-
-static const GOptionEntry options[] = { PLUGIN_OPTION(&plugins), { 0 } };
 
 static bool run(char **arguments, GError **error)
 {
     Meeting meeting;
-    return plugins_load(plugins, error) && meeting_parse(arguments[0], false, &meeting, error) &&
+    return plugins_load(error) && meeting_parse(arguments[0], false, &meeting, error) &&
            remote_serve(&meeting, error);
 }
 
@@ -22,5 +17,5 @@ const Command command_agent = {
     .details = "`banyan verify --listen` prints the address and the key.  Both machines need the same program and the "
                "same input files, with the same paths.  The nodes stop when the connection closes.  The agent ends "
                "after the last run.",
-    .options = options, .least = 1, .most = 1, .run = run,
+    .options = plugin_options, .least = 1, .most = 1, .run = run,
 };

@@ -8,7 +8,6 @@
 
 #include "cli/bench.h"
 #include "core/compare.h"
-#include "core/error.h"
 #include "core/suggest.h"
 #include "experiment/machine.h"
 #include "experiment/version.h"
@@ -130,14 +129,12 @@ static void add_json(JsonArray *results, const BenchTask *task, const BenchResul
 
 static bool has_format(const char *name) { return strcmp(format ? format : "table", name) == 0; }
 
-static gint by_loop_time(gconstpointer a, gconstpointer b)
+/* Compares two results of the workload `load` by their time. */
+static int by_time(const void *a, const void *b, void *load)
 {
-    return compare_doubles(&(double){ loop_time(a) }, &(double){ loop_time(b) });
-}
-
-static gint by_process_time(gconstpointer a, gconstpointer b)
-{
-    return compare_doubles(&((const BenchResult *)a)->process_s, &((const BenchResult *)b)->process_s);
+    const BenchResult *x = a, *y = b;
+    if (((const BenchLoad *)load)->setup) return compare_doubles(&x->process_s, &y->process_s);
+    return compare_doubles(&(double){ loop_time(x) }, &(double){ loop_time(y) });
 }
 
 /* Runs the task several times, and shows the run with the median time. */
@@ -153,7 +150,7 @@ static bool measure(const BenchTask *task, JsonArray *results, GError **error)
     }
     for (int i = 0; i < runs; i++)
         if (!bench_measure(task, &all[i], error)) return false;
-    qsort(all, (size_t)runs, sizeof *all, task->load->setup ? by_process_time : by_loop_time);
+    qsort_r(all, (size_t)runs, sizeof *all, by_time, (void *)task->load);
     const BenchResult *result = &all[(runs - 1) / 2];
     if (has_format("table")) print_row(task, result);
     if (has_format("lines")) print_line(task, result);
@@ -210,9 +207,7 @@ static bool write_json(JsonArray *results, GError **error)
     number(json, "threads", threads);
     json_object_set_array_member(json, "results", json_array_ref(results));
     g_autofree char *text = json_to_string(root, TRUE);
-    if (g_file_set_contents(output, text, -1, error)) return true;
-    (*error)->domain = SIM_ERROR, (*error)->code = SIM_ERROR_MACHINE;
-    return false;
+    return g_file_set_contents(output, text, -1, error);
 }
 
 static bool run(char **arguments, GError **error)

@@ -9,7 +9,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "core/error.h"
 #include "scenario/plan.h"
 #include "world/real/control.h"
 #include "world/world.h"
@@ -40,27 +39,25 @@ uint64_t bench_estimate(const BenchTask *task)
     return bytes;
 }
 
-static bool edges_write(FILE *file, const Graph *graph)
-{
-    fwrite((int32_t[]){ (int32_t)graph->nodes, (int32_t)graph_links(graph) }, sizeof(int32_t), 2, file);
-    for (NodeId v = 0; v < graph->nodes; v++)
-        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
-            int32_t row[] = { (int32_t)v, (int32_t)graph->links[i].to, (int32_t)(graph_latency(graph, i) / SIM_US) };
-            if (graph->links[i].to >= v) fwrite(row, sizeof row, 1, file);
-        }
-    return !ferror(file);
-}
-
 /* Writes the overlay of the run with this seed to a binary file of int32 numbers.  The file starts with the numbers of
  * nodes and links.  Then each link follows: its two nodes and its latency in microseconds. */
 static bool edges_save(const Scenario *scenario, uint64_t seed, const char *path, GError **error)
 {
     g_autoptr(Topology) overlay = world_overlay(scenario, seed, error);
     if (!overlay) return false;
+    const Graph *graph = overlay->graph;
     FILE *file = fopen(path, "wb");
-    bool good = file && edges_write(file, overlay->graph);
-    if (file && fclose(file) != 0) good = false;
-    return good || error_set(error, SIM_ERROR_MACHINE, "cannot write '%s': %s", path, g_strerror(errno));
+    if (file) {
+        fwrite((int32_t[]){ (int32_t)graph->nodes, (int32_t)graph_links(graph) }, sizeof(int32_t), 2, file);
+        for (NodeId v = 0; v < graph->nodes; v++)
+            for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
+                int32_t latency = (int32_t)(graph_latency(graph, i) / SIM_US), to = (int32_t)graph->links[i].to;
+                if (to >= (int32_t)v) fwrite((int32_t[]){ (int32_t)v, to, latency }, sizeof(int32_t), 3, file);
+            }
+        bool good = !ferror(file);
+        if (fclose(file) == 0 && good) return true;
+    }
+    return error_set(error, SIM_ERROR_MACHINE, "cannot write '%s': %s", path, g_strerror(errno));
 }
 
 static uint64_t links_of(const RunResult *result)
@@ -116,17 +113,15 @@ static bool measure_here(const BenchTask *task, BenchResult *out, GError **error
 /* The message from the child process to its parent: a result or an error. */
 typedef struct {
     BenchResult result;
-    bool failed;
     SimError code;
-    char message[2048];
+    char message[2048];         /* empty if there is no error */
 } Answer;
 
 static void answer(const BenchTask *task)
 {
     Answer all = { 0 };
     g_autoptr(GError) error = NULL;
-    all.failed = !measure_here(task, &all.result, &error);
-    if (error) {
+    if (!measure_here(task, &all.result, &error)) {
         all.code = error->domain == SIM_ERROR ? error->code : SIM_ERROR_MACHINE;
         g_strlcpy(all.message, error->message, sizeof all.message);
     }
@@ -152,7 +147,7 @@ bool bench_measure(const BenchTask *task, BenchResult *out, GError **error)
         return error_set(error, SIM_ERROR_MACHINE, "bench: %s with %u nodes ended with %s %d", task->load->name,
                          task->nodes, WIFSIGNALED(status) ? "signal" : "status",
                          WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status));
-    if (all.failed) return error_set(error, all.code, "%s", all.message);
+    if (*all.message) return error_set(error, all.code, "%s", all.message);
     *out = all.result;
     return true;
 }

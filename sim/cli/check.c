@@ -4,17 +4,16 @@
 #include <string.h>
 
 #include "cli/plugin.h"
-#include "core/error.h"
 #include "experiment/machine.h"
 #include "scenario/plan.h"
 #include "world/world.h"
 
-static char **overrides, **plugins;
+static char **overrides;
 
 static const GOptionEntry options[] = {
     { "set", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &overrides, "set a key of the scenario; may be repeated",
       "section.key=value" },
-    PLUGIN_OPTION(&plugins),
+    PLUGIN_OPTION,
     { 0 }
 };
 
@@ -125,7 +124,7 @@ static void print_effort(const Plan *plan, const Effort *effort)
 
 static bool run(char **arguments, GError **error)
 {
-    if (!plugins_load(plugins, error)) return false;
+    if (!plugins_load(error)) return false;
     g_autoptr(Plan) plan = plan_read(arguments[0], (const char *const *)overrides, error);
     if (!plan) return false;
     print_plan(plan);

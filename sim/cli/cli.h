@@ -1,16 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The interface of a command of the program, such as `banyan run`. */
 #pragma once
-#include <glib.h>
-#include <stdbool.h>
+#include "core/error.h"
 
 typedef struct {
     const char *name;
     const char *usage;              /* the arguments as text, for example "SCENARIO [options]" */
     const char *summary;            /* description in one line, shown by `banyan help` */
-    const char *details;            /* longer description for the help and the man page; may be NULL */
+    const char *details;            /* longer description for the help and the man page */
 
-    /* The options; the last entry is { 0 }.  May be NULL.  main() sets the variables that the entries point to. */
+    /* The options; the last entry is { 0 }.  main() sets the variables that the entries point to. */
     const GOptionEntry *options;
     int least, most;                /* smallest and largest number of arguments; most = -1: unlimited */
 

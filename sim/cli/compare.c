@@ -4,14 +4,12 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/cli.h"
 #include "cli/plugin.h"
 #include "cli/print.h"
-#include "core/error.h"
 #include "core/suggest.h"
 #include "report/comparison.h"
 
-static char *against, *directory, **names, **plugins;
+static char *against, *directory, **names;
 
 static const GOptionEntry options[] = {
     { "against", 0, 0, G_OPTION_ARG_FILENAME, &against,
@@ -21,7 +19,7 @@ static const GOptionEntry options[] = {
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory with the results of a SCENARIO (default: results/<scenario>)",
       "DIR" },
-    PLUGIN_OPTION(&plugins),
+    PLUGIN_OPTION,
     { 0 }
 };
 
@@ -39,12 +37,12 @@ static bool is_results(const char *path)
 /* Does the runs that are not yet stored for this scenario, then reads all results. */
 static Samples *run_and_read(const char *path, GError **error)
 {
-    if (!plugins_load(plugins, error)) return NULL;
+    if (!plugins_load(error)) return NULL;
     g_autoptr(Plan) plan = plan_read(path, NULL, error);
     if (!plan) return NULL;
     g_autofree char *place = directory ? g_strdup(directory) : g_build_filename("results", plan->stem, NULL);
     Experiment experiment = { .plan = plan, .directory = place, .progress = isatty(STDERR_FILENO),
-                              .plugins = (const char *const *)plugins };
+                              .plugins = (const char *const *)plugin_paths };
     return run_to_samples(&experiment, error);
 }
 

@@ -4,13 +4,8 @@
 
 #include "cli/plugin.h"
 #include "cli/words.h"
-#include "core/error.h"
 #include "core/suggest.h"
 #include "scenario/metrics.h"
-
-static char **plugins;
-
-static const GOptionEntry options[] = { PLUGIN_OPTION(&plugins), { 0 } };
 
 typedef struct {
     const char *name;           /* the argument of `explain` */
@@ -180,7 +175,7 @@ static void search_commands(Search *search)
 
 static bool run(char **arguments, GError **error)
 {
-    if (!plugins_load(plugins, error)) return false;
+    if (!plugins_load(error)) return false;
     g_autofree char *name = g_strdup(arguments[0] + (*arguments[0] == '['));
     name[strcspn(name, "[](")] = '\0';                   /* remove a suffix such as [NAME] or (5) */
     g_strchomp(name);
@@ -210,5 +205,5 @@ const Command command_explain = {
     .details = "NAME is an overlay, protocol or failure (gossip), a key (fanout, overlay.degree), a section (failure), "
                "a metric (delivery_ratio), a distribution (uniform), a set of nodes (random(5)) or a command.  "
                "Prints the meaning, type, range, default and source of everything with this name.",
-    .options = options, .least = 1, .most = 1, .run = run,
+    .options = plugin_options, .least = 1, .most = 1, .run = run,
 };

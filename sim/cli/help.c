@@ -37,13 +37,13 @@ static void print_command(const Command *command)
     words_print(7, "usage: %s", usage);
     g_print("\n");
     words_print(0, "%s: %s", command->name, command->summary);
-    g_auto(GStrv) lines = g_strsplit(command->details ? command->details : "", "\n", -1);
-    if (command->details) g_print("\n");
+    g_auto(GStrv) lines = g_strsplit(command->details, "\n", -1);
+    g_print("\n");
     for (guint i = 0; lines[i]; i++) words_print(description_column(lines[i]), "%s", lines[i]);
-    if (command->options && command->options->long_name) g_print("\n");
-    for (const GOptionEntry *o = command->options; o && o->long_name; o++) {
+    g_print("\n");
+    for (const GOptionEntry *o = command->options; o->long_name; o++) {
         g_autofree char *option = words_option(o);
-        words_row(28, option, o->description ? o->description : "");
+        words_row(28, option, o->description);
     }
 }
 

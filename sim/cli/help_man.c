@@ -5,9 +5,10 @@
 
 #include "scenario/metrics.h"
 
-/* Appends text and escapes the special characters of roff. */
-static void put(GString *out, const char *text)
+/* Appends `text` with escapes for the special characters of roff, between the roff codes `before` and `after`. */
+static void put(GString *out, const char *before, const char *text, const char *after)
 {
+    g_string_append(out, before);
     for (const char *p = text; *p; p = g_utf8_next_char(p)) {
         gunichar letter = g_utf8_get_char(p);
         bool line_start = out->len == 0 || out->str[out->len - 1] == '\n';
@@ -18,32 +19,26 @@ static void put(GString *out, const char *text)
         else if (letter > 127) g_string_append_printf(out, "\\[u%04X]", letter);
         else g_string_append_c(out, (char)letter);
     }
+    g_string_append(out, after);
 }
 
-static void heading(GString *out, const char *request, const char *text)
-{
-    g_string_append_printf(out, "%s \"", request);
-    put(out, text);
-    g_string_append(out, "\"\n");
-}
+static void heading(GString *out, const char *text) { put(out, ".SH \"", text, "\"\n"); }
+
+static void subheading(GString *out, const char *text) { put(out, ".SS \"", text, "\"\n"); }
 
 /* Appends a summary as a sentence, with a capital letter and a full stop. */
 static void put_sentence(GString *out, const char *summary)
 {
     g_autofree char *first = g_utf8_strup(summary, g_utf8_next_char(summary) - summary);
-    put(out, first);
-    put(out, g_utf8_next_char(summary));
-    g_string_append(out, ".\n");
+    put(out, "", first, "");
+    put(out, "", g_utf8_next_char(summary), ".\n");
 }
 
 /* Appends a term in bold and its description. */
 static void item(GString *out, const char *term, const char *text)
 {
-    g_string_append(out, ".TP\n\\fB");
-    put(out, term);
-    g_string_append(out, "\\fR\n");
-    put(out, text);
-    g_string_append(out, "\n");
+    put(out, ".TP\n\\fB", term, "\\fR\n");
+    put(out, "", text, "\n");
 }
 
 /* Appends paragraphs, one per line.  Indented lines are examples: they are printed as they are. */
@@ -54,25 +49,22 @@ static void put_details(GString *out, const char *details)
     for (guint i = 0; lines[i]; i++) {
         if (example != (*lines[i] == ' ')) g_string_append(out, example ? ".fi\n.RE\n" : ".RS\n.nf\n");
         example = *lines[i] == ' ';
-        if (!*lines[i]) continue;
-        if (!example) g_string_append(out, ".PP\n");
-        put(out, g_strchug(lines[i]));
-        g_string_append(out, "\n");
+        if (*lines[i]) put(out, example ? "" : ".PP\n", g_strchug(lines[i]), "\n");
     }
     if (example) g_string_append(out, ".fi\n.RE\n");
 }
 
 static void put_commands(GString *out)
 {
-    heading(out, ".SH", "COMMANDS");
+    heading(out, "COMMANDS");
     for (guint i = 0; commands[i]; i++) {
         g_autofree char *usage = words_usage(commands[i]);
-        heading(out, ".SS", usage);
+        subheading(out, usage);
         put_sentence(out, commands[i]->summary);
-        if (commands[i]->details) put_details(out, commands[i]->details);
-        for (const GOptionEntry *o = commands[i]->options; o && o->long_name; o++) {
+        put_details(out, commands[i]->details);
+        for (const GOptionEntry *o = commands[i]->options; o->long_name; o++) {
             g_autofree char *option = words_option(o);
-            item(out, option, o->description ? o->description : "");
+            item(out, option, o->description);
         }
     }
 }
@@ -87,11 +79,11 @@ static void put_keys(GString *out, const Param *params)
 
 static void put_sections(GString *out)
 {
-    heading(out, ".SH", "SCENARIO FILES");
+    heading(out, "SCENARIO FILES");
     g_string_append(out, "A scenario is a UTF\\-8 text with sections and keys.  Comment lines start with #.\n");
     for (const SectionKind *kind = section_kinds(); kind->name; kind++) {
         g_autofree char *title = g_strdup_printf(kind->named ? "[%s NAME]" : "[%s]", kind->name);
-        heading(out, ".SS", title);
+        subheading(out, title);
         put_sentence(out, kind->summary);
         if (kind->kind) item(out, "kind", kind->kind->help);
         put_keys(out, kind->params);
@@ -101,24 +93,20 @@ static void put_sections(GString *out)
 static void put_category(GString *out, const Category *category)
 {
     g_autofree char *title = g_ascii_strup(category->name, -1);
-    heading(out, ".SH", title);
+    heading(out, title);
     put_sentence(out, category->summary);
     for (guint i = 0; category->variants[i]; i++) {
         const Variant *variant = category->variants[i];
-        heading(out, ".SS", variant->name);
+        subheading(out, variant->name);
         put_sentence(out, variant->summary);
-        if (variant->source) {
-            g_string_append(out, ".br\nSource: ");
-            put(out, variant->source);
-            g_string_append(out, ".\n");
-        }
+        if (variant->source) put(out, ".br\nSource: ", variant->source, ".\n");
         put_keys(out, variant->params);
     }
 }
 
 static void put_metrics(GString *out)
 {
-    heading(out, ".SH", "METRICS");
+    heading(out, "METRICS");
     g_autoptr(GPtrArray) declared = metrics_declared(false);
     for (guint i = 0; i < declared->len; i++) {
         const MetricName *metric = declared->pdata[i];
@@ -128,7 +116,7 @@ static void put_metrics(GString *out)
 
 static void put_status(GString *out)
 {
-    heading(out, ".SH", "EXIT STATUS");
+    heading(out, "EXIT STATUS");
     item(out, "0", "done");
     item(out, "1", "the machine failed: disk, memory or a killed worker process");
     item(out, "2", "wrong input: scenario, options or files");
@@ -139,11 +127,11 @@ static void put_status(GString *out)
 char *help_man(void)
 {
     GString *out = g_string_new(".TH BANYAN 1 \"\" \"banyan\" \"User Commands\"\n");
-    heading(out, ".SH", "NAME");
+    heading(out, "NAME");
     g_string_append(out, "banyan \\- simulate multicast over overlay networks\n");
-    heading(out, ".SH", "SYNOPSIS");
+    heading(out, "SYNOPSIS");
     g_string_append(out, "\\fBbanyan\\fR \\fICOMMAND\\fR [\\fIarguments\\fR]\n");
-    heading(out, ".SH", "DESCRIPTION");
+    heading(out, "DESCRIPTION");
     g_string_append(out, "Banyan simulates multicast over overlay networks: which nodes receive each message,\n"
                          "how late and at what cost, when nodes fail.  From one scenario file it makes a table with\n"
                          "confidence intervals, a results database and figures.\n");

@@ -4,13 +4,8 @@
 
 #include "cli/plugin.h"
 #include "cli/words.h"
-#include "core/error.h"
 #include "core/suggest.h"
 #include "scenario/metrics.h"
-
-static char **plugins;
-
-static const GOptionEntry options[] = { PLUGIN_OPTION(&plugins), { 0 } };
 
 static void list_metrics(void)
 {
@@ -64,36 +59,30 @@ static void list_sections(void)
     }
 }
 
-static void list_all(void)
-{
-    for (const Category *category = categories; category->name; category++) {
-        list_category(category);
-        g_print("\n");
-    }
-    list_sections();
-    g_print("\n");
-    list_values();
-    g_print("\n");
-    list_commands();
-}
+/* The lists that are not a category of the registry. */
+static const struct { const char *name; void (*print)(void); } others[] = {
+    { "sections", list_sections }, { "distributions", list_values }, { "commands", list_commands },
+};
 
 static bool run(char **arguments, GError **error)
 {
-    if (!plugins_load(plugins, error)) return false;
-    const char *name = arguments[0];
-    if (!name) return list_all(), true;
-    if (strcmp(name, "commands") == 0) return list_commands(), true;
-    if (strcmp(name, "sections") == 0) return list_sections(), true;
-    if (strcmp(name, "distributions") == 0 || strcmp(name, "nodes") == 0) return list_values(), true;
+    if (!plugins_load(error)) return false;
+    const char *name = g_strcmp0(arguments[0], "nodes") == 0 ? "distributions" : arguments[0];
     g_autoptr(GPtrArray) names = g_ptr_array_new();
+    unsigned printed = 0;
     for (const Category *category = categories; category->name; category++) {
-        if (strcmp(category->name, name) == 0 || strcmp(category->section, name) == 0)
-            return list_category(category), true;
         g_ptr_array_add(names, (gpointer)category->name);
+        if (name && strcmp(category->name, name) != 0 && strcmp(category->section, name) != 0) continue;
+        if (printed++) g_print("\n");
+        list_category(category);
     }
-    g_ptr_array_add(names, "sections");
-    g_ptr_array_add(names, "commands");
-    g_ptr_array_add(names, "distributions");
+    for (size_t i = 0; i < G_N_ELEMENTS(others); i++) {
+        g_ptr_array_add(names, (gpointer)others[i].name);
+        if (name && strcmp(others[i].name, name) != 0) continue;
+        if (printed++) g_print("\n");
+        others[i].print();
+    }
+    if (printed) return true;
     g_autofree char *hint = suggest_from(name, names);
     return error_set(error, SIM_ERROR_UNKNOWN, "list: unknown list '%s'%s", name, hint);
 }
@@ -103,5 +92,5 @@ const Command command_list = {
     .usage = "[networks|overlays|protocols|workloads|failures|metrics|sections|distributions|commands]",
     .summary = "list all overlays, protocols, failures, metrics and sections",
     .details = "Prints each name with a short description.  Without an argument it prints all lists.",
-    .options = options, .least = 0, .most = 1, .run = run,
+    .options = plugin_options, .least = 0, .most = 1, .run = run,
 };

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 
 #include "cli/cli.h"
-#include "core/error.h"
 #include "report/live/live_server.h"
 
 static char *address;

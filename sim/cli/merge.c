@@ -2,7 +2,6 @@
 /* `merge`: joins results from several machines. */
 #include "cli/cli.h"
 #include "cli/print.h"
-#include "core/error.h"
 #include "experiment/merge.h"
 #include "report/export.h"
 

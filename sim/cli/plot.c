@@ -2,7 +2,6 @@
 #include <stdio.h>
 
 #include "cli/cli.h"
-#include "core/error.h"
 #include "report/figure/plot.h"
 
 static char *directory, *format, *style;

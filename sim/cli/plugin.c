@@ -3,7 +3,6 @@
 
 #include <dlfcn.h>
 
-#include "core/error.h"
 #include "registry.h"
 #include "scenario/inputs.h"
 
@@ -14,6 +13,10 @@ enum { OWN_FIRST = RTLD_DEEPBIND };
 #else
 enum { OWN_FIRST = 0 };
 #endif
+
+char **plugin_paths;
+
+const GOptionEntry plugin_options[] = { PLUGIN_OPTION, { 0 } };
 
 static bool refuse(const char *path, const char *why, GError **error)
 {
@@ -40,9 +43,9 @@ static bool load(const char *path, GError **error)
     return count || refuse(path, "contains nothing to load; add a list such as banyan_protocols", error);
 }
 
-bool plugins_load(char *const *paths, GError **error)
+bool plugins_load(GError **error)
 {
-    for (char *const *path = paths; path && *path; path++) {
+    for (char **path = plugin_paths; path && *path; path++) {
         if (!load(*path, error)) return false;
         inputs_add_plugin(*path);
     }

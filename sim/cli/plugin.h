@@ -1,14 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Plug-ins: shared libraries that add protocols, overlays and other parts to the program. */
 #pragma once
-#include <glib.h>
-#include <stdbool.h>
+#include "cli/cli.h"
 
-/* The option --plugin of a command.  `paths` is the address of a char **, which GLib sets to the list of files. */
-#define PLUGIN_OPTION(paths) \
-    { "plugin", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, paths, "load a plug-in; may be repeated", "FILE.so" }
+/* The files given with --plugin, ended by NULL; NULL if there are none. */
+extern char **plugin_paths;
 
-/* Loads plug-ins (core/variant.h) and adds their kinds to the registry until the program ends.  `paths` ends
- * with NULL; it can also be NULL itself.  On failure, returns false and sets *error: SIM_ERROR_FILE if a file is
- * not a plug-in, or the error of registry_add(). */
-bool plugins_load(char *const *paths, GError **error);
+#define PLUGIN_OPTION \
+    { "plugin", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &plugin_paths, "load a plug-in; may be repeated", "FILE.so" }
+
+/* The options of a command that has only the option --plugin. */
+extern const GOptionEntry plugin_options[];
+
+/* Loads the files in `plugin_paths` and adds their protocols, overlays and other parts to the registry.  On failure,
+ * returns false and sets *error. */
+bool plugins_load(GError **error);

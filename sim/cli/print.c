@@ -11,6 +11,17 @@
 #include "report/answer/answer.h"
 #include "report/export.h"
 
+char **overrides_new(const char *first, char *const *sets, const char *seed, const char *replications)
+{
+    GPtrArray *list = g_ptr_array_new();
+    if (first) g_ptr_array_add(list, g_strdup(first));
+    for (char *const *set = sets; set && *set; set++) g_ptr_array_add(list, g_strdup(*set));
+    if (seed) g_ptr_array_add(list, g_strconcat("scenario.seed=", seed, NULL));
+    if (replications) g_ptr_array_add(list, g_strconcat("scenario.replications=", replications, NULL));
+    g_ptr_array_add(list, NULL);
+    return (char **)g_ptr_array_free(list, FALSE);
+}
+
 Samples *run_to_samples(const Experiment *experiment, GError **error)
 {
     g_auto(Outcome) outcome = { 0 };

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Prints results on standard output, in the format and with the metrics that the user chose. */
+/* What several commands share: running an experiment, and printing its results in the format that the user chose. */
 #pragma once
 #include "experiment/experiment.h"
 #include "report/expectation.h"
@@ -11,6 +11,10 @@ typedef struct {
     char *const *metrics;       /* the names given with --metric, ended by NULL; NULL if there are none */
     bool all;                   /* print every metric for every variant and sweep point */
 } PrintOrder;
+
+/* Returns the settings of the command line, each as "section.key=value": `first`, then the values of --set, --seed and
+ * --replications.  Each argument can be NULL.  Free the list with g_strfreev(). */
+char **overrides_new(const char *first, char *const *sets, const char *seed, const char *replications);
 
 /* Does the missing runs of an experiment and reads its results.  If any run fails, returns NULL and sets *error. */
 Samples *run_to_samples(const Experiment *experiment, GError **error);

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "cli/cli.h"
-#include "core/error.h"
 #include "report/page/page.h"
 
 static char *file, *format;
@@ -19,28 +18,21 @@ static const GOptionEntry options[] = {
 
 static const char *const endings[] = { [TABLE_HTML] = "html", [TABLE_MARKDOWN] = "md", [TABLE_LATEX] = "tex", NULL };
 
-static bool choose_format(TableStyle *chosen, GError **error)
-{
-    const char *dot = file ? strrchr(file, '.') : NULL, *name = format ? format : dot ? dot + 1 : "html";
-    *chosen = TABLE_HTML;
-    for (guint i = 0; endings[i]; i++)
-        if (strcmp(endings[i], name) == 0) return *chosen = (TableStyle)i, true;
-    if (!format) return true;
-    return error_set(error, SIM_ERROR_UNKNOWN, "--format: unknown format '%s'; use html, md or tex", format);
-}
-
 static bool run(char **arguments, GError **error)
 {
-    TableStyle chosen;
-    if (!choose_format(&chosen, error)) return false;
+    if (format && !g_strv_contains(endings, format))
+        return error_set(error, SIM_ERROR_UNKNOWN, "--format: unknown format '%s'; use html, md or tex", format);
+    const char *dot = file ? strrchr(file, '.') : NULL, *ending = format ? format : dot ? dot + 1 : "";
+    TableStyle chosen = TABLE_HTML;
+    for (guint i = 0; endings[i]; i++)
+        if (strcmp(endings[i], ending) == 0) chosen = (TableStyle)i;
     g_autofree char *text = page_text(arguments[0], chosen, error);
     if (!text) return false;
     g_autofree char *name = g_strdup_printf("report.%s", endings[chosen]);
     g_autofree char *beside = g_file_test(arguments[0], G_FILE_TEST_IS_DIR) ? g_strdup(arguments[0])
                                                                             : g_path_get_dirname(arguments[0]);
     g_autofree char *path = file ? g_strdup(file) : g_build_filename(beside, name, NULL);
-    g_autoptr(GError) why = NULL;
-    if (!g_file_set_contents(path, text, -1, &why)) return error_set(error, SIM_ERROR_MACHINE, "%s", why->message);
+    if (!g_file_set_contents(path, text, -1, error)) return false;
     puts(path);
     return true;
 }

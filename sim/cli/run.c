@@ -3,17 +3,14 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "cli/cli.h"
 #include "cli/plugin.h"
 #include "cli/print.h"
-#include "core/error.h"
 #include "core/suggest.h"
-#include "experiment/experiment.h"
 #include "experiment/numbering.h"
 #include "experiment/ranks.h"
 #include "report/export.h"
 
-static char **sets, **plugins, **names, *seed, *replications, *directory, *format, *only, *trace, *jobs, *threads;
+static char **sets, **names, *seed, *replications, *directory, *format, *only, *trace, *jobs, *threads;
 static gboolean fresh, all;
 
 static const GOptionEntry options[] = {
@@ -35,7 +32,7 @@ static const GOptionEntry options[] = {
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results of this directory first", NULL },
     { "only", 0, 0, G_OPTION_ARG_STRING, &only, "repeat one run; the numbers of points and replications start at 0",
       "VARIANT:POINT:REPLICATION" },
-    PLUGIN_OPTION(&plugins),
+    PLUGIN_OPTION,
     { "trace", 0, 0, G_OPTION_ARG_FILENAME, &trace, "with --only: write one line per event to FILE", "FILE" },
     { 0 }
 };
@@ -61,17 +58,6 @@ static bool check_options(Experiment *experiment, GError **error)
         return error_set(error, SIM_ERROR_SYNTAX, "--trace: no run selected; add --only VARIANT:POINT:REPLICATION");
     return read_count("-j", jobs, 4096, &experiment->workers, error) &&
            read_count("--threads", threads, THREADS_MOST, &experiment->threads, error);
-}
-
-/* Returns the values of --set.  Adds those of --seed and --replications, which are short forms of --set. */
-static char **all_overrides(void)
-{
-    GPtrArray *list = g_ptr_array_new();
-    for (char **set = sets; set && *set; set++) g_ptr_array_add(list, g_strdup(*set));
-    if (seed) g_ptr_array_add(list, g_strconcat("scenario.seed=", seed, NULL));
-    if (replications) g_ptr_array_add(list, g_strconcat("scenario.replications=", replications, NULL));
-    g_ptr_array_add(list, NULL);
-    return (char **)g_ptr_array_free(list, FALSE);
 }
 
 /* Prints the number of runs and their time.  This goes to standard error, so that standard output is reproducible. */
@@ -129,12 +115,12 @@ static bool run(char **arguments, GError **error)
 {
     g_autoptr(GError) failure = NULL;
     if (!ranks_begin(error)) return false;
-    g_auto(GStrv) overrides = all_overrides();
+    g_auto(GStrv) overrides = overrides_new(NULL, sets, seed, replications);
     Experiment experiment = {
-        .overrides = (const char *const *)overrides, .plugins = (const char *const *)plugins,
+        .overrides = (const char *const *)overrides, .plugins = (const char *const *)plugin_paths,
         .fresh = fresh, .only = only, .trace = trace, .progress = isatty(STDERR_FILENO),
     };
-    bool ready = check_options(&experiment, &failure) && plugins_load(plugins, &failure);
+    bool ready = check_options(&experiment, &failure) && plugins_load(&failure);
     g_autoptr(Plan) plan = ready ? plan_read(arguments[0], experiment.overrides, &failure) : NULL;
     experiment.plan = plan;
     g_autofree char *place = directory ? g_strdup(directory)

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "cli/cli.h"
-#include "core/error.h"
 #include "graph/analyse.h"
 #include "graph/format/load.h"
 #include "graph/format/write.h"
@@ -55,13 +54,6 @@ static bool tell_faults(const GError *faults, GError **error)
     return error_set(error, SIM_ERROR_SCENARIO, "%s", all->str);
 }
 
-static void add_note(Topology *topology, const char *text)
-{
-    GString *notes = topology->notes;
-    if (notes->len && notes->str[notes->len - 1] != '\n') g_string_append_c(notes, '\n');
-    g_string_append(notes, text);
-}
-
 /* Builds or reads a topology.  words[0] is a kind of overlay or a file.  The other words have the form key=value. */
 static Topology *make(char *const *words, GError **error)
 {
@@ -80,10 +72,9 @@ static Topology *make(char *const *words, GError **error)
     Topology *made = world_overlay(scenario, 1, error);
     if (!made) return NULL;
     for (uint32_t i = 0; made->graph && i < made->graph->first[made->nodes]; i++) graph_set_latency(made->graph, i, 0);
-    if (scenario->mesh.variant) add_note(made, "all links of the mesh have equal latencies");
-    g_autofree char *removed = g_strdup_printf("%u nodes outside the largest component removed",
-                                               scenario->nodes - made->nodes);
-    if (scenario->nodes > made->nodes) add_note(made, removed);
+    if (scenario->mesh.variant) g_string_append(made->notes, "\nall links of the mesh have equal latencies");
+    uint32_t removed = scenario->nodes - MIN(scenario->nodes, made->nodes);
+    if (removed) g_string_append_printf(made->notes, "\n%u nodes outside the largest component removed", removed);
     return made;
 }
 
@@ -100,8 +91,7 @@ static void G_GNUC_PRINTF(2, 3) row(const char *name, const char *format, ...)
 /* Formats a number with at most six digits; "none" for NaN. */
 static char *rounded(double value)
 {
-    char text[G_ASCII_DTOSTR_BUF_SIZE];
-    return g_strdup(isnan(value) ? "none" : g_ascii_formatd(text, sizeof text, "%.6g", value));
+    return isnan(value) ? g_strdup("none") : g_strdup_printf("%.6g", value);
 }
 
 /* Returns the largest distance of a node from the root of its tree, in hops.  Considers all trees. */
@@ -125,25 +115,21 @@ static uint32_t depth_of(const Topology *topology)
     return deepest;
 }
 
-static void print_distances(const Figures *figures)
-{
-    g_autofree char *path = rounded(figures->mean_path);
-    row("diameter", "%s%u", figures->diameter_exact ? "" : "at least ", figures->diameter);
-    if (figures->diameter_exact) row("mean path", "%s", path);
-    else row("mean path", "%s (from %u random nodes)", path, figures->mean_path_sources);
-}
-
 static void print_figures(const Topology *topology, const Figures *figures)
 {
     g_autofree char *degree = rounded(figures->degree_mean), *clustering = rounded(figures->clustering);
+    g_autofree char *path = rounded(figures->mean_path);
     row("nodes", "%u", topology->nodes);
     row("links", "%" G_GUINT64_FORMAT, figures->links);
     row("degree", "%u to %u, mean %s", figures->degree_least, figures->degree_most, degree);
     if (figures->components == 1) row("components", "1");
-    else row("components", "%u, the largest has %u nodes", figures->components, figures->largest);
+    else row("components", "%u, the largest has %u node%s", figures->components, figures->largest,
+             figures->largest == 1 ? "" : "s");
     if (topology->trees) row("trees", "%u, depth %u", topology->trees, depth_of(topology));
     else row("trees", "%s", figures->tree ? "none in the file, but the graph is a tree" : "none");
-    print_distances(figures);
+    row("diameter", "%s%u", figures->diameter_exact ? "" : "at least ", figures->diameter);
+    if (figures->diameter_exact) row("mean path", "%s", path);
+    else row("mean path", "%s (from %u random nodes)", path, figures->mean_path_sources);
     row("articulation points", "%u", figures->articulation_points);
     row("clustering", "%s", clustering);
 }
@@ -160,8 +146,7 @@ static void print_columns(const Topology *topology)
             if (column->values) least = fmin(least, column->values[i]), most = fmax(most, column->values[i]);
             else if (!text) text = column->texts[i];
         }
-        g_autofree char *low = rounded(least), *high = rounded(most);
-        if (column->values) row("column", "%s: %s to %s", column->name, low, high);
+        if (column->values) row("column", "%s: %.6g to %.6g", column->name, least, most);
         else row("column", "%s: text, for example '%s'", column->name, text ? text : "");
     }
     g_autofree char *latency = topology->found.links ? topology_latency_hint(topology) : NULL;

@@ -4,7 +4,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/cli.h"
 #include "cli/plugin.h"
 #include "cli/print.h"
 #include "core/file.h"
@@ -17,7 +16,7 @@
 
 #define MEASURED "-measured"
 
-static char **sets, **plugins, *replications, *directory, *address;
+static char **sets, *replications, *directory, *address;
 static gboolean fresh;
 
 static const GOptionEntry options[] = {
@@ -29,7 +28,7 @@ static const GOptionEntry options[] = {
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results of this directory first", NULL },
     { "listen", 0, 0, G_OPTION_ARG_STRING, &address,
       "run the nodes on other machines, where `banyan agent` connects to this address", "ADDRESS:PORT[/KEY]" },
-    PLUGIN_OPTION(&plugins),
+    PLUGIN_OPTION,
     { 0 }
 };
 
@@ -59,21 +58,11 @@ static char *with_measured_variants(const char *bytes, gsize length, const char 
     return g_string_free(added, FALSE);
 }
 
-static char **all_overrides(void)
-{
-    GPtrArray *list = g_ptr_array_new();
-    g_ptr_array_add(list, g_strdup("scenario.replications=5"));         /* the default; a later value replaces it */
-    for (char **set = sets; set && *set; set++) g_ptr_array_add(list, g_strdup(*set));
-    if (replications) g_ptr_array_add(list, g_strconcat("scenario.replications=", replications, NULL));
-    g_ptr_array_add(list, NULL);
-    return (char **)g_ptr_array_free(list, FALSE);
-}
-
 static Plan *read_plan(const char *path, char *const *overrides, GError **error)
 {
     g_autofree char *bytes = NULL;
     gsize length;
-    if (!plugins_load(plugins, error) || !file_read(path, &bytes, &length, error)) return NULL;
+    if (!plugins_load(error) || !file_read(path, &bytes, &length, error)) return NULL;
     g_autofree char *whole = with_measured_variants(bytes, length, path);
     return plan_parse(whole, strlen(whole), path, (const char *const *)overrides, error);
 }
@@ -126,12 +115,12 @@ static bool run(char **arguments, GError **error)
 {
     Meeting meeting = { 0 };
     if (address && !meeting_parse(address, true, &meeting, error)) return false;
-    g_auto(GStrv) overrides = all_overrides();
+    g_auto(GStrv) overrides = overrides_new("scenario.replications=5", sets, NULL, replications);
     g_autoptr(Plan) plan = read_plan(arguments[0], overrides, error);
     if (!plan) return false;
     g_autofree char *place = directory ? g_strdup(directory) : g_strconcat("results/", plan->stem, "-verify", NULL);
     Experiment experiment = { .plan = plan, .directory = place, .overrides = (const char *const *)overrides,
-                              .plugins = (const char *const *)plugins, .fresh = fresh,
+                              .plugins = (const char *const *)plugin_paths, .fresh = fresh,
                               .progress = isatty(STDERR_FILENO), .adds_variants = true };
     announce(plan);
     if (address) invite(plan, &meeting, (const char *const *)overrides);

@@ -4,7 +4,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "core/error.h"
 #include "core/suggest.h"
 
 const ValueForm node_set_forms[] = {
@@ -36,7 +35,7 @@ char *words_value(const Param *param)
 
 char *words_usage(const Command *command)
 {
-    return g_strdup_printf("banyan %s%s%s", command->name, *command->usage ? " " : "", command->usage);
+    return g_strdup_printf("banyan %s %s", command->name, command->usage);
 }
 
 char *words_option(const GOptionEntry *option)

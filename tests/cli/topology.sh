@@ -95,7 +95,7 @@ prints "several components" "\
 nodes                6
 links                0
 degree               0 to 0, mean 0
-components           6, the largest has 1 nodes
+components           6, the largest has 1 node
 trees                none
 diameter             0
 mean path            none
