@@ -19,7 +19,7 @@ static bool read_lines(Text *text, GArray *points, GError **error)
     return true;
 }
 
-/* Reads OverSim's <nodelist dimensions="2"> with two <coord> per <node>. */
+/* Reads the XML format of the simulator OverSim: a <nodelist> in which each <node> has two elements <coord>. */
 static bool read_xml(Text *text, GArray *points, GError **error)
 {
     g_auto(Xml) xml = { 0 };

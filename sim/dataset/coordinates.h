@@ -6,8 +6,9 @@
 #pragma once
 #include "core/error.h"
 
-typedef struct { double x, y; } Coordinates;        /* ms */
+typedef struct { double x, y; } Coordinates;        /* both in ms */
 
-/* Reads OverSim's <nodelist dimensions="2">, or lines "x y" with blanks, a comma or a semicolon between the numbers.
- * Returns an array of Coordinates, or returns NULL and sets *error (SIM_ERROR_FILE, SYNTAX, RANGE or TOPOLOGY). */
+/* Reads a file with lines "x y", or an XML node list of the simulator OverSim.  Blanks, a comma or a semicolon can
+ * separate x and y.  Returns an array of Coordinates.  On failure, returns NULL and sets *error (SIM_ERROR_FILE,
+ * SYNTAX, RANGE or TOPOLOGY). */
 GArray *coordinates_load(const char *path, GError **error);

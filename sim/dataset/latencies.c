@@ -3,7 +3,7 @@
 
 #include <math.h>
 
-#define WORK_MOST 2e10              /* maximum number of steps to estimate missing values; they take about 20 s */
+#define WORK_MOST 2e10              /* limit for the loop steps that estimate missing values: about 20 s */
 
 Latencies *latencies_new(uint32_t rows, double *cells)
 {
@@ -58,7 +58,7 @@ uint64_t latencies_fill_reverse(Latencies *l)
     return filled;
 }
 
-/* The columns with known latencies in each row.  Those of row i are columns[first[i]] to columns[first[i+1]-1]. */
+/* Lists the columns with known latencies for each row.  The list of row i starts at columns[first[i]]. */
 typedef struct { GArray *columns; size_t *first; } Known;
 
 typedef struct { uint32_t from, to; double value; } Filled;
@@ -78,7 +78,7 @@ static size_t degree(const Known *known, uint32_t i) { return known->first[i + 1
 
 static uint32_t column(const Known *known, size_t at) { return g_array_index(known->columns, uint32_t, at); }
 
-/* Returns the number of steps that fill_row() needs for row i. */
+/* Returns how many sums fill_row() would compute for row i. */
 static double row_work(const Known *known, uint32_t i)
 {
     double work = 0;
@@ -86,8 +86,8 @@ static double row_work(const Known *known, uint32_t i)
     return work;
 }
 
-/* Fills the missing values of row i with the shortest path over one other place.  Uses only the values in `known`, so
- * new values have no effect on other rows.  Fast if few values are known. */
+/* Fills each missing value (i, j) of row i with the lowest sum of two known values (i, k) and (k, j).  Fast if few
+ * values are known. */
 static uint64_t fill_row(Latencies *l, const Known *known, uint32_t i, double *best)
 {
     uint64_t filled = 0;
@@ -108,8 +108,7 @@ static uint64_t fill_row(Latencies *l, const Known *known, uint32_t i, double *b
     return filled;
 }
 
-/* For each missing value of row i, appends to `found` the shortest path over one other place.  Fast if few values are
- * missing. */
+/* Computes the same values as fill_row(), but appends them to `found`.  Fast if few values are missing. */
 static void find_each(const Latencies *l, uint32_t i, GArray *found)
 {
     for (uint32_t j = 0; j < l->rows; j++) {
@@ -123,8 +122,8 @@ static void find_each(const Latencies *l, uint32_t i, GArray *found)
     }
 }
 
-/* Fills each missing value with the latency of the shortest path over one other place.  Returns the number of
- * filled values, or -1 if this would take too long. */
+/* Estimates each missing latency from the shortest path with two hops.  Returns the number of filled values, or -1 if
+ * this would take too long. */
 static int64_t fill_two_hop(Latencies *l)
 {
     Known known = find_known(l);

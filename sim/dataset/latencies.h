@@ -22,10 +22,9 @@ typedef enum { REPEATS_REFUSE, REPEATS_MIN, REPEATS_MEAN, REPEATS_MEDIAN } Repea
 
 /* How to handle pairs without a value. */
 typedef enum {
-    MISSING_REVERSE,            /* use the value of the other direction; if this is missing too, use the
-                                 * shortest path over other places */
+    MISSING_REVERSE,            /* copy the value of the other direction; if it is missing too, like MISSING_TWO_HOP */
     MISSING_TWO_HOP,            /* use the shortest path over other places */
-    MISSING_DROP,               /* remove places with missing values, starting with the place that has most of them */
+    MISSING_DROP,               /* remove places until no value is missing; the place with the most gaps goes first */
     MISSING_REFUSE,
 } Missing;
 #define MISSING_NAMES "reverse|two-hop|drop|refuse"
@@ -43,10 +42,11 @@ typedef struct {
 
 #define LATENCIES_MOST_ROWS 20000       /* maximum rows of a matrix; its cells take 3.2 GB */
 
-/* Reads a file.  Empty fields, NaN, NA, "-", 0 and negative numbers are missing values.  For a list of pairs,
- * the places are in ascending order if all names are whole numbers, else in the order of the file.  If no pair
- * has values for both directions, each value is used for both directions.  Returns NULL and sets *error
- * (SIM_ERROR_FILE, SYNTAX, RANGE or UNKNOWN). */
+/* Reads a file.  Empty fields, NaN, NA, "-", 0 and negative numbers are missing values.  On failure, returns NULL and
+ * sets *error (SIM_ERROR_FILE, SYNTAX, RANGE or UNKNOWN).
+ *
+ * In a list of pairs, the places are sorted if all their names are whole numbers.  If the list has no pair in both
+ * directions, each value is used for both directions. */
 Latencies *latencies_load(const LatencyFile *file, GError **error);
 Latencies *latencies_read(Text *text, const LatencyFile *file, GError **error);
 

@@ -7,7 +7,7 @@
 
 enum { SAMPLE = 4 };
 
-/* The first `count` lines with data in a file.  `lines` is the number of all lines with data. */
+/* The start of a file: `count` lines with data.  The whole file has `lines` lines with data. */
 typedef struct {
     Text text;                      /* a copy of the first lines */
     Table table;
@@ -49,8 +49,7 @@ static void clear_sample(Sample *sample)
 }
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Sample, clear_sample)
 
-/* True if all fields from column `from` to the end of the row are latencies or missing values, and at least one is a
- * number. */
+/* Checks a row, starting at column `from`.  True if it has at least one number, and otherwise only missing values. */
 static bool has_values(const Sample *sample, guint row, guint from)
 {
     double value;

@@ -13,7 +13,7 @@ typedef struct {
     Table table;
     GError **error;
     /* The pairs that were read so far; only for FORM_LIST and FORM_TABLE. */
-    GHashTable *ids;            /* maps the name of a place to its number + 1; `names` owns the keys */
+    GHashTable *ids;            /* maps the name of a place to (its number + 1); the keys are stored in `names` */
     GPtrArray *names;           /* names of the places, in the order of the file */
     GArray *samples;            /* array of Sample, one per line with a value */
     uint32_t listed;            /* number of lines, with or without a value */
@@ -37,8 +37,8 @@ static bool read_value(Reader *reader, guint i, double *out)
 
 static bool next(Reader *reader) { return table_next(&reader->table, reader->error); }
 
-/* Reads the rows of a matrix, starting with the current line.  `from` is the first column with a value: 1 if the rows
- * have labels, else 0.  Appends the row labels to `labels`, unless it is NULL. */
+/* Reads the rows of a matrix, starting with the current line.  `from` is 1 if each row starts with a label, else 0.
+ * Appends these labels to `labels`, unless it is NULL. */
 static Latencies *read_rows(Reader *reader, guint columns, guint from, GPtrArray *labels)
 {
     g_autoptr(GArray) cells = g_array_new(FALSE, FALSE, sizeof(double));
@@ -79,7 +79,7 @@ static Latencies *read_matrix(Reader *reader, LatencyForm form)
     if (titles && reader->table.fields->len && labels->len < columns)
         return fault(reader, "%u values, but only %u column labels; add a label for each column", columns,
                      labels->len), NULL;
-    if (labels->len > columns) g_ptr_array_remove_index(labels, 0);         /* the title of the row labels */
+    if (labels->len > columns) g_ptr_array_remove_index(labels, 0);         /* drop the label in the top left corner */
     Latencies *l = read_rows(reader, columns, from, form == FORM_ROW_LABELS ? labels : NULL);
     if (!l) return NULL;
     g_string_append_printf(l->notes, "%u rows%s", columns, notes[form]);
@@ -258,8 +258,7 @@ static bool split_pair(char *line, GPtrArray *fields)
     return true;
 }
 
-/* True if the line is a header line in the format of the simulator p2psim.  The latency data set "King" has this
- * format. */
+/* True for a header line in a file of the simulator p2psim, such as the data set "King". */
 static bool is_king(const char *line)
 {
     return g_str_has_prefix(line, "topology ") || g_str_has_prefix(line, "failure_model ") ||
@@ -278,7 +277,7 @@ static Latencies *read_pairs(Reader *reader)
     return join_pairs(reader);
 }
 
-/* True if the first line with data has the form "i,j value", or is a header line as in is_king(). */
+/* True if the file has the format of p2psim: its first line with data is "i,j value" or a header line. */
 static bool has_pairs(const Text *text)
 {
     const char *p = text->next;

@@ -7,7 +7,7 @@
 enum { SECONDS_MOST = 2000000000 };         /* longest time in a profile: 63 years */
 
 struct Profile {
-    GArray *steps;              /* array of ProfileStep; `until` is not used */
+    GArray *steps;              /* array of ProfileStep; only `from` and `value` are set */
     SimTime period;             /* time after which the profile starts again, ns; 0: never */
 };
 

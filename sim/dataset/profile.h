@@ -8,7 +8,7 @@
 
 typedef struct Profile Profile;
 
-/* The profile has this value from `from` until `until`, in ns since its start (SIM_NEVER: permanently). */
+/* A time span with a constant value.  The times are in ns since the start of the profile; `until` can be SIM_NEVER. */
 typedef struct { SimTime from, until; double value; } ProfileStep;
 
 /* Reads a profile from a file.  Times must be ascending and values at least 0.  If a profile with n lines repeats, its

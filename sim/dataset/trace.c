@@ -35,7 +35,7 @@ bool trace_time(TraceDraft *draft, const char *field, double unit, SimTime *out)
     if (!text_number(draft->text, field, "time", &value, draft->error)) return false;
     if (value < 0 || value * unit >= 0x1p63)
         return trace_fault(draft, SIM_ERROR_RANGE, "time '%s' is out of range; use 0 to 292 years", field);
-    /* Convert whole seconds separately: a double cannot store a time since 1970 exactly to the ns. */
+    /* Multiply whole numbers as integers, because a double cannot store the ns since 1970 exactly. */
     *out = value == floor(value) ? (SimTime)value * (SimTime)unit : (SimTime)llround(value * unit);
     return true;
 }
@@ -46,9 +46,8 @@ static int by_node_and_time(gconstpointer a, gconstpointer b)
     return x->node != y->node ? compare_u32(&x->node, &y->node) : compare_u64(&x->time, &y->time);
 }
 
-/* Sorts the changes by node and time.  Changes at the same time keep the order of the file, because g_array_sort() is
- * stable.  Of several changes of a node at the same time, keeps only the last one.  Also removes changes without
- * effect. */
+/* Copies the changes to the trace, sorted by node and time.  If a node has several changes at one time, only the last
+ * one in the file counts (the sort is stable).  Leaves out changes that repeat the current state. */
 static void keep_changes(TraceDraft *draft)
 {
     Trace *trace = draft->trace;
@@ -136,7 +135,7 @@ GArray *trace_absences(const Trace *trace, uint32_t node, const TraceWindow *win
         SimTime since = change->time - from + (SimTime)(i / count) * trace->period;
         SimTime time = replayed(window, since);
         if (time > window->end || (window->length >= 0 && since > window->length && up)) break;
-        /* The node can already be in this state when the trace starts again. */
+        /* When a trace repeats, its first change can lead to the state that the node already has. */
         if (change->up == up) continue;
         up = change->up;
         if (!up) absence.from = time;

@@ -20,7 +20,8 @@ typedef enum {
 
 typedef struct { SimTime time; uint32_t node; bool up; } TraceChange;
 
-/* At `time`, the direction from nodes of type `from` to nodes of type `to` is connected or disconnected. */
+/* Start or end of a partition: after `time`, nodes of type `from` can (`connected`) or cannot reach nodes of type
+ * `to`. */
 typedef struct { SimTime time; uint32_t from, to; bool connected; } TraceReach;
 
 typedef struct {
@@ -44,7 +45,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Trace, trace_free)
 /* The part of a trace that a run replays. */
 typedef struct {
     SimTime origin, length;     /* start of the part within the trace, and its length (-1: until the end), ns */
-    double speed;               /* 2: the run replays the trace twice as fast */
+    double speed;               /* speed of the replay; for example, 2 means twice as fast as recorded */
     SimTime at, end;            /* times of the run at which the replay starts and ends */
 } TraceWindow;
 
@@ -52,8 +53,8 @@ typedef struct {
  * of the trace. */
 typedef struct { SimTime from, until; } TraceAbsence;
 
-/* Returns the periods in which a node is down: an array of TraceAbsence, in the order of time.  Free the array.
- * If the node is down at the end of the window, the last period ends when the node returns in the trace. */
+/* Returns the periods in which a node is down, as an array of TraceAbsence sorted by time.  Free the array.  A period
+ * that begins within the window keeps its full length, even if the window ends earlier. */
 GArray *trace_absences(const Trace *trace, uint32_t node, const TraceWindow *window);
 
 /* A partition: nodes of type `from` cannot send messages to nodes of type `to`.  It starts at `at` and ends at `until`

@@ -5,11 +5,10 @@
 #include "dataset/profile.h"
 #include "dataset/trace_reader.h"
 
-/* Event traces of the Failure Trace Archive: 9 columns, separated by blanks and TABs
+/* Reads one line of an event trace from the Failure Trace Archive.  Its columns are:
  *     event_id component_id node_id platform_id node_name type start stop reason
- * Times are in UNIX seconds; type 1 is available, 0 unavailable.  The intervals of a node have
- * no gaps between them.  Before its first interval, a node is down if this interval has type 1, and up if it has
- * type 0. */
+ * The node is up (type 1) or down (type 0) from `start` to `stop`, in seconds since 1970.  Before its first line, a
+ * node has the opposite state. */
 static bool read_interval(TraceDraft *draft, char *line)
 {
     SimTime start, stop;
@@ -27,8 +26,8 @@ static bool read_interval(TraceDraft *draft, char *line)
     uint32_t node = trace_node(draft, fields[2], !up);
     trace_line(draft, start, stop);
     trace_change(draft, start, node, up);
-    if (!up) trace_change(draft, stop, node, true);     /* a later interval that starts at `stop` replaces this
-                                                         * change */
+    /* The node comes up at `stop`, unless the next interval starts at the same time and says otherwise. */
+    if (!up) trace_change(draft, stop, node, true);
     return true;
 }
 
@@ -40,9 +39,9 @@ static char *take(char **line)
     return field;
 }
 
-/* Traces of phones, one line per phone and week: user, first state (1: online, 0: offline),
- * start (UNIX ms), time zone, then the lengths of the alternating states in ms.  Each line is a
- * node, and all weeks start at the same time.  After its last state a phone stays offline.
+/* Reads one week of one phone, which becomes one node.  The fields are: user, first state (1: online, 0: offline),
+ * start time, time zone, and then how long each state lasts, in ms.  Online and offline alternate.  All weeks are moved
+ * to the same start.  After its last state, a phone stays offline.
  *
  * Source: A. Berta, V. Bilicki, M. Jelasity, P2P 2014. */
 static bool read_week(TraceDraft *draft, char *line)
@@ -71,10 +70,9 @@ static bool read_week(TraceDraft *draft, char *line)
     return true;
 }
 
-/* Actions of viewers of a video service: lines
+/* Reads one action of a viewer of a video service.  The fields are separated by TABs:
  *     time client object action [position comment]
- * separated by TABs, after a header.  A client joins with its first action, and with its first
- * action after a `stop`; it leaves with `stop`.  Clients without a `stop` stay until the end.
+ * A client leaves with the action `stop`.  With any other action, it joins if it is absent.
  *
  * Source: A. Brampton et al., NOSSDAV 2007. */
 static bool read_action(TraceDraft *draft, char *line)

@@ -9,15 +9,14 @@ typedef struct {
     Trace *trace;
     GArray *changes;            /* array of TraceChange, in the order of the file */
     GArray *up_first;           /* array of bool, one per node: true if it is up before its first change */
-    GHashTable *numbers;        /* maps the name of a node to its number + 1 */
+    GHashTable *numbers;        /* maps the name of a node to (node number + 1) */
     GError **error;             /* receives the error if reading fails */
 } TraceDraft;
 
 /* Reports an error in the current line, and returns false.  The arguments after `code` are those of printf(). */
 #define trace_fault(draft, code, ...) text_fault((draft)->text, code, (draft)->error, __VA_ARGS__)
 
-/* Returns the number of the node with this name.  If the name is new or NULL, adds a node that starts in the state
- * `up`. */
+/* Returns the number of the node with this name.  A new name or NULL adds a node; `up` is its initial state. */
 uint32_t trace_node(TraceDraft *draft, const char *name, bool up);
 void trace_change(TraceDraft *draft, SimTime time, uint32_t node, bool up);
 

@@ -2,8 +2,8 @@
 /* Interface of a failure detector: functions that a detector provides, and functions that it may call.
  *
  * A detector runs on every node, with its own messages, timers, state and random numbers.  If a detector is used,
- * connections no longer report failures; only the detector does.  An overlay that changes during the run handles such
- * a report like a broken connection.  On a static overlay, the reports only count in the metrics. */
+ * connections no longer report failures; only the detector does.  A live overlay (one that changes during the run)
+ * handles such a report like a broken connection.  On a static overlay, the reports only count in the metrics. */
 #pragma once
 #include "core/node.h"
 #include "core/random.h"
@@ -13,16 +13,15 @@ typedef enum { DETECTOR_CONNECTION, DETECTOR_HEARTBEAT, DETECTOR_SWIM } Detector
 typedef enum { PROBE_ROUND_ROBIN, PROBE_RANDOM } DetectorProbe;
 
 typedef struct {
-    int kind;                   /* a value of DetectorKind */
+    int kind;                   /* which detector is used: a DetectorKind */
     SimTime period;             /* interval between the heartbeats or probes that a node sends, ns */
     uint32_t missed;            /* a neighbor is declared failed after this number of missed heartbeats in a row */
     SimTime timeout;            /* if a node does not answer a probe within this time (ns), other nodes are asked to
                                  * probe it; less than `period` */
     uint32_t indirect;          /* number of other nodes that are asked to probe */
-    int probe;                  /* a value of DetectorProbe */
-    uint32_t suspicion;         /* duration of a suspicion in periods, before it is multiplied by ceil(ln(group size +
-                                 * 1)); 0: no suspicion */
-    uint32_t gossip;            /* each update is sent `gossip` * ceil(ln(group size + 1)) times; 0: never */
+    int probe;                  /* order in which the neighbors are probed: a DetectorProbe */
+    uint32_t suspicion;         /* a suspicion lasts `suspicion` * ceil(ln(neighbors + 2)) periods; 0: no suspicion */
+    uint32_t gossip;            /* each update is sent `gossip` * ceil(ln(neighbors + 2)) times; 0: never */
     uint32_t piggyback;         /* maximum number of updates (news about nodes) in one message */
 } DetectorSettings;
 
@@ -33,8 +32,8 @@ typedef struct {
     void (*start)(Node *self);                                  /* called before the node joins the overlay */
     void (*receive)(Node *self, NodeId from, const Message *message);
     void (*timer)(Node *self, uint32_t tag);
-    void (*gain)(Node *self, NodeId other);                     /* a live overlay added a neighbor */
-    void (*lose)(Node *self, NodeId other);                     /* a live overlay removed a neighbor */
+    void (*gain)(Node *self, NodeId other);                     /* called when the node gets a new neighbor */
+    void (*lose)(Node *self, NodeId other);                     /* called when the node loses a neighbor */
     void (*stop)(Node *self);                                   /* frees the memory of the state */
 } Detector;
 
@@ -55,8 +54,8 @@ bool        detector_watches(const Node *self, NodeId other);   /* true if `othe
 /* Sends a datagram. */
 void        detector_send(Node *self, NodeId to, const Message *message);
 
-/* Starts a timer: timer() is called with `tag` after `delay`, ns.  `tag` must be below 2^30. */
+/* Starts a timer that calls timer() with `tag` after `delay` ns.  `tag` must be below 2^30. */
 uint64_t    detector_after(Node *self, SimTime delay, uint32_t tag);
 
-/* Declares a neighbor failed.  A live overlay may add and remove neighbors during the call. */
+/* Declares a neighbor failed.  The overlay can add and remove neighbors before this function returns. */
 void        detector_down(Node *self, NodeId other);

@@ -6,8 +6,8 @@
 #include "core/memory.h"
 #include "detector/detector.h"
 
-enum { BEAT, ANSWER };                      /* messages */
-enum { TICK_BEAT, TICK_CHECK };             /* timers */
+enum { BEAT, ANSWER };                      /* kinds of messages */
+enum { TICK_BEAT, TICK_CHECK };             /* tags of timers */
 enum { BEAT_BYTES = 8 };
 
 typedef struct { SimTime heard; NodeId node; bool down; } Watch;
@@ -93,8 +93,8 @@ static void receive(Node *self, NodeId from, const Message *message)
     }
 }
 
-/* Declares silent neighbors failed.  Starts at the end of the list, because detector_down() may remove the neighbor
- * from it.  If detector_down() also removes other neighbors, the loop can skip some; the next check finds them. */
+/* Declares silent neighbors failed.  The loop runs backwards, because detector_down() can remove entries from the list.
+ * If the loop skips a neighbor for this reason, the next check finds it. */
 static void check(Node *self)
 {
     State *state = detector_state(self);

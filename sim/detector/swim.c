@@ -20,8 +20,8 @@
 #include "core/memory.h"
 #include "detector/detector.h"
 
-enum { PING, ASK, ACK };                            /* messages */
-enum { TICK_PERIOD, TICK_TIMEOUT };                 /* timers */
+enum { PING, ASK, ACK };                            /* kinds of messages */
+enum { TICK_PERIOD, TICK_TIMEOUT };                 /* tags of timers */
 enum { MESSAGE_BYTES = 12, NEWS_BYTES = 9, NEWS_MOST = 64 + 2, ASKED_MOST = 64 };
 typedef enum { ALIVE, SUSPECT, DOWN } Status;
 
@@ -30,9 +30,7 @@ typedef struct { News news; SimTime until; } Record;        /* a suspected node 
 typedef struct { News news; uint32_t sent; } Rumour;
 
 typedef struct {
-    /* Status of the neighbors, sorted by node number.  A neighbor without an entry is alive and has the incarnation
-     * number 0.  Owned. */
-    Record *records;
+    Record *records;            /* neighbors with a known update, sorted by node number; owned */
     Rumour *rumours;            /* updates to send, beginning with those that were sent least often; owned */
     NodeId *order;              /* order in which the neighbors are probed; NULL if they are probed at random; owned */
     uint32_t record_count, record_capacity, rumour_count, rumour_capacity, order_count, order_capacity, next;
@@ -42,14 +40,14 @@ typedef struct {
     bool answered;
 } State;
 
-/* Returns `factor` * ceil(ln(n + 1)); n is the size of the group, which is this node and its neighbors. */
+/* Multiplies `factor` by the logarithm of the group size, as in the paper.  The group is this node and its
+ * neighbors. */
 static uint32_t times_log(const Node *self, uint32_t factor)
 {
     return factor * (uint32_t)ceil(log(detector_degree(self) + 2.0));
 }
 
-/* Returns the stored status of a node.  Returns NULL if none is stored: the node is alive and has the incarnation
- * number 0. */
+/* Returns what is known about a neighbor.  NULL means that it is alive, with incarnation number 0. */
 static Record *record_of(const State *state, NodeId node)
 {
     uint32_t at = list_place(state->records, state->record_count, news.node, node);
@@ -120,7 +118,7 @@ static bool overrides(News news, News known)
     return news.incarnation != known.incarnation ? news.incarnation > known.incarnation : news.status > known.status;
 }
 
-/* Processes an update that was received, or that this node created itself. */
+/* Applies an update about a node, such as "node 7 is suspected", and queues it for forwarding if it is new. */
 static void learn(Node *self, News news)
 {
     const DetectorSettings *settings = detector_settings(self);

@@ -19,8 +19,7 @@ static inline bool mark(uint64_t *marks, NodeId v)
     return marked;
 }
 
-/* Breadth-first search over the unmarked nodes; returns the number of reached nodes.  Prefetches the data of
- * the next nodes, which is usually not in the CPU cache. */
+/* Marks all nodes that are connected to `start` and stores them in `queue`.  Returns their number. */
 static uint32_t spread(const Graph *graph, NodeId start, NodeId *queue, uint64_t *marks)
 {
     enum { AHEAD = 8 };
@@ -77,7 +76,7 @@ static void analyse_degrees(const Graph *graph, Figures *out)
     out->degree_mean = 2.0 * (double)out->links / graph->nodes;
 }
 
-/* Analyses the components, and sets *within to a node of the largest one. */
+/* Counts the components.  Sets *within to a node of the largest component. */
 static void analyse_components(const Graph *graph, Figures *out, NodeId *within)
 {
     g_autofree uint32_t *labels = g_new(uint32_t, graph->nodes);
@@ -98,8 +97,8 @@ static uint32_t double_sweep(const Graph *graph, NodeId start)
     return hops[queue[reached - 1]];
 }
 
-/* Returns the mean distance between two nodes of a tree.  It counts how many paths use each link: the number of nodes
- * on one side of the link times the number on the other side. */
+/* Returns the mean distance between two nodes of a tree.  A link with a nodes on one side and b nodes on the other side
+ * is part of a * b paths. */
 static double tree_mean_path(const Graph *graph)
 {
     g_autofree uint32_t *hops = g_new(uint32_t, graph->nodes), *below = g_new0(uint32_t, graph->nodes);
@@ -116,12 +115,12 @@ static double tree_mean_path(const Graph *graph)
     return nodes > 1 ? sum / (nodes * (nodes - 1) / 2) : NAN;
 }
 
-/* Up to 64 breadth-first searches that run together.  Each node has one bit per search in each of three arrays. */
+/* Up to 64 breadth-first searches that run together.  In seen[v], now[v] and next[v], each search has one bit. */
 typedef struct {
     const Graph *graph;
-    uint64_t *seen,             /* the search has reached the node */
-             *now,              /* the search reached the node in the last step */
-             *next;             /* the search reaches the node in this step */
+    uint64_t *seen,             /* bit i of seen[v]: search i has reached node v */
+             *now,              /* bit i of now[v]: search i reached node v in the previous step */
+             *next;             /* bit i of next[v]: search i reaches node v in the current step */
     NodeId *active,             /* nodes with at least one bit in `now` */
            *coming;             /* nodes with at least one bit in `next` */
 } Searches;
@@ -133,7 +132,7 @@ typedef struct {
     uint32_t most;              /* largest distance */
 } Distances;
 
-/* Advances all searches by one hop.  `active` is the length of the list s->active.  Returns its new length. */
+/* Advances all searches by one hop.  Takes the number of nodes in s->active, and returns their new number. */
 static uint32_t step(Searches *s, uint32_t active)
 {
     const Graph *graph = s->graph;

@@ -8,8 +8,8 @@
 #pragma once
 #include "graph/topology.h"
 
-/* Sets labels[0..nodes-1] to the number of each node's component.  Components are
- * numbered in the order of their lowest nodes.  Returns their count.  Linear time. */
+/* Sets labels[v] to the number of the component of node v, and returns the number of components.  The components are
+ * numbered from 0, in the order of their lowest nodes.  Takes linear time. */
 uint32_t graph_components(const Graph *graph, uint32_t *labels);
 
 /* Finds the largest component, or the first one if several are equally large.  `labels` comes from
@@ -29,7 +29,7 @@ typedef struct {
     double mean_path;               /* NaN if no pair is connected */
     uint32_t mean_path_sources;     /* number of nodes from which the distances for mean_path were measured */
     uint32_t articulation_points;   /* number of nodes whose removal disconnects their component */
-    double clustering;              /* 3 * triangles / pairs of links that share a node; NaN without such pairs */
+    double clustering;              /* probability that two neighbors of a node are linked; NaN if undefined */
 } Figures;
 
 /* The loaded version of igraph, for example "0.10.2". */

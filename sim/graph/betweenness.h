@@ -9,10 +9,9 @@
 #include "core/random.h"
 #include "graph/graph.h"
 
-/* Maximum number of steps for an exact result; larger graphs use a random sample of sources. */
+/* If the exact scores need more steps than this, they are estimated from a random sample of start nodes. */
 #define BETWEENNESS_WORK 2e9
 
-/* Sets score[v] to the betweenness of each node v.  Each ordered pair of other nodes adds the fraction of its shortest
- * paths (in hops) that lead through v.  The time is O(nodes * links).  If this exceeds BETWEENNESS_WORK, the scores are
- * estimated from a random sample of sources. */
+/* Sets score[v] to the betweenness of node v: the sum, over all ordered pairs of other nodes, of the share of their
+ * shortest paths (in hops) that pass through v.  This takes about nodes * links steps. */
 void graph_betweenness(const Graph *graph, Random *random, double *score);

@@ -14,8 +14,8 @@
  * messages and seeds the random generator. */
 void door_enter(uint64_t seed);
 
-/* Call this if an igraph function does not return IGRAPH_SUCCESS.  Sets *error (SIM_ERROR_TOPOLOGY) to `what`
- * and igraph's first message, and returns false. */
+/* Reports that an igraph function has failed: sets *error (SIM_ERROR_TOPOLOGY) to the text `what`, followed by the
+ * message from igraph.  Returns false. */
 bool door_fail(GError **error, const char *what);
 
 /* Converts a graph for igraph; the caller must destroy the result.  The edges keep the order of graph->links, but each

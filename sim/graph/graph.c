@@ -30,8 +30,8 @@ static void sort_rows(Graph *graph)
     }
 }
 
-/* The loops below access memory in random order.  So when they handle edge i, they already load the data of edge
- * i + AHEAD into the cache. */
+/* The loops below access memory in random order, which is slow.  To hide this delay, they prefetch the data of the edge
+ * that comes AHEAD steps later. */
 enum { AHEAD = 16 };
 
 static void count_degrees(uint32_t nodes, const NodeId *a, const NodeId *b, uint64_t count, uint32_t *first)

@@ -7,11 +7,10 @@
 /* One direction of a link. */
 typedef struct {
     NodeId to;
-    uint32_t latency;           /* ns; 0 until the network sets it.  Read it with graph_latency(), which also handles
-                                 * values above 32 bits */
+    uint32_t latency;           /* latency in ns, initially 0; read it only with graph_latency() */
 } Link;
 
-#define LATENCY_ESCAPED UINT32_MAX      /* value of Link.latency if the latency is stored elsewhere */
+#define LATENCY_ESCAPED UINT32_MAX      /* Link.latency has this value if the real latency is in `long_latencies` */
 
 /* An undirected graph without loops and parallel links.  The neighbors of a node are in ascending order. */
 typedef struct {
@@ -19,11 +18,11 @@ typedef struct {
     uint32_t *first;            /* nodes + 1 elements: the links of node i are links[first[i]] .. links[first[i+1]-1] */
     Link *links;                /* first[nodes] elements, two per undirected link */
     uint32_t room;              /* allocated elements of `links`, >= first[nodes] */
-    SimTime *long_latencies;    /* one per link, for latencies above 32 bits; NULL until there is such a latency */
+    SimTime *long_latencies;    /* latency of each link that needs more than 32 bits; NULL if no link does */
 } Graph;
 
-/* Builds a graph of `nodes` nodes from `count` edges a[i]-b[i].  Loops are left out and
- * parallel edges merged.  Linear time: 40,000,000 random edges in 3.2 s.  At most 2^31-1 edges. */
+/* Builds a graph from `count` edges, at most 2^31-1.  Edge i joins the nodes a[i] and b[i].  Loops and repeated edges
+ * are removed.  Takes linear time: 3.2 s for 40,000,000 random edges. */
 Graph *graph_new(uint32_t nodes, const NodeId *a, const NodeId *b, uint64_t count);
 
 /* Like graph_new(), but keeps loops and parallel edges, for generators that repair them with graph_relink().
@@ -47,8 +46,7 @@ static inline uint32_t graph_degree(const Graph *graph, NodeId node)
 
 static inline uint64_t graph_links(const Graph *graph) { return graph->first[graph->nodes] / 2; }
 
-/* Returns the index in `links` of the direction from `a` to `b`, or UINT32_MAX if they are not neighbors.
- * O(log degree). */
+/* Returns the index in `links` of the link from `a` to `b`; UINT32_MAX if there is none.  Uses binary search. */
 uint32_t graph_find(const Graph *graph, NodeId a, NodeId b);
 
 /* Returns the index of the opposite direction of links[i].  `a` is the node at which links[i] starts. */

@@ -9,7 +9,7 @@
 #include "graph/tree.h"
 
 enum {
-    LEVELS_MOST = 2000,         /* deeper trees need too much stack, because igraph's function is recursive */
+    LEVELS_MOST = 2000,         /* the recursive tree layout of igraph needs too much stack for more levels */
     SMALL = 1000,
     ROUNDS = 500,
 };
@@ -27,7 +27,7 @@ static uint32_t tree_levels(const Graph *graph)
 static igraph_error_t place_tree(const igraph_t *graph, igraph_matrix_t *places)
 {
     igraph_vector_int_t root;
-    igraph_error_t done = igraph_vector_int_init(&root, 1);     /* one element with the value 0: node 0 */
+    igraph_error_t done = igraph_vector_int_init(&root, 1);     /* the list of roots contains only node 0 */
     if (done != IGRAPH_SUCCESS) return done;
     done = igraph_layout_reingold_tilford(graph, places, IGRAPH_ALL, &root, NULL);
     igraph_vector_int_destroy(&root);

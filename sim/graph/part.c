@@ -2,8 +2,8 @@
 #include "graph/analyse.h"
 #include "graph/edges.h"
 
-/* Returns a copy of `graph` with only `nodes` of its nodes.  number[v] is the new number of node v, or NODE_NONE if the
- * node is left out.  Appends the old index of each kept link to `places`. */
+/* Copies a part of `graph`. number[v] is the new number of node v, or NODE_NONE if v is left out.  The copy has `nodes`
+ * nodes.  Appends the old index of each copied link to `places`. */
 static Graph *graph_part(const Graph *graph, const NodeId *number, uint32_t nodes, GArray *places)
 {
     Edges edges = { 0 };

@@ -23,7 +23,7 @@ struct Paths {
     bool symmetric;                     /* true if both directions of every link have the same latency */
     uint32_t *row_of;                   /* for each node: index of its row in `rows`, or NO_ROW */
     Row *rows;                          /* a ring buffer: the oldest row is replaced first */
-    uint32_t room, next;                /* number of elements in `rows`, and the one that is replaced next */
+    uint32_t room, next;                /* `rows` has `room` elements; the next new row goes into rows[next] */
     SimTime *distance;                  /* distances from the last search() */
     NodeId *before;                     /* for each node, the previous node on the path that the last search() found */
     Heap heap;

@@ -26,9 +26,8 @@ SimTime paths_link(const Paths *paths, uint32_t i);
 /* Returns the shortest latency between two nodes in ns; PATHS_NONE if they are not connected. */
 SimTime paths_between(Paths *paths, NodeId from, NodeId to);
 
-/* Returns the last node before `to` on a shortest path from `from`; NODE_NONE if there is no path.  If several paths
- * are equally short, the choice depends only on the graph.  This function doubles the cache memory of the source
- * `from`. */
+/* Returns the node that comes before `to` on a shortest path from `from`; NODE_NONE if there is no path.  The same
+ * graph always gives the same path.  The first call for a node `from` caches 4 more bytes per node. */
 NodeId paths_before(Paths *paths, NodeId from, NodeId to);
 
 /* Returns the smallest latency of a link in ns; 0 if there are no links. */

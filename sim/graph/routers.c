@@ -35,8 +35,8 @@ SimTime routers_latency(const void *routers, uint32_t a, uint32_t b)
     return a == b ? 0 : paths_between(((const Routers *)routers)->paths, a, b);
 }
 
-/* Visits the links from the last to the first.  Both directions of a link have the number of the direction from the
- * lower to the higher router. */
+/* Calls visit() for each link of the shortest path from a to b, starting at b.  A link has the same number in both
+ * directions. */
 void routers_path(const void *routers, uint32_t a, uint32_t b, void (*visit)(void *data, uint32_t link), void *data)
 {
     const Routers *all = routers;

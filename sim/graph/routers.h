@@ -14,8 +14,8 @@ typedef struct {
 /* Creates `count` routers.  `links` is an array of RouterLink without parallel links. */
 Routers *routers_new(uint32_t count, const GArray *links);
 
-/* Callbacks for a Network (network/network.h).  `routers` points to a Routers.  The latency between routers that are
- * not connected is PATHS_NONE. */
+/* Functions for the struct Network in network/network.h.  The argument `routers` has the type Routers *. The latency
+ * between routers that are not connected is PATHS_NONE. */
 void routers_free(void *routers);
 SimTime routers_latency(const void *routers, uint32_t a, uint32_t b);
 void routers_path(const void *routers, uint32_t a, uint32_t b, void (*visit)(void *data, uint32_t link), void *data);

@@ -6,13 +6,13 @@
 /* An attribute of the links in a file. */
 typedef struct {
     char *name;                 /* name of the attribute, such as "weight" or "delay" */
-    /* A column has either `values` or `texts`; the other one is NULL.  Item i belongs to graph->links[i]. */
+    /* Only one of `values` and `texts` is used; the other is NULL. Element i belongs to graph->links[i]. */
     double *values;             /* numbers; a missing number is NaN */
     char **texts;               /* texts such as "10 ms"; a missing text is NULL */
-    GStringChunk *owner;        /* memory for the strings in `texts`; NULL if another column owns it */
+    GStringChunk *owner;        /* memory for the strings in `texts`; NULL if they are stored in another column */
 } LinkColumn;
 
-/* Numbers of links in a file, before it is converted to a simple undirected graph. */
+/* Counts the links of a file, and the links that were removed or merged while the file was read. */
 typedef struct {
     uint64_t links;             /* links in the file */
     uint64_t loops;             /* links from a node to itself, which are removed */

@@ -12,7 +12,7 @@ typedef struct {
 
 static const Param params[] = {
     { "routers", PARAM_COUNT, FIELD(routers), NULL, 2, 100000, "number of routers", NULL },
-    { "links", PARAM_COUNT, FIELD(links), "2", 1, 1000, "links of each new router", NULL },
+    { "links", PARAM_COUNT, FIELD(links), "2", 1, 1000, "number of links that each new router adds", NULL },
     { "delay", PARAM_DURATION_LAW, FIELD(latency), "uniform(1 ms, 20 ms)", 0, 0, "one-way latency of a link", NULL },
     PARAM_END
 };
@@ -25,9 +25,9 @@ static void check(void *data, const Keys *keys)
                config->routers);
 }
 
-/* Adds the routers one after the other.  The first routers are all linked to each other.  Each later router links to
- * random elements of `ends`.  This list contains each router once per link, so routers with many links are
- * preferred. */
+/* Adds the routers one after the other.  The first few routers are all linked to each other.  Each later router draws
+ * its neighbors from the list `ends`.  A router is in this list once for each of its links, so routers with many links
+ * are drawn more often. */
 static void *build(const void *data, const NetworkScope *scope, GError **error)
 {
     const Config *config = data;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Places the nodes in the cities of a file.  The latency between two cities depends on their great-circle distance: it
- * is the time that light in fibre needs for this distance, times a detour factor, plus a local latency.
+/* Places the nodes in the cities of a file.  The latency between two cities is `local` + `detour` * the time that light
+ * in a fibre needs for their great-circle distance.
  *
- * Random placement selects cities by their weight; the other placements ignore weights. */
+ * With random placement, a city with a higher weight gets more nodes.  The other placements ignore the weights. */
 #include <math.h>
 
 #include "core/memory.h"
@@ -16,7 +16,7 @@ typedef struct {
     char *path;
     double detour;
     SimTime local;
-    City *cities;                               /* this and the fields below are set by check() */
+    City *cities;                               /* check() sets `cities`, `count` and `notes` */
     uint32_t count;
     char *notes;
 } Config;
@@ -30,7 +30,7 @@ static const Param params[] = {
     PARAM_END
 };
 
-/* Appends the city of one line.  Its `up_to` is the sum of the weights of all cities up to this one. */
+/* Parses one line and appends its city.  City.up_to is the sum of the weights of this city and all earlier ones. */
 static bool read_city(const char *line, GArray *cities, GError **error)
 {
     City city = { .up_to = cities->len ? g_array_index(cities, City, cities->len - 1).up_to : 0 };

@@ -13,7 +13,7 @@ static bool read_rate(const char *text, double *rate, GError **error)
     return *rate >= 1 || error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use 1 bit/s or more", text);
 }
 
-/* Reads which nodes belong to the class: a share, "node N" or "nodes A..B". */
+/* Reads which nodes belong to the class, such as "20 %", "node 3" or "nodes 3..7". */
 static bool read_who(const char *text, double before, NetworkClass *class, GError **error)
 {
     double share;
@@ -33,8 +33,7 @@ static bool read_who(const char *text, double before, NetworkClass *class, GErro
                            text);
 }
 
-/* Appends the class that one line describes.  If the line has no name, the number of the class becomes its name.
- * Returns false and sets *error if the line is wrong. */
+/* Parses one line and appends its class.  A class without a name is named by its number. */
 static bool read_line(const char *line, GArray *classes, GError **error)
 {
     NetworkClass class = { 0 };

@@ -42,8 +42,7 @@ static SimTime latency(const void *network, NodeId a, NodeId b)
     return distance(square_of_distance(points[a], points[b]));
 }
 
-/* Returns the index of the nearest node in `others`.  Compares the squares of the distances, and computes a distance
- * only if its square is the lowest so far. */
+/* Returns the index of the nearest node in `others`.  Compares squared distances to avoid most calls of sqrt(). */
 static uint32_t nearest(const void *network, NodeId from, const NodeId *others, uint32_t count)
 {
     const Point *points = network, here = points[from];

@@ -12,7 +12,7 @@
 #define ROWS_MEMORY ((size_t)1 << 29)           /* cache for path lengths, bytes; enough for 11,000 routers */
 
 typedef struct {
-    Routers routers;                            /* must be the first member; its arrays belong to `topology` */
+    Routers routers;                            /* first member, so that routers_latency() accepts a Config */
     char *path, *attribute;
     int format, unit, disconnected, missing;
     Topology *topology;                         /* content of the file; set by check() */
@@ -26,9 +26,8 @@ static const Param params[] = {
     { "attribute", PARAM_TEXT, FIELD(attribute), NULL, 0, 0,
       "link attribute that contains the latencies; great-circle: computed from the distance, 200 km per ms", NULL },
     { "unit", PARAM_CHOICE, FIELD(unit), "own", 0, 0,
-      "unit of the numbers in this attribute; km: length of the fibre, 200 km per ms; own: each value in the file "
-      "includes its unit, such as 5 ms",
-      "own|ns|us|ms|s|km" },
+      "unit of the values of `attribute`; km: they are lengths of fibre, and 200 km take 1 ms; own: each value in "
+      "the file includes its unit, such as 5 ms", "own|ns|us|ms|s|km" },
     { "disconnected", PARAM_CHOICE, FIELD(disconnected), "refuse", 0, 0,
       "if some routers are not connected: report an error, or use only the largest component", "refuse|largest" },
     { "missing", PARAM_CHOICE, FIELD(missing), "refuse", 0, 0,
@@ -37,8 +36,8 @@ static const Param params[] = {
     PARAM_END
 };
 
-/* Describes the topology file for the user.  `all` is the content of the file, `used` is the number of routers that can
- * have hosts, and `filled` is the number of routers whose coordinates were missing and have been estimated. */
+/* Describes the file for the user.  Hosts can use `used` of the routers in `all`.  The coordinates of `filled` routers
+ * were estimated. */
 static char *notes_new(const Config *config, const Topology *all, uint32_t used, uint32_t filled)
 {
     g_autofree char *name = g_path_get_basename(config->path), *told = g_strdup(all->notes->str);

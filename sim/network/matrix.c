@@ -27,16 +27,17 @@ static const Param params[] = {
       "column with the first place of each pair; required if the file has more than three columns", NULL },
     { "to", PARAM_TEXT, FIELD(to), "", 0, 0, "column with the second place of each pair", NULL },
     { "value", PARAM_TEXT, FIELD(value), "", 0, 0,
-      "column with the latency; prefer a mean or minimum to a maximum", NULL },
+      "column with the latency; if there are several, choose the mean or the minimum, not the maximum", NULL },
     { "missing", PARAM_CHOICE, FIELD(missing), "reverse", 0, 0,
-      "how to handle pairs without a value (empty, NaN, 0 or negative); two-hop: use the shortest path over other "
-      "rows; reverse: first try the reverse direction, then two-hop; drop: remove rows; refuse: report an error",
+      "how to handle pairs without a value (empty, NaN, 0 or negative); two-hop: use the shortest path via other "
+      "places; reverse: copy the opposite direction if possible, else like two-hop; drop: remove places that lack "
+      "values; refuse: report an error",
       MISSING_NAMES },
     { "diagonal", PARAM_CHOICE, FIELD(diagonal), "ignore", 0, 0,
-      "latency between two nodes that use the same row; ignore: it is 0; use: it is the value on the diagonal",
+      "latency between two nodes at the same place; ignore: 0; use: the value on the diagonal of the matrix",
       "ignore|use" },
     { "repeats", PARAM_CHOICE, FIELD(repeats), "refuse", 0, 0,
-      "pairs with several values: report an error, or combine them", REPEATS_NAMES },
+      "if a pair has several values: report an error, or use their minimum, mean or median", REPEATS_NAMES },
     { "form", PARAM_CHOICE, FIELD(form), "auto", 0, 0,
       "content of the file: a matrix, or one pair per line; auto: detect it from the first lines", LATENCIES_FORMS },
     PARAM_END

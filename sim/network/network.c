@@ -7,7 +7,7 @@ const Param network_params[] = {
     { "latency", PARAM_TEXT, KEY(latency), NULL, 0, 0,
       "one-way delay between two nodes: a duration, a distribution, or a network from `list networks`", NULL },
     { "placement", PARAM_CHOICE, KEY(placement), "random", 0, 0,
-      "assignment of nodes to the places of a network (rows of a matrix, routers, cities); random: several nodes can "
+      "how nodes are assigned to places (rows of a matrix, routers or cities); random also allows several nodes to "
       "share a place", "random|distinct|in-order" },
     { "access", PARAM_DURATION_LAW, KEY(access), "0 s", 0, 0,
       "delay of the link between a node and the network; added at both ends of every path", NULL },
@@ -49,9 +49,9 @@ const Param network_params[] = {
     { "heal", PARAM_BOOL, KEY(heal), "yes", 0, 0,
       "recompute the paths of `routing` when links or nodes fail or recover", NULL },
     { "convergence", PARAM_DURATION, KEY(convergence), "0 s", 0, 0x1p62,
-      "delay until the recomputed paths are used", NULL },
+      "with `heal`: time from a failure or recovery until the new paths are used", NULL },
     { "seed", PARAM_WHOLE, KEY(seed), "", 0, 0,
-      "random seed of the network, equal in all replications; not set: a new network in each replication", NULL },
+      "random seed that gives all replications the same network; not set: each replication has a new network", NULL },
     PARAM_END
 };
 

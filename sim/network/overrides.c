@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Latencies of single pairs of nodes, from a file or from [link A-B]. */
+/* Latencies of single pairs of nodes, from a file or from sections such as [link 3-7]. */
 #include <stdlib.h>
 
 #include "core/compare.h"
@@ -62,8 +62,7 @@ const Param link_params[] = {
     PARAM_END
 };
 
-/* Sets the latency from node `from` to node `to`.  If `network` has an entry for this direction, changes the entry;
- * otherwise adds one to `more`. */
+/* Sets the latency of one direction.  Changes its entry in `network`, or appends a new entry to `more`. */
 static void override(const NetworkSettings *network, GArray *more, NodeId from, NodeId to, SimTime ns)
 {
     LatencyOverride *known = (LatencyOverride *)network_override(network, from, to);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Hosts on routers at random points in a square.  Close routers are linked more often: with a probability proportional
- * to exp(-distance / (beta * diagonal)), scaled to the configured mean degree.  If the result is not connected, each
- * smaller component is connected to the largest by the shortest possible link. */
+/* Hosts on routers at random points in a square.  The probability of a link between two routers is proportional to
+ * exp(-distance / (beta * diagonal of the square)).  If the routers are not connected afterwards, each smaller
+ * component gets the shortest possible link to the largest component. */
 #include <math.h>
 
 #include "graph/analyse.h"
@@ -95,7 +95,7 @@ static uint32_t places(const void *config) { return ((const Config *)config)->ro
 const Network network_waxman = {
     .variant = {
         .name = "waxman",
-        .summary = "routers in a square, close ones linked more often: `latency = waxman(1000, 50 ms)`",
+        .summary = "random routers in a square; short links are more likely: `latency = waxman(1000, 50 ms)`",
         .source = "B. M. Waxman, \"Routing of multipoint connections\", IEEE JSAC 6(9), 1988",
         .params = params, .config_size = sizeof(Config),
     },

@@ -12,9 +12,9 @@
  * numbers, draft_finish() converts them. */
 typedef struct {
     char *name;
-    GArray *values;             /* array of double; `values` is NULL in a column of texts */
-    GPtrArray *texts;           /* array of char *; NULL in a column of numbers.  A missing value is NULL, or is beyond
-                                 * the end of the array */
+    GArray *values;             /* array of double; NULL if the values are texts */
+    GPtrArray *texts;           /* array of char *; NULL if the values are numbers.  Missing texts at the end can be
+                                 * left out; other missing texts are NULL */
 } DraftColumn;
 
 typedef struct { NodeId a, b; } DraftLink;
@@ -23,12 +23,10 @@ typedef struct {
     Text *text;                 /* the file; owned by the caller */
     GError **error;             /* receives the error if reading fails */
     GArray *ids;                /* array of uint64_t: the id of each node; its length is the number of nodes */
-    GHashTable *by_id;          /* maps an id to the index of its node + 1; for draft_node() */
-    GHashTable *by_name;        /* maps an id that is a text to the index of its node + 1; for draft_named_node() */
-    GPtrArray *names;           /* array of char *, one per node, NULL for a node without a name; empty if the
-                                 * format has no names */
-    GArray *x, *y;              /* array of double, one per node, NaN if unknown; empty if the format has no
-                                 * coordinates */
+    GHashTable *by_id;          /* maps a numeric id to (node number + 1) */
+    GHashTable *by_name;        /* maps a text id to (node number + 1) */
+    GPtrArray *names;           /* array of char *: the name of each node, or NULL; empty if there are no names */
+    GArray *x, *y;              /* arrays of double: the coordinates of each node, or NaN; empty if there are none */
     bool geographic;            /* x is the longitude, y the latitude, in degrees */
     bool directed;              /* links have a direction, from a to b */
     GArray *links;              /* array of DraftLink */
@@ -70,18 +68,18 @@ void draft_place(Draft *draft, double x, double y);
 
 void draft_link(Draft *draft, NodeId a, NodeId b);
 
-/* These functions add a link between the nodes with two ids.  They fail if an id is unknown or NULL. */
+/* These functions add a link between two nodes, given by their ids.  They fail if an id is unknown or NULL. */
 bool draft_id_link(Draft *draft, uint64_t from, uint64_t to);
 bool draft_named_link(Draft *draft, const char *from, const char *to);
 
-/* Adds a link between the nodes with two text ids, and adds these nodes if they are new. */
+/* Adds a link between two nodes, given by their text ids.  Also adds the nodes if they are new. */
 void draft_mention_link(Draft *draft, const char *from, const char *to);
 
 /* Sets an attribute of the last node if `node` is true, else of the last link.  If the attribute already has a value,
  * keeps this value and returns false.  Does nothing if `name` or `value` is NULL. */
 bool draft_text(Draft *draft, bool node, const char *name, const char *value);
 
-/* Sets an attribute of any node; a new value replaces the old one. */
+/* Sets an attribute of `node`.  If the attribute already has a value, replaces it. */
 void draft_replace_text(Draft *draft, NodeId node, const char *name, const char *value);
 
 /* Adds a column of numbers for the links.  Call draft_value() once per link and column. */

@@ -25,8 +25,8 @@ static Graph *make_graph(const Draft *draft)
  * because the graph does not contain such links. */
 typedef struct { uint32_t there, back; } Place;
 
-/* Finds each link of the draft in the graph, and sets `places`.  Sets listed[i] to true if the file contains
- * graph->links[i].  Counts the links that are removed or merged. */
+/* Sets places[i] to the position of link i of the draft in the graph.  Sets listed[k] to true if the file contains
+ * graph->links[k].  Returns how many links were removed or merged. */
 static LinksFound find_links(const Draft *draft, const Graph *graph, Place *places, bool *listed)
 {
     LinksFound found = { .links = draft->links->len };
@@ -59,8 +59,8 @@ static void keep(LinkColumn *column, uint32_t place, double value, char *text)
         *slot = text;
 }
 
-/* Converts a column to `count` values, one per direction.  If the file contains only one direction of a link, its value
- * applies to both. */
+/* Creates a column with a value for each of the `count` directed links of the graph.  If the file contains only one
+ * direction of a link, its value applies to both directions. */
 static LinkColumn *make_column(const Draft *draft, const DraftColumn *from, uint32_t count, const Place *places,
                                const bool *listed)
 {
@@ -157,7 +157,7 @@ Topology *draft_finish(Draft *draft)
     topology->found = find_links(draft, topology->graph, places, listed);
     uint64_t most = CELLS_MOST / ((uint64_t)count + 1) + 1;
     if (draft->columns->len > most)
-        draft_note(draft, "the first %" G_GUINT64_FORMAT " of %u columns are used; remove columns that you do not need",
+        draft_note(draft, "only the first %" G_GUINT64_FORMAT " of %u columns fit into memory; remove unused columns",
                    most, draft->columns->len);
     for (guint i = 0; i < draft->columns->len && i < most; i++) {
         LinkColumn *column = make_column(draft, draft->columns->pdata[i], count, places, listed);

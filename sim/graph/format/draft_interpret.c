@@ -84,8 +84,8 @@ static void position(const DraftColumn *column, guint node, double *x, double *y
         *x = *y = NAN;
 }
 
-/* Sets the coordinates from the attributes of the nodes.  Some files have pixels in the attributes longitude and
- * latitude.  So these values count as degrees only if all of them are in the valid range. */
+/* Sets the coordinates from the attributes of the nodes.  Longitudes and latitudes count as degrees only if all of them
+ * are in the valid range, because some files store pixels under these names. */
 static void take_places(Draft *draft)
 {
     static const struct { const char *x, *y; bool geographic; } pairs[] = {

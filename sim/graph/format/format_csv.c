@@ -30,8 +30,8 @@ static guint find_title(const Reader *reader, const char *title)
     return i;
 }
 
-/* Finds the columns with the ends of a link by their names.  If no names fit, uses the first two columns; this is an
- * error if the table has titles and more than three columns. */
+/* Finds the two columns with the ends of a link by their titles.  If the titles are unknown, uses the first two
+ * columns, but fails if there are more than three. */
 static bool find_ends(Reader *reader)
 {
     /* Skip the column of row numbers that pandas adds. */
@@ -59,7 +59,7 @@ static bool is_header(const Reader *reader)
     double value;
     for (guint i = 0; i < reader->table.fields->len; i++)
         if (table_is_number(&reader->table, table_field(&reader->table, i), &value)) return false;
-    /* Ignore titles of one letter, such as "a": they can also be names of nodes. */
+    /* Look for known titles.  A single letter such as "a" does not count, because it can also be the name of a node. */
     for (guint i = 0; i < reader->table.fields->len; i++)
         for (size_t e = 0; e < G_N_ELEMENTS(ends); e++)
             if (ends[e].from[1] && g_ascii_strcasecmp(table_field(&reader->table, i), ends[e].from) == 0) return true;
@@ -89,8 +89,8 @@ static bool read_rows(Reader *reader)
     return true;
 }
 
-/* Reports an error if the columns for the ends of a link contain decimal numbers.  Such columns contain, for example,
- * coordinates. */
+/* Fails if an end of the first link is a number such as 59.9.  Then the column probably contains coordinates, not
+ * nodes. */
 static bool check_ends(const Reader *reader)
 {
     for (guint end = 0; end < 2 && reader->cells->len; end++) {

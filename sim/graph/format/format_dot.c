@@ -36,7 +36,7 @@ static bool take(Dot *dot, const char *token)
     return true;
 }
 
-/* Reads a quoted text; "a" + "b" is one text. */
+/* Reads a quoted text.  Joins texts that have a + between them, such as "a" + "b". */
 static bool take_quoted(Dot *dot)
 {
     do {
@@ -203,8 +203,8 @@ static bool statement(Dot *dot, GArray *nodes, unsigned depth)
     return true;
 }
 
-/* Reads statements up to the closing bracket, and appends their nodes to `nodes`.  If they set default
- * attributes, these apply only up to this bracket. */
+/* Reads statements up to the closing bracket, and appends their nodes to `nodes`.  Default attributes that are set
+ * inside the brackets do not apply outside. */
 static bool statements(Dot *dot, GArray *nodes, unsigned depth)
 {
     if (depth > DEPTH_MOST) return draft_fault(dot->draft, "more than 64 nested subgraphs");

@@ -8,12 +8,11 @@
 typedef struct {
     Draft *draft;
     GArray *pairs;                  /* array of IdPair; empty if the nodes have names */
-    unsigned columns;               /* fields of the first link: 2, or 3 with a weight */
+    unsigned columns;               /* number of fields per link: 2, or 3 if the links have weights */
     bool named;
-    IdPair header;                  /* the first line, if it has only two numbers and the next line has three */
-    unsigned header_end;            /* number of the line after `header`; 0 if `header` is not set */
-    const char *comment;            /* a comment line with the numbers of nodes and links, as in the data sets of
-                                     * SNAP */
+    IdPair header;                  /* the two numbers in the first line, if the links below have three fields */
+    unsigned header_end;            /* line number of the first link after `header`; 0 if `header` is not set */
+    const char *comment;            /* the line "# Nodes: 5 Edges: 7" of the file; NULL if there is none */
 } Reader;
 
 static bool is_name(const char *field)
@@ -150,8 +149,8 @@ static bool find_header(Reader *reader)
     return wrong_width(reader->draft, 3, 2);
 }
 
-/* Adds a note if the comment at the start of the file gives another number of nodes or links than the list has.  In
- * files from SNAP, these numbers are often wrong. */
+/* Compares the number after `word` in the comment of the file with the real number, and adds a note if they differ.
+ * The data sets of SNAP often have wrong numbers there. */
 static void note_comment(const Reader *reader, const char *word, guint counted)
 {
     const char *at = reader->comment ? strstr(reader->comment, word) : NULL;

@@ -22,10 +22,10 @@
 
 typedef struct {
     Draft *draft;
-    const char *link;               /* the fields of a link, for error messages */
+    const char *link;               /* names of the fields of a link, such as "from to length"; for error messages */
     bool labels;                    /* each link starts with a label, which is ignored */
     bool extra_fields;              /* true if lines can have additional fields at the end, which are ignored */
-    uint64_t marks[2];              /* format Inet: numbers of node lines that start with "N" and with "R" */
+    uint64_t marks[2];              /* format Inet: marks[0] counts the nodes marked "N", marks[1] those marked "R" */
 } Reader;
 
 /* Splits a line into `wanted` fields. */
@@ -235,8 +235,8 @@ static bool repetita_node(Reader *reader, char *line)
            add_node(reader->draft, id, fields[0], fields[1], fields[2]);
 }
 
-/* Decides if x and y are degrees, because REPETITA does not define their unit.  In files from the Topology
- * Zoo they are degrees; in files from Rocketfuel they are all 0. */
+/* REPETITA does not define the unit of x and y.  This function treats them as degrees if their range fits.  It removes
+ * them if all nodes have the same position. */
 static void judge_places(Draft *draft)
 {
     const double *x = (const double *)draft->x->data, *y = (const double *)draft->y->data;

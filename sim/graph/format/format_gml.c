@@ -31,7 +31,7 @@ static void skip_blanks(Gml *gml)
 {
     for (; *gml->p; gml->p++) {
         if (*gml->p == '#') gml->p += strcspn(gml->p, "\n");
-        if (*gml->p == '\n') gml->draft->text->line += gml->p[1] != '\0';  /* the last \n starts no new line */
+        if (*gml->p == '\n') gml->draft->text->line += gml->p[1] != '\0';  /* do not count \n at the end of the file */
         else if (!g_ascii_isspace(*gml->p)) return;
     }
 }
@@ -111,8 +111,8 @@ static char *text_of(const Item *item)
     return quoted ? entities_decode(text) : text;
 }
 
-/* Stores the attributes of the last node or link.  NetworkX writes a list as a repeated key: only the first value is
- * stored, except for `pos`, which has two coordinates. */
+/* Stores the attributes of the last node or link.  If a key is repeated, stores only its first value.  The exception is
+ * `pos`: NetworkX writes this key twice, for x and for y. */
 static void read_attributes(Gml *gml, const Item *list, bool node)
 {
     for (const Item *i = list->first; i; i = i->next) {

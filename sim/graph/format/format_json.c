@@ -38,7 +38,7 @@ static char *text_of(JsonNode *node)
     return format_number(json_node_get_double(node));
 }
 
-/* These three functions return NULL if their argument is NULL, or does not contain what is wanted. */
+/* These three functions accept NULL. They return NULL if the member is missing or the value has another type. */
 static JsonNode *member(JsonObject *from, const char *name) { return from ? json_object_get_member(from, name) : NULL; }
 static JsonArray *array_of(JsonNode *n) { return n && JSON_NODE_HOLDS_ARRAY(n) ? json_node_get_array(n) : NULL; }
 static JsonObject *object_of(JsonNode *n) { return n && JSON_NODE_HOLDS_OBJECT(n) ? json_node_get_object(n) : NULL; }
@@ -78,8 +78,8 @@ static bool read_nodes(Draft *draft, JsonArray *nodes)
     return true;
 }
 
-/* How links refer to their nodes.  BY_ID: by the ids in the list of nodes.  BY_POSITION: by the position in this list,
- * as in D3 files without ids.  WITHOUT_LIST: by id, but the file has no list of nodes. */
+/* How a link names its two nodes.  BY_ID: by their ids in the list of nodes.  BY_POSITION: by their positions in this
+ * list.  WITHOUT_LIST: by their ids, in a file that has no list of nodes. */
 typedef enum { BY_ID, BY_POSITION, WITHOUT_LIST } Naming;
 
 static bool find_end(Draft *draft, const char *id, Naming naming, NodeId *out)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Reads snapshots of the Lightning Network for the simulator CLoTH.  A snapshot has two files in the same directory:
- * channels_*.csv with the columns node1_id, node2_id and capacity (millisatoshi), and nodes_*.csv with a column id.
+/* Reads snapshots of the Lightning Network (a payment network) in the format of the simulator CLoTH. A snapshot has two
+ * files in one directory: channels_*.csv with the columns node1_id, node2_id and capacity (in millisatoshi), and
+ * nodes_*.csv with the column id.
  *
  * Source: M. Conoscenti, A. Vetrò, J. C. De Martin, "CLoTH: a Lightning Network simulator", SoftwareX 15, 2021. */
 #include <string.h>

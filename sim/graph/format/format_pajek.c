@@ -20,8 +20,8 @@ typedef struct {
     uint64_t count,                 /* number of vertices */
              row;                   /* number of matrix rows read so far */
     bool placed;                    /* true if some vertex has coordinates */
-    GArray *edges;                  /* array of guint: the indices of the links that are edges, not arcs */
-    DraftColumn *weights;           /* the column `weight`; NaN for a missing value */
+    GArray *edges;                  /* array of guint: the indices of the undirected links */
+    DraftColumn *weights;           /* weight of each link; NaN if it has none */
 } Pajek;
 
 static bool start_vertices(Pajek *pajek, const char *count)
@@ -29,8 +29,7 @@ static bool start_vertices(Pajek *pajek, const char *count)
     if (pajek->part != BEFORE) return draft_fault(pajek->draft, "repeated *Vertices; write it once, before the links");
     if (!count) return draft_fault(pajek->draft, "number of vertices missing; write *Vertices NUMBER");
     if (!draft_read_count(pajek->draft, count, "number of vertices", G_MAXINT32, &pajek->count)) return false;
-    /* A wrong number of vertices could use all memory.  So a large graph must have at least one byte in the file per
-     * vertex. */
+    /* A wrong number could use all memory.  Therefore a large number must not exceed the file size in bytes. */
     if (pajek->count > UNLISTED_MOST && pajek->count > pajek->draft->text->size)
         return draft_fault(pajek->draft, "the number of vertices is too large for this file; correct it");
     pajek->lines = g_new0(unsigned, pajek->count);
@@ -165,7 +164,7 @@ static bool read_lines(Pajek *pajek)
     return true;
 }
 
-/* For a file with arcs and edges: adds a link in the opposite direction for each edge. */
+/* Adds the opposite direction of each undirected link.  Needed if the file also has directed links. */
 static void turn_edges(Pajek *pajek)
 {
     for (guint e = 0; e < pajek->edges->len; e++) {

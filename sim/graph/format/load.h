@@ -12,7 +12,8 @@
 #pragma once
 #include "graph/topology.h"
 
-/* All formats: the constant, the function that reads the format, and the name for users. */
+/* List of all formats.  X(GML, gml, "gml") defines the constant FORMAT_GML, the reader format_gml(), and the name "gml"
+ * for users. */
 #define TOPOLOGY_FORMAT_LIST(X) \
     X(GRAPHML, graphml, "graphml")          /* GraphML, an XML format */ \
     X(GML, gml, "gml")                      /* Graph Modelling Language */ \

@@ -28,7 +28,7 @@ static unsigned fits_name(const char *path)
     return 0;
 }
 
-/* Detects formats by a typical first word.  An XML declaration or a comment may come before this word. */
+/* Detects the format from a typical word near the start of the file.  Returns the bit of this format, or 0. */
 static unsigned fits_opening(const char *data)
 {
     static const struct { const char *word; TopologyFormat format; } words[] = {
@@ -60,18 +60,17 @@ static unsigned fits_opening(const char *data)
 
 /* Properties of a file that has one link per line, with blanks between the fields. */
 typedef struct {
-    unsigned first,                     /* number of fields in the first line */
-             least, most;               /* smallest and largest number of fields in a line, without a possible header (a
-                                         * first line with two fields) */
+    unsigned first;             /* number of fields in the first line */
+    unsigned least, most;       /* lowest and highest number of fields per line; ignores a first line with two fields */
     bool comments, marks, header_whole;
-    bool names;                         /* the first field of some line is not a whole number */
-    bool other_ids;                     /* the first or second field of some line is not a whole number */
-    bool decimals;                      /* the first or second field of some line is a decimal number, such as 1.5 */
-    bool attributes,                    /* some line has the form "a b {…}" */
-         arrows;                        /* some line has the form "a -> b" */
-    bool titles;                        /* the first line has column names */
-    bool weights;                       /* all lines have the form "a b 5"; node names can contain commas */
-    bool counts;                        /* the first line is a header with the correct number of links */
+    bool names;                 /* true if the first field of at least one line is not a whole number */
+    bool other_ids;             /* true if the first or second field of at least one line is not a whole number */
+    bool decimals;              /* true if the first or second field of at least one line is a number such as 1.5 */
+    bool attributes;            /* true if at least one line has the form "a b {…}" */
+    bool arrows;                /* true if at least one line has the form "a -> b" */
+    bool titles;                /* true if the first line has column names */
+    bool weights;               /* true if all lines have two nodes and a number, such as "a b 5" */
+    bool counts;                /* true if the first line is a header with the correct number of links */
 } Shape;
 
 static bool is_whole(const char *field)
@@ -156,8 +155,8 @@ static unsigned fits_shape(const Shape *shape)
     return edgelist | (shape->comments || shape->counts || shape->other_ids ? 0 : BIT(FORMAT_ORBIS));
 }
 
-/* Returns the formats that fit the content of the file, one bit per format.  `name` contains the formats that fit the
- * name of the file. */
+/* Returns the set of formats that the content of the file allows, with one bit per format.  `name` is the set of
+ * formats that the file name allows. */
 static unsigned fits_content(Text *text, unsigned name)
 {
     unsigned fits = fits_opening(text->data);
@@ -172,8 +171,8 @@ static unsigned fits_content(Text *text, unsigned name)
     if (!blanks && !commas) return BIT(FORMAT_CSV);
     fits = fits_shape(&shape) | (matrix ? BIT(FORMAT_MATRIX) : 0);
     if (table.separator == '\t' && shape.names && !matrix) fits = BIT(FORMAT_CSV);
-    /* SIF files and some lists of links cannot be recognized by their content.  For them, the ending of the file name
-     * decides. */
+    /* The content does not identify a SIF file, and does not always tell CSV from an edge list.  So also allow these
+     * formats if the file name suggests them. */
     return fits | (name & BIT(FORMAT_SIF)) | (fits && !matrix ? name & (BIT(FORMAT_CSV) | BIT(FORMAT_EDGELIST)) : 0);
 }
 

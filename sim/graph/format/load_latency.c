@@ -74,8 +74,8 @@ static bool find_unit(const char *unit, double *factor, GError **error)
     return *factor || error_set(error, SIM_ERROR_SYNTAX, "unknown unit '%s'; use ns, us, ms, s, or km of fibre", unit);
 }
 
-/* Sets *ns to the latency of one direction and returns NULL.  If the value is wrong, returns the error as
- * text; free it. */
+/* Sets *ns to the latency of graph->links[place].  Returns NULL on success, or else an error text that the caller must
+ * free. */
 static char *value_ns(const LinkColumn *column, uint32_t place, double factor, double *ns)
 {
     g_autoptr(GError) reason = NULL;
@@ -110,7 +110,7 @@ bool topology_latencies(const Topology *topology, const char *attribute, const c
     return true;
 }
 
-/* Rates how likely a column with this name contains latencies; 0: not likely. */
+/* Returns a score for the name of a column.  The higher the score, the more likely the column contains latencies. */
 static int rank_name(const char *name)
 {
     static const struct { const char *part; int rank; } parts[] = {
@@ -123,8 +123,8 @@ static int rank_name(const char *name)
     return 0;
 }
 
-/* Returns the unit at the end of a name such as "delay_ms" or "rtt (ms)".  If there is none, returns the word "UNIT",
- * which the user must replace. */
+/* Returns the unit at the end of a name such as "delay_ms" or "rtt (ms)".  If there is none, returns "UNIT" as a
+ * placeholder. */
 static const char *unit_in_name(const char *name)
 {
     g_autofree char *lower = g_ascii_strdown(name, -1);

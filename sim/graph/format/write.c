@@ -54,7 +54,7 @@ static char *clean(const char *text)
 static const char *x_name(const Topology *topology) { return topology->geographic ? "Longitude" : "x"; }
 static const char *y_name(const Topology *topology) { return topology->geographic ? "Latitude" : "y"; }
 
-/* GraphML.  U. Brandes et al., "GraphML progress report", Graph Drawing 2001. */
+/* Declares an attribute in GraphML. Source: U. Brandes et al., "GraphML progress report", Graph Drawing 2001. */
 static void graphml_key(const Out *out, const char *id, const char *owner, const char *name, bool is_number)
 {
     g_autofree char *valid = clean(name), *safe = g_markup_escape_text(valid, -1);
@@ -85,7 +85,7 @@ static void graphml_attribute(const Out *out, const char *id, const char *name, 
     fprintf(out->file, "<data key=\"%s\">%s</data>", id, safe);
 }
 
-/* GML.  M. Himsolt, "GML: a portable graph file format", University of Passau, 1997. */
+/* Starts a GML file.  Source: M. Himsolt, "GML: a portable graph file format", University of Passau, 1997. */
 static void gml_head(const Out *out)
 {
     fprintf(out->file, "graph [\n  directed %d\n", out->directed);
@@ -94,13 +94,13 @@ static void gml_head(const Out *out)
 static void gml_attribute(const Out *out, const char *id, const char *name, const char *value, bool is_number)
 {
     g_autofree char *valid = clean(value), *encoded = entities_encode(valid);
-    /* Write the name as a key.  A key must start with a letter.  Characters except letters and digits become "_". */
+    /* A key in GML must start with a letter.  Replace all characters other than letters and digits by "_". */
     fputs(g_ascii_isalpha(*name) ? " " : " column", out->file);
     for (; *name; name++) fputc(g_ascii_isalnum(*name) ? *name : '_', out->file);
     fprintf(out->file, is_number ? " %s" : " \"%s\"", encoded);
 }
 
-/* DOT of Graphviz: https://graphviz.org/doc/info/lang.html */
+/* Starts a file in the format DOT of Graphviz: https://graphviz.org/doc/info/lang.html */
 static void dot_head(const Out *out)
 {
     fputs(out->directed ? "digraph {\n" : "graph {\n", out->file);
@@ -125,7 +125,7 @@ static void dot_attribute(const Out *out, const char *id, const char *name, cons
     dot_quoted(out, value);
 }
 
-/* The edge-list format, with one line per link, as in SNAP and most tools. */
+/* Starts a file with one line per link. */
 static void edges_head(const Out *out)
 {
     fprintf(out->file, "# %u nodes, %s", out->graph->nodes, out->directed ? "directed; from to" : "undirected; a b");

@@ -13,36 +13,34 @@ typedef enum { SPANNING_HOPS, SPANNING_LATENCY, SPANNING_RANDOM } Spanning;
 
 static const Param params[] = {
     { "spanning", PARAM_CHOICE, offsetof(TreeConfig, spanning), "hops", 0, 0,
-      "spanning tree on a mesh: fewest hops, lowest latency, or random", "hops|latency|random" },
+      "which spanning tree is used on a mesh: fewest hops, lowest latency, or random", "hops|latency|random" },
     { "use", PARAM_CHOICE, offsetof(TreeConfig, use), "turn", 0, 0,
-      "if there are several trees; turn: each publication uses the next tree; all: it uses all trees", "turn|all" },
+      "which of several trees a publication uses; turn: one tree, taken in turn; all: every tree", "turn|all" },
     { "via-root", PARAM_BOOL, offsetof(TreeConfig, via_root), "no", 0, 0,
       "a source sends each publication to the root first; the root then sends it down the tree", NULL },
     { "repair", PARAM_CHOICE, offsetof(TreeConfig, repair), "none", 0, 0,
-      "first candidate for a new parent: none (no repair), grandparent, root, or sibling of the parent",
+      "which node is asked first to replace a failed parent; backup: a sibling of the parent; none: no repair",
       "none|grandparent|root|backup" },
     { "heartbeat", PARAM_DURATION, offsetof(TreeConfig, heartbeat), "1 s", 1, 9e18,
       "with repair: parents and children send each other a message at this interval", NULL },
     { "timeout", PARAM_DURATION, offsetof(TreeConfig, timeout), "", 1, 9e18,
       "time without a heartbeat until a neighbor is declared failed; default: 3.5 heartbeats", NULL },
     { "clock", PARAM_CHOICE, offsetof(TreeConfig, clock), "periodic", 0, 0,
-      "periodic: each node starts its heartbeats at a random time; synchronous: all nodes send them at the same "
+      "timing of heartbeats; periodic: each node starts at a random time; synchronous: all nodes send at the same "
       "times", "periodic|synchronous" },
     { "retry", PARAM_DURATION, offsetof(TreeConfig, retry), "1 s", 1, 9e18,
       "how long a node waits for an answer when it requests a new parent or a missing publication", NULL },
     { "max-degree", PARAM_COUNT, offsetof(TreeConfig, max_degree), "0", 0, 1e9,
       "maximum number of children per node; a full node redirects new nodes to its children; 0: no limit", NULL },
     { "join", PARAM_CHOICE, offsetof(TreeConfig, join), "given", 0, 0,
-      "given: use the tree of the overlay; latency: the nodes build the tree; each node starts at the root and "
-      "searches for a nearby parent",
-      "given|latency" },
+      "how the tree is built; given: use the tree of the overlay; latency: each node searches for a nearby parent, "
+      "starting at the root", "given|latency" },
     { "improve", PARAM_DURATION, offsetof(TreeConfig, improve), "30 s", 1, 9e18,
       "if `join` is latency: time between two searches of a node for a nearer parent", NULL },
     { "recover", PARAM_BOOL, offsetof(TreeConfig, recover), "no", 0, 0,
       "nodes store publications, and request missing ones from their neighbors in the tree", NULL },
     { "buffer", PARAM_COUNT, offsetof(TreeConfig, buffer), "64", 1, 65536,
-      "if `recover` is yes: number of publications that a node stores; it can recover at most this many missing ones "
-      "in a row", NULL },
+      "if `recover` is yes: number of publications that each node stores; older ones cannot be recovered", NULL },
     PARAM_END
 };
 
@@ -212,8 +210,8 @@ static void receive(Node *self, NodeId from, const Message *message)
         push(self, climbing ? NODE_NONE : from, *message);
 }
 
-/* If a publication uses all trees, a node sends about one copy per tree.  Each tree gives a node two neighbors on
- * average, so there are about degree / 2 trees. */
+/* With `use = all`, a node sends about one copy per tree.  The number of trees is estimated as degree / 2, because each
+ * tree gives a node two neighbors on average. */
 double tree_copies(const void *data, const RunSize *run)
 {
     return ((const TreeConfig *)data)->use == USE_ALL ? fmax(1, run->degree / 2) : 1;

@@ -31,17 +31,17 @@ typedef struct {
     uint32_t trees;
     bool by_source;             /* true: each source is the root of its own tree; false: the trees are shared */
     NodeId **parents;           /* parents[t][v] is the parent of node v in tree t */
-    uint64_t **links;           /* bit i of links[t] is 1 if link i of the overlay is in tree t.  links[t] is NULL if
-                                 * the tree has all links, or if the overlay is complete */
+    uint64_t **links;           /* links[t] has one bit per link of the overlay, which is 1 for the links of tree t.
+                                 * links[t] is NULL if the tree has all links, or if the overlay is complete */
     NodeId *roots;
-    NodeId **siblings;          /* siblings[t][v]: backup parent for the children of node v in tree t; NULL: not used */
+    NodeId **siblings;          /* siblings[t][v] replaces node v in tree t if v fails; NULL without backups */
 } TreeShared;
 
 /* Kinds of messages.  The lowest TREE_BITS bits of Message.word are the number of the tree.  With repair or recovery,
  * the higher bits contain the sequence number of a publication and the start time of its source. */
 enum {
     TREE_DOWN, TREE_CLIMBING,
-    TREE_AFTER_GAP,             /* like TREE_DOWN, but the sender misses an earlier publication and has requested it */
+    TREE_AFTER_GAP,             /* like TREE_DOWN, but the sender is still waiting for an earlier publication */
     TREE_RECOVERED,             /* a publication that the receiver has requested */
     TREE_HEARTBEAT, TREE_ALIVE, TREE_ATTACH, TREE_ACCEPT, TREE_REJECT, TREE_REDIRECT, TREE_LEAVE, TREE_GONE,
     TREE_LOOK, TREE_SHOWN, TREE_PROBE, TREE_PROBED,
@@ -50,17 +50,17 @@ enum {
 enum { TREE_BITS = 16, TREE_NUMBER_BITS = 24, TREES_MOST = 1 << TREE_BITS };
 enum { TREE_CONTROL_BYTES = 20, TREE_ID_BYTES = 6 };
 
-/* A child of this node.  `heard` is the time of its last message.  `kept` counts the publications that this node had
- * stored before it accepted the child; all later ones were forwarded to the child. */
+/* A child of this node.  `heard` is the time of its last message.  `kept` is the number of publications that this node
+ * had stored when it accepted the child.  The child can have missed only these publications. */
 typedef struct { NodeId node; SimTime heard; uint64_t kept; } TreeChild;
 
-/* The publications that a node has from one source: all sequence numbers below `end`, except those in missing[]. */
+/* Records which publications of one source a node has received. */
 typedef struct {
     NodeId source;
     NodeId from;                /* neighbor that sends the publications to this node */
     uint32_t since;             /* start time of the source; after a restart, its sequence numbers begin at 0 again */
-    uint32_t end;
-    uint32_t *missing;          /* missing sequence numbers, ascending */
+    uint32_t end;               /* highest known sequence number + 1 */
+    uint32_t *missing;          /* sequence numbers below `end` that were not received, ascending */
     uint32_t missing_count, missing_capacity, tries;
 } TreeStream;
 
@@ -69,18 +69,18 @@ typedef struct TreeSearch TreeSearch;           /* search for a nearby parent */
 /* State of a node in one tree. */
 typedef struct {
     TreeChild *children;        /* sorted by node number */
-    NodeId *path;               /* parent, grandparent, …; an orphan keeps its last path */
+    NodeId *path;               /* parent, grandparent and so on; not cleared when the parent is lost */
     NodeId parent;              /* NODE_NONE: this node is the root, or has lost its parent ("orphan") */
     uint32_t path_count, path_capacity;
     bool rooted;                /* true if the path ends at the root */
-    bool parent_answers;        /* true if the former parent of this orphan is still up */
-    NodeId backup;              /* the node that replaces a failed parent: a sibling of the parent */
-    NodeId sibling;             /* the sibling that replaces this node as a parent if this node fails */
-    NodeId lost;                /* failed parent of an orphan */
-    NodeId asked;               /* candidate that an orphan has asked */
+    bool parent_answers;        /* true if this node has lost its parent, but the parent has not failed */
+    NodeId backup;              /* sibling of the parent, which is asked first if the parent fails */
+    NodeId sibling;             /* sibling of this node, which its children ask first if this node fails */
+    NodeId lost;                /* failed parent that is not replaced yet, or NODE_NONE */
+    NodeId asked;               /* node that was last asked to become the parent, or NODE_NONE */
     uint32_t candidate, redirects, turn;
     SimTime heard;              /* time of the last message from the parent */
-    uint64_t watch, watch_children, retry;      /* timeouts for the parent, the children, and a candidate's answer */
+    uint64_t watch, watch_children, retry;      /* timers that wait for the parent, the children and `asked` */
     uint32_t count;             /* number of children */
     uint32_t capacity;          /* capacity of `children` */
 
@@ -93,13 +93,12 @@ typedef struct {
     uint32_t stream_count, stream_capacity;
     uint32_t made;              /* sequence number of this node's next publication */
     Held kept;                  /* publications that this node stores to answer requests */
-    Held climbing;              /* publications that this node forwarded towards the root; a new parent may need them */
+    Held climbing;              /* publications sent towards the root, stored for resending to a new parent */
     uint64_t ask;               /* timer that repeats requests */
     SimTime asked_rest;         /* time at which the new parent was asked for all missing publications; -1: never */
 } TreeView;
 
-/* State of a node.  Most runs have only one tree, so the first tree needs no extra allocation.  `more` contains the
- * other trees.  `since` is the start time of the node. */
+/* State of a node: `first` for tree 0, and the array `more` for the other trees.  `since` is its start time in ms. */
 typedef struct { TreeView first, *more; uint32_t since; } TreeState;
 
 static inline TreeView *tree_view(Node *self, uint32_t tree)
@@ -137,8 +136,8 @@ bool tree_is_root(Node *self, uint32_t tree);
 TreeChild *tree_child(const TreeView *view, NodeId node);     /* NULL if it is not a child */
 TreeChild *tree_child_add(TreeView *view, NodeId node);
 
-void tree_watch(Node *self, uint32_t tree);                   /* starts the timeout for the parent */
-void tree_watch_children(Node *self, uint32_t tree);          /* starts the timeout for the children */
+void tree_watch(Node *self, uint32_t tree);                   /* starts a timer that detects a silent parent */
+void tree_watch_children(Node *self, uint32_t tree);          /* starts a timer that detects silent children */
 
 /* Removes the parent and searches for a new one.  If `parent_answers` is true, asks the former parent first. */
 void tree_orphan(Node *self, uint32_t tree, bool parent_answers);
@@ -146,8 +145,8 @@ void tree_orphan(Node *self, uint32_t tree, bool parent_answers);
 /* Asks a node to become the parent. */
 void tree_ask(Node *self, uint32_t tree, NodeId node);
 
-/* Asks the next candidate to become the parent.  After the last candidate, the node waits for the time `retry` and then
- * starts again with the first one.  `waited` is true if this time has just passed. */
+/* Asks the next candidate to become the parent.  After the last candidate, the node pauses for the time `retry` and
+ * then starts again.  `waited` is true if such a pause has just ended. */
 void tree_ask_next(Node *self, uint32_t tree, bool waited);
 
 bool tree_is_tied(Node *self, uint32_t tree);                  /* true if this node is the root or connected to it */
@@ -158,8 +157,8 @@ void tree_timer(Node *self, uint32_t tag);                     /* handles all ti
 
 /* Functions in tree_join.c. */
 
-/* Searches for the closest member as new parent, starting at `from`.  If `improving` is true, the
- * new parent must be closer than the present one. */
+/* Searches the tree for the closest possible parent, starting at the node `from`.  If `improving` is true, the new
+ * parent must be closer than the present one. */
 void tree_seek(Node *self, uint32_t tree, NodeId from, bool improving);
 
 /* Handles the refusal of `from` to become the parent.  Returns false if the refusal does not belong to a search. */
@@ -169,25 +168,25 @@ void tree_seek_end(Node *self, TreeView *view);
 /* Handles the messages of joining.  Returns false for all other messages. */
 bool tree_join_receive(Node *self, NodeId from, const Message *message);
 void tree_seek_on(Node *self, uint32_t tree);                  /* handles a timeout of the search */
-void tree_improve(Node *self, uint32_t tree);                  /* starts the periodic search for a closer parent */
+void tree_improve(Node *self, uint32_t tree);                  /* periodic search for a closer parent */
 
 /* Functions in tree_recover.c. */
 
 /* Returns the value of Message.word for the next publication of this node.  It contains a new sequence number. */
 uint64_t tree_number(Node *self, uint32_t tree);
 
-/* Records a received publication.  Returns true if it is new in this tree.  Always returns false if the configuration
- * uses no sequence numbers. */
+/* Records a received publication, and requests earlier ones that are missing.  Returns true if the publication is new
+ * in this tree.  Does nothing and returns false if the settings need no sequence numbers. */
 bool tree_take(Node *self, NodeId from, const Message *message);
 
-/* Returns the kind with which a publication is forwarded: TREE_DOWN or TREE_AFTER_GAP. */
+/* Returns the message kind for forwarding a publication: TREE_AFTER_GAP if an earlier one is missing, else
+ * TREE_DOWN. */
 uint8_t tree_kind_of(Node *self, const Message *message);
 
-/* Stores a publication in `held`, which is `kept` or `climbing` of its tree.  Does nothing without `recover`. */
+/* Adds a publication to the buffer `held`; a full buffer drops its oldest one.  Does nothing if `recover` is off. */
 void tree_keep(Node *self, Held *held, const Message *message);
 
-/* Sends publications to a new parent: those that this node forwarded towards the root, and that have not come back from
- * the root yet. */
+/* Resends to a new parent all publications that may have been lost on their way to the root. */
 void tree_climb_again(Node *self, uint32_t tree);
 
 /* Requests all missing publications from a new parent. */

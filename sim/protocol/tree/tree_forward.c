@@ -5,7 +5,7 @@
 #include "protocol/tree/tree.h"
 
 enum { SINCE_MASK = (1 << TREE_NUMBER_BITS) - 1 };
-#define ANCESTORS_MOST 2.5e8        /* maximum number of nodes on all paths to the root; needs 1 GB of memory */
+#define ANCESTORS_MOST 2.5e8        /* limit for the total length of the paths of all nodes to the root: 1 GB */
 
 /* Stores a publication for later requests, and sends it to the parent and the children, but not to `except`. */
 static void push(Node *self, NodeId except, Message message)
@@ -77,7 +77,7 @@ static void children_laid_out(Node *self, uint32_t tree)
     for (uint32_t i = 0; i < node_degree(self); i++) {
         NodeId other = node_neighbor(self, i);
         if (shared->parents[tree][other] != node_id(self)) continue;
-        /* Initial children may request all stored publications. */
+        /* The child exists from the start, so it may request any stored publication. */
         *tree_child_add(view, other) = (TreeChild){ other, .heard = node_now(self), .kept = UINT64_MAX };
     }
 }
@@ -148,7 +148,7 @@ static void stop(Node *self)
     g_free(state->more);
 }
 
-/* Prefetches the state of the node for its first tree.  Heartbeats and timeouts need only a part of this state. */
+/* Prefetches the parts of the state that the next event will use.  Handles only tree 0. */
 static unsigned fetch(const Upcoming *event)
 {
     const TreeView *view = &((const TreeState *)event->state)->first;
@@ -182,7 +182,7 @@ static NodeId *siblings_of(const NodeId *parents, uint32_t nodes)
     return next;
 }
 
-/* Total number of ancestors of all nodes. */
+/* Returns the sum of the depths of all nodes in a tree. */
 static double ancestors_of(const NodeId *parents, uint32_t nodes)
 {
     double sum = 0;
@@ -208,8 +208,8 @@ static bool prepare(const void *data, const ProtocolScope *scope, void *data_sha
     for (uint32_t t = 0; config->join == TREE_JOIN_GIVEN && t < shared->trees; t++)
         ancestors += ancestors_of(shared->parents[t], nodes);
     if (shared->trees > TREES_MOST || ancestors > ANCESTORS_MOST)
-        return error_set(error, SIM_ERROR_RANGE, "%u trees, and paths to the root with %.3g nodes in total, are too "
-                         "many for repair; use at most %d trees and %.3g nodes", shared->trees, ancestors, TREES_MOST,
+        return error_set(error, SIM_ERROR_RANGE, "too large for repair: %u trees, and the depths of all nodes sum to "
+                         "%.3g; use at most %d trees and a sum of at most %.3g", shared->trees, ancestors, TREES_MOST,
                          ANCESTORS_MOST);
     if (config->repair != REPAIR_BACKUP) return true;
     shared->siblings = g_new0(NodeId *, shared->trees + 1);

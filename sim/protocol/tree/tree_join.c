@@ -21,7 +21,7 @@ typedef struct { NodeId node; SimTime distance; } Near;         /* distance: rou
 typedef enum { LOOKING, PROBING, ASKING } Phase;
 
 struct TreeSearch {
-    NodeId at;                  /* member that the search has reached */
+    NodeId at;                  /* node of the tree that the search is examining */
     SimTime distance;           /* round-trip time to `at`, ns */
     SimTime sent;               /* time at which the last requests were sent */
     Phase phase;
@@ -59,8 +59,8 @@ static bool is_refused(const TreeSearch *search, NodeId node)
     return node_find((const NodeId *)search->refused->data, search->refused->len, node) < search->refused->len;
 }
 
-/* Ends a search that found no parent.  A node that still has a parent keeps it.  A node without a parent asks its next
- * candidate; but if all members were `full`, it asks the root. */
+/* Ends a search that found no parent.  If this node has no parent, it asks its next candidate.  If the search failed
+ * because no node had room for a child (`full` is true), it asks the root instead. */
 static void seek_fail(Node *self, uint32_t tree, bool full)
 {
     const TreeShared *shared = node_shared(self);
@@ -101,7 +101,8 @@ void tree_seek(Node *self, uint32_t tree, NodeId from, bool improving)
     look(self, tree, from);
 }
 
-/* Asks the closest member, search->at, to become the parent, unless the present parent is at least as close. */
+/* Asks search->at, the closest node found, to become the parent.  Keeps the present parent if that is at least as
+ * close. */
 static void settle(Node *self, uint32_t tree)
 {
     TreeView *view = tree_view(self, tree);
@@ -120,9 +121,8 @@ static void settle(Node *self, uint32_t tree)
     }
 }
 
-/* Takes the next step of the search, after the distances to the children of the current member are measured.  Goes down
- * to the closest child if it is closer than the member; otherwise asks the member to become the parent.  If all of them
- * are full, goes back up. */
+/* Chooses the next step of the search.  If a child of search->at is closer than search->at, continues at this child.
+ * Otherwise asks search->at to become the parent.  If all these nodes have refused, goes back one level. */
 static void decide(Node *self, uint32_t tree)
 {
     TreeSearch *search = tree_view(self, tree)->search;

@@ -37,8 +37,8 @@ static TreeStream *stream_find(const TreeView *view, NodeId source)
     return at < view->stream_count && view->streams[at].source == source ? &view->streams[at] : NULL;
 }
 
-/* Returns what this node has received from `source` since the source started at the time `since`.  Returns NULL if the
- * source is known to have restarted later.  Sets *fresh to true if this start is new to the node. */
+/* Returns the record of the publications from `source`.  `since` is the start time of the source.  If the source is new
+ * or has restarted, the record is empty and *fresh is true.  Returns NULL if `since` is out of date. */
 static TreeStream *stream_of(TreeView *view, NodeId source, uint32_t since, bool *fresh)
 {
     TreeStream *stream = stream_find(view, source);
@@ -54,8 +54,8 @@ static TreeStream *stream_of(TreeView *view, NodeId source, uint32_t since, bool
     return stream;
 }
 
-/* Records that the source has published all publications with numbers below `end`.  Marks the new
- * ones as missing, except those that are too old to be stored anywhere.  Returns true if it has marked any. */
+/* Raises stream->end to `end`, and marks the skipped sequence numbers as missing.  Only the last `buffer` numbers
+ * count, because no node stores older publications.  Returns true if it has marked any. */
 static bool stream_reach(const TreeConfig *config, TreeStream *stream, uint32_t end)
 {
     if (end <= stream->end) return false;
@@ -160,7 +160,7 @@ bool tree_take(Node *self, NodeId from, const Message *message)
     bool asked_for = message->kind == TREE_RECOVERED;
     if (!asked_for) stream->from = from;
     if (number < stream->end) return stream_fill(stream, number);
-    if (fresh && asked_for) stream->end = number;               /* earlier publications cannot be recovered any more */
+    if (fresh && asked_for) stream->end = number;               /* the sender has no older publications to send */
     bool gap = stream_reach(config, stream, number);
     stream->end = number + 1;
     if (!gap || !config->recover) return true;
@@ -196,8 +196,7 @@ static void kept_send(Node *self, NodeId to, const HeldOne *kept, uint8_t kind)
     node_send(self, to, &message);
 }
 
-/* This node has sent the publication `kept` towards the root.  Returns true if the publication has come back from the
- * root. */
+/* True if a publication that this node sent towards the root has come back down the tree. */
 static bool has_come_down(Node *self, const TreeView *view, const HeldOne *kept)
 {
     const TreeStream *stream = stream_find(view, node_publication(self, kept->publication)->source);
@@ -223,8 +222,8 @@ static const uint32_t *asked_about(const Message *message, NodeId source)
     return at < end ? at : NULL;
 }
 
-/* True if the requesting node misses this publication.  If `rest` is true, the requesting
- * node also wants all publications after the last one that it knows. */
+/* True if a request includes the publication with this `word`.  `stream` is the part of the request for its source, as
+ * written by ask_add().  `rest` is the result for publications that are newer than all that the request knows. */
 static bool is_wanted(const uint32_t *stream, uint64_t word, bool rest)
 {
     if (!stream || later(since_of(word), stream[1])) return rest;
@@ -233,7 +232,7 @@ static bool is_wanted(const uint32_t *stream, uint64_t word, bool rest)
     return node_find(stream + STREAM_WORDS, stream[3], number_of(word)) < stream[3];
 }
 
-/* Requests publications that the new child has and this node misses. */
+/* Finds publications that the new child has and this node lacks, and requests them from the child. */
 static void ask_back(Node *self, NodeId from, const Message *message)
 {
     const TreeConfig *config = node_config(self);

@@ -63,8 +63,8 @@ void tree_tell(Node *self, NodeId to, uint8_t kind, uint32_t tree)
     node_send(self, to, &message);
 }
 
-/* Sends this node's path to the root to children[number].  With `repair = backup`, the message also names the nodes
- * that replace this node and the child if they fail. */
+/* Sends the list of the ancestors of this node to children[number].  With `repair = backup`, the message also names one
+ * sibling of this node and one sibling of the child. */
 static void tell_path(Node *self, uint32_t tree, uint32_t number, uint8_t kind)
 {
     enum { FEW = 64 };
@@ -111,9 +111,9 @@ static bool path_learn(TreeView *view, NodeId from, const Message *message)
     return true;
 }
 
-/* Sets *node to candidate number i of an orphan, or to NODE_NONE if this candidate does not exist.
- * The order is: its former parent if that is up, its backup, its ancestors from bottom to top, the
- * root.  Returns false after the last candidate. */
+/* Sets *node to the candidate number i for a new parent, or to NODE_NONE if this number must be skipped.  The order is:
+ * the former parent if it is up, a sibling of the parent, the ancestors upwards, the root.  Returns false after the
+ * last candidate. */
 static bool candidate_at(Node *self, uint32_t tree, uint32_t i, NodeId *node)
 {
     const TreeConfig *config = node_config(self);
@@ -141,8 +141,7 @@ void tree_ask(Node *self, uint32_t tree, NodeId node)
     if (node != NODE_NONE) tree_tell(self, node, TREE_ATTACH, tree);
 }
 
-/* Asks the next candidate to become the parent.  If the key `join` is latency, searches for a near parent instead,
- * starting at this candidate. */
+/* With `join = latency`, the candidate is not asked directly; a search for a nearby parent starts there. */
 void tree_ask_next(Node *self, uint32_t tree, bool waited)
 {
     const TreeConfig *config = node_config(self);
@@ -170,7 +169,7 @@ void tree_orphan(Node *self, uint32_t tree, bool parent_answers)
     view->parent = NODE_NONE;
     view->parent_answers = parent_answers;
     view->candidate = 0, view->asked = NODE_NONE;
-    beat(self, tree);       /* the descendants must learn that they have lost the root, or they could adopt this node */
+    beat(self, tree);       /* tell the children at once, so that no descendant accepts this node as a child */
     tree_ask_next(self, tree, false);
 }
 
