@@ -5,6 +5,13 @@
 
 #define ROWS_MEMORY ((size_t)1 << 28)           /* memory for cached path lengths, bytes; enough for 8,000 routers */
 
+SimTime routers_draw_latency(const Distribution *law, Random *random, SimTime most)
+{
+    (void)distribution_time(law, random);       /* discard one draw, so that a seed still gives the same network */
+    SimTime ns = distribution_time(law, random);
+    return MIN(ns, most);
+}
+
 Routers *routers_new(uint32_t count, const GArray *links)
 {
     const RouterLink *all = (const RouterLink *)(const void *)links->data;

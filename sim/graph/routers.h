@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The routers of a generated network, their links, and the shortest paths between them. */
 #pragma once
+#include "core/distribution.h"
 #include "graph/paths.h"
 
 typedef struct { NodeId a, b; SimTime ns; } RouterLink;
@@ -10,6 +11,9 @@ typedef struct {
     Paths *paths;
     double *x, *y;              /* positions of the routers, NaN if unknown; NULL if all are unknown */
 } Routers;
+
+/* Draws the latency of a link in ns, but returns at most `most`. */
+SimTime routers_draw_latency(const Distribution *law, Random *random, SimTime most);
 
 /* Creates `count` routers.  `links` is an array of RouterLink without parallel links. */
 Routers *routers_new(uint32_t count, const GArray *links);

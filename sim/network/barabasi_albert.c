@@ -43,7 +43,7 @@ static void *build(const void *data, const NetworkScope *scope, GError **error)
             if (node_find(chosen, count, pick) == count) chosen[count++] = pick;
         }
         for (uint32_t i = 0; i < count; i++) {
-            RouterLink link = { joiner, chosen[i], MIN(distribution_time(&config->latency, &random), PATHS_NONE / 2) };
+            RouterLink link = { joiner, chosen[i], routers_draw_latency(&config->latency, &random, PATHS_NONE / 2) };
             g_array_append_val(links, link);
             g_array_append_val(ends, joiner);
             g_array_append_val(ends, chosen[i]);

@@ -128,12 +128,12 @@ static bool draw_stub(Internet *net, uint64_t stub, Random random, Edges *pairs,
     if (!draw_domain(&random, size, config->stub_links, pairs, error)) return false;
     for (uint32_t i = 0; i < size * size; i++) within[i] = i % (size + 1) ? PATHS_NONE : 0;
     for (size_t p = 0; p < pairs->count; p++) {
-        SimTime time = MIN(distribution_time(&config->local, &random), PATHS_NONE);
+        SimTime time = routers_draw_latency(&config->local, &random, PATHS_NONE);
         within[pairs->a[p] * size + pairs->b[p]] = within[pairs->b[p] * size + pairs->a[p]] = time;
     }
     close_paths(within, size);
     uint32_t gateway = (uint32_t)random_below(&random, size);
-    SimTime up = MIN(distribution_time(&config->uplink, &random), PATHS_NONE);
+    SimTime up = routers_draw_latency(&config->uplink, &random, PATHS_NONE);
     for (uint32_t i = 0; i < size; i++) net->out[stub * size + i] = within[i * size + gateway] + up;
     return true;
 }

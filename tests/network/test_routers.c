@@ -109,6 +109,19 @@ static void many_hosts_can_share_few_routers(void)
     fixture_free(f);
 }
 
+/* The distribution reaches 100 years.  The limits are 18 years for barabasi-albert and 36 years for transit-stub. */
+static void huge_random_latencies_are_limited(void)
+{
+    for (uint64_t seed = 0; seed < 50; seed++) {
+        Fixture *f = fixture_new("barabasi-albert(2, 1, uniform(1 h, 876000 h))", 2, seed, PLACEMENT_IN_ORDER);
+        g_assert_cmpint(fixture_latency(f, 0, 1), <=, PATHS_NONE / 2);
+        fixture_free(f);
+        f = fixture_new("transit-stub(1, 1, 2, 1, uplink = uniform(1 h, 876000 h))", 2, seed, PLACEMENT_IN_ORDER);
+        g_assert_cmpint(fixture_latency(f, 0, 1), <=, 2 * PATHS_NONE);
+        fixture_free(f);
+    }
+}
+
 #define CASE(name) g_test_add_func("/routers/" #name, name)
 
 int main(int argc, char **argv)
@@ -119,6 +132,7 @@ int main(int argc, char **argv)
     CASE(each_new_router_adds_its_links);
     CASE(waxman_has_the_configured_mean_degree);
     CASE(no_path_is_shorter_than_the_straight_line);
+    CASE(huge_random_latencies_are_limited);
     CASE(more_links_than_routers_are_refused);
     CASE(many_hosts_can_share_few_routers);
     return g_test_run();
