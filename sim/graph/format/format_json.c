@@ -2,29 +2,24 @@
 /* JSON: the node-link data of NetworkX and D3 (keys nodes, and links or edges), and the files
  * of Cytoscape, where the attributes are in `data`. */
 #include <json-glib/json-glib.h>
+#include <string.h>
 
 #include "graph/format/draft.h"
 
 enum { DEPTH_MOST = 100 };
 
-/* Reports an error if too many brackets are nested.  Otherwise, the recursive parser of json-glib could exhaust the
- * stack. */
-static bool check_depth(const Draft *draft)
+typedef struct { Text *text; unsigned depth, too_deep; } Nesting;       /* too_deep: a line number, or 0 */
+
+/* Called by the parser at each opening bracket.  The parser is recursive and has no function to stop it.  So if too
+ * many brackets are open, erase the text that it is reading, before it exhausts the stack. */
+static void open_bracket(JsonParser *parser, Nesting *nesting)
 {
-    unsigned depth = 0, line = 1;
-    bool quoted = false;
-    for (const char *p = draft->text->data; *p; p++) {
-        if (*p == '\n') line++;
-        if (*p == '\\' && quoted && p[1]) p++;
-        else if (*p == '"') quoted = !quoted;
-        else if (!quoted && (*p == '[' || *p == '{')) depth++;
-        else if (!quoted && (*p == ']' || *p == '}') && depth) depth--;
-        if (depth <= DEPTH_MOST) continue;
-        draft->text->line = line;
-        return draft_fault(draft, "more than %d nested brackets; use a node-link file", DEPTH_MOST);
-    }
-    return true;
+    if (++nesting->depth <= DEPTH_MOST || nesting->too_deep) return;
+    nesting->too_deep = json_parser_get_current_line(parser);
+    memset(nesting->text->data, ' ', nesting->text->size);
 }
+
+static void close_bracket(JsonParser *parser, gpointer content, Nesting *nesting) { nesting->depth--; }
 
 /* Returns a value as text; NULL if it is null or missing.  Free the result. */
 static char *text_of(JsonNode *node)
@@ -151,9 +146,17 @@ bool format_json(Draft *draft)
 {
     g_autoptr(JsonParser) parser = json_parser_new();
     g_autoptr(GError) reason = NULL;
-    if (!check_depth(draft)) return false;
-    if (json_parser_load_from_data(parser, draft->text->data, (gssize)draft->text->size, &reason))
-        return read_graph(draft, json_parser_get_root(parser));
+    Nesting nesting = { .text = draft->text };
+    g_signal_connect(parser, "array-start", G_CALLBACK(open_bracket), &nesting);
+    g_signal_connect(parser, "object-start", G_CALLBACK(open_bracket), &nesting);
+    g_signal_connect(parser, "array-end", G_CALLBACK(close_bracket), &nesting);
+    g_signal_connect(parser, "object-end", G_CALLBACK(close_bracket), &nesting);
+    bool ok = json_parser_load_from_data(parser, draft->text->data, (gssize)draft->text->size, &reason);
+    if (nesting.too_deep) {
+        draft->text->line = nesting.too_deep;
+        return draft_fault(draft, "more than %d nested brackets; use a node-link file", DEPTH_MOST);
+    }
+    if (ok) return read_graph(draft, json_parser_get_root(parser));
     draft->text->line = json_parser_get_current_line(parser);
     return draft_fault(draft, "invalid JSON: %s", reason->message);
 }

@@ -198,6 +198,7 @@ static void deep_nesting_is_refused(void)
     static const struct { const char *repeat; TopologyFormat format; const char *message; } rows[] = {
         { "[", FORMAT_JSON, "nested brackets" }, { "graph [ ", FORMAT_GML, "nested lists" }, { "{", FORMAT_DOT, "" },
         { "graph { {", FORMAT_DOT, "" }, { "<a>", FORMAT_GRAPHML, "invalid XML" }, { "\"a\"+", FORMAT_DOT, "" },
+        { "[']',", FORMAT_JSON, "" }, { "[/*]*/", FORMAT_JSON, "" }, { "{\"a\":", FORMAT_JSON, "nested brackets" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         GString *text = g_string_new(rows[i].format == FORMAT_DOT ? "graph {" : NULL);
