@@ -127,7 +127,7 @@ static bool find_header(Reader *reader)
     if (!reader->header_end && pairs->len) first = g_array_index(pairs, IdPair, 0);
     guint skipped = !reader->header_end, links = pairs->len - MIN(skipped, pairs->len);
     uint64_t largest = 0;
-    if (first.b != links || links < 2) links = 0;
+    if (first.b != links || links < 2 || (skipped && reader->columns == 3)) links = 0;
     for (guint i = skipped; links && i < pairs->len; i++) {
         const IdPair *pair = &g_array_index(pairs, IdPair, i);
         largest = MAX(largest, MAX(pair->a, pair->b));

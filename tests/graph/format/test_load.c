@@ -106,6 +106,14 @@ static void an_edge_list_can_have_weights_and_attributes(void)
     g_assert_null(topology_column(header, "x"));
 }
 
+static void a_first_line_with_a_weight_is_not_a_header(void)
+{
+    g_autoptr(Topology) topology = written_good("3 2 9\n0 1 5\n1 2 7\n", FORMAT_EDGELIST);
+    g_assert_cmpfloat(value(topology, "weight", 3, 2), ==, 9);
+    g_assert_cmpfloat(value(topology, "weight", 0, 1), ==, 5);
+    g_assert_cmpfloat(value(topology, "weight", 1, 2), ==, 7);
+}
+
 static void parallel_links_keep_the_lowest_value_of_each_direction(void)
 {
     g_autoptr(Topology) topology = written_good("0 1 5\n0 1 3\n1 0 9\n1 2 4\n0 0 1\n0 1 8\n", FORMAT_EDGELIST);
@@ -335,6 +343,7 @@ int main(int argc, char **argv)
     CASE(names_and_coordinates_are_read);
     CASE(nodes_are_numbered_by_ascending_ids);
     CASE(an_edge_list_can_have_weights_and_attributes);
+    CASE(a_first_line_with_a_weight_is_not_a_header);
     CASE(parallel_links_keep_the_lowest_value_of_each_direction);
     CASE(undirected_parallel_links_keep_the_shortest_text);
     CASE(graphml_with_rare_syntax_is_read);
