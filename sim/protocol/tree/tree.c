@@ -19,7 +19,7 @@ static const Param params[] = {
     { "via-root", PARAM_BOOL, offsetof(TreeConfig, via_root), "no", 0, 0,
       "a source sends each publication to the root first; the root then sends it down the tree", NULL },
     { "repair", PARAM_CHOICE, offsetof(TreeConfig, repair), "none", 0, 0,
-      "which node is asked first to replace a failed parent; backup: a sibling of the parent; none: no repair",
+      "first candidate for a new parent: none (no repair), grandparent, root, or sibling of the parent",
       "none|grandparent|root|backup" },
     { "heartbeat", PARAM_DURATION, offsetof(TreeConfig, heartbeat), "1 s", 1, 9e18,
       "with repair: parents and children send each other a message at this interval", NULL },
