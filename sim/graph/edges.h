@@ -10,8 +10,8 @@ typedef struct {
 } Edges;
 
 void edges_reserve(Edges *edges, size_t room);
-
 void edges_clear(Edges *edges);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Edges, edges_clear)
 
 static inline void edges_add(Edges *edges, NodeId a, NodeId b)
 {

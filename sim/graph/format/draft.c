@@ -22,10 +22,9 @@ Draft *draft_new(Text *text, GError **error)
     draft->ids = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     draft->by_id = g_hash_table_new(NULL, NULL);
     draft->by_name = g_hash_table_new(g_str_hash, g_str_equal);
-    draft->names = g_ptr_array_new_with_free_func(g_free);
+    draft->names = g_ptr_array_new();
     draft->x = g_array_new(FALSE, FALSE, sizeof(double));
     draft->y = g_array_new(FALSE, FALSE, sizeof(double));
-    draft->links = g_array_new(FALSE, FALSE, sizeof(DraftLink));
     draft->columns = g_ptr_array_new_with_free_func(column_free);
     draft->attributes = g_ptr_array_new_with_free_func(column_free);
     draft->strings = g_string_chunk_new(4096);
@@ -41,7 +40,7 @@ void draft_free(Draft *draft)
     g_ptr_array_unref(draft->names);
     g_array_unref(draft->x);
     g_array_unref(draft->y);
-    g_array_unref(draft->links);
+    edges_clear(&draft->links);
     g_ptr_array_unref(draft->columns);
     g_ptr_array_unref(draft->attributes);
     if (draft->strings) g_string_chunk_free(draft->strings);
@@ -80,9 +79,10 @@ NodeId draft_mention(Draft *draft, const char *id)
     guint found = GPOINTER_TO_UINT(g_hash_table_lookup(draft->by_name, id));
     if (found) return found - 1;
     uint64_t node = draft->ids->len;
+    char *name = g_string_chunk_insert(draft->strings, id);
     g_array_append_val(draft->ids, node);
-    g_ptr_array_add(draft->names, g_strdup(id));
-    g_hash_table_insert(draft->by_name, g_string_chunk_insert_const(draft->strings, id), GUINT_TO_POINTER(node + 1));
+    g_ptr_array_add(draft->names, name);
+    g_hash_table_insert(draft->by_name, name, GUINT_TO_POINTER(node + 1));
     return (NodeId)node;
 }
 
@@ -112,12 +112,6 @@ void draft_place(Draft *draft, double x, double y)
     g_array_append_val(draft->y, y);
 }
 
-void draft_link(Draft *draft, NodeId a, NodeId b)
-{
-    DraftLink link = { a, b };
-    g_array_append_val(draft->links, link);
-}
-
 bool draft_id_link(Draft *draft, uint64_t from, uint64_t to)
 {
     guint a = GPOINTER_TO_UINT(g_hash_table_lookup(draft->by_id, (gpointer)(guintptr)from));
@@ -144,21 +138,23 @@ void draft_mention_link(Draft *draft, const char *from, const char *to)
     draft_link(draft, a, draft_mention(draft, to));
 }
 
+static DraftColumn *add_column(GPtrArray *columns, const char *name, GArray *values)
+{
+    DraftColumn *column = g_new(DraftColumn, 1);
+    *column = (DraftColumn){ .name = g_strdup(name), .values = values, .texts = values ? NULL : g_ptr_array_new() };
+    g_ptr_array_add(columns, column);
+    return column;
+}
+
 /* Returns the column with this name, and creates it if necessary.  Returns NULL if there are too many columns. */
 static DraftColumn *find_column(Draft *draft, GPtrArray *columns, const char *name)
 {
     for (guint i = 0; i < columns->len; i++)
         if (strcmp(((DraftColumn *)columns->pdata[i])->name, name) == 0) return columns->pdata[i];
-    if (columns->len == ATTRIBUTES_MOST) {
-        if (!draft->full) draft_note(draft, "more than %d attributes; the others are ignored", ATTRIBUTES_MOST);
-        draft->full = true;
-        return NULL;
-    }
-    DraftColumn *column = g_new0(DraftColumn, 1);
-    column->name = g_strdup(name);
-    column->texts = g_ptr_array_new();
-    g_ptr_array_add(columns, column);
-    return column;
+    if (columns->len < ATTRIBUTES_MOST) return add_column(columns, name, NULL);
+    if (!draft->full) draft_note(draft, "more than %d attributes; the others are ignored", ATTRIBUTES_MOST);
+    draft->full = true;
+    return NULL;
 }
 
 /* Returns the address of the text for one node or link; NULL if the column is missing or contains numbers. */
@@ -173,7 +169,7 @@ bool draft_text(Draft *draft, bool node, const char *name, const char *value)
 {
     if (!name || !value) return true;
     DraftColumn *column = find_column(draft, node ? draft->attributes : draft->columns, name);
-    gpointer *cell = find_cell(column, (node ? draft->ids : draft->links)->len - 1);
+    gpointer *cell = find_cell(column, (node ? draft->ids->len : (guint)draft->links.count) - 1);
     if (!cell || *cell) return !column;
     *cell = g_string_chunk_insert_const(draft->strings, value);
     return true;
@@ -187,16 +183,7 @@ void draft_replace_text(Draft *draft, NodeId node, const char *name, const char 
 
 DraftColumn *draft_column(Draft *draft, const char *name)
 {
-    DraftColumn *column = g_new0(DraftColumn, 1);
-    column->name = g_strdup(name);
-    column->values = g_array_new(FALSE, FALSE, sizeof(double));
-    g_ptr_array_add(draft->columns, column);
-    return column;
-}
-
-void draft_value(DraftColumn *column, double value)
-{
-    g_array_append_val(column->values, value);
+    return add_column(draft->columns, name, g_array_new(FALSE, FALSE, sizeof(double)));
 }
 
 void draft_note(Draft *draft, const char *format, ...)

@@ -6,6 +6,7 @@
  */
 #pragma once
 #include "core/text.h"
+#include "graph/edges.h"
 #include "graph/format/load.h"
 
 /* An attribute with its values for all nodes, or for all links.  The values are numbers or texts.  If all texts contain
@@ -17,8 +18,6 @@ typedef struct {
                                  * left out; other missing texts are NULL */
 } DraftColumn;
 
-typedef struct { NodeId a, b; } DraftLink;
-
 typedef struct {
     Text *text;                 /* the file; owned by the caller */
     GError **error;             /* receives the error if reading fails */
@@ -29,11 +28,11 @@ typedef struct {
     GArray *x, *y;              /* arrays of double: the coordinates of each node, or NaN; empty if there are none */
     bool geographic;            /* x is the longitude, y the latitude, in degrees */
     bool directed;              /* links have a direction, from a to b */
-    GArray *links;              /* array of DraftLink */
+    Edges links;
     GPtrArray *columns,         /* array of DraftColumn *: attributes of the links */
               *attributes;      /* array of DraftColumn *: attributes of the nodes */
     bool full;                  /* true if the file has too many attributes, so that some are ignored */
-    GStringChunk *strings;      /* memory of all texts */
+    GStringChunk *strings;      /* memory of all names and texts */
     GString *notes;
 } Draft;
 
@@ -66,7 +65,7 @@ bool draft_find_name(const Draft *draft, const char *id, NodeId *out);
 /* Adds the coordinates of the node that was added last. */
 void draft_place(Draft *draft, double x, double y);
 
-void draft_link(Draft *draft, NodeId a, NodeId b);
+static inline void draft_link(Draft *draft, NodeId a, NodeId b) { edges_add(&draft->links, a, b); }
 
 /* These functions add a link between two nodes, given by their ids.  They fail if an id is unknown or NULL. */
 bool draft_id_link(Draft *draft, uint64_t from, uint64_t to);
@@ -84,19 +83,15 @@ void draft_replace_text(Draft *draft, NodeId node, const char *name, const char 
 
 /* Adds a column of numbers for the links.  Call draft_value() once per link and column. */
 DraftColumn *draft_column(Draft *draft, const char *name);
-void draft_value(DraftColumn *column, double value);
+static inline void draft_value(DraftColumn *column, double value) { g_array_append_val(column->values, value); }
 void draft_note(Draft *draft, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
 /* A link between numbered nodes, for formats without a list of nodes. */
 typedef struct { uint64_t a, b; } IdPair;
 
-/* Adds a node for each id in `pairs` (an array of IdPair), in ascending order.  Replaces the links of the draft by one
- * link per pair.  So a reader can first add temporary links to store their attributes. */
+/* Adds the nodes that occur in `pairs` (an array of IdPair), sorted by id, and one link per pair.  Link i replaces link
+ * i of the draft and keeps its attributes. */
 void links_number(Draft *draft, const GArray *pairs);
-
-/* Sets names and coordinates from the attributes of the nodes, for example `label`, `Longitude`
- * and `Latitude`, and converts columns of texts to numbers.  Part of draft_finish(). */
-void draft_interpret(Draft *draft);
 
 /* Converts the draft to a topology; afterwards only draft_free() is allowed.  Fails and returns NULL if there are no
  * nodes or too many links.  The time is O(links log(degree)). */

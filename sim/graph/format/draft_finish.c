@@ -4,21 +4,95 @@
 #include <math.h>
 #include <string.h>
 
-#include "graph/edges.h"
 #include "graph/format/draft.h"
 
 #define LINKS_MOST (((uint64_t)1 << 31) - 1)
 #define CELLS_MOST ((uint64_t)1 << 28)          /* maximum number of values in all columns; they take 2 GB */
 
-static Graph *make_graph(const Draft *draft)
+/* Reads a number, or a word for a missing or infinite value, such as "nan" or "inf". */
+static bool read_number(const char *text, double *out)
 {
-    Edges edges = { 0 };
-    edges_reserve(&edges, draft->links->len);
-    for (guint i = 0; i < draft->links->len; i++) {
-        const DraftLink *link = &g_array_index(draft->links, DraftLink, i);
-        edges_add(&edges, link->a, link->b);
+    const char *magnitude = text + (*text == '-' || *text == '+');
+    *out = NAN;
+    if (text_is_number(text, out) || g_ascii_strcasecmp(magnitude, "nan") == 0) return true;
+    if (g_ascii_strcasecmp(magnitude, "inf") != 0 && g_ascii_strcasecmp(magnitude, "infinity") != 0) return false;
+    *out = *text == '-' ? -INFINITY : INFINITY;
+    return true;
+}
+
+/* Returns the text of one node or link; NULL if it is missing or empty. */
+static char *text_at(const DraftColumn *column, guint item)
+{
+    char *text = column && column->texts && item < column->texts->len ? column->texts->pdata[item] : NULL;
+    return text && *text ? text : NULL;
+}
+
+/* Replaces texts by numbers if the column has at least one text and all texts are numbers. */
+static void convert_column(DraftColumn *column, guint items)
+{
+    if (column->values) return;
+    g_autoptr(GArray) values = g_array_sized_new(FALSE, FALSE, sizeof(double), items);
+    bool some = false;
+    for (guint i = 0; i < items; i++) {
+        const char *text = text_at(column, i);
+        double value = NAN;
+        if (text && !read_number(text, &value)) return;
+        some = some || text;
+        g_array_append_val(values, value);
     }
-    return edges_graph(&edges, draft->ids->len);
+    if (!some) return;
+    column->values = g_steal_pointer(&values);
+    g_clear_pointer(&column->texts, g_ptr_array_unref);
+}
+
+/* Returns the attribute with one of these names, which are separated by |.  Ignores upper and lower case.
+ * Returns NULL if there is none. */
+static const DraftColumn *find(const Draft *draft, const char *names)
+{
+    g_auto(GStrv) wanted = g_strsplit(names, "|", -1);
+    for (char **name = wanted; *name; name++)
+        for (guint i = 0; i < draft->attributes->len; i++) {
+            const DraftColumn *column = draft->attributes->pdata[i];
+            if (g_ascii_strcasecmp(column->name, *name) == 0) return column;
+        }
+    return NULL;
+}
+
+static bool coordinate(const DraftColumn *column, guint node, double *out)
+{
+    return text_at(column, node) && text_is_number(text_at(column, node), out);
+}
+
+/* Reads both coordinates from one text, such as "1.5,2" (Graphviz) or "[1.5, 2]" (NetworkX). */
+static bool position(const DraftColumn *column, guint node, double *x, double *y)
+{
+    g_autofree char *text = g_strdup(text_at(column, node));
+    char *fields[2];
+    return text && text_fields(g_strdelimit(text, "[](),;!", ' '), fields, 2) >= 2 && text_is_number(fields[0], x) &&
+           text_is_number(fields[1], y);
+}
+
+/* Sets the coordinates from the attributes of the nodes.  Longitudes and latitudes count as degrees only if all of them
+ * are in the valid range, because some files store pixels under these names. */
+static void find_coordinates(Draft *draft)
+{
+    const DraftColumn *x = find(draft, "longitude|long|lon|lng"), *y = find(draft, "latitude|lat");
+    const DraftColumn *both = find(draft, "pos|position|coordinates|coords");
+    bool degrees = x && y;
+    unsigned off = 0;
+    if (!degrees) x = find(draft, "x|xpos|pos_x|x_coord"), y = find(draft, "y|ypos|pos_y|y_coord");
+    if (!(x && y) && !both) return;
+    for (guint node = 0; node < draft->ids->len; node++) {
+        double at_x, at_y;
+        bool known = x && y ? coordinate(x, node, &at_x) && coordinate(y, node, &at_y)
+                            : position(both, node, &at_x, &at_y);
+        off += known && degrees && (fabs(at_x) > 180 || fabs(at_y) > 90);
+        draft_place(draft, known ? at_x : NAN, known ? at_y : NAN);
+    }
+    draft->geographic = degrees && !off;
+    if (off)
+        draft_note(draft, "%s and %s are not read as degrees, because they are out of range for %u node%s", x->name,
+                   y->name, off, off == 1 ? "" : "s");
 }
 
 /* The indices in graph->links of the two directions of a link.  Both are UINT32_MAX for a link from a node to itself,
@@ -29,11 +103,11 @@ typedef struct { uint32_t there, back; } Place;
  * graph->links[k].  Returns how many links were removed or merged. */
 static LinksFound find_links(const Draft *draft, const Graph *graph, Place *places, bool *listed)
 {
-    LinksFound found = { .links = draft->links->len };
-    for (guint i = 0; i < draft->links->len; i++) {
-        const DraftLink *link = &g_array_index(draft->links, DraftLink, i);
-        places[i] = (Place){ graph_find(graph, link->a, link->b), graph_find(graph, link->b, link->a) };
-        if (link->a == link->b) {
+    LinksFound found = { .links = draft->links.count };
+    for (guint i = 0; i < draft->links.count; i++) {
+        NodeId a = draft->links.a[i], b = draft->links.b[i];
+        places[i] = (Place){ graph_find(graph, a, b), graph_find(graph, b, a) };
+        if (a == b) {
             found.loops++;
             continue;
         }
@@ -69,52 +143,51 @@ static LinkColumn *make_column(const Draft *draft, const DraftColumn *from, uint
     if (from->values) column->values = g_new(double, (gsize)count + 1);
     else column->texts = g_new0(char *, (gsize)count + 1);
     for (uint32_t i = 0; column->values && i < count; i++) column->values[i] = NAN;
-    for (guint i = 0; i < draft->links->len; i++) {
+    for (guint i = 0; i < draft->links.count; i++) {
         if (places[i].there == UINT32_MAX) continue;
         double value = from->values ? g_array_index(from->values, double, i) : NAN;
-        char *text = from->texts && i < from->texts->len ? from->texts->pdata[i] : NULL;
-        if (text && !*text) text = NULL;
+        char *text = text_at(from, i);
         keep(column, places[i].there, value, text);
         if (!draft->directed || !listed[places[i].back]) keep(column, places[i].back, value, text);
     }
     return column;
 }
 
-static char **take_names(Draft *draft)
+static void note_repeated_names(Draft *draft, char **names)
 {
-    guint nodes = draft->ids->len;
-    bool needed = draft->names->len > 0;
-    for (guint i = 0; i < nodes && !needed; i++) needed = g_array_index(draft->ids, uint64_t, i) != i;
-    if (!needed) return NULL;
-    g_ptr_array_set_size(draft->names, (gint)nodes);
-    char **names = g_new(char *, nodes);
-    for (guint i = 0; i < nodes; i++) {
-        char *name = g_steal_pointer(&draft->names->pdata[i]);
-        names[i] = name ? name : g_strdup_printf("%" G_GUINT64_FORMAT, g_array_index(draft->ids, uint64_t, i));
-    }
-    return names;
+    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GHashTable) repeated = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < draft->ids->len; i++)
+        if (!g_hash_table_add(seen, names[i])) g_hash_table_add(repeated, names[i]);
+    guint count = g_hash_table_size(repeated);
+    if (count)
+        draft_note(draft, "%u name%s used by several nodes; only the node numbers are unique", count,
+                   count == 1 ? " is" : "s are");
 }
 
-static void note_names(Draft *draft, char **names)
+/* Returns the name of each node: its label, else its name in the draft, else its id.  Returns NULL if the file has no
+ * names and the ids are the node numbers. */
+static char **make_names(Draft *draft)
 {
-    /* If the file has no names, the ids are used as names.  They are unique, so no note is needed. */
-    if (!draft->names->len) return;
-    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
-    uint32_t repeated = 0;
-    for (guint i = 0; i < draft->ids->len; i++) {
-        guint times = GPOINTER_TO_UINT(g_hash_table_lookup(seen, names[i])) + 1;
-        repeated += times == 2;
-        g_hash_table_insert(seen, names[i], GUINT_TO_POINTER(times));
+    const DraftColumn *labels = find(draft, "label|name");
+    const uint64_t *ids = (const uint64_t *)draft->ids->data;
+    guint nodes = draft->ids->len;
+    bool named = labels || draft->names->len, needed = named;
+    for (guint i = 0; i < nodes && !needed; i++) needed = ids[i] != i;
+    if (!needed) return NULL;
+    char **names = g_new(char *, nodes);
+    for (guint i = 0; i < nodes; i++) {
+        const char *name = text_at(labels, i);
+        if (!name && i < draft->names->len) name = draft->names->pdata[i];
+        names[i] = name ? g_strdup(name) : g_strdup_printf("%" G_GUINT64_FORMAT, ids[i]);
     }
-    if (repeated)
-        draft_note(draft, "%u name%s used by several nodes; only the node numbers are unique", repeated,
-                   repeated == 1 ? " is" : "s are");
+    if (named) note_repeated_names(draft, names);
+    return names;
 }
 
 static void note_count(Draft *draft, uint64_t count, const char *what, const char *became)
 {
-    if (count)
-        draft_note(draft, "%" G_GUINT64_FORMAT " %s%s %s", count, what, count == 1 ? "" : "s", became);
+    if (count) draft_note(draft, "%" G_GUINT64_FORMAT " %s%s %s", count, what, count == 1 ? "" : "s", became);
 }
 
 /* Adds a note for the user if a link from a node to itself has a latency.  Files for the simulator Shadow use
@@ -125,10 +198,9 @@ static void note_inner_latency(Draft *draft)
         const DraftColumn *column = draft->columns->pdata[c];
         if (strcmp(column->name, "latency") != 0 || !column->texts) continue;
         for (guint i = 0; i < column->texts->len; i++) {
-            const DraftLink *link = &g_array_index(draft->links, DraftLink, i);
-            if (link->a != link->b || !column->texts->pdata[i]) continue;
+            if (draft->links.a[i] != draft->links.b[i] || !column->texts->pdata[i]) continue;
             draft_note(draft, "latencies within a node are not used, for example %s in node %u",
-                       (char *)column->texts->pdata[i], link->a);
+                       (char *)column->texts->pdata[i], draft->links.a[i]);
             return;
         }
     }
@@ -146,31 +218,32 @@ static void take_places(Draft *draft, Topology *topology)
 
 Topology *draft_finish(Draft *draft)
 {
+    const Edges *links = &draft->links;
     const char *wrong = !draft->ids->len ? "no nodes found; use a file with at least one node"
-                      : draft->links->len > LINKS_MOST ? "more than 2147483647 links" : NULL;
+                      : links->count > LINKS_MOST ? "more than 2147483647 links" : NULL;
     if (wrong) return text_fault(draft->text, SIM_ERROR_TOPOLOGY, draft->error, "%s", wrong), NULL;
-    draft_interpret(draft);
-    Topology *topology = topology_new(draft->ids->len, make_graph(draft));
+    if (!draft->x->len) find_coordinates(draft);
+    Topology *topology = topology_new(draft->ids->len, graph_new(draft->ids->len, links->a, links->b, links->count));
     uint32_t count = topology->graph->first[topology->nodes];
     g_autofree bool *listed = g_new0(bool, count);
-    g_autofree Place *places = g_new(Place, draft->links->len);
+    g_autofree Place *places = g_new(Place, links->count);
     topology->found = find_links(draft, topology->graph, places, listed);
     uint64_t most = CELLS_MOST / ((uint64_t)count + 1) + 1;
     if (draft->columns->len > most)
         draft_note(draft, "only the first %" G_GUINT64_FORMAT " of %u columns fit into memory; remove unused columns",
                    most, draft->columns->len);
     for (guint i = 0; i < draft->columns->len && i < most; i++) {
+        convert_column(draft->columns->pdata[i], (guint)links->count);
         LinkColumn *column = make_column(draft, draft->columns->pdata[i], count, places, listed);
         /* The first column with texts owns the texts of all columns. */
         if (column->texts) column->owner = g_steal_pointer(&draft->strings);
         g_ptr_array_add(topology->columns, column);
     }
-    topology->names = take_names(draft);
     if (topology->found.loops) note_inner_latency(draft);
     note_count(draft, topology->found.loops, "link", "from a node to itself removed");
     note_count(draft, topology->found.parallel, "parallel link", "merged; the lowest values are used");
     note_count(draft, topology->found.opposite, "link", "listed in both directions; each direction has its own values");
-    note_names(draft, topology->names);
+    topology->names = make_names(draft);
     if (draft->x->len) take_places(draft, topology);
     g_string_append(topology->notes, draft->notes->str);
     return topology;

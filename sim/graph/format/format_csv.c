@@ -10,8 +10,7 @@ typedef struct {
     Table table;
     Draft *draft;
     GPtrArray *cells;               /* array of char *: all fields of all links */
-    char **titles;                  /* column names, NULL-terminated; NULL if the first line is a link */
-    guint width;                    /* number of columns */
+    GPtrArray *titles;              /* array of char *: the name of each column */
     guint from, to;                 /* indices of the two columns that contain the ends of a link */
 } Reader;
 
@@ -23,10 +22,13 @@ static const struct { const char *from, *to; } ends[] = {
     { "source_id", "target_id" }, { "x", "y" }, { "head", "tail" }, { "node_a", "node_b" }, { "node a", "node b" },
 };
 
-static guint find_title(const Reader *reader, const char *title)
+static const char *title(const Reader *reader, guint column) { return reader->titles->pdata[column]; }
+
+/* Returns the column with this name, or the number of columns if there is none. */
+static guint find_title(const Reader *reader, const char *name)
 {
     guint i = 0;
-    while (i < reader->width && g_ascii_strcasecmp(reader->titles[i], title) != 0) i++;
+    while (i < reader->titles->len && g_ascii_strcasecmp(title(reader, i), name) != 0) i++;
     return i;
 }
 
@@ -34,23 +36,22 @@ static guint find_title(const Reader *reader, const char *title)
  * columns, but fails if there are more than three. */
 static bool find_ends(Reader *reader)
 {
-    /* Skip the column of row numbers that pandas adds. */
-    guint first = reader->titles && !*reader->titles[0] && reader->width > 2;
-    for (size_t i = 0; reader->titles && i < G_N_ELEMENTS(ends); i++) {
+    guint width = reader->titles->len;
+    for (size_t i = 0; i < G_N_ELEMENTS(ends); i++) {
         reader->from = find_title(reader, ends[i].from);
         reader->to = find_title(reader, ends[i].to);
-        if (reader->from < reader->width && reader->to < reader->width) return true;
+        if (reader->from < width && reader->to < width) return true;
     }
-    reader->from = first;
-    reader->to = first + 1;
-    if (reader->titles && reader->width - first > 3) {
-        g_autofree char *names = g_strjoinv(", ", reader->titles);
+    reader->from = !*title(reader, 0) && width > 2 ? 1 : 0;     /* skip the column of row numbers that pandas adds */
+    reader->to = reader->from + 1;
+    if (width - reader->from > 3) {
+        g_ptr_array_add(reader->titles, NULL);
+        g_autofree char *names = g_strjoinv(", ", (char **)reader->titles->pdata);
         return draft_fault(reader->draft,
                            "the columns are %s; rename the two with the nodes of a link to source and target", names);
     }
-    if (reader->titles)
-        draft_note(reader->draft, "the columns %s and %s are read as the ends of a link", reader->titles[first],
-                   reader->titles[first + 1]);
+    draft_note(reader->draft, "the columns %s and %s are read as the ends of a link", title(reader, reader->from),
+               title(reader, reader->to));
     return true;
 }
 
@@ -68,21 +69,20 @@ static bool is_header(const Reader *reader)
 
 static bool read_rows(Reader *reader)
 {
+    static const char *const defaults[] = { "source", "target", "weight" };
     const GPtrArray *fields = reader->table.fields;
     if (!table_next(&reader->table, reader->draft->error)) return false;
-    reader->width = fields->len;
-    if (reader->width < 2) return draft_fault(reader->draft, "1 column; write at least 'source,target'");
-    if (is_header(reader)) {
-        reader->titles = g_new0(char *, reader->width + 2);
-        char **titles = reader->titles + 1;
-        memcpy(titles, fields->pdata, reader->width * sizeof *titles);
-        if (!table_next(&reader->table, reader->draft->error)) return false;
-        /* The program R writes no title above the row names, so the first line has one field less than the others. */
-        if (fields->len == reader->width + 1) reader->titles[0] = (char *)"", reader->width++;
-        else memmove(reader->titles, titles, (reader->width + 1) * sizeof *titles);
+    if (fields->len < 2) return draft_fault(reader->draft, "1 column; write at least 'source,target'");
+    bool header = is_header(reader);
+    for (guint i = 0; i < fields->len; i++) {
+        const char *name = header ? fields->pdata[i] : i < G_N_ELEMENTS(defaults) ? defaults[i] : NULL;
+        g_ptr_array_add(reader->titles, name ? g_strdup(name) : g_strdup_printf("column%u", i + 1));
     }
+    if (header && !table_next(&reader->table, reader->draft->error)) return false;
+    /* The program R writes no title above the row names, so the first line has one field less than the others. */
+    if (fields->len == reader->titles->len + 1) g_ptr_array_insert(reader->titles, 0, g_strdup(""));
     while (fields->len) {
-        if (!table_check_width(&reader->table, reader->width, reader->draft->error)) return false;
+        if (!table_check_width(&reader->table, reader->titles->len, reader->draft->error)) return false;
         for (guint i = 0; i < fields->len; i++) g_ptr_array_add(reader->cells, fields->pdata[i]);
         if (!table_next(&reader->table, reader->draft->error)) return false;
     }
@@ -107,7 +107,7 @@ static bool check_ends(const Reader *reader)
 /* Appends all links to `pairs`.  Returns false if an end of a link is not a whole number. */
 static bool read_numbers(const Reader *reader, GArray *pairs)
 {
-    for (guint i = 0; i < reader->cells->len; i += reader->width) {
+    for (guint i = 0; i < reader->cells->len; i += reader->titles->len) {
         IdPair pair;
         if (!parse_count(reader->cells->pdata[i + reader->from], &pair.a, NULL) ||
             !parse_count(reader->cells->pdata[i + reader->to], &pair.b, NULL)) return false;
@@ -119,15 +119,14 @@ static bool read_numbers(const Reader *reader, GArray *pairs)
 /* Sets one attribute of the last link; a decimal comma becomes a point. */
 static bool set_value(Reader *reader, guint column, char *field)
 {
-    g_autofree char *number = column == 2 ? g_strdup("weight") : g_strdup_printf("column%u", column + 1);
-    const char *title = reader->titles ? reader->titles[column] : number;
+    const char *name = title(reader, column);
     double value;
-    if (!*field || !*title) return true;
+    if (!*field || !*name) return true;
     if (table_is_number(&reader->table, field, &value)) {
-        if (!table_number(&reader->table, field, title, &value, reader->draft->error)) return false;
+        if (!table_number(&reader->table, field, name, &value, reader->draft->error)) return false;
         g_strdelimit(field, ",", '.');
     }
-    draft_text(reader->draft, false, title, field);
+    draft_text(reader->draft, false, name, field);
     return true;
 }
 
@@ -136,17 +135,17 @@ static bool add_links(Reader *reader)
     Draft *draft = reader->draft;
     g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(IdPair));
     bool numbered = read_numbers(reader, pairs);
-    guint type = reader->titles ? find_title(reader, "type") : reader->width;
+    guint type = find_title(reader, "type"), width = reader->titles->len;
     draft->directed = true;
-    for (guint i = 0; i < reader->cells->len; i += reader->width) {
+    for (guint i = 0; i < reader->cells->len; i += width) {
         char **cells = (char **)reader->cells->pdata + i;
         if (!*cells[reader->from] || !*cells[reader->to])
-            return draft_fault(draft, "link %u has an end without a name", draft->links->len + 1);
+            return draft_fault(draft, "link %zu has an end without a name", draft->links.count + 1);
         if (numbered) draft_link(draft, 0, 0);          /* links_number() replaces this link */
         else draft_mention_link(draft, cells[reader->from], cells[reader->to]);
-        for (guint c = 0; c < reader->width; c++)
+        for (guint c = 0; c < width; c++)
             if (c != reader->from && c != reader->to && c != type && !set_value(reader, c, cells[c])) return false;
-        if (type < reader->width && g_ascii_strcasecmp(cells[type], "undirected") == 0) draft->directed = false;
+        if (type < width && g_ascii_strcasecmp(cells[type], "undirected") == 0) draft->directed = false;
     }
     if (numbered) links_number(draft, pairs);
     return true;
@@ -154,12 +153,11 @@ static bool add_links(Reader *reader)
 
 bool format_csv(Draft *draft)
 {
-    g_autoptr(GPtrArray) cells = g_ptr_array_new();
-    Reader reader = { .draft = draft, .cells = cells };
+    g_autoptr(GPtrArray) cells = g_ptr_array_new(), titles = g_ptr_array_new_with_free_func(g_free);
+    Reader reader = { .draft = draft, .cells = cells, .titles = titles };
     table_start(&reader.table, draft->text);
     bool ok = read_rows(&reader) && find_ends(&reader) && check_ends(&reader) && add_links(&reader);
     if (ok && reader.table.commas) draft_note(draft, "numbers have decimal commas");
-    g_free(reader.titles);
     table_clear(&reader.table);
     return ok;
 }

@@ -152,26 +152,24 @@ static bool take_ends(Dot *dot, GArray *nodes, unsigned depth)
 /* Reads the rest of a statement such as "a -- b -- {c d} [latency=5]".  `from` contains its first nodes. */
 static bool edges(Dot *dot, GArray *from, GArray *all, unsigned depth)
 {
-    g_autoptr(GArray) links = g_array_new(FALSE, FALSE, sizeof(DraftLink));
+    g_auto(Edges) links = { 0 };
     g_autoptr(GArray) left = g_array_copy(from);
     g_autoptr(GHashTable) attributes = attributes_new(dot->of_edges);
     while (take(dot, "--") || take(dot, "->")) {
         g_autoptr(GArray) right = g_array_new(FALSE, FALSE, sizeof(NodeId));
         if (!take_ends(dot, right, depth)) return false;
-        if ((guint64)left->len * right->len + links->len + dot->draft->links->len > LINKS_MOST)
+        if ((guint64)left->len * right->len + links.count + dot->draft->links.count > LINKS_MOST)
             return draft_fault(dot->draft, "more than 100000000 links; use an edge list");
         for (guint i = 0; i < left->len; i++)
-            for (guint j = 0; j < right->len; j++) {
-                DraftLink link = { g_array_index(left, NodeId, i), g_array_index(right, NodeId, j) };
-                g_array_append_val(links, link);
-            }
+            for (guint j = 0; j < right->len; j++)
+                edges_add(&links, g_array_index(left, NodeId, i), g_array_index(right, NodeId, j));
         g_array_append_vals(all, right->data, right->len);
         g_array_unref(left);
         left = g_steal_pointer(&right);
     }
     if (!take_attributes(dot, attributes)) return false;
-    for (guint i = 0; i < links->len; i++) {
-        draft_link(dot->draft, g_array_index(links, DraftLink, i).a, g_array_index(links, DraftLink, i).b);
+    for (size_t i = 0; i < links.count; i++) {
+        draft_link(dot->draft, links.a[i], links.b[i]);
         set_attributes(dot, attributes, NODE_NONE);
     }
     return true;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Reads files with one link per line: "a b", "a b weight" (https://snap.stanford.edu/data), or "a b {'weight': 5}"
  * (NetworkX).  There can be an arrow between the nodes.  The first line can contain the numbers of nodes and links. */
+#include <math.h>
 #include <string.h>
 
 #include "graph/format/draft.h"
@@ -10,16 +11,9 @@ typedef struct {
     GArray *pairs;                  /* array of IdPair; empty if the nodes have names */
     unsigned columns;               /* number of fields per link: 2, or 3 if the links have weights */
     bool named;
-    IdPair header;                  /* the two numbers in the first line, if the links below have three fields */
-    unsigned header_end;            /* line number of the first link after `header`; 0 if `header` is not set */
+    unsigned after_header;          /* line number of the second link if only the first one has no weight, else 0 */
     const char *comment;            /* the line "# Nodes: 5 Edges: 7" of the file; NULL if there is none */
 } Reader;
-
-static bool is_name(const char *field)
-{
-    double value;
-    return !text_is_number(field, &value);
-}
 
 static unsigned drop_arrow(char **fields, unsigned count)
 {
@@ -93,60 +87,54 @@ static bool read_line(Reader *reader, char *line)
 {
     Draft *draft = reader->draft;
     char *fields[4], *attributes = strchr(line, '{');
+    double number;
     if (attributes) *attributes++ = '\0';
     unsigned count = drop_arrow(fields, text_fields(line, fields, 4));
     if (count < 2 || count > 3)
         return draft_fault(draft, "%u field%s; write 'a b' or 'a b weight'", count, count == 1 ? "" : "s");
     if (!reader->columns) {
         reader->columns = count;
-        reader->named = is_name(fields[0]) || is_name(fields[1]);
+        reader->named = !text_is_number(fields[0], &number) || !text_is_number(fields[1], &number);
     } else if (count == 3 && reader->columns == 2 && reader->pairs->len == 1) {
-        reader->header = g_array_index(reader->pairs, IdPair, 0);
-        reader->header_end = draft->text->line;
+        reader->after_header = draft->text->line;
         reader->columns = 3;
-        g_array_set_size(reader->pairs, 0);
-        g_array_set_size(draft->links, 0);
         g_ptr_array_set_size(draft->columns, 0);
+        draft_value(draft_column(draft, "weight"), NAN);
     }
     if (count != reader->columns) return wrong_width(draft, count, reader->columns);
     if (!add_link(reader, fields)) return false;
     if (count == 3) {
-        double weight;
-        if (!draft_read_number(draft, fields[2], "weight", &weight)) return false;
-        draft_value(draft->columns->len ? draft->columns->pdata[0] : draft_column(draft, "weight"), weight);
+        if (!draft_read_number(draft, fields[2], "weight", &number)) return false;
+        draft_value(draft->columns->len ? draft->columns->pdata[0] : draft_column(draft, "weight"), number);
     }
     return !attributes || read_attributes(draft, attributes);
 }
 
-/* Detects a header: a first line that looks like a link, but contains the numbers of nodes and links. */
-static bool find_header(Reader *reader)
+/* True if the first pair is not a link, but contains the numbers of nodes and links. */
+static bool is_header(const IdPair *pairs, guint count)
 {
-    GArray *pairs = reader->pairs;
+    if (count < 3 || pairs[0].b != count - 1) return false;
     g_autoptr(GHashTable) ids = g_hash_table_new(NULL, NULL);
-    IdPair first = reader->header;
-    if (!reader->header_end && pairs->len) first = g_array_index(pairs, IdPair, 0);
-    guint skipped = !reader->header_end, links = pairs->len - MIN(skipped, pairs->len);
-    uint64_t largest = 0;
-    if (first.b != links || links < 2 || (skipped && reader->columns == 3)) links = 0;
-    for (guint i = skipped; links && i < pairs->len; i++) {
-        const IdPair *pair = &g_array_index(pairs, IdPair, i);
-        largest = MAX(largest, MAX(pair->a, pair->b));
-        g_hash_table_add(ids, (gpointer)(guintptr)pair->a);
-        g_hash_table_add(ids, (gpointer)(guintptr)pair->b);
+    uint64_t largest = 0, nodes = pairs[0].a;
+    for (guint i = 1; i < count; i++) {
+        largest = MAX(largest, MAX(pairs[i].a, pairs[i].b));
+        g_hash_table_add(ids, (gpointer)(guintptr)pairs[i].a);
+        g_hash_table_add(ids, (gpointer)(guintptr)pairs[i].b);
     }
-    uint64_t nodes = g_hash_table_size(ids);
-    bool found = links && (first.a == nodes || first.a == largest || first.a == largest + 1);
-    if (found && skipped) g_array_remove_index(pairs, 0);
-    for (guint i = 0; found && skipped && i < reader->draft->columns->len; i++) {
-        const DraftColumn *column = reader->draft->columns->pdata[i];
-        if (column->texts && column->texts->len) g_ptr_array_remove_index(column->texts, 0);
+    return nodes == g_hash_table_size(ids) || nodes == largest || nodes == largest + 1;
+}
+
+/* Removes the first link, which was a header. */
+static void drop_header(Draft *draft, GArray *pairs)
+{
+    draft_note(draft, "the first line is read as a header: %" G_GUINT64_FORMAT " nodes and %u links",
+               g_array_index(pairs, IdPair, 0).a, pairs->len - 1);
+    g_array_remove_index(pairs, 0);
+    for (guint i = 0; i < draft->columns->len; i++) {
+        const DraftColumn *column = draft->columns->pdata[i];
+        if (column->values) g_array_remove_index(column->values, 0);
+        else if (column->texts->len) g_ptr_array_remove_index(column->texts, 0);
     }
-    if (found)
-        draft_note(reader->draft, "the first line is read as a header: %" G_GUINT64_FORMAT " nodes and %u links",
-                   first.a, links);
-    if (found || !reader->header_end) return true;
-    reader->draft->text->line = reader->header_end;
-    return wrong_width(reader->draft, 3, 2);
 }
 
 /* Compares the number after `word` in the comment of the file with the real number, and adds a note if they differ.
@@ -170,11 +158,14 @@ bool format_edgelist(Draft *draft)
         if (!comment && !read_line(&reader, line)) return false;
         if (comment && !reader.comment && strstr(line, "Nodes:")) reader.comment = line;
     }
-    if (!reader.named) {
-        if (!find_header(&reader)) return false;
-        links_number(draft, pairs);
+    if ((reader.columns == 2 || reader.after_header) && is_header((const IdPair *)pairs->data, pairs->len)) {
+        drop_header(draft, pairs);
+    } else if (reader.after_header) {
+        draft->text->line = reader.after_header;
+        return wrong_width(draft, 3, 2);
     }
+    if (!reader.named) links_number(draft, pairs);
     note_comment(&reader, "Nodes:", draft->ids->len);
-    note_comment(&reader, "Edges:", draft->links->len);
+    note_comment(&reader, "Edges:", (guint)draft->links.count);
     return true;
 }

@@ -44,7 +44,7 @@ static bool add_node(Draft *draft, const char *id, const char *name, const char 
     if (!draft_read_id(draft, id, &number) || !draft_read_number(draft, x, "x", &at_x) ||
         !draft_read_number(draft, y, "y", &at_y) || !draft_node(draft, number)) return false;
     draft_place(draft, at_x, at_y);
-    if (name) g_ptr_array_add(draft->names, g_strdup(name));
+    if (name) g_ptr_array_add(draft->names, g_string_chunk_insert(draft->strings, name));
     return true;
 }
 
@@ -134,7 +134,7 @@ static bool brite_link(Reader *reader, char *line)
         return draft_fault(draft, "%u fields; write a link as '%s'", count, reader->link);
     if (count == 10 && !directed && strcmp(fields[9], "U") != 0)
         return draft_fault(draft, "unknown mark '%s'; use U (undirected) or D (directed)", fields[9]);
-    if (draft->links->len && directed != draft->directed)
+    if (draft->links.count && directed != draft->directed)
         return draft_fault(draft, "the file mixes undirected (U) and directed (D) links; use only one kind");
     draft->directed = directed;
     return add_link(draft, fields + 1);
@@ -182,10 +182,10 @@ bool format_gt_itm(Draft *draft)
         if (!read_link(&reader, line)) return false;
     if (nodes != draft->ids->len)
         draft_note(draft, "the header says %" G_GUINT64_FORMAT " nodes, but the list has %u", nodes, draft->ids->len);
-    if (links == 2 * (uint64_t)draft->links->len)
-        draft_note(draft, "the header counts each of the %u links twice", draft->links->len);
-    else if (links != draft->links->len)
-        draft_note(draft, "the header says %" G_GUINT64_FORMAT " links, but the list has %u", links, draft->links->len);
+    size_t listed = draft->links.count;
+    if (links == 2 * listed) draft_note(draft, "the header counts each of the %zu links twice", listed);
+    else if (links != listed)
+        draft_note(draft, "the header says %" G_GUINT64_FORMAT " links, but the list has %zu", links, listed);
     return true;
 }
 

@@ -58,7 +58,7 @@ static bool read_nodes_file(Draft *draft, const char *path)
     return ok;
 }
 
-/* Reads the channels.  If `pairs` is NULL, adds them as links between known nodes; else appends them to `pairs`. */
+/* Reads the channels and adds them as links.  If there is no file of nodes, appends them to `pairs` instead. */
 static bool read_channels(Draft *draft, GArray *pairs)
 {
     static const char *const titles[] = { "node1_id", "node2_id", "capacity", NULL };

@@ -9,7 +9,6 @@
 #include "graph/format/draft.h"
 
 enum { UNLISTED_MOST = 1 << 20 };
-#define VERTICES_MISSING "*Vertices missing; write it before all other lines"
 
 typedef enum { BEFORE, VERTICES, ARCS, EDGES, ARCS_LIST, EDGES_LIST, MATRIX } Part;
 
@@ -20,7 +19,7 @@ typedef struct {
     uint64_t count,                 /* number of vertices */
              row;                   /* number of matrix rows read so far */
     bool placed;                    /* true if some vertex has coordinates */
-    GArray *edges;                  /* array of guint: the indices of the undirected links */
+    GArray *edges;                  /* array of size_t: the indices of the undirected links */
     DraftColumn *weights;           /* weight of each link; NaN if it has none */
 } Pajek;
 
@@ -42,6 +41,11 @@ static bool start_vertices(Pajek *pajek, const char *count)
     return true;
 }
 
+static bool vertices_missing(Pajek *pajek, char *line)
+{
+    return draft_fault(pajek->draft, "*Vertices missing; write it before all other lines");
+}
+
 static bool start_part(Pajek *pajek, char *line)
 {
     static const char *const names[] = {
@@ -52,7 +56,7 @@ static bool start_part(Pajek *pajek, char *line)
     unsigned count = text_fields(line, fields, 2);
     if (g_ascii_strcasecmp(fields[0], "*network") == 0 && pajek->part == BEFORE) return true;
     if (g_ascii_strcasecmp(fields[0], "*vertices") == 0) return start_vertices(pajek, count > 1 ? fields[1] : NULL);
-    if (pajek->part == BEFORE) return draft_fault(pajek->draft, VERTICES_MISSING);
+    if (pajek->part == BEFORE) return vertices_missing(pajek, line);
     pajek->row = 0;
     for (pajek->part = ARCS; pajek->part <= MATRIX; pajek->part++)
         if (g_ascii_strcasecmp(fields[0], names[pajek->part]) == 0) return true;
@@ -89,7 +93,7 @@ static bool read_vertex(Pajek *pajek, char *line)
     bool quoted = *p == '"';
     char *name = p + quoted, *end = quoted ? strchr(name, '"') : name + strcspn(name, " \t");
     if (!end) return draft_fault(draft, "closing quote missing");
-    draft->names->pdata[node] = g_strndup(name, (gsize)(end - name));
+    draft->names->pdata[node] = g_string_chunk_insert_len(draft->strings, name, end - name);
     if (text_fields(end + quoted, fields, 2) >= 2 && text_is_number(fields[0], &x) && text_is_number(fields[1], &y)) {
         g_array_index(draft->x, double, node) = x;
         g_array_index(draft->y, double, node) = y;
@@ -101,7 +105,7 @@ static bool read_vertex(Pajek *pajek, char *line)
 static void add_link(Pajek *pajek, NodeId a, NodeId b, bool arc, double weight)
 {
     if (arc) pajek->draft->directed = true;
-    else g_array_append_val(pajek->edges, pajek->draft->links->len);
+    else g_array_append_val(pajek->edges, pajek->draft->links.count);
     draft_link(pajek->draft, a, b);
     draft_value(pajek->weights, weight);
 }
@@ -148,15 +152,13 @@ static bool read_row(Pajek *pajek, char *line)
 
 static bool read_lines(Pajek *pajek)
 {
+    static bool (*const read[])(Pajek *, char *line) = {
+        [BEFORE] = vertices_missing, [VERTICES] = read_vertex, [ARCS] = read_pair, [EDGES] = read_pair,
+        [ARCS_LIST] = read_list, [EDGES_LIST] = read_list, [MATRIX] = read_row,
+    };
     for (char *line; (line = text_filled_line(pajek->draft->text)); ) {
-        const char *start = line + strspn(line, " \t");
-        bool ok = *start == '%' ? true
-                : *start == '*' ? start_part(pajek, line)
-                : pajek->part == BEFORE ? draft_fault(pajek->draft, VERTICES_MISSING)
-                : pajek->part == VERTICES ? read_vertex(pajek, line)
-                : pajek->part == MATRIX ? read_row(pajek, line)
-                : pajek->part == ARCS || pajek->part == EDGES ? read_pair(pajek, line) : read_list(pajek, line);
-        if (!ok) return false;
+        char first = line[strspn(line, " \t")];
+        if (first != '%' && !(first == '*' ? start_part(pajek, line) : read[pajek->part](pajek, line))) return false;
     }
     if (pajek->part == BEFORE) return draft_fault(pajek->draft, "no *Vertices found");
     if (pajek->part == MATRIX && pajek->row < pajek->count)
@@ -168,16 +170,16 @@ static bool read_lines(Pajek *pajek)
 static void turn_edges(Pajek *pajek)
 {
     for (guint e = 0; e < pajek->edges->len; e++) {
-        guint i = g_array_index(pajek->edges, guint, e);
-        DraftLink link = g_array_index(pajek->draft->links, DraftLink, i);
-        if (link.a != link.b) add_link(pajek, link.b, link.a, true, g_array_index(pajek->weights->values, double, i));
+        size_t i = g_array_index(pajek->edges, size_t, e);
+        NodeId a = pajek->draft->links.a[i], b = pajek->draft->links.b[i];
+        if (a != b) add_link(pajek, b, a, true, g_array_index(pajek->weights->values, double, i));
     }
     draft_note(pajek->draft, "the file has arcs and edges; each edge is used as two arcs");
 }
 
 bool format_pajek(Draft *draft)
 {
-    g_autoptr(GArray) edges = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_autoptr(GArray) edges = g_array_new(FALSE, FALSE, sizeof(size_t));
     Pajek pajek = { .draft = draft, .edges = edges, .weights = draft_column(draft, "weight") };
     bool ok = read_lines(&pajek);
     if (ok && draft->directed && edges->len) turn_edges(&pajek);

@@ -39,7 +39,7 @@ void links_number(Draft *draft, const GArray *pairs)
 {
     const IdPair *all = (const IdPair *)pairs->data;
     uint64_t largest = 0;
-    g_array_set_size(draft->links, 0);
+    draft->links.count = 0;
     for (guint i = 0; i < pairs->len; i++) largest = MAX(largest, MAX(all[i].a, all[i].b));
     if (largest < 8 * (uint64_t)pairs->len) number_dense(draft, all, pairs->len, largest);
     else if (pairs->len) number_sparse(draft, all, pairs->len);

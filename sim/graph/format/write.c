@@ -81,7 +81,7 @@ static void graphml_head(const Out *out)
 
 static void graphml_attribute(const Out *out, const char *id, const char *name, const char *value, bool is_number)
 {
-    g_autofree char *valid = clean(value), *safe = g_markup_escape_text(valid, -1);
+    g_autofree char *safe = g_markup_escape_text(value, -1);
     fprintf(out->file, "<data key=\"%s\">%s</data>", id, safe);
 }
 
@@ -93,7 +93,7 @@ static void gml_head(const Out *out)
 
 static void gml_attribute(const Out *out, const char *id, const char *name, const char *value, bool is_number)
 {
-    g_autofree char *valid = clean(value), *encoded = entities_encode(valid);
+    g_autofree char *encoded = entities_encode(value);
     /* A key in GML must start with a letter.  Replace all characters other than letters and digits by "_". */
     fputs(g_ascii_isalpha(*name) ? " " : " column", out->file);
     for (; *name; name++) fputc(g_ascii_isalnum(*name) ? *name : '_', out->file);
@@ -108,9 +108,8 @@ static void dot_head(const Out *out)
 
 static void dot_quoted(const Out *out, const char *value)
 {
-    g_autofree char *valid = clean(value);
     fputc('"', out->file);
-    for (const char *p = valid; *p; p++)
+    for (const char *p = value; *p; p++)
         if (*p == '"' || *p == '\\') fprintf(out->file, "\\%c", *p);
         else if (*p == '\n') fputs("\\n", out->file);
         else if (*p != '\r') fputc(*p, out->file);
@@ -119,8 +118,9 @@ static void dot_quoted(const Out *out, const char *value)
 
 static void dot_attribute(const Out *out, const char *id, const char *name, const char *value, bool is_number)
 {
+    g_autofree char *valid = clean(name);
     fputs(out->attributes ? ", " : " [", out->file);
-    dot_quoted(out, name);
+    dot_quoted(out, valid);
     fputc('=', out->file);
     dot_quoted(out, value);
 }
@@ -134,27 +134,28 @@ static void edges_head(const Out *out)
 }
 
 static const Form forms[] = {
-    { ".graphml", graphml_head, "    <node id=\"%u\">", "</node>\n", "    <edge source=\"%u\" target=\"%u\">", NULL,
-      "</edge>\n", NULL, "  </graph>\n</graphml>\n", false, graphml_attribute },
-    { ".gml", gml_head, "  node [ id %u", " ]\n", "  edge [ source %u target %u", NULL, " ]\n", NULL, "]\n", false,
-      gml_attribute },
-    { ".dot", dot_head, "  %u", ";\n", "  %u -- %u", "  %u -> %u", ";\n", "]", "}\n", true, dot_attribute },
-    { ".edges", edges_head, NULL, NULL, "%u %u", NULL, "\n", NULL, "", false, NULL },
+    { ".graphml", graphml_head, .node = "    <node id=\"%u\">", .node_end = "</node>\n", .attribute = graphml_attribute,
+      .link = "    <edge source=\"%u\" target=\"%u\">", .link_end = "</edge>\n", .tail = "  </graph>\n</graphml>\n" },
+    { ".gml", gml_head, .node = "  node [ id %u", .node_end = " ]\n", .attribute = gml_attribute,
+      .link = "  edge [ source %u target %u", .link_end = " ]\n", .tail = "]\n" },
+    { ".dot", dot_head, .node = "  %u", .node_end = ";\n", .attribute = dot_attribute, .joins_x_and_y = true,
+      .link = "  %u -- %u", .arc = "  %u -> %u", .link_end = ";\n", .list_end = "]", .tail = "}\n" },
+    { ".edges", edges_head, .link = "%u %u", .link_end = "\n", .tail = "" },
 };
 
-static void put_text(Out *out, const char *id, const char *name, const char *value)
+/* Writes one attribute, unless `value` is NULL. */
+static void put(Out *out, const char *id, const char *name, const char *value, bool is_number)
 {
     if (!value) return;
-    out->form->attribute(out, id, name, value, false);
+    g_autofree char *valid = clean(value);
+    out->form->attribute(out, id, name, valid, is_number);
     out->attributes++;
 }
 
 static void put_number(Out *out, const char *id, const char *name, double value)
 {
-    if (!isfinite(value)) return;
-    g_autofree char *text = format_number(value);
-    out->form->attribute(out, id, name, text, true);
-    out->attributes++;
+    g_autofree char *text = isfinite(value) ? format_number(value) : NULL;
+    put(out, id, name, text, true);
 }
 
 static void put_end(Out *out, const char *end)
@@ -172,7 +173,7 @@ static void put_place(Out *out, double x, double y)
     } else if (isfinite(x) && isfinite(y)) {
         g_autofree char *first = format_number(x), *second = format_number(y);
         g_autofree char *both = g_strconcat(first, ",", second, NULL);
-        put_text(out, "pos", "pos", both);
+        put(out, "pos", "pos", both, false);
     }
 }
 
@@ -180,7 +181,7 @@ static void put_node(Out *out, NodeId v)
 {
     const Topology *topology = out->topology;
     fprintf(out->file, out->form->node, v);
-    if (topology->names) put_text(out, "name", "label", topology->names[v]);
+    if (topology->names) put(out, "name", "label", topology->names[v], false);
     if (topology->x) put_place(out, topology->x[v], topology->y[v]);
     put_end(out, out->form->node_end);
 }
@@ -197,12 +198,12 @@ static void put_attributes(Out *out, uint32_t place)
 {
     const GPtrArray *columns = out->topology->columns;
     g_autofree char *latency = out->latencies ? format_duration(graph_latency(out->graph, place)) : NULL;
-    put_text(out, "latency", "latency", latency);
+    put(out, "latency", "latency", latency, false);
     for (guint c = 0; c < columns->len; c++) {
         const LinkColumn *column = columns->pdata[c];
         char id[16];
         g_snprintf(id, sizeof id, "c%u", c);
-        if (column->texts) put_text(out, id, column->name, column->texts[place]);
+        if (column->texts) put(out, id, column->name, column->texts[place], false);
         else put_number(out, id, column->name, column->values[place]);
     }
 }
@@ -214,14 +215,6 @@ static void put_link(Out *out, NodeId from, uint32_t place)
     if (form->attribute) put_attributes(out, place);
     else put_weight(out, place);
     put_end(out, form->link_end);
-}
-
-static const Form *form_for(const char *path, GError **error)
-{
-    for (size_t i = 0; i < G_N_ELEMENTS(forms); i++)
-        if (g_str_has_suffix(path, forms[i].ending)) return &forms[i];
-    return error_set(error, SIM_ERROR_UNKNOWN, "%s: unknown file ending; use .graphml, .gml, .dot or .edges",
-                     path), NULL;
 }
 
 static bool places_differ(const Out *out, uint32_t i, uint32_t j)
@@ -303,8 +296,11 @@ static bool write_or_nothing(Out *out, const char *path, GError **error)
 
 bool topology_write(const Topology *topology, const char *path, GError **error)
 {
-    const Form *form = form_for(path, error);
-    if (!form) return false;
+    const Form *form = NULL;
+    for (size_t i = 0; i < G_N_ELEMENTS(forms); i++)
+        if (g_str_has_suffix(path, forms[i].ending)) form = &forms[i];
+    if (!form)
+        return error_set(error, SIM_ERROR_UNKNOWN, "%s: unknown file ending; use .graphml, .gml, .dot or .edges", path);
     if (topology->complete && topology->nodes > COMPLETE_MOST)
         return error_set(error, SIM_ERROR_TOPOLOGY,
                          "%s: a complete overlay with %u nodes has too many links for a file; use up to %d nodes", path,
