@@ -37,10 +37,13 @@ typedef struct {
     void (*stop)(Node *self);                                   /* frees the memory of the state */
 } Detector;
 
-/* The detector of this kind; NULL for DETECTOR_CONNECTION. */
-const Detector *detector_of(DetectorKind kind);
-
 extern const Detector detector_heartbeat, detector_swim;
+
+/* The detector of this kind; NULL for DETECTOR_CONNECTION. */
+static inline const Detector *detector_of(DetectorKind kind)
+{
+    return kind == DETECTOR_HEARTBEAT ? &detector_heartbeat : kind == DETECTOR_SWIM ? &detector_swim : NULL;
+}
 
 void       *detector_state(Node *self);
 const DetectorSettings *detector_settings(const Node *self);

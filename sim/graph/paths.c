@@ -39,27 +39,19 @@ static void row_clear(Row *row)
     g_free(row->before);
 }
 
-static bool is_symmetric(const Paths *paths)
-{
-    const Graph *graph = paths->graph;
-    for (NodeId a = 0; a < graph->nodes; a++)
-        for (uint32_t i = graph->first[a]; i < graph->first[a + 1]; i++)
-            if (paths->ns[i] != paths->ns[graph_reverse(graph, a, i)]) return false;
-    return true;
-}
-
 Paths *paths_new(const Graph *graph, const double *ns, size_t memory)
 {
     Paths *paths = g_new0(Paths, 1);
-    uint32_t links = graph->first[graph->nodes];
     g_mutex_init(&paths->lock);
     paths->graph = graph;
-    paths->ns = g_new(SimTime, links + 1);
-    for (uint32_t i = 0; i < links; i++) {
-        g_assert(ns[i] >= 0);
-        paths->ns[i] = (SimTime)llround(fmin(ns[i], 0x1p60));
-    }
-    paths->symmetric = is_symmetric(paths);
+    paths->ns = g_new(SimTime, graph->first[graph->nodes] + 1);
+    paths->symmetric = true;
+    for (NodeId a = 0; a < graph->nodes; a++)
+        for (uint32_t i = graph->first[a]; i < graph->first[a + 1]; i++) {
+            g_assert(ns[i] >= 0);
+            paths->ns[i] = (SimTime)llround(fmin(ns[i], 0x1p60));
+            paths->symmetric = paths->symmetric && ns[i] == ns[graph_reverse(graph, a, i)];
+        }
     paths->row_of = g_new(uint32_t, graph->nodes + 1);
     memset(paths->row_of, 0xff, graph->nodes * sizeof *paths->row_of);
     paths->room = (uint32_t)CLAMP(memory / ((size_t)graph->nodes * sizeof(uint32_t) + 1), 2, graph->nodes + 1);
@@ -170,9 +162,10 @@ NodeId paths_before(Paths *paths, NodeId from, NodeId to)
     return row->before[to];
 }
 
-SimTime paths_link(const Paths *paths, uint32_t i)
+SimTime paths_direct(Paths *paths, NodeId from, NodeId to)
 {
-    return paths->ns[i];
+    uint32_t link = graph_find(paths->graph, from, to);
+    return link != UINT32_MAX ? paths->ns[link] : paths_between(paths, from, to);
 }
 
 SimTime paths_shortest_link(const Paths *paths)

@@ -21,10 +21,12 @@ typedef struct Paths Paths;
  * has space for the distances from two sources. */
 Paths *paths_new(const Graph *graph, const double *ns, size_t memory);
 void paths_free(Paths *paths);
-SimTime paths_link(const Paths *paths, uint32_t i);
 
 /* Returns the shortest latency between two nodes in ns; PATHS_NONE if they are not connected. */
 SimTime paths_between(Paths *paths, NodeId from, NodeId to);
+
+/* Like paths_between(), but for neighbors returns the latency of their link, even if another path is shorter. */
+SimTime paths_direct(Paths *paths, NodeId from, NodeId to);
 
 /* Returns the node that comes before `to` on a shortest path from `from`; NODE_NONE if there is no path.  The same
  * graph always gives the same path.  The first call for a node `from` caches 4 more bytes per node. */

@@ -51,15 +51,13 @@ static bool read_city(const char *line, GArray *cities, GError **error)
 
 static bool read_cities(const char *path, GArray *cities, GError **error)
 {
-    Text text;
+    g_auto(Text) text = { 0 };
     g_autoptr(GError) reason = NULL;
     if (!text_open(&text, path, error)) return false;
-    for (char *line; !reason && (line = text_data_line(&text)); )
-        if (!read_city(line, cities, &reason)) text_fault(&text, reason->code, error, "%s", reason->message);
-    if (!reason && !cities->len)
-        text_fault(&text, SIM_ERROR_SYNTAX, error, "no cities found; write lines 'NAME, LATITUDE, LONGITUDE, WEIGHT'");
-    text_clear(&text);
-    return !reason && cities->len;
+    for (char *line; (line = text_data_line(&text)); )
+        if (!read_city(line, cities, &reason)) return text_fault(&text, reason->code, error, "%s", reason->message);
+    return cities->len || text_fault(&text, SIM_ERROR_SYNTAX, error,
+                                     "no cities found; write lines 'NAME, LATITUDE, LONGITUDE, WEIGHT'");
 }
 
 static void check(void *data, const Keys *keys)

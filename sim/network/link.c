@@ -14,8 +14,6 @@ typedef struct {
     int unit, direction, missing;
 } Config;
 
-typedef struct { const Graph *graph; Paths *paths; } Links;
-
 static const Param params[] = {
     { "attribute", PARAM_TEXT, FIELD(attribute), NULL, 0, 0,
       "link attribute that contains the latencies; great-circle: computed from the distance, 200 km per ms", NULL },
@@ -46,28 +44,12 @@ static void *build(const void *data, const NetworkScope *scope, GError **error)
     if (!topology_latencies(placed, config->attribute, units[config->unit], ns, &reason))
         return error_set(error, reason->code, "latency = link(%s): %s", config->attribute, reason->message), NULL;
     for (uint32_t i = 0; config->direction && i < graph->first[graph->nodes]; i++) ns[i] /= 2;
-    Links *links = g_new(Links, 1);
-    *links = (Links){ graph, paths_new(graph, ns, ROWS_MEMORY) };
-    return links;
+    return paths_new(graph, ns, ROWS_MEMORY);
 }
 
-static void unbuild(void *network)
-{
-    paths_free(((Links *)network)->paths);
-    g_free(network);
-}
-
-static SimTime latency(const void *network, NodeId a, NodeId b)
-{
-    const Links *links = network;
-    uint32_t link = graph_find(links->graph, a, b);
-    return link != UINT32_MAX ? paths_link(links->paths, link) : paths_between(links->paths, a, b);
-}
-
-static SimTime least(const void *network)
-{
-    return paths_shortest_link(((const Links *)network)->paths);
-}
+static void unbuild(void *paths) { paths_free(paths); }
+static SimTime latency(const void *paths, NodeId a, NodeId b) { return paths_direct((Paths *)paths, a, b); }
+static SimTime least(const void *paths) { return paths_shortest_link(paths); }
 
 const Network network_link = {
     .variant = {

@@ -155,10 +155,9 @@ static void *build(const void *data, const NetworkScope *scope, GError **error)
     uint32_t size = net->config->size;
     net->within = g_new(SimTime, stubs * size * size);
     net->out = g_new(SimTime, stubs * size);
-    Edges pairs = { 0 };
+    g_auto(Edges) pairs = { 0 };
     bool ok = draw_transit(net, random_stream(scope->seed, "network/transit-stub/transit", 0), &pairs, error);
     for (uint64_t s = 0; s < stubs && ok; s++) ok = draw_stub(net, s, random_keyed(key, s), &pairs, error);
-    edges_clear(&pairs);
     if (!ok) g_clear_pointer(&net, unbuild);
     return net;
 }

@@ -105,7 +105,7 @@ static void links_without_latency_are_allowed(void)
     g_assert_cmpint(paths_between(paths, 0, 2), ==, 1);         /* 0.6 ns is rounded to 1 */
     g_assert_cmpint(paths_between(paths, 0, 3), ==, PATHS_NONE);
     g_assert_cmpint(paths_between(paths, 3, 3), ==, 0);
-    g_assert_cmpint(paths_link(paths, graph_find(graph, 1, 2)), ==, 1);
+    g_assert_cmpint(paths_direct(paths, 1, 2), ==, 1);
     paths_free(paths);
 }
 
