@@ -196,19 +196,22 @@ static bool drop_rows(Latencies *l, GError **error)
     return true;
 }
 
-static bool fill_from_others(Latencies *l, Missing policy, uint64_t pairs, GError **error)
+/* Reports the missing values.  `rest` is the end of the message.  Returns false. */
+static bool holes_fault(const Latencies *l, const char *rest, GError **error)
+{
+    g_autofree char *where = first_hole(l);
+    return error_set(error, SIM_ERROR_TOPOLOGY,
+                     "%" G_GUINT64_FORMAT " of %u ordered pairs have no latency (first: %s)%s",
+                     latencies_holes(l), l->rows * (l->rows - 1), where, rest);
+}
+
+static bool fill_from_others(Latencies *l, Missing policy, GError **error)
 {
     uint64_t reversed = policy == MISSING_REVERSE ? latencies_fill_reverse(l) : 0, left;
     int64_t hops = fill_two_hop(l), more = 0, round = hops;
     while ((left = latencies_holes(l)) && round > 0 && (round = fill_two_hop(l)) > 0) more += round;
-    if (left) {
-        g_autofree char *where = first_hole(l);
-        const char *why = round < 0 ? "an estimate would take minutes" : "no path over other places exists";
-        return error_set(error, SIM_ERROR_TOPOLOGY,
-                         "%" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT
-                         " ordered pairs have no latency (first: %s), and %s; add missing = drop", left, pairs, where,
-                         why);
-    }
+    if (left && round < 0) return holes_fault(l, ", and an estimate would take minutes; add missing = drop", error);
+    if (left) return holes_fault(l, ", and no path over other places exists; add missing = drop", error);
     if (reversed)
         g_string_append_printf(l->notes, "; %" G_GUINT64_FORMAT " copied from the reverse direction", reversed);
     if (hops) g_string_append_printf(l->notes, "; %" G_GINT64_FORMAT " estimated from paths of two hops", hops);
@@ -220,14 +223,8 @@ bool latencies_fill(Latencies *l, Missing policy, GError **error)
 {
     uint64_t holes = latencies_holes(l), pairs = (uint64_t)l->rows * (l->rows - 1);
     if (!holes) return true;
-    if (policy == MISSING_REFUSE) {
-        g_autofree char *where = first_hole(l);
-        return error_set(error, SIM_ERROR_TOPOLOGY,
-                         "%" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT
-                         " ordered pairs have no latency (first: %s); add missing = reverse, two-hop or drop", holes,
-                         pairs, where);
-    }
+    if (policy == MISSING_REFUSE) return holes_fault(l, "; add missing = reverse, two-hop or drop", error);
     g_string_append_printf(l->notes, "; %" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT " ordered pairs had no latency",
                            holes, pairs);
-    return policy == MISSING_DROP ? drop_rows(l, error) : fill_from_others(l, policy, pairs, error);
+    return policy == MISSING_DROP ? drop_rows(l, error) : fill_from_others(l, policy, error);
 }

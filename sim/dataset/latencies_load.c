@@ -116,30 +116,25 @@ static double reduce(Sample *samples, guint count, Repeats repeats)
     return (samples[(count - 1) / 2].value + samples[count / 2].value) / 2;
 }
 
-/* A place that is named in the file.  `id` is the name as a number.  `old` is the index of the place before sorting. */
-typedef struct { uint64_t id; char *name; uint32_t old; } Row;
-
-static int by_id(const void *a, const void *b)
+/* Compares two names that are whole numbers. */
+static int by_number(const void *a, const void *b)
 {
-    const Row *x = a, *y = b;
-    return x->id != y->id ? compare_u64(&x->id, &y->id) : compare_u32(&x->old, &y->old);
+    uint64_t x = 0, y = 0;
+    parse_count(*(char *const *)a, &x, NULL);
+    parse_count(*(char *const *)b, &y, NULL);
+    return compare_u64(&x, &y);
 }
 
 /* If the names of all places are whole numbers, sorts the places by these numbers. */
 static void sort_rows(Reader *reader)
 {
-    guint count = reader->names->len;
-    g_autofree Row *rows = g_new(Row, count);
-    g_autofree uint32_t *new_of = g_new(uint32_t, count);
-    for (guint i = 0; i < count; i++) {
-        rows[i] = (Row){ .name = reader->names->pdata[i], .old = i };
-        if (!parse_count(rows[i].name, &rows[i].id, NULL)) return;
-    }
-    qsort(rows, count, sizeof *rows, by_id);
-    for (guint i = 0; i < count; i++) {
-        new_of[rows[i].old] = i;
-        reader->names->pdata[i] = rows[i].name;
-    }
+    GPtrArray *names = reader->names;
+    uint64_t number;
+    for (guint i = 0; i < names->len; i++)
+        if (!parse_count(names->pdata[i], &number, NULL)) return;
+    g_ptr_array_sort(names, by_number);
+    g_autofree uint32_t *new_of = g_new(uint32_t, names->len);
+    for (guint i = 0; i < names->len; i++) new_of[row_of(reader, names->pdata[i])] = i;
     for (guint i = 0; i < reader->samples->len; i++) {
         Sample *sample = &g_array_index(reader->samples, Sample, i);
         sample->from = new_of[sample->from];
