@@ -43,6 +43,7 @@ enum {
     TREE_DOWN, TREE_CLIMBING,
     TREE_AFTER_GAP,             /* like TREE_DOWN, but the sender is still waiting for an earlier publication */
     TREE_RECOVERED,             /* a publication that the receiver has requested */
+    /* The kinds below are control messages; they contain no publication. */
     TREE_HEARTBEAT, TREE_ALIVE, TREE_ATTACH, TREE_ACCEPT, TREE_REJECT, TREE_REDIRECT, TREE_LEAVE, TREE_GONE,
     TREE_LOOK, TREE_SHOWN, TREE_PROBE, TREE_PROBED,
     TREE_ASK, TREE_ASK_REST,
@@ -151,8 +152,7 @@ void tree_ask_next(Node *self, uint32_t tree, bool waited);
 
 bool tree_is_tied(Node *self, uint32_t tree);                  /* true if this node is the root or connected to it */
 
-/* Handles the messages of repair and joining.  Returns false for all other messages. */
-bool tree_repair_receive(Node *self, NodeId from, const Message *message);
+void tree_receive_control(Node *self, NodeId from, const Message *message);     /* all messages except publications */
 void tree_timer(Node *self, uint32_t tag);                     /* handles all timers */
 
 /* Functions in tree_join.c. */
@@ -165,8 +165,7 @@ void tree_seek(Node *self, uint32_t tree, NodeId from, bool improving);
 bool tree_seek_refused(Node *self, uint32_t tree, NodeId from);
 void tree_seek_end(Node *self, TreeView *view);
 
-/* Handles the messages of joining.  Returns false for all other messages. */
-bool tree_join_receive(Node *self, NodeId from, const Message *message);
+void tree_join_receive(Node *self, NodeId from, const Message *message);
 void tree_seek_on(Node *self, uint32_t tree);                  /* handles a timeout of the search */
 void tree_improve(Node *self, uint32_t tree);                  /* periodic search for a closer parent */
 

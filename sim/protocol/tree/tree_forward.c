@@ -50,21 +50,16 @@ static void begin(Node *self, Message message)
 
 static void publish(Node *self, const Message *publication) { tree_each(self, publication, begin); }
 
-static void receive_payload(Node *self, NodeId from, const Message *message)
-{
-    if (message->kind == TREE_CLIMBING && !tree_is_root(self, tree_of(message))) {
-        climb(self, message);
-        return;
-    }
-    bool delivered = node_deliver(self, message), fresh = tree_take(self, from, message);
-    if (delivered || fresh) push(self, message->kind == TREE_CLIMBING ? NODE_NONE : from, *message);
-}
-
 static void receive(Node *self, NodeId from, const Message *message)
 {
-    if (tree_repair_receive(self, from, message)) return;
-    if (message->kind == TREE_ASK || message->kind == TREE_ASK_REST) tree_answer(self, from, message);
-    else receive_payload(self, from, message);
+    if (message->kind >= TREE_HEARTBEAT) {
+        tree_receive_control(self, from, message);
+    } else if (message->kind == TREE_CLIMBING && !tree_is_root(self, tree_of(message))) {
+        climb(self, message);
+    } else {
+        bool delivered = node_deliver(self, message), fresh = tree_take(self, from, message);
+        if (delivered || fresh) push(self, message->kind == TREE_CLIMBING ? NODE_NONE : from, *message);
+    }
 }
 
 /* Adds the children that the node has in the initial tree. */
@@ -167,18 +162,14 @@ static unsigned fetch(const Upcoming *event)
 static NodeId *siblings_of(const NodeId *parents, uint32_t nodes)
 {
     NodeId *next = g_new(NodeId, nodes);
-    g_autofree NodeId *first = g_new(NodeId, nodes), *last = g_new(NodeId, nodes);
+    g_autofree NodeId *first = g_new(NodeId, nodes);
     memset(first, 0xff, nodes * sizeof *first);
-    memset(next, 0xff, nodes * sizeof *next);
-    for (NodeId v = 0; v < nodes; v++) {
-        NodeId parent = parents[v];
-        if (parent == NODE_NONE) continue;
-        if (first[parent] == NODE_NONE) first[parent] = v;
-        else next[last[parent]] = v;
-        last[parent] = v;
+    for (NodeId v = nodes; v-- > 0; ) {
+        next[v] = parents[v] == NODE_NONE ? NODE_NONE : first[parents[v]];
+        if (parents[v] != NODE_NONE) first[parents[v]] = v;
     }
     for (NodeId v = 0; v < nodes; v++)
-        if (first[v] != NODE_NONE && first[v] != last[v]) next[last[v]] = first[v];
+        if (parents[v] != NODE_NONE && next[v] == NODE_NONE && first[parents[v]] != v) next[v] = first[parents[v]];
     return next;
 }
 

@@ -215,15 +215,13 @@ static void receive_probed(Node *self, NodeId from, uint32_t tree)
     }
 }
 
-bool tree_join_receive(Node *self, NodeId from, const Message *message)
+void tree_join_receive(Node *self, NodeId from, const Message *message)
 {
-    uint32_t tree = tree_of(message);
     switch (message->kind) {
-    case TREE_LOOK: show(self, from, tree); return true;
-    case TREE_SHOWN: receive_shown(self, from, message); return true;
-    case TREE_PROBE: tree_tell(self, from, TREE_PROBED, tree); return true;
-    case TREE_PROBED: receive_probed(self, from, tree); return true;
-    default: return false;
+    case TREE_LOOK: show(self, from, tree_of(message)); break;
+    case TREE_SHOWN: receive_shown(self, from, message); break;
+    case TREE_PROBE: tree_tell(self, from, TREE_PROBED, tree_of(message)); break;
+    case TREE_PROBED: receive_probed(self, from, tree_of(message)); break;
     }
 }
 

@@ -334,21 +334,22 @@ static void tick(Node *self)
     node_after(self, config->heartbeat, TREE_TICK);
 }
 
-bool tree_repair_receive(Node *self, NodeId from, const Message *message)
+void tree_receive_control(Node *self, NodeId from, const Message *message)
 {
     uint32_t tree = tree_of(message);
     TreeView *view = tree_view(self, tree);
     switch (message->kind) {
-    case TREE_HEARTBEAT: receive_heartbeat(self, from, message); return true;
-    case TREE_ALIVE: receive_alive(self, from, tree); return true;
-    case TREE_ATTACH: receive_attach(self, from, tree); return true;
-    case TREE_ACCEPT: receive_accept(self, from, message); return true;
-    case TREE_REJECT: case TREE_REDIRECT: receive_refusal(self, from, message); return true;
-    case TREE_LEAVE: child_drop(view, from); return true;
+    case TREE_HEARTBEAT: receive_heartbeat(self, from, message); break;
+    case TREE_ALIVE: receive_alive(self, from, tree); break;
+    case TREE_ATTACH: receive_attach(self, from, tree); break;
+    case TREE_ACCEPT: receive_accept(self, from, message); break;
+    case TREE_REJECT: case TREE_REDIRECT: receive_refusal(self, from, message); break;
+    case TREE_LEAVE: child_drop(view, from); break;
     case TREE_GONE:
         if (view->parent == from) tree_orphan(self, tree, true);
-        return true;
-    default: return tree_join_receive(self, from, message);
+        break;
+    case TREE_ASK: case TREE_ASK_REST: tree_answer(self, from, message); break;
+    default: tree_join_receive(self, from, message); break;
     }
 }
 
