@@ -26,7 +26,7 @@ void trace_line(TraceDraft *draft, SimTime first, SimTime last)
 void trace_change(TraceDraft *draft, SimTime time, uint32_t node, bool up)
 {
     TraceChange change = { time, node, up };
-    g_array_append_val(draft->changes, change);
+    g_array_append_val(draft->trace->changes, change);
 }
 
 bool trace_time(TraceDraft *draft, const char *field, double unit, SimTime *out)
@@ -46,24 +46,23 @@ static int by_node_and_time(gconstpointer a, gconstpointer b)
     return x->node != y->node ? compare_u32(&x->node, &y->node) : compare_u64(&x->time, &y->time);
 }
 
-/* Copies the changes to the trace, sorted by node and time.  If a node has several changes at one time, only the last
- * one in the file counts (the sort is stable).  Leaves out changes that repeat the current state. */
-static void keep_changes(TraceDraft *draft)
+/* Sorts the changes by node and time.  If a node has several changes at one time, only the last one in the file counts
+ * (the sort is stable).  Removes changes that repeat the current state. */
+static void sort_changes(Trace *trace)
 {
-    Trace *trace = draft->trace;
-    g_array_sort(draft->changes, by_node_and_time);
-    const TraceChange *at = (const TraceChange *)(void *)draft->changes->data, *end = at + draft->changes->len;
+    g_array_sort(trace->changes, by_node_and_time);
+    TraceChange *all = (TraceChange *)trace->changes->data;
+    guint count = trace->changes->len, i = 0, kept = 0;
     trace->first_change = g_new0(uint32_t, trace->nodes + 1);
     for (uint32_t v = 0; v < trace->nodes; v++) {
-        bool up = trace->up_first[v];
-        trace->first_change[v] = trace->changes->len;
-        for (; at < end && at->node == v; at++) {
-            if ((at + 1 < end && by_node_and_time(at, at + 1) == 0) || at->up == up) continue;
-            up = at->up;
-            g_array_append_val(trace->changes, *at);
+        for (bool up = trace->up_first[v]; i < count && all[i].node == v; i++) {
+            if ((i + 1 < count && by_node_and_time(&all[i], &all[i + 1]) == 0) || all[i].up == up) continue;
+            up = all[i].up;
+            all[kept++] = all[i];
         }
+        trace->first_change[v + 1] = kept;
     }
-    trace->first_change[trace->nodes] = trace->changes->len;
+    g_array_set_size(trace->changes, kept);
 }
 
 static TraceFormat guess(const TraceDraft *draft)
@@ -90,10 +89,9 @@ Trace *trace_load(const char *path, TraceFormat format, GError **error)
     g_auto(Text) text = { 0 };
     if (!text_open(&text, path, error)) return NULL;
     g_autoptr(Trace) trace = g_new0(Trace, 1);
-    g_autoptr(GArray) changes = g_array_new(FALSE, FALSE, sizeof(TraceChange));
     g_autoptr(GArray) up_first = g_array_new(FALSE, FALSE, sizeof(bool));
     g_autoptr(GHashTable) numbers = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    TraceDraft draft = { &text, trace, changes, up_first, numbers, error };
+    TraceDraft draft = { .text = &text, .trace = trace, .up_first = up_first, .numbers = numbers, .error = error };
     trace->changes = g_array_new(FALSE, FALSE, sizeof(TraceChange));
     trace->reaches = g_array_new(FALSE, FALSE, sizeof(TraceReach));
     trace->format = format ? format : guess(&draft);
@@ -101,7 +99,7 @@ Trace *trace_load(const char *path, TraceFormat format, GError **error)
     if (!trace->lines) return trace_fault(&draft, SIM_ERROR_SYNTAX, "no lines with data found"), NULL;
     g_array_sort(trace->reaches, compare_u64);          /* by `time`, the first member */
     trace->up_first = g_array_steal(up_first, NULL);
-    keep_changes(&draft);
+    sort_changes(trace);
     return g_steal_pointer(&trace);
 }
 

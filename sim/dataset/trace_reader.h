@@ -7,7 +7,6 @@
 typedef struct {
     Text *text;
     Trace *trace;
-    GArray *changes;            /* array of TraceChange, in the order of the file */
     GArray *up_first;           /* array of bool, one per node: true if it is up before its first change */
     GHashTable *numbers;        /* maps the name of a node to (node number + 1) */
     GError **error;             /* receives the error if reading fails */

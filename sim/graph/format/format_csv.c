@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Tables of links, as written by pandas, Excel, Gephi and R: two columns for the ends of a
  * link, further columns for its attributes. */
-#include <string.h>
-
 #include "core/table.h"
 #include "graph/format/draft.h"
 
