@@ -153,7 +153,6 @@ int amqp_tx_commit(AmqpChannel *channel);
 /* ---- consuming ---- */
 
 typedef struct {
-    AmqpChannel *channel;
     uint64_t tag;
     uint32_t consumer;          /* number of the consumer on this channel, from 1; 0: fetched by amqp_get() */
     bool redelivered;

@@ -9,13 +9,9 @@ static int link_open(AmqpConnection *connection, const char *name, unsigned flag
     AmqpChannel *channel;
     int error = amqp_channel_begin(connection, FRAME_LINK_OPEN, &channel);
     if (error) return error;
-    AmqpFrame *frame = amqp_channel_frame(channel, FRAME_LINK_ATTACH), *answer;
-    frame->flags = (uint16_t)flags;
-    frame->settings = g_strdup(name);
-    error = amqp_channel_ask(channel, frame, &answer);
-    if (error) return error;
-    error = answer->code ? -IPC_ENOENT : 0;
-    amqp_frame_free(answer);
+    AmqpFrame attach = { .method = FRAME_LINK_ATTACH, .flags = flags, .settings = g_strdup(name) };
+    error = amqp_channel_ask(channel, attach);
+    if (!error && channel->answer->code) error = -IPC_ENOENT;
     if (!error) *out = channel;
     return error;
 }
@@ -39,12 +35,10 @@ int amqp10_receiver(AmqpConnection *connection, const char *queue, bool settled,
 int amqp10_flow(AmqpChannel *session, uint32_t credit, bool drain)
 {
     if (!session->open) return -IPC_EPIPE;
-    AmqpFrame *frame = amqp_channel_frame(session, FRAME_LINK_FLOW);
-    frame->count = credit;
-    frame->flags = drain ? FRAME_DRAIN : 0;
+    unsigned flags = drain ? FRAME_DRAIN : 0;
     session->credit += credit;
     session->drained = false;
-    amqp_connection_post(session->connection, frame);
+    amqp_channel_send(session, (AmqpFrame){ .method = FRAME_LINK_FLOW, .count = credit, .flags = flags });
     return 0;
 }
 

@@ -38,35 +38,30 @@ int amqp_channel_error(AmqpChannel *channel)
     return channel->connection->error ? -channel->connection->error : -IPC_EPIPE;
 }
 
-AmqpFrame *amqp_channel_frame(const AmqpChannel *channel, AmqpMethod method)
+void amqp_channel_send(AmqpChannel *channel, AmqpFrame frame)
 {
-    return amqp_frame_new(channel->connection->amqp, method, channel->number);
+    AmqpConnection *connection = channel->connection;
+    frame.channel = channel->number;
+    connection->heartbeat.sent = ipc_now(connection->amqp->ipc);
+    amqp_frame_send(connection->amqp, connection->stream, &frame);
 }
 
-int amqp_channel_ask(AmqpChannel *channel, AmqpFrame *request, AmqpFrame **answer)
+int amqp_channel_ask(AmqpChannel *channel, AmqpFrame request)
 {
     AmqpConnection *connection = channel->connection;
     bool may = amqp_connection_may_wait(connection);
     if (!may || !channel->open) {
-        amqp_frame_free(request);
+        g_free(request.settings);
         return !may ? -IPC_EDEADLK : -IPC_EPIPE;
     }
     SimTime limit = amqp_connection_limit(connection);
     g_clear_pointer(&channel->answer, amqp_frame_free);
-    request->serial = ++channel->serial;
-    amqp_connection_post(connection, request);
+    request.serial = ++channel->serial;
+    amqp_channel_send(channel, request);
     while (!channel->answer && channel->open)
         if (!process_wait(connection->process, &channel->waiting, limit) && !channel->answer &&
             channel->open) return -IPC_ETIMEDOUT;
-    if (!channel->answer) return amqp_channel_error(channel);
-    if (answer) *answer = g_steal_pointer(&channel->answer);
-    else g_clear_pointer(&channel->answer, amqp_frame_free);
-    return 0;
-}
-
-static int ask_without_arguments(AmqpChannel *channel, AmqpMethod method)
-{
-    return amqp_channel_ask(channel, amqp_channel_frame(channel, method), NULL);
+    return channel->answer ? 0 : amqp_channel_error(channel);
 }
 
 /* ---- frames from the broker ---- */
@@ -105,7 +100,7 @@ void amqp_channel_receive(AmqpChannel *channel, AmqpFrame *frame)
     case FRAME_LINK_FLOW: receive_flow(channel, frame); break;
     case FRAME_RETURN: receive_returned(channel, frame); break;
     case FRAME_CHANNEL_CLOSE:
-        amqp_connection_post(channel->connection, amqp_channel_frame(channel, FRAME_CHANNEL_CLOSE_OK));
+        amqp_channel_send(channel, (AmqpFrame){ .method = FRAME_CHANNEL_CLOSE_OK });
         amqp_channel_lost(channel, frame->code);
         break;
     default:
@@ -125,7 +120,7 @@ int amqp_channel_begin(AmqpConnection *connection, AmqpMethod method, AmqpChanne
     if (!connection->open) return -IPC_EPIPE;
     AmqpChannel *channel = amqp_channel_new(connection);
     channel->session = method == FRAME_LINK_OPEN;
-    int error = ask_without_arguments(channel, method);
+    int error = amqp_channel_ask(channel, (AmqpFrame){ .method = method });
     if (error) amqp_channel_end(channel);
     else *out = channel;
     return error;
@@ -138,7 +133,7 @@ int amqp_channel_open(AmqpConnection *connection, AmqpChannel **out)
 
 int amqp_channel_close(AmqpChannel *channel)
 {
-    int error = channel->open ? ask_without_arguments(channel, FRAME_CHANNEL_CLOSE) : 0;
+    int error = channel->open ? amqp_channel_ask(channel, (AmqpFrame){ .method = FRAME_CHANNEL_CLOSE }) : 0;
     amqp_channel_end(channel);
     return error;
 }
@@ -174,27 +169,26 @@ int amqp_publish(AmqpChannel *channel, const AmqpTarget *to, IpcMessage *message
         ipc_message_drop(message);
         return error;
     }
-    AmqpFrame *frame = amqp_channel_frame(channel, channel->session ? FRAME_LINK_TRANSFER : FRAME_PUBLISH);
     const char *exchange = g_intern_string(to->exchange);
-    if (channel->exchange != exchange || !channel->account) {
+    if (channel->exchange != exchange) {
         channel->exchange = exchange;
         channel->account = amqp_account_at(connection->amqp, connection->broker, exchange);
     }
-    frame->content = amqp_content_new(message, exchange, g_intern_string(to->key ? to->key : ""));
-    frame->flags = to->mandatory ? FRAME_MANDATORY : 0;
     channel->account->published++;
     if (channel->session) channel->credit--;
-    amqp_frame_carries(frame, channel->account, connection->host, true);
     if (channel->confirms) g_hash_table_add(channel->unconfirmed, GSIZE_TO_POINTER(++channel->published));
     ipc_tell(connection->amqp->ipc, &(IpcEvent){ .event = "amqp.publish", .node = connection->host,
         .process = process_name(connection->process), .object = channel->account->object, .message = message->id });
-    amqp_connection_post(connection, frame);
+    amqp_channel_send(channel, (AmqpFrame){
+        .method = channel->session ? FRAME_LINK_TRANSFER : FRAME_PUBLISH, .flags = to->mandatory ? FRAME_MANDATORY : 0,
+        .content = amqp_content_new(message, exchange, g_intern_string(to->key ? to->key : "")),
+        .account = channel->account, .node = connection->host, .fresh = true });
     return 0;
 }
 
 int amqp_confirm(AmqpChannel *channel, AmqpConfirmed confirmed, void *user)
 {
-    int error = ask_without_arguments(channel, FRAME_CONFIRM_SELECT);
+    int error = amqp_channel_ask(channel, (AmqpFrame){ .method = FRAME_CONFIRM_SELECT });
     if (error) return error;
     channel->confirms = true;
     channel->confirmed = confirmed;
@@ -211,6 +205,6 @@ void amqp_on_returned(AmqpChannel *channel, AmqpReturned returned, void *user)
     channel->returned_user = user;
 }
 
-int amqp_tx_select(AmqpChannel *channel) { return ask_without_arguments(channel, FRAME_TX_SELECT); }
-int amqp_tx_commit(AmqpChannel *channel) { return ask_without_arguments(channel, FRAME_TX_COMMIT); }
-int amqp_recover(AmqpChannel *channel) { return ask_without_arguments(channel, FRAME_RECOVER); }
+int amqp_tx_select(AmqpChannel *channel) { return amqp_channel_ask(channel, (AmqpFrame){ .method = FRAME_TX_SELECT }); }
+int amqp_tx_commit(AmqpChannel *channel) { return amqp_channel_ask(channel, (AmqpFrame){ .method = FRAME_TX_COMMIT }); }
+int amqp_recover(AmqpChannel *channel) { return amqp_channel_ask(channel, (AmqpFrame){ .method = FRAME_RECOVER }); }

@@ -14,11 +14,7 @@ SimTime amqp_connection_limit(const AmqpConnection *connection)
     return connection->set.timeout < 0 ? -1 : ipc_now(connection->amqp->ipc) + connection->set.timeout;
 }
 
-void amqp_connection_post(AmqpConnection *connection, AmqpFrame *frame)
-{
-    connection->heartbeat.sent = ipc_now(connection->amqp->ipc);
-    amqp_frame_send(frame, connection->stream);
-}
+static AmqpChannel *control_of(const AmqpConnection *connection) { return connection->channels->pdata[0]; }
 
 /* Closes the connection after an error and wakes all waiting processes. */
 static void lose(AmqpConnection *connection, int error, int code)
@@ -41,10 +37,9 @@ static void time_out(void *subject)
     lose(connection, IPC_ETIMEDOUT, 0);
 }
 
-static void send_heartbeat(void *subject)
+static void send_heartbeat(void *connection)
 {
-    AmqpConnection *connection = subject;
-    amqp_connection_post(connection, amqp_frame_new(connection->amqp, FRAME_HEARTBEAT, 0));
+    amqp_channel_send(control_of(connection), (AmqpFrame){ .method = FRAME_HEARTBEAT });
 }
 
 /* Returns the smaller of the two heartbeat times.  If one of them is 0 (no preference), returns the other one. */
@@ -64,7 +59,7 @@ static void received(void *user, Connection *stream, void *content, uint32_t siz
     const GPtrArray *channels = connection->channels;
     AmqpChannel *channel = frame->channel < channels->len ? channels->pdata[frame->channel] : NULL;
     if (frame->method == FRAME_CLOSE) {
-        amqp_connection_post(connection, amqp_frame_new(connection->amqp, FRAME_CLOSE_OK, 0));
+        amqp_channel_send(control_of(connection), (AmqpFrame){ .method = FRAME_CLOSE_OK });
         lose(connection, IPC_EPROTO, frame->code);
     } else if (channel && frame->method != FRAME_HEARTBEAT) {
         amqp_channel_receive(channel, frame);
@@ -75,7 +70,7 @@ static void received(void *user, Connection *stream, void *content, uint32_t siz
 
 static void connected(void *user, Connection *stream)
 {
-    AmqpChannel *control = ((AmqpConnection *)user)->channels->pdata[0];
+    AmqpChannel *control = control_of(user);
     control->open = true;
     wait_list_wake_all(&control->waiting);
 }
@@ -119,19 +114,17 @@ void amqp_clients_stop(Amqp *amqp)
 static int shake_hands(AmqpConnection *connection)
 {
     static const AmqpMethod requests[] = { FRAME_HEADER, FRAME_START_OK, FRAME_OPEN };
-    AmqpChannel *control = connection->channels->pdata[0];
+    AmqpChannel *control = control_of(connection);
     SimTime limit = amqp_connection_limit(connection);
     while (!control->open && connection->stream)
         if (!process_wait(connection->process, &control->waiting, limit) && !control->open) return -IPC_ETIMEDOUT;
     if (!control->open) return -connection->error;
     for (size_t i = 0; i < G_N_ELEMENTS(requests); i++) {
-        AmqpFrame *frame = amqp_frame_new(connection->amqp, requests[i], 0), *answer;
-        frame->time = connection->heartbeat.timeout;
-        int error = amqp_channel_ask(control, frame, &answer);
+        AmqpFrame request = { .method = requests[i], .heartbeat = connection->heartbeat.timeout };
+        int error = amqp_channel_ask(control, request);
         if (error) return error;
-        if (answer->method == FRAME_TUNE)
-            connection->heartbeat.timeout = negotiated(connection->set.heartbeat, answer->time);
-        amqp_frame_free(answer);
+        if (control->answer->method == FRAME_TUNE)
+            connection->heartbeat.timeout = negotiated(connection->set.heartbeat, control->answer->heartbeat);
     }
     return 0;
 }
@@ -146,8 +139,9 @@ int amqp_connect(Process *self, Address broker, const AmqpSettings *settings, Am
     AmqpConnection *connection = g_new(AmqpConnection, 1);
     *connection = (AmqpConnection){ .resource.end = end, .amqp = amqp_of(ipc), .process = self, .host = host,
                                     .broker = broker, .set = settings ? *settings : amqp_defaults,
-                                    .heartbeat = { ipc, host, connection, .send = send_heartbeat, .silent = time_out },
                                     .channels = g_ptr_array_new() };
+    connection->heartbeat = (AmqpHeartbeat){ .ipc = ipc, .host = host, .owner = connection, .send = send_heartbeat,
+                                             .silent = time_out };
     (void)amqp_channel_new(connection);
     LIST_INSERT_HEAD(&connection->amqp->connections, connection, entry);
     process_owns(self, &connection->resource);
@@ -165,8 +159,7 @@ int amqp_connect(Process *self, Address broker, const AmqpSettings *settings, Am
 
 void amqp_close(AmqpConnection *connection)
 {
-    if (connection->open)
-        (void)amqp_channel_ask(connection->channels->pdata[0], amqp_frame_new(connection->amqp, FRAME_CLOSE, 0), NULL);
+    if (connection->open) (void)amqp_channel_ask(control_of(connection), (AmqpFrame){ .method = FRAME_CLOSE });
     process_disowns(&connection->resource);
     end(&connection->resource, PROCESS_EXITED);
 }

@@ -31,20 +31,6 @@ void amqp_content_drop(AmqpContent *content)
 
 /* ---- frames ---- */
 
-AmqpFrame *amqp_frame_new(Amqp *amqp, AmqpMethod method, unsigned channel)
-{
-    AmqpFrame *frame = g_slice_new(AmqpFrame);
-    *frame = (AmqpFrame){ .amqp = amqp, .method = (uint8_t)method, .channel = (uint16_t)channel };
-    return frame;
-}
-
-AmqpFrame *amqp_frame_answer(const AmqpFrame *request, AmqpMethod method)
-{
-    AmqpFrame *answer = amqp_frame_new(request->amqp, method, request->channel);
-    answer->serial = request->serial;
-    return answer;
-}
-
 void amqp_frame_label(const void *content, GString *words)
 {
     static const char *const methods[] = {
@@ -56,20 +42,10 @@ void amqp_frame_label(const void *content, GString *words)
     const char *method = methods[frame->method];
     g_autofree char *small = g_ascii_strdown(g_str_has_prefix(method, "LINK_") ? method + strlen("LINK_") : method, -1);
     g_string_append(words, g_strdelimit(small, "_", '-'));
-    bool again = frame->content && (frame->method == FRAME_DELIVER || frame->method == FRAME_GET_OK) &&
-                 (frame->flags & FRAME_REDELIVERED);
     const char *name = frame->content ? frame->content->key : frame->name;
     if (name && *name) g_string_append_printf(words, " %s", name);
     if (frame->content) g_string_append_printf(words, " #%u", (uint32_t)frame->content->message->id);
-    if (again) g_string_append(words, " again");
-}
-
-void amqp_frame_carries(AmqpFrame *frame, Account *account, NodeId node, bool fresh)
-{
-    frame->account = account;
-    frame->fresh = fresh;
-    frame->node = node;
-    LIST_INSERT_HEAD(&frame->amqp->flying, frame, entry);
+    if (frame->flags & FRAME_REDELIVERED && frame->method != FRAME_LINK_TRANSFER) g_string_append(words, " again");
 }
 
 void amqp_frame_settled(AmqpFrame *frame)
@@ -114,10 +90,13 @@ static uint32_t size_of(const AmqpFrame *frame)
     return size + OVERHEAD + CONTENT_HEADER + OVERHEAD + message->size;
 }
 
-void amqp_frame_send(AmqpFrame *frame, Connection *stream)
+void amqp_frame_send(Amqp *amqp, Connection *stream, const AmqpFrame *frame)
 {
-    if (stream) connection_send(stream, frame, amqp_frame_free, size_of(frame));
-    else amqp_frame_free(frame);
+    AmqpFrame *copy = g_slice_dup(AmqpFrame, frame);
+    copy->amqp = amqp;
+    if (copy->account) LIST_INSERT_HEAD(&amqp->flying, copy, entry);
+    if (stream) connection_send(stream, copy, amqp_frame_free, size_of(copy));
+    else amqp_frame_free(copy);
 }
 
 AmqpBinding *amqp_binding_copy(const AmqpBinding *binding)

@@ -50,12 +50,16 @@ typedef struct AmqpFrame AmqpFrame;
 struct AmqpFrame {
     LIST_ENTRY(AmqpFrame) entry;        /* links the frames in amqp->flying; used if `account` is not NULL */
     Amqp *amqp;
-    uint8_t method;             /* a value of AmqpMethod */
-    uint16_t flags, channel, code;
-    uint32_t number, count;     /* two arguments of the method, such as a prefetch limit or a priority */
+    AmqpMethod method;
+    unsigned flags, channel;
+    int code;                   /* reply code; 0: no error */
+    uint32_t count;             /* prefetch limit, or credit */
+    uint32_t consumer;          /* number of a consumer on its channel */
+    int priority;               /* priority of a new consumer */
+    AmqpQueueState queue;       /* in the answer to QUEUE_DECLARE */
     uint32_t serial;            /* number of a request; its answer has the same number */
     uint64_t tag;               /* delivery tag or publication number */
-    SimTime time;
+    SimTime heartbeat;          /* heartbeat timeout, in the frames that open a connection */
     const char *name;
     void *settings;             /* arguments of some methods, in one memory block; owned */
     AmqpContent *content;       /* the publication in this frame; holds one reference to it */
@@ -82,15 +86,12 @@ AmqpContent *amqp_content_new(IpcMessage *message, const char *exchange, const c
 AmqpContent *amqp_content_hold(AmqpContent *content);
 void amqp_content_drop(AmqpContent *content);                /* NULL is allowed */
 
-AmqpFrame *amqp_frame_new(Amqp *amqp, AmqpMethod method, unsigned channel);
-AmqpFrame *amqp_frame_answer(const AmqpFrame *request, AmqpMethod method);
-/* Stores the arguments in the frame.  If the frame is lost afterwards, `account` counts its message as dropped. */
-void amqp_frame_carries(AmqpFrame *frame, Account *account, NodeId node, bool fresh);
-void amqp_frame_settled(AmqpFrame *frame);                   /* undoes amqp_frame_carries() */
+/* Sends a copy of *frame, which takes ownership of `content` and `settings`.  If `stream` is NULL, the copy is lost. */
+void amqp_frame_send(Amqp *amqp, Connection *stream, const AmqpFrame *frame);
+void amqp_frame_settled(AmqpFrame *frame);                   /* sets `account` to NULL: the message has arrived */
 void amqp_frame_drop(AmqpFrame *frame, IpcDrop reason);      /* frees the frame; counts its message as dropped */
 void amqp_frame_free(void *frame);                           /* calls amqp_frame_drop() with the default reason */
 void amqp_frame_label(const void *frame, GString *words);    /* appends text such as "publish news.at #3" */
-void amqp_frame_send(AmqpFrame *frame, Connection *stream);  /* if `stream` is NULL, frees `frame` instead */
 
 /* Returns a copy in a single memory block, with interned strings. */
 AmqpBinding *amqp_binding_copy(const AmqpBinding *binding);

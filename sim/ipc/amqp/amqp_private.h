@@ -48,17 +48,15 @@ struct AmqpConnection {
 
 bool amqp_connection_may_wait(const AmqpConnection *connection);    /* true if the running process owns `connection` */
 SimTime amqp_connection_limit(const AmqpConnection *connection);    /* time when a call stops waiting; -1: never */
-void amqp_connection_post(AmqpConnection *connection, AmqpFrame *frame);
 void amqp_clients_stop(Amqp *amqp);
 
 AmqpChannel *amqp_channel_new(AmqpConnection *connection);
 void amqp_channel_end(AmqpChannel *channel);     /* frees the channel without notifying the broker; NULL is allowed */
 void amqp_channel_lost(AmqpChannel *channel, int code);     /* marks the channel as closed; wakes waiting processes */
 void amqp_channel_receive(AmqpChannel *channel, AmqpFrame *frame);
-AmqpFrame *amqp_channel_frame(const AmqpChannel *channel, AmqpMethod method);   /* creates a frame for this channel */
+void amqp_channel_send(AmqpChannel *channel, AmqpFrame frame);
 /* Like amqp_channel_open(); `method` is FRAME_CHANNEL_OPEN, or FRAME_LINK_OPEN for AMQP 1.0. */
 int amqp_channel_begin(AmqpConnection *connection, AmqpMethod method, AmqpChannel **channel);
-/* Sends a request and waits for the answer.  Returns 0, and sets *answer unless `answer` is NULL.  On failure, returns
- * an error code. */
-int amqp_channel_ask(AmqpChannel *channel, AmqpFrame *request, AmqpFrame **answer);
+/* Sends a request and waits until the answer is in channel->answer.  Returns 0 or an error. */
+int amqp_channel_ask(AmqpChannel *channel, AmqpFrame request);
 int amqp_channel_error(AmqpChannel *channel);    /* returns the error code for a closed channel */

@@ -7,34 +7,23 @@
 
 enum { CACHE_MAX = 4096 };      /* maximum number of cached routes per exchange; a full cache is cleared */
 
-typedef struct Exchange {
+typedef struct {
     const char *name;
     AmqpExchange set;           /* settings of the exchange; set.alternate is an interned string */
-    GPtrArray *bindings;        /* outgoing bindings in order of creation; elements: Binding * */
+    GPtrArray *bindings;        /* outgoing bindings in order of creation; elements: AmqpBinding *, owned */
     GHashTable *routes;         /* cache: routing key → queues for this key (GPtrArray of RouteEnd *) */
+    uint64_t version;           /* `routes` is valid only while this number equals Router.version */
     uint32_t stamp;
 } Exchange;
 
-typedef struct {
-    Exchange *exchange;             /* destination, if it is an exchange; otherwise NULL */
-    RouteEnd *queue;                /* destination, if it is a queue; otherwise NULL */
-    AmqpBinding *set;               /* copy of the declared binding; owned */
-} Binding;
-
 struct Router {
-    GHashTable *exchanges;      /* interned name → Exchange * */
-    GPtrArray *order;           /* elements: Exchange *, owned, in order of creation */
+    GHashTable *exchanges;      /* interned name → Exchange *, owned */
     GHashTable *queues;         /* interned name → RouteEnd * */
+    uint64_t version;           /* increases whenever an exchange, a queue or a binding is added or removed */
     GPtrArray *found;           /* queues found for the current message; elements: RouteEnd * */
     uint32_t stamp;
     bool cacheable;
 };
-
-static void binding_free(gpointer data)
-{
-    g_free(((Binding *)data)->set);
-    g_free(data);
-}
 
 static void exchange_free(gpointer data)
 {
@@ -44,16 +33,7 @@ static void exchange_free(gpointer data)
     g_free(exchange);
 }
 
-static void forget_routes(Router *router)
-{
-    for (guint i = 0; i < router->order->len; i++)
-        g_hash_table_remove_all(((Exchange *)router->order->pdata[i])->routes);
-}
-
-static Exchange *find(const Router *router, const char *name)
-{
-    return g_hash_table_lookup(router->exchanges, name);
-}
+static Exchange *find(const Router *router, const char *name) { return g_hash_table_lookup(router->exchanges, name); }
 
 static void add(Router *router, const char *name, const AmqpExchange *settings)
 {
@@ -61,11 +41,10 @@ static void add(Router *router, const char *name, const AmqpExchange *settings)
     exchange->name = g_intern_string(name);
     exchange->set = *settings;
     exchange->set.alternate = g_intern_string(settings->alternate);
-    exchange->bindings = g_ptr_array_new_with_free_func(binding_free);
+    exchange->bindings = g_ptr_array_new_with_free_func(g_free);
     exchange->routes = g_hash_table_new_full(NULL, NULL, NULL, (GDestroyNotify)g_ptr_array_unref);
     g_hash_table_insert(router->exchanges, (gpointer)exchange->name, exchange);
-    g_ptr_array_add(router->order, exchange);
-    forget_routes(router);
+    router->version++;
 }
 
 Router *amqp_router_new(void)
@@ -75,9 +54,8 @@ Router *amqp_router_new(void)
         { "amq.topic", AMQP_TOPIC }, { "amq.headers", AMQP_HEADERS }, { "amq.match", AMQP_HEADERS },
     };
     Router *router = g_new0(Router, 1);
-    router->exchanges = g_hash_table_new(g_direct_hash, g_direct_equal);
-    router->order = g_ptr_array_new_with_free_func(exchange_free);
-    router->queues = g_hash_table_new(g_direct_hash, g_direct_equal);
+    router->exchanges = g_hash_table_new_full(NULL, NULL, NULL, exchange_free);
+    router->queues = g_hash_table_new(NULL, NULL);
     for (size_t i = 0; i < G_N_ELEMENTS(given); i++)
         add(router, given[i].name, &(AmqpExchange){ .kind = given[i].kind, .durable = true });
     return router;
@@ -87,7 +65,6 @@ void amqp_router_free(Router *router)
 {
     g_hash_table_unref(router->exchanges);
     g_hash_table_unref(router->queues);
-    g_ptr_array_unref(router->order);
     g_free(router);
 }
 
@@ -111,76 +88,54 @@ int amqp_router_declare(Router *router, const char *name, const AmqpExchange *se
 
 /* ---- bindings ---- */
 
-static bool same_arguments(const AmqpArgument *one, const AmqpArgument *other)
+static gboolean same_binding(const void *a, const void *b)
 {
-    while (one->key && one->key == other->key && one->value == other->value) one++, other++;
-    return !one->key && !other->key;
-}
-
-static bool same_binding(const Binding *one, const Binding *other)
-{
-    return one->queue == other->queue && one->exchange == other->exchange && one->set->key == other->set->key &&
-           one->set->match == other->set->match && same_arguments(one->set->arguments, other->set->arguments);
+    const AmqpBinding *one = a, *other = b;
+    const AmqpArgument *x = one->arguments, *y = other->arguments;
+    for (; x->key || y->key; x++, y++)
+        if (x->key != y->key || x->value != y->value) return false;
+    return one->destination == other->destination && one->to_exchange == other->to_exchange &&
+           one->key == other->key && one->match == other->match;
 }
 
 int amqp_router_bind(Router *router, const AmqpBinding *binding)
 {
-    g_autofree AmqpBinding *set = amqp_binding_copy(binding);
-    Exchange *source = find(router, set->source);
-    Binding made = { .set = set };
-    if (set->to_exchange) made.exchange = find(router, set->destination);
-    else made.queue = amqp_router_queue(router, set->destination);
-    if (!source || (!made.exchange && !made.queue)) return AMQP_NOT_FOUND;
-    if (!*source->name || (made.exchange && !*made.exchange->name)) return AMQP_REFUSED;
-    for (guint i = 0; i < source->bindings->len; i++)
-        if (same_binding(source->bindings->pdata[i], &made)) return 0;
-    made.set = g_steal_pointer(&set);
-    g_ptr_array_add(source->bindings, g_memdup2(&made, sizeof made));
-    forget_routes(router);
+    g_autofree AmqpBinding *copy = amqp_binding_copy(binding);
+    Exchange *source = find(router, copy->source);
+    GHashTable *destinations = copy->to_exchange ? router->exchanges : router->queues;
+    if (!source || !g_hash_table_contains(destinations, copy->destination)) return AMQP_NOT_FOUND;
+    if (!*copy->source || (copy->to_exchange && !*copy->destination)) return AMQP_REFUSED;
+    if (g_ptr_array_find_with_equal_func(source->bindings, copy, same_binding, NULL)) return 0;
+    g_ptr_array_add(source->bindings, g_steal_pointer(&copy));
+    router->version++;
     return 0;
 }
 
-static void remove_exchange(Router *router, Exchange *exchange);
-
-/* Removes the bindings from `source` to the given queue or exchange.  An auto-delete exchange is
- * removed together with its last binding. */
-static void cut(Router *router, Exchange *source, const RouteEnd *queue, const Exchange *exchange)
+/* Removes a queue or an exchange, and all bindings to it.  Also removes each auto-delete exchange that loses its last
+ * binding. */
+static void remove_destination(Router *router, const char *name, bool is_exchange)
 {
-    guint before = source->bindings->len;
-    for (guint i = before; i-- > 0;) {
-        const Binding *b = source->bindings->pdata[i];
-        if (b->queue == queue && b->exchange == exchange) g_ptr_array_remove_index(source->bindings, i);
+    g_hash_table_remove(is_exchange ? router->exchanges : router->queues, name);
+    router->version++;
+    g_autoptr(GList) names = g_hash_table_get_keys(router->exchanges);
+    for (const GList *l = names; l; l = l->next) {
+        Exchange *source = find(router, l->data);           /* NULL: a recursive call has removed it */
+        if (!source || !source->bindings->len) continue;
+        for (guint i = source->bindings->len; i-- > 0;) {
+            const AmqpBinding *b = source->bindings->pdata[i];
+            if (b->destination == name && b->to_exchange == is_exchange) g_ptr_array_remove_index(source->bindings, i);
+        }
+        if (!source->bindings->len && source->set.auto_delete) remove_destination(router, source->name, true);
     }
-    if (before && !source->bindings->len && source->set.auto_delete) remove_exchange(router, source);
-}
-
-static void cut_all(Router *router, const RouteEnd *queue, const Exchange *exchange)
-{
-    for (guint i = router->order->len; i-- > 0;)
-        if (i < router->order->len) cut(router, router->order->pdata[i], queue, exchange);
-    forget_routes(router);
-}
-
-static void remove_exchange(Router *router, Exchange *exchange)
-{
-    g_hash_table_remove(router->exchanges, exchange->name);
-    guint at;
-    if (g_ptr_array_find(router->order, exchange, &at)) (void)g_ptr_array_steal_index(router->order, at);
-    cut_all(router, NULL, exchange);
-    exchange_free(exchange);
 }
 
 void amqp_router_add(Router *router, RouteEnd *queue)
 {
     g_hash_table_insert(router->queues, (gpointer)queue->name, queue);
-    forget_routes(router);
+    router->version++;
 }
 
-void amqp_router_remove(Router *router, RouteEnd *queue)
-{
-    g_hash_table_remove(router->queues, queue->name);
-    cut_all(router, queue, NULL);
-}
+void amqp_router_remove(Router *router, RouteEnd *queue) { remove_destination(router, queue->name, false); }
 
 RouteEnd *amqp_router_queue(const Router *router, const char *name)
 {
@@ -255,9 +210,10 @@ static bool matches(AmqpKind kind, const AmqpBinding *binding, const AmqpTarget 
     }
 }
 
-static void reach(Router *router, RouteEnd *queue)
+static void reach(Router *router, const char *name)
 {
-    if (queue->stamp == router->stamp) return;
+    RouteEnd *queue = amqp_router_queue(router, name);
+    if (!queue || queue->stamp == router->stamp) return;
     queue->stamp = router->stamp;
     g_ptr_array_add(router->found, queue);
 }
@@ -270,17 +226,13 @@ static void pass(Router *router, Exchange *exchange, const AmqpTarget *to, const
     exchange->stamp = router->stamp;
     bool any = false;
     if (exchange->set.kind == AMQP_HEADERS) router->cacheable = false;
-    if (!*exchange->name) {
-        RouteEnd *queue = amqp_router_queue(router, to->key);
-        if (queue) reach(router, queue);
-        return;
-    }
+    if (!*exchange->name) reach(router, to->key);           /* the default exchange has no bindings */
     for (guint i = 0; i < exchange->bindings->len; i++) {
-        const Binding *b = exchange->bindings->pdata[i];
-        if (!matches(exchange->set.kind, b->set, to, message)) continue;
+        const AmqpBinding *b = exchange->bindings->pdata[i];
+        if (!matches(exchange->set.kind, b, to, message)) continue;
         any = true;
-        if (b->queue) reach(router, b->queue);
-        else pass(router, b->exchange, to, message);
+        if (b->to_exchange) pass(router, find(router, b->destination), to, message);
+        else reach(router, b->destination);
     }
     Exchange *alternate = any ? NULL : find(router, exchange->set.alternate);
     if (alternate) pass(router, alternate, to, message);
@@ -289,10 +241,12 @@ static void pass(Router *router, Exchange *exchange, const AmqpTarget *to, const
 GPtrArray *amqp_router_route(Router *router, const AmqpTarget *to, const IpcMessage *message)
 {
     Exchange *exchange = find(router, to->exchange);
-    GPtrArray *known = exchange ? g_hash_table_lookup(exchange->routes, to->key) : NULL;
+    if (!exchange) return g_ptr_array_new();
+    if (exchange->version != router->version) g_hash_table_remove_all(exchange->routes);
+    exchange->version = router->version;
+    GPtrArray *known = g_hash_table_lookup(exchange->routes, to->key);
     if (known) return g_ptr_array_ref(known);
     GPtrArray *found = router->found = g_ptr_array_new();
-    if (!exchange) return found;
     router->stamp++;
     router->cacheable = true;
     pass(router, exchange, to, message);
@@ -303,9 +257,9 @@ GPtrArray *amqp_router_route(Router *router, const AmqpTarget *to, const IpcMess
 
 void amqp_router_restart(Router *router)
 {
-    for (guint i = router->order->len; i-- > 0;) {
-        if (i >= router->order->len) continue;          /* removing one exchange can remove others */
-        Exchange *exchange = router->order->pdata[i];
-        if (!exchange->set.durable) remove_exchange(router, exchange);
+    g_autoptr(GList) names = g_hash_table_get_keys(router->exchanges);
+    for (const GList *l = names; l; l = l->next) {
+        const Exchange *exchange = find(router, l->data);   /* NULL: already removed as an auto-delete exchange */
+        if (exchange && !exchange->set.durable) remove_destination(router, exchange->name, true);
     }
 }

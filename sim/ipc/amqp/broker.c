@@ -24,10 +24,8 @@ void broker_count_drop(const BrokerQueue *queue, const AmqpContent *content, Ipc
 
 void broker_settle(Broker *broker)
 {
-    while (!STAILQ_EMPTY(&broker->dead) || !STAILQ_EMPTY(&broker->done)) {
-        broker_dead_flush(broker);
-        broker_confirm_flush(broker);
-    }
+    broker_dead_flush(broker);
+    broker_confirm_flush(broker);
 }
 
 /* ---- starting and stopping ---- */
@@ -48,10 +46,9 @@ Broker *broker_new(Ipc *ipc, NodeId host, const char *name, const BrokerSettings
     Broker *broker = g_new0(Broker, 1);
     *broker = (Broker){ .amqp = amqp, .ipc = ipc, .host = host, .name = g_intern_string(name), .set = *settings,
                         .router = amqp_router_new(), .queues = g_ptr_array_new(), .connections = g_ptr_array_new(),
-                        .deleted = g_ptr_array_new_with_free_func(broker_queue_free) };
+                        .all_queues = g_ptr_array_new_with_free_func(broker_queue_free) };
     STAILQ_INIT(&broker->writes);
     STAILQ_INIT(&broker->done);
-    STAILQ_INIT(&broker->dead);
     g_ptr_array_add(amqp->brokers, broker);
     if (ipc_is_up(ipc, host)) listen(broker);
     else broker->was_up = true;
@@ -89,11 +86,8 @@ void broker_stop(Broker *broker)
     if (!broker->up) return;
     broker_store_end(broker, true);
     broker_settle(broker);
-    for (guint i = 0; i < broker->connections->len; i++) {
-        AmqpFrame *notice = amqp_frame_new(broker->amqp, FRAME_CLOSE, 0);
-        notice->code = AMQP_CONNECTION_FORCED;
-        broker_connection_send(broker->connections->pdata[i], notice);
-    }
+    const AmqpFrame notice = { .method = FRAME_CLOSE, .code = AMQP_CONNECTION_FORCED };
+    for (guint i = 0; i < broker->connections->len; i++) broker_connection_send(broker->connections->pdata[i], &notice);
     down(broker, false);
 }
 
@@ -141,9 +135,8 @@ void broker_free(void *data)
     discard_streams(broker);
     halt(broker);
     amqp_router_free(broker->router);
-    g_ptr_array_set_free_func(broker->queues, broker_queue_free);
     g_ptr_array_unref(broker->queues);
-    g_ptr_array_unref(broker->deleted);
+    g_ptr_array_unref(broker->all_queues);
     g_ptr_array_unref(broker->connections);
     g_free(broker);
 }
@@ -175,17 +168,11 @@ uint32_t broker_depth_max(const Broker *broker, const char *name)
     return queue ? queue->deepest : 0;
 }
 
-/* ---- message accounting ---- */
-
-static void count_queue(void *data, void *unused)
-{
-    const BrokerQueue *queue = data;
-    queue->account->queued += queue->ready;
-    queue->account->in_flight += queue->unacked;
-}
-
 void broker_count(Broker *broker)
 {
-    g_ptr_array_foreach(broker->queues, count_queue, NULL);
-    g_ptr_array_foreach(broker->deleted, count_queue, NULL);
+    for (guint i = 0; i < broker->all_queues->len; i++) {
+        const BrokerQueue *queue = broker->all_queues->pdata[i];
+        queue->account->queued += queue->ready;
+        queue->account->in_flight += queue->unacked;
+    }
 }

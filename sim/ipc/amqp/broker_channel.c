@@ -2,12 +2,12 @@
 /* The broker's side of an AMQP 0-9-1 channel: handles the frames that a client sends, such as queue.declare. */
 #include "ipc/amqp/broker_private.h"
 
-BrokerChannel *broker_channel_new(BrokerConnection *connection, unsigned number)
+BrokerChannel *broker_channel_new(BrokerConnection *connection, const AmqpFrame *request)
 {
     BrokerChannel *channel = g_new0(BrokerChannel, 1);
-    *channel = (BrokerChannel){ .broker = connection->broker, .connection = connection, .number = number, .first = 1,
-                                .consumers = g_ptr_array_new(),
-                                .unacked = g_hash_table_new_full(g_direct_hash, g_direct_equal, NULL, g_free) };
+    *channel = (BrokerChannel){ .broker = connection->broker, .connection = connection, .number = request->channel,
+                                .session = request->method == FRAME_LINK_OPEN, .first = 1,
+                                .consumers = g_ptr_array_new(), .unacked = g_hash_table_new(NULL, NULL) };
     TAILQ_INIT(&channel->open);
     return channel;
 }
@@ -40,182 +40,149 @@ void broker_channel_free(BrokerChannel *channel)
     g_free(channel);
 }
 
+void broker_channel_send(BrokerChannel *channel, AmqpFrame frame)
+{
+    frame.channel = channel->number;
+    broker_connection_send(channel->connection, &frame);
+}
+
 void broker_channel_error(BrokerChannel *channel, int code)
 {
     if (channel->closing) return;
     tear_down(channel);
-    AmqpFrame *notice = amqp_frame_new(channel->broker->amqp, FRAME_CHANNEL_CLOSE, channel->number);
-    notice->code = (uint16_t)code;
-    broker_connection_send(channel->connection, notice);
+    broker_channel_send(channel, (AmqpFrame){ .method = FRAME_CHANNEL_CLOSE, .code = code });
 }
 
-/* Answers the frame `to` with OK if `code` is 0.  Otherwise, closes the channel with this error code. */
-static void answer(BrokerChannel *channel, const AmqpFrame *to, int code)
+/* ---- requests; these functions return 0, or the reply code of an error ---- */
+
+static int answer_ok(BrokerChannel *channel, const AmqpFrame *request)
 {
-    if (code) broker_channel_error(channel, code);
-    else broker_connection_send(channel->connection, amqp_frame_answer(to, FRAME_OK));
+    broker_channel_send(channel, (AmqpFrame){ .method = FRAME_OK, .serial = request->serial });
+    return 0;
 }
 
-/* Returns the queue with this name.  If the queue is missing or exclusive to another connection, closes
- * the channel and returns NULL. */
-static BrokerQueue *usable(BrokerChannel *channel, const char *name)
+/* Checks that the queue exists, and that the channel may use it. */
+static int check_access(const BrokerChannel *channel, const BrokerQueue *queue)
 {
-    BrokerQueue *queue = broker_queue_find(channel->broker, name);
-    int code = !queue ? AMQP_NOT_FOUND : queue->owner && queue->owner != channel->connection ? AMQP_LOCKED : 0;
-    if (code) broker_channel_error(channel, code);
-    return code ? NULL : queue;
+    if (!queue) return AMQP_NOT_FOUND;
+    return queue->owner && queue->owner != channel->connection ? AMQP_LOCKED : 0;
 }
 
-/* ---- declaring ---- */
-
-static void exchange_declare(BrokerChannel *channel, AmqpFrame *frame)
+static int exchange_declare(BrokerChannel *channel, const AmqpFrame *frame)
 {
-    answer(channel, frame, amqp_router_declare(channel->broker->router, frame->name, frame->settings));
+    int code = amqp_router_declare(channel->broker->router, frame->name, frame->settings);
+    return code ? code : answer_ok(channel, frame);
 }
 
-static void queue_declare(BrokerChannel *channel, AmqpFrame *frame)
+static int queue_declare(BrokerChannel *channel, const AmqpFrame *frame)
 {
     int code = broker_queue_declare(channel->broker, frame->name, frame->settings, channel->connection);
-    if (code) {
-        broker_channel_error(channel, code);
-        return;
-    }
+    if (code) return code;
     const BrokerQueue *queue = broker_queue_find(channel->broker, frame->name);
-    AmqpFrame *ok = amqp_frame_answer(frame, FRAME_OK);
-    ok->name = frame->name;
-    ok->number = queue->ready;
-    ok->count = queue->consumers->len;
-    broker_connection_send(channel->connection, ok);
+    broker_channel_send(channel, (AmqpFrame){ .method = FRAME_OK, .serial = frame->serial, .name = frame->name,
+                                              .queue = { .ready = queue->ready, .consumers = queue->consumers->len } });
+    return 0;
 }
 
-static void bind(BrokerChannel *channel, AmqpFrame *frame)
+static int bind(BrokerChannel *channel, const AmqpFrame *frame)
 {
     const AmqpBinding *binding = frame->settings;
-    if (!binding->to_exchange && !usable(channel, binding->destination)) return;
-    answer(channel, frame, amqp_router_bind(channel->broker->router, binding));
+    Broker *broker = channel->broker;
+    int code = binding->to_exchange ? 0 : check_access(channel, broker_queue_find(broker, binding->destination));
+    if (!code) code = amqp_router_bind(broker->router, binding);
+    return code ? code : answer_ok(channel, frame);
 }
 
-/* ---- consuming ---- */
-
-static void qos(BrokerChannel *channel, AmqpFrame *frame)
+static int qos(BrokerChannel *channel, const AmqpFrame *frame)
 {
     bool all = frame->flags & FRAME_GLOBAL;
-    if (all) channel->prefetch_all = frame->number;
-    else channel->prefetch = frame->number;
-    answer(channel, frame, 0);
+    if (all) channel->prefetch_all = frame->count;
+    else channel->prefetch = frame->count;
+    answer_ok(channel, frame);
     if (all) broker_channel_refresh(channel);
+    return 0;
 }
 
-static void consume(BrokerChannel *channel, AmqpFrame *frame)
+static int consume(BrokerChannel *channel, const AmqpFrame *frame)
 {
-    BrokerQueue *queue = usable(channel, frame->name);
-    if (!queue) return;
+    BrokerQueue *queue = broker_queue_find(channel->broker, frame->name);
+    int code = check_access(channel, queue);
+    if (code) return code;
+    answer_ok(channel, frame);
     broker_consumer_new(channel, queue, frame);
-    answer(channel, frame, 0);
-    broker_queue_pump(queue);
+    return 0;
 }
 
-static void get(BrokerChannel *channel, AmqpFrame *frame)
+static int get(BrokerChannel *channel, const AmqpFrame *frame)
 {
-    BrokerQueue *queue = usable(channel, frame->name);
-    if (!queue) return;
+    BrokerQueue *queue = broker_queue_find(channel->broker, frame->name);
+    int code = check_access(channel, queue);
+    if (code) return code;
     broker_queue_used(queue);
     Entry *entry = broker_queue_head(queue);
-    AmqpFrame *got = amqp_frame_answer(frame, entry ? FRAME_GET_OK : FRAME_GET_EMPTY);
-    if (entry) broker_channel_hand_out(channel, entry, NULL, frame->flags & FRAME_AUTO_ACK, got);
-    else broker_connection_send(channel->connection, got);
+    AmqpFrame answer = { .method = entry ? FRAME_GET_OK : FRAME_GET_EMPTY, .serial = frame->serial };
+    if (entry) broker_channel_hand_out(channel, entry, NULL, frame->flags & FRAME_AUTO_ACK, answer);
+    else broker_channel_send(channel, answer);
     broker_queue_trim(queue);
+    return 0;
 }
 
-/* ---- acknowledging ---- */
+static void execute(BrokerChannel *channel, AmqpFrame *frame);
 
-/* Accepts or rejects the deliveries with the tags `first` to `last`. */
-static void settle_all(BrokerChannel *channel, uint64_t first, uint64_t last, bool accepts)
+/* Executes the publications and acknowledgements of the transaction in order of arrival. */
+static int commit(BrokerChannel *channel, const AmqpFrame *request)
 {
-    BrokerQueue *queue = NULL;
-    g_autoptr(GPtrArray) others = NULL;             /* affected queues in addition to `queue` */
-    for (uint64_t tag = first; tag <= last; tag++) {
-        const Unacked *unacked = broker_channel_unacked(channel, tag);
-        if (!unacked) continue;
-        if (queue && queue != unacked->entry->queue) {
-            if (!others) others = g_ptr_array_new();
-            g_ptr_array_add(others, queue);
-        }
-        queue = unacked->entry->queue;
-        if (accepts) broker_channel_accept(channel, tag);
-        else broker_channel_refuse(channel, tag, false);
+    if (!channel->transacted) return AMQP_PRECONDITION;
+    GQueue pending = channel->pending;
+    g_queue_init(&channel->pending);
+    while (pending.length) execute(channel, g_queue_pop_head(&pending));
+    return answer_ok(channel, request);
+}
+
+static int handle(BrokerChannel *channel, AmqpFrame *frame)
+{
+    switch (frame->method) {
+    case FRAME_EXCHANGE_DECLARE: return exchange_declare(channel, frame);
+    case FRAME_QUEUE_DECLARE: return queue_declare(channel, frame);
+    case FRAME_BIND: return bind(channel, frame);
+    case FRAME_QOS: return qos(channel, frame);
+    case FRAME_CONSUME: return consume(channel, frame);
+    case FRAME_GET: return get(channel, frame);
+    case FRAME_ACK: case FRAME_NACK: case FRAME_LINK_DISPOSITION: return broker_channel_settle(channel, frame);
+    case FRAME_RECOVER:
+        answer_ok(channel, frame);
+        return broker_channel_settle(channel, &(AmqpFrame){ .flags = FRAME_MULTIPLE | FRAME_REQUEUE });
+    case FRAME_CONFIRM_SELECT:
+        channel->confirms = !channel->transacted;
+        return channel->confirms ? answer_ok(channel, frame) : AMQP_PRECONDITION;
+    case FRAME_TX_SELECT:
+        channel->transacted = !channel->confirms;
+        return channel->transacted ? answer_ok(channel, frame) : AMQP_PRECONDITION;
+    case FRAME_TX_COMMIT: return commit(channel, frame);
+    case FRAME_PUBLISH: case FRAME_LINK_TRANSFER: broker_publish(channel, frame); return 0;
+    case FRAME_LINK_ATTACH: broker_session_attach(channel, frame); return 0;
+    case FRAME_LINK_FLOW: broker_session_flow(channel, frame); return 0;
+    default: g_assert_not_reached();
     }
-    if (channel->prefetch_all) broker_channel_refresh(channel);
-    for (guint i = 0; others && i < others->len; i++) broker_queue_pump(others->pdata[i]);
-    if (queue) broker_queue_pump(queue);
 }
 
-static void requeue(BrokerChannel *channel, uint64_t first, uint64_t last)
+/* Handles a frame and frees it.  A closed channel ignores all frames. */
+static void execute(BrokerChannel *channel, AmqpFrame *frame)
 {
-    broker_channel_requeue(channel, first, last);
-    if (channel->prefetch_all) broker_channel_refresh(channel);
+    int code = channel->closing ? 0 : handle(channel, frame);
+    amqp_frame_drop(frame, IPC_DROP_PROTOCOL);
+    if (code) broker_channel_error(channel, code);
 }
-
-static void settle(BrokerChannel *channel, AmqpFrame *frame)
-{
-    bool multiple = frame->flags & FRAME_MULTIPLE;
-    uint64_t last = multiple && !frame->tag ? channel->last : frame->tag;
-    if (!broker_channel_unacked(channel, last) && !(multiple && !frame->tag)) {
-        broker_channel_error(channel, AMQP_PRECONDITION);
-        return;
-    }
-    uint64_t first = multiple ? channel->first : last;
-    if (frame->flags & FRAME_REQUEUE) requeue(channel, first, last);
-    else settle_all(channel, first, last, !(frame->flags & FRAME_REFUSE));
-}
-
-static void recover(BrokerChannel *channel, AmqpFrame *frame)
-{
-    answer(channel, frame, 0);
-    requeue(channel, channel->first, channel->last);
-}
-
-/* ---- confirms and transactions ---- */
-
-static void confirm_select(BrokerChannel *channel, AmqpFrame *frame)
-{
-    channel->confirms = channel->confirms || !channel->transacted;
-    answer(channel, frame, channel->transacted ? AMQP_PRECONDITION : 0);
-}
-
-static void tx_select(BrokerChannel *channel, AmqpFrame *frame)
-{
-    channel->transacted = channel->transacted || !channel->confirms;
-    answer(channel, frame, channel->confirms ? AMQP_PRECONDITION : 0);
-}
-
-static void tx_commit(BrokerChannel *channel, AmqpFrame *frame)
-{
-    if (channel->transacted) broker_channel_commit(channel);
-    answer(channel, frame, channel->transacted ? 0 : AMQP_PRECONDITION);
-}
-
-typedef void (*Handler)(BrokerChannel *channel, AmqpFrame *frame);
-
-static const Handler handlers[FRAME_METHODS] = {
-    [FRAME_EXCHANGE_DECLARE] = exchange_declare, [FRAME_QUEUE_DECLARE] = queue_declare, [FRAME_BIND] = bind,
-    [FRAME_QOS] = qos, [FRAME_CONSUME] = consume, [FRAME_GET] = get, [FRAME_ACK] = settle, [FRAME_NACK] = settle,
-    [FRAME_RECOVER] = recover, [FRAME_CONFIRM_SELECT] = confirm_select, [FRAME_TX_SELECT] = tx_select,
-    [FRAME_TX_COMMIT] = tx_commit, [FRAME_LINK_ATTACH] = broker_session_attach,
-    [FRAME_LINK_FLOW] = broker_session_flow, [FRAME_LINK_DISPOSITION] = settle,
-};
 
 void broker_channel_receive(BrokerChannel *channel, AmqpFrame *frame)
 {
-    bool waits = channel->transacted && (frame->method == FRAME_ACK || frame->method == FRAME_NACK);
-    if (channel->closing) {
+    bool transactional = frame->method == FRAME_PUBLISH || frame->method == FRAME_ACK || frame->method == FRAME_NACK;
+    if (frame->method == FRAME_PUBLISH && !amqp_router_has(channel->broker->router, frame->content->exchange)) {
         amqp_frame_drop(frame, IPC_DROP_PROTOCOL);
-    } else if (frame->method == FRAME_PUBLISH || frame->method == FRAME_LINK_TRANSFER) {
-        broker_channel_publish(channel, frame);
-    } else if (waits) {
+        broker_channel_error(channel, AMQP_NOT_FOUND);
+    } else if (channel->transacted && transactional && !channel->closing) {
         g_queue_push_tail(&channel->pending, frame);
     } else {
-        handlers[frame->method](channel, frame);
-        amqp_frame_free(frame);
+        execute(channel, frame);
     }
 }

@@ -59,12 +59,10 @@ void broker_confirm_flush(Broker *broker)
             multiple = true;
         }
         AmqpMethod method = channel->session ? FRAME_LINK_DISPOSITION : refused ? FRAME_NACK : FRAME_ACK;
-        AmqpFrame *frame = amqp_frame_new(broker->amqp, method, channel->number);
-        frame->tag = number;
-        frame->flags = (uint16_t)((multiple ? FRAME_MULTIPLE : 0) | (refused ? FRAME_REFUSE : 0));
+        unsigned flags = (multiple ? FRAME_MULTIPLE : 0) | (refused ? FRAME_REFUSE : 0);
         ipc_tell(broker->ipc, &(IpcEvent){ .event = "amqp.confirm", .node = broker->host, .object = broker->name,
                                            .number = number, .reason = refused ? "nack" : "ack" });
-        broker_connection_send(channel->connection, frame);
+        broker_channel_send(channel, (AmqpFrame){ .method = method, .tag = number, .flags = flags });
     }
 }
 

@@ -2,10 +2,10 @@
 /* The broker's side of a connection: how it opens, its heartbeats, and what happens when it is lost. */
 #include "ipc/amqp/broker_private.h"
 
-void broker_connection_send(BrokerConnection *connection, AmqpFrame *frame)
+void broker_connection_send(BrokerConnection *connection, const AmqpFrame *frame)
 {
     connection->heartbeat.sent = broker_now(connection->broker);
-    amqp_frame_send(frame, connection->stream);
+    amqp_frame_send(connection->broker->amqp, connection->stream, frame);
     if (connection->stream && !connection->stalled && !connection_room(connection->stream)) connection->stalled = true;
 }
 
@@ -13,36 +13,8 @@ void broker_connection_send(BrokerConnection *connection, AmqpFrame *frame)
 
 static void reply(BrokerConnection *connection, const AmqpFrame *to, AmqpMethod method)
 {
-    AmqpFrame *frame = amqp_frame_answer(to, method);
-    frame->time = connection->broker->set.heartbeat;
-    broker_connection_send(connection, frame);
-}
-
-static void open_channel(BrokerConnection *connection, const AmqpFrame *frame)
-{
-    if (connection->channels->len <= frame->channel) g_ptr_array_set_size(connection->channels, frame->channel + 1);
-    if (connection->channels->pdata[frame->channel]) return;
-    BrokerChannel *channel = broker_channel_new(connection, frame->channel);
-    channel->session = frame->method == FRAME_LINK_OPEN;
-    connection->channels->pdata[frame->channel] = channel;
-    reply(connection, frame, FRAME_OK);
-}
-
-static void close_channel(BrokerConnection *connection, AmqpFrame *frame)
-{
-    if (frame->channel < connection->channels->len) {
-        broker_channel_free(connection->channels->pdata[frame->channel]);
-        connection->channels->pdata[frame->channel] = NULL;
-    }
-    if (frame->method == FRAME_CHANNEL_CLOSE) reply(connection, frame, FRAME_CHANNEL_CLOSE_OK);
-}
-
-static void to_channel(BrokerConnection *connection, AmqpFrame *frame)
-{
-    const GPtrArray *channels = connection->channels;
-    BrokerChannel *channel = frame->channel < channels->len ? channels->pdata[frame->channel] : NULL;
-    if (channel) broker_channel_receive(channel, frame);
-    else amqp_frame_drop(frame, IPC_DROP_PROTOCOL);
+    broker_connection_send(connection, &(AmqpFrame){ .method = method, .channel = to->channel, .serial = to->serial,
+                                                     .heartbeat = connection->broker->set.heartbeat });
 }
 
 static void receive(void *user, Connection *stream, void *content, uint32_t size)
@@ -50,27 +22,37 @@ static void receive(void *user, Connection *stream, void *content, uint32_t size
     BrokerConnection *connection = user;
     AmqpFrame *frame = content;
     Broker *broker = connection->broker;
+    GPtrArray *channels = connection->channels;
+    if (channels->len <= frame->channel) g_ptr_array_set_size(channels, (int)frame->channel + 1);
+    BrokerChannel *channel = channels->pdata[frame->channel];
     connection->heartbeat.received = broker_now(broker);
     switch (frame->method) {
+    case FRAME_HEARTBEAT: break;
     case FRAME_HEADER: reply(connection, frame, FRAME_START); break;
     case FRAME_START_OK: reply(connection, frame, FRAME_TUNE); break;
     case FRAME_OPEN:
-        connection->heartbeat.timeout = frame->time;
+        connection->heartbeat.timeout = frame->heartbeat;
         amqp_heartbeat_start(&connection->heartbeat);
         reply(connection, frame, FRAME_OPEN_OK);
         break;
-    case FRAME_CLOSE: reply(connection, frame, FRAME_CLOSE_OK); break;
-    case FRAME_CLOSE_OK: case FRAME_HEARTBEAT: break;
-    case FRAME_CHANNEL_OPEN: case FRAME_LINK_OPEN: open_channel(connection, frame); break;
-    case FRAME_CHANNEL_CLOSE: case FRAME_CHANNEL_CLOSE_OK: close_channel(connection, frame); break;
+    case FRAME_CLOSE: case FRAME_CLOSE_OK:
+        if (frame->method == FRAME_CLOSE) reply(connection, frame, FRAME_CLOSE_OK);
+        broker_connection_free(connection);
+        break;
+    case FRAME_CHANNEL_OPEN: case FRAME_LINK_OPEN:
+        if (channel) break;
+        channels->pdata[frame->channel] = broker_channel_new(connection, frame);
+        reply(connection, frame, FRAME_OK);
+        break;
+    case FRAME_CHANNEL_CLOSE: case FRAME_CHANNEL_CLOSE_OK:
+        broker_channel_free(channel);
+        channels->pdata[frame->channel] = NULL;
+        if (frame->method == FRAME_CHANNEL_CLOSE) reply(connection, frame, FRAME_CHANNEL_CLOSE_OK);
+        break;
     default:
-        to_channel(connection, frame);
-        broker_settle(broker);
-        return;
+        if (channel) broker_channel_receive(channel, g_steal_pointer(&frame));
     }
-    bool over = frame->method == FRAME_CLOSE || frame->method == FRAME_CLOSE_OK;
-    amqp_frame_free(frame);
-    if (over) broker_connection_free(connection);
+    if (frame) amqp_frame_drop(frame, IPC_DROP_PROTOCOL);
     broker_settle(broker);
 }
 
@@ -94,10 +76,9 @@ static void time_out(void *subject)
     lost(connection, NULL);
 }
 
-static void send_heartbeat(void *subject)
+static void send_heartbeat(void *connection)
 {
-    BrokerConnection *connection = subject;
-    broker_connection_send(connection, amqp_frame_new(connection->broker->amqp, FRAME_HEARTBEAT, 0));
+    broker_connection_send(connection, &(AmqpFrame){ .method = FRAME_HEARTBEAT });
 }
 
 static void drained(void *user, Connection *stream)
@@ -115,9 +96,9 @@ bool broker_connection_incoming(void *user, Connection *stream)
                                           .label = amqp_frame_label };
     Broker *broker = user;
     BrokerConnection *connection = g_new0(BrokerConnection, 1);
-    *connection = (BrokerConnection){ .broker = broker, .stream = stream, .channels = g_ptr_array_new(),
-                                      .heartbeat = { broker->ipc, broker->host, connection, .send = send_heartbeat,
-                                                     .silent = time_out } };
+    *connection = (BrokerConnection){ .broker = broker, .stream = stream, .channels = g_ptr_array_new() };
+    connection->heartbeat = (AmqpHeartbeat){ .ipc = broker->ipc, .host = broker->host, .owner = connection,
+                                             .send = send_heartbeat, .silent = time_out };
     g_ptr_array_add(broker->connections, connection);
     connection_use(stream, &calls, connection);
     return true;

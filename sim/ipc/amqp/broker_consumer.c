@@ -55,60 +55,55 @@ void broker_channel_refresh(BrokerChannel *channel)
 
 /* ---- delivering ---- */
 
+/* Returns the unacknowledged message with this delivery tag, or NULL. */
+static Entry *unacked(const BrokerChannel *channel, uint64_t tag)
+{
+    return g_hash_table_lookup(channel->unacked, GSIZE_TO_POINTER(tag));
+}
+
 static void ack_overdue(void *subject)
 {
     BrokerChannel *channel = subject;
     channel->ack_timer = 0;
     if (channel->first > channel->last) return;
     Broker *broker = channel->broker;
-    SimTime since = broker_channel_unacked(channel, channel->first)->since;
-    SimTime left = since + broker->set.ack_timeout - broker_now(broker);
+    SimTime left = unacked(channel, channel->first)->delivered + broker->set.ack_timeout - broker_now(broker);
     if (left > 0) channel->ack_timer = ipc_after(broker->ipc, broker->host, left, ack_overdue, channel);
     else broker_channel_error(channel, AMQP_PRECONDITION);
     broker_settle(broker);
 }
 
-/* Records a delivery that the client must acknowledge.  Returns its tag. */
-static uint64_t remember(BrokerChannel *channel, Entry *entry, Consumer *consumer)
+/* Records the newest delivery of the channel, which the client must acknowledge. */
+static void remember(BrokerChannel *channel, Entry *entry, Consumer *consumer)
 {
     Broker *broker = channel->broker;
-    Unacked unacked = { entry, consumer, broker_now(broker), .pushed = consumer != NULL };
-    g_hash_table_insert(channel->unacked, GSIZE_TO_POINTER(++channel->last), g_memdup2(&unacked, sizeof unacked));
+    g_hash_table_insert(channel->unacked, GSIZE_TO_POINTER(channel->last), entry);
+    entry->consumer = consumer;
+    entry->pushed = consumer != NULL;
+    entry->delivered = broker_now(broker);
     entry->queue->unacked++;
-    if (consumer) {
-        consumer->unacked++;
-        channel->pushed++;
-    }
+    channel->pushed += entry->pushed;
+    if (consumer) consumer->unacked++;
     if (broker->set.ack_timeout && !channel->ack_timer)
         channel->ack_timer = ipc_after(broker->ipc, broker->host, broker->set.ack_timeout, ack_overdue, channel);
-    return channel->last;
 }
 
-void broker_channel_hand_out(BrokerChannel *channel, Entry *entry, Consumer *consumer, bool auto_ack, AmqpFrame *frame)
+void broker_channel_hand_out(BrokerChannel *channel, Entry *entry, Consumer *consumer, bool auto_ack, AmqpFrame frame)
 {
     broker_tell(entry->queue, "amqp.deliver", entry->content, NULL);
     broker_queue_take(entry);
-    frame->flags = entry->redelivered ? FRAME_REDELIVERED : 0;
-    frame->content = amqp_content_hold(entry->content);
+    frame.flags = entry->redelivered ? FRAME_REDELIVERED : 0;
+    frame.content = amqp_content_hold(entry->content);
+    frame.tag = ++channel->last;
     if (auto_ack) {
-        if (channel->first > channel->last) channel->first++;
-        frame->tag = ++channel->last;
-        amqp_frame_carries(frame, entry->queue->account, channel->broker->host, false);
+        if (channel->first == channel->last) channel->first++;
+        frame.account = entry->queue->account;
+        frame.node = channel->broker->host;
         broker_entry_end(entry);
     } else {
-        frame->tag = remember(channel, entry, consumer);
+        remember(channel, entry, consumer);
     }
-    broker_connection_send(channel->connection, frame);
-}
-
-static void deliver(Consumer *consumer, Entry *entry)
-{
-    BrokerChannel *channel = consumer->channel;
-    AmqpMethod method = channel->session ? FRAME_LINK_TRANSFER : FRAME_DELIVER;
-    AmqpFrame *frame = amqp_frame_new(channel->broker->amqp, method, channel->number);
-    if (channel->session) channel->credit--;
-    frame->number = consumer->number;
-    broker_channel_hand_out(channel, entry, consumer, consumer->auto_ack, frame);
+    broker_channel_send(channel, frame);
 }
 
 void broker_queue_pump(BrokerQueue *queue)
@@ -118,7 +113,11 @@ void broker_queue_pump(BrokerQueue *queue)
     while (queue->ready && (consumer = next_consumer(queue))) {
         Entry *entry = broker_queue_head(queue);
         if (!entry) break;
-        deliver(consumer, entry);
+        BrokerChannel *channel = consumer->channel;
+        AmqpFrame frame = { .method = channel->session ? FRAME_LINK_TRANSFER : FRAME_DELIVER,
+                            .consumer = consumer->number };
+        if (channel->session) channel->credit--;
+        broker_channel_hand_out(channel, entry, consumer, consumer->auto_ack, frame);
         able_remove(consumer);
         able_add(consumer);
     }
@@ -128,39 +127,43 @@ void broker_queue_pump(BrokerQueue *queue)
 
 /* ---- acknowledging ---- */
 
-Unacked *broker_channel_unacked(BrokerChannel *channel, uint64_t tag)
+/* Removes an unacknowledged message from the channel. */
+static void forget(BrokerChannel *channel, uint64_t tag, const Entry *entry)
 {
-    return g_hash_table_lookup(channel->unacked, GSIZE_TO_POINTER(tag));
-}
-
-/* Removes the delivery with this tag from the channel.  Returns its message. */
-static Entry *settle(BrokerChannel *channel, uint64_t tag)
-{
-    const Unacked *unacked = broker_channel_unacked(channel, tag);
-    Entry *entry = unacked->entry;
-    Consumer *consumer = unacked->consumer;
-    if (unacked->pushed) channel->pushed--;
-    if (consumer) consumer->unacked--;
-    entry->queue->unacked--;
     g_hash_table_remove(channel->unacked, GSIZE_TO_POINTER(tag));
-    while (channel->first <= channel->last && !broker_channel_unacked(channel, channel->first)) channel->first++;
-    if (consumer) broker_consumer_refresh(consumer);
-    return entry;
+    while (channel->first <= channel->last && !unacked(channel, channel->first)) channel->first++;
+    channel->pushed -= entry->pushed;
+    entry->queue->unacked--;
+    if (!entry->consumer) return;
+    entry->consumer->unacked--;
+    broker_consumer_refresh(entry->consumer);
 }
 
-void broker_channel_accept(BrokerChannel *channel, uint64_t tag)
+/* Accepts or rejects the deliveries with the tags `first` to `last`. */
+static void settle_all(BrokerChannel *channel, uint64_t first, uint64_t last, bool accepts)
 {
-    Entry *entry = settle(channel, tag);
-    entry->queue->account->delivered++;
-    broker_tell(entry->queue, "amqp.ack", entry->content, NULL);
-    broker_entry_end(entry);
-}
-
-void broker_channel_refuse(BrokerChannel *channel, uint64_t tag, bool requeue)
-{
-    Entry *entry = settle(channel, tag);
-    if (requeue) broker_queue_put_back(entry);
-    else broker_entry_dies(entry, AMQP_REJECTED);
+    BrokerQueue *queue = NULL;
+    g_autoptr(GPtrArray) others = NULL;             /* affected queues in addition to `queue` */
+    for (uint64_t tag = first; tag <= last; tag++) {
+        Entry *entry = unacked(channel, tag);
+        if (!entry) continue;
+        if (queue && queue != entry->queue) {
+            if (!others) others = g_ptr_array_new();
+            g_ptr_array_add(others, queue);
+        }
+        queue = entry->queue;
+        forget(channel, tag, entry);
+        if (accepts) {
+            queue->account->delivered++;
+            broker_tell(queue, "amqp.ack", entry->content, NULL);
+            broker_entry_end(entry);
+        } else {
+            broker_entry_dies(entry, AMQP_REJECTED);
+        }
+    }
+    if (channel->prefetch_all) broker_channel_refresh(channel);
+    for (guint i = 0; others && i < others->len; i++) broker_queue_pump(others->pdata[i]);
+    if (queue) broker_queue_pump(queue);
 }
 
 /* Requeues the unacknowledged messages of `consumer` with the delivery tags `first` to `last`, newest first.  If
@@ -169,10 +172,11 @@ static void requeue_of(BrokerChannel *channel, const Consumer *consumer, uint64_
 {
     g_autoptr(GPtrArray) queues = g_ptr_array_new();
     for (uint64_t tag = last; tag >= first && tag > 0; tag--) {
-        const Unacked *unacked = broker_channel_unacked(channel, tag);
-        if (!unacked || unacked->consumer != consumer) continue;
-        BrokerQueue *queue = unacked->entry->queue;
-        broker_channel_refuse(channel, tag, true);
+        Entry *entry = unacked(channel, tag);
+        if (!entry || entry->consumer != consumer) continue;
+        BrokerQueue *queue = entry->queue;
+        forget(channel, tag, entry);
+        broker_queue_put_back(entry);
         if (!queues->len || queues->pdata[queues->len - 1] != queue) g_ptr_array_add(queues, queue);
     }
     for (guint i = 0; i < queues->len; i++) {
@@ -188,17 +192,33 @@ void broker_channel_requeue(BrokerChannel *channel, uint64_t first, uint64_t las
     for (guint i = 0; i < channel->consumers->len; i++) requeue_of(channel, channel->consumers->pdata[i], first, last);
 }
 
+int broker_channel_settle(BrokerChannel *channel, const AmqpFrame *frame)
+{
+    bool multiple = frame->flags & FRAME_MULTIPLE, all = multiple && !frame->tag;
+    if (!all && !unacked(channel, frame->tag)) return AMQP_PRECONDITION;
+    uint64_t first = multiple ? channel->first : frame->tag, last = all ? channel->last : frame->tag;
+    if (frame->flags & FRAME_REQUEUE) {
+        broker_channel_requeue(channel, first, last);
+        if (channel->prefetch_all) broker_channel_refresh(channel);
+    } else {
+        settle_all(channel, first, last, !(frame->flags & FRAME_REFUSE));
+    }
+    return 0;
+}
+
 /* ---- subscribing and cancelling ---- */
 
-void broker_consumer_new(BrokerChannel *channel, BrokerQueue *queue, const AmqpFrame *wish)
+void broker_consumer_new(BrokerChannel *channel, BrokerQueue *queue, const AmqpFrame *request)
 {
     Consumer *consumer = g_new0(Consumer, 1);
-    *consumer = (Consumer){ .queue = queue, .channel = channel, .number = wish->number, .prefetch = channel->prefetch,
-                            .priority = (int)(int32_t)wish->count, .auto_ack = wish->flags & FRAME_AUTO_ACK };
+    *consumer = (Consumer){ .queue = queue, .channel = channel, .number = request->consumer,
+                            .prefetch = channel->prefetch, .priority = request->priority,
+                            .auto_ack = request->flags & FRAME_AUTO_ACK };
     g_ptr_array_add(channel->consumers, consumer);
     g_ptr_array_add(queue->consumers, consumer);
     if (!queue->active) queue->active = consumer;
     able_add(consumer);
+    broker_queue_pump(queue);
 }
 
 /* Returns the consumer with the highest priority; among equals, the oldest one. */
@@ -218,8 +238,8 @@ void broker_consumer_end(Consumer *consumer)
     BrokerChannel *channel = consumer->channel;
     able_remove(consumer);
     for (uint64_t tag = channel->first; tag <= channel->last; tag++) {
-        Unacked *unacked = broker_channel_unacked(channel, tag);
-        if (unacked && unacked->consumer == consumer) unacked->consumer = NULL;
+        Entry *entry = unacked(channel, tag);
+        if (entry && entry->consumer == consumer) entry->consumer = NULL;
     }
     g_ptr_array_remove(queue->consumers, consumer);
     if (queue->active == consumer) {

@@ -6,11 +6,16 @@
  * other would otherwise call each other recursively. */
 #include "ipc/amqp/broker_private.h"
 
+typedef struct {
+    AmqpContent *content;
+    const BrokerQueue *queue;           /* the queue that removed the message */
+    AmqpDeathReason reason;
+} Dead;
+
 void broker_dead_letter(BrokerQueue *queue, AmqpContent *content, AmqpDeathReason reason)
 {
-    Dead *dead = g_slice_new(Dead);
-    *dead = (Dead){ .content = amqp_content_hold(content), .queue = queue, .reason = reason };
-    STAILQ_INSERT_TAIL(&queue->broker->dead, dead, next);
+    Dead dead = { .content = amqp_content_hold(content), .queue = queue, .reason = reason };
+    g_queue_push_tail(&queue->broker->dead, g_memdup2(&dead, sizeof dead));
 }
 
 /* Returns the x-death history with `dead` added, newest record first.  It has one record per queue and reason. */
@@ -45,7 +50,8 @@ static bool is_cycle(const AmqpContent *content, const char *queue)
 static void republish(Broker *broker, const Dead *dead)
 {
     const BrokerQueue *from = dead->queue;
-    AmqpTarget to = { from->set.dead_exchange, .key = from->set.dead_key ? from->set.dead_key : dead->content->key };
+    AmqpTarget to = { .exchange = from->set.dead_exchange, .key = from->set.dead_key };
+    if (!to.key) to.key = dead->content->key;
     AmqpContent *content = amqp_content_new(ipc_message_hold(dead->content->message), to.exchange, to.key);
     content->ttl = -1;                                  /* a dead letter loses its time to live, as in RabbitMQ */
     content->deaths = history(dead->content, dead, &content->death_count);
@@ -67,10 +73,9 @@ static void republish(Broker *broker, const Dead *dead)
 
 void broker_dead_flush(Broker *broker)
 {
-    for (Dead *dead; (dead = STAILQ_FIRST(&broker->dead));) {
-        STAILQ_REMOVE_HEAD(&broker->dead, next);
+    while (broker->dead.length) {
+        g_autofree Dead *dead = g_queue_pop_head(&broker->dead);
         republish(broker, dead);
         amqp_content_drop(dead->content);
-        g_slice_free(Dead, dead);
     }
 }

@@ -42,6 +42,10 @@ struct Entry {
     SimTime expires;                    /* expiry time; -1: never */
     uint8_t level;
     bool redelivered, stored;
+    /* The next members are only valid while the message is delivered but not acknowledged. */
+    bool pushed;                        /* delivered to a consumer, not fetched by basic.get */
+    Consumer *consumer;                 /* NULL: the consumer was cancelled, or basic.get fetched the message */
+    SimTime delivered;
 };
 
 TAILQ_HEAD(EntryList, Entry);
@@ -85,20 +89,12 @@ struct Consumer {
     bool auto_ack, able;
 };
 
-/* A delivery that is not acknowledged yet. */
-typedef struct {
-    Entry *entry;
-    Consumer *consumer;                 /* NULL: the consumer was cancelled, or basic.get fetched the message */
-    SimTime since;
-    bool pushed;                        /* delivered to a consumer, not fetched by basic.get */
-} Unacked;
-
 struct BrokerChannel {
     Broker *broker;
     BrokerConnection *connection;
     unsigned number;
     bool closing, confirms, transacted;
-    GHashTable *unacked;                /* key: delivery tag, value: Unacked *, owned */
+    GHashTable *unacked;                /* key: delivery tag, value: Entry * */
     uint64_t first;                     /* oldest unacknowledged delivery tag; last + 1 if there is none */
     uint64_t last;                      /* newest delivery tag */
     uint32_t prefetch;                  /* maximum number of unacknowledged messages of each new consumer */
@@ -122,14 +118,6 @@ struct BrokerConnection {
     GPtrArray *channels;                /* elements: BrokerChannel *, by channel number; NULL: unused number */
 };
 
-/* A message that the broker sends to a dead-letter exchange at the end of the current event. */
-typedef struct Dead {
-    STAILQ_ENTRY(Dead) next;
-    AmqpContent *content;
-    const BrokerQueue *queue;           /* the queue that removed the message */
-    AmqpDeathReason reason;
-} Dead;
-
 struct Broker {
     Amqp *amqp;
     Ipc *ipc;
@@ -139,12 +127,13 @@ struct Broker {
     Listener *listener;
     bool up, was_up;
     Router *router;
-    GPtrArray *queues, *deleted;        /* elements: BrokerQueue *, owned */
+    GPtrArray *queues;                  /* existing queues; elements: BrokerQueue * */
+    GPtrArray *all_queues;              /* existing and deleted queues; elements: BrokerQueue *, owned */
     GPtrArray *connections;             /* elements: BrokerConnection *, owned */
     STAILQ_HEAD(, Write) writes;
     IpcTimer write_timer;
     STAILQ_HEAD(, Confirm) done;
-    STAILQ_HEAD(, Dead) dead;
+    GQueue dead;                        /* messages for dead-letter exchanges; see broker_dead.c */
 };
 
 SimTime broker_now(const Broker *broker);
@@ -178,22 +167,19 @@ void broker_queue_recover(BrokerQueue *queue, bool crashed);   /* removes messag
 
 /* ---- broker_consumer.c ---- */
 void broker_queue_pump(BrokerQueue *queue);    /* delivers ready messages, then calls broker_queue_trim() */
-void broker_consumer_new(BrokerChannel *channel, BrokerQueue *queue, const AmqpFrame *wish);
+void broker_consumer_new(BrokerChannel *channel, BrokerQueue *queue, const AmqpFrame *request);
 void broker_consumer_end(Consumer *consumer);  /* frees the consumer; its deliveries stay unacknowledged */
 void broker_consumer_refresh(Consumer *consumer);           /* adds the consumer to the round robin if it can receive */
 void broker_channel_refresh(BrokerChannel *channel);      /* adds its consumers to the round robin; delivers messages */
 /* Removes a message from its queue and sends it in `frame`.  `consumer` is NULL if basic.get requested the message. */
-void broker_channel_hand_out(BrokerChannel *channel, Entry *entry, Consumer *consumer, bool auto_ack, AmqpFrame *frame);
-Unacked *broker_channel_unacked(BrokerChannel *channel, uint64_t tag); /* NULL: no such delivery */
-void broker_channel_accept(BrokerChannel *channel, uint64_t tag);
-/* If `requeue` is set, requeues the message but does not deliver it; otherwise dead-letters or drops it. */
-void broker_channel_refuse(BrokerChannel *channel, uint64_t tag, bool requeue);
+void broker_channel_hand_out(BrokerChannel *channel, Entry *entry, Consumer *consumer, bool auto_ack, AmqpFrame frame);
+/* Handles an acknowledgement or a rejection.  Returns 0, or a reply code if the delivery tag is unknown. */
+int broker_channel_settle(BrokerChannel *channel, const AmqpFrame *frame);
 /* Requeues the unacknowledged messages with the delivery tags `first` to `last`, then delivers messages. */
 void broker_channel_requeue(BrokerChannel *channel, uint64_t first, uint64_t last);
 
 /* ---- broker_publish.c ---- */
-void broker_channel_publish(BrokerChannel *channel, AmqpFrame *frame);
-void broker_channel_commit(BrokerChannel *channel);
+void broker_publish(BrokerChannel *channel, AmqpFrame *frame);      /* puts the message into all matching queues */
 
 /* ---- broker_confirm.c ---- */
 Confirm *broker_confirm_new(BrokerChannel *channel);
@@ -209,19 +195,20 @@ void broker_dead_letter(BrokerQueue *queue, AmqpContent *content, AmqpDeathReaso
 void broker_dead_flush(Broker *broker);
 
 /* ---- broker_channel.c ---- */
-BrokerChannel *broker_channel_new(BrokerConnection *connection, unsigned number);
+BrokerChannel *broker_channel_new(BrokerConnection *connection, const AmqpFrame *request);
 void broker_channel_free(BrokerChannel *channel);              /* requeues all unacknowledged messages */
 void broker_channel_error(BrokerChannel *channel, int code);   /* closes the channel with this reply code */
+void broker_channel_send(BrokerChannel *channel, AmqpFrame frame);
 void broker_channel_receive(BrokerChannel *channel, AmqpFrame *frame);         /* takes ownership of the frame */
 
 /* ---- broker_connection.c ---- */
 bool broker_connection_incoming(void *broker, Connection *stream);
 void broker_connection_free(BrokerConnection *connection);
-void broker_connection_send(BrokerConnection *connection, AmqpFrame *frame);
+void broker_connection_send(BrokerConnection *connection, const AmqpFrame *frame);
 
 /* ---- broker_session.c: AMQP 1.0 ---- */
-void broker_session_attach(BrokerChannel *channel, AmqpFrame *frame);
-void broker_session_flow(BrokerChannel *channel, AmqpFrame *frame);
+void broker_session_attach(BrokerChannel *channel, const AmqpFrame *frame);
+void broker_session_flow(BrokerChannel *channel, const AmqpFrame *frame);
 void broker_session_grant(BrokerChannel *channel);     /* refills channel->credit if at least half is used */
 /* Notifies each consumer that has requested a drain, if the queue is empty or the consumer may receive no more
  * messages.  Sets the credit of these consumers to 0. */

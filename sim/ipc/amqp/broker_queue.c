@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Messages in a queue, ordered by priority, then by position. */
-
 #include "ipc/amqp/broker_private.h"
 
 static void due(void *subject);
@@ -225,6 +224,7 @@ static void queue_new(Broker *broker, const char *name, const AmqpQueueSettings 
     for (unsigned i = 0; i <= settings->max_priority; i++) TAILQ_INIT(&queue->levels[i].entries);
     TAILQ_INIT(&queue->able);
     g_ptr_array_add(broker->queues, queue);
+    g_ptr_array_add(broker->all_queues, queue);
     amqp_router_add(broker->router, &queue->end);
     broker_queue_used(queue);
 }
@@ -247,15 +247,13 @@ int broker_queue_declare(Broker *broker, const char *name, const AmqpQueueSettin
     return 0;
 }
 
-/* Deletes a queue and drops its messages.  The struct is not freed yet, but moves to broker->deleted, because
- * unacknowledged messages still refer to it. */
+/* The struct is not freed yet, because unacknowledged messages still refer to it. */
 void broker_queue_delete(BrokerQueue *queue)
 {
     Broker *broker = queue->broker;
     queue->deleted = true;
     amqp_router_remove(broker->router, &queue->end);
     g_ptr_array_remove(broker->queues, queue);
-    g_ptr_array_add(broker->deleted, queue);
     for (Entry *e; (e = first_of(queue));) {
         broker_queue_take(e);
         entry_drop(e, IPC_DROP_DELETED);

@@ -6,27 +6,21 @@ void broker_session_grant(BrokerChannel *channel)
 {
     enum { GRANT = 100 };
     if (channel->credit > GRANT / 2) return;
-    AmqpFrame *frame = amqp_frame_new(channel->broker->amqp, FRAME_LINK_FLOW, channel->number);
-    frame->count = GRANT - channel->credit;
+    broker_channel_send(channel, (AmqpFrame){ .method = FRAME_LINK_FLOW, .count = GRANT - channel->credit });
     channel->credit = GRANT;
-    broker_connection_send(channel->connection, frame);
 }
 
-void broker_session_attach(BrokerChannel *channel, AmqpFrame *frame)
+void broker_session_attach(BrokerChannel *channel, const AmqpFrame *frame)
 {
     Broker *broker = channel->broker;
     const char *name = g_intern_string(frame->settings);
     bool sends = frame->flags & FRAME_SENDS;
     BrokerQueue *queue = sends ? NULL : broker_queue_find(broker, name);
     bool found = queue || (sends && amqp_router_has(broker->router, name));
-    AmqpFrame *answer = amqp_frame_answer(frame, FRAME_LINK_ATTACHED);
-    answer->code = found ? 0 : AMQP_NOT_FOUND;
-    broker_connection_send(channel->connection, answer);
+    broker_channel_send(channel, (AmqpFrame){ .method = FRAME_LINK_ATTACHED, .serial = frame->serial,
+                                              .code = found ? 0 : AMQP_NOT_FOUND });
     if (queue) {
         broker_consumer_new(channel, queue, frame);
-        /* The new consumer may not receive messages yet.  If a message waits, this call removes the consumer from the
-         * round robin. */
-        broker_queue_pump(queue);
     } else if (found) {
         (void)amqp_account_at(broker->amqp, broker_address(broker), name);  /* adds the exchange to the statistics */
         channel->confirms = !(frame->flags & FRAME_AUTO_ACK);
@@ -34,7 +28,7 @@ void broker_session_attach(BrokerChannel *channel, AmqpFrame *frame)
     }
 }
 
-void broker_session_flow(BrokerChannel *channel, AmqpFrame *frame)
+void broker_session_flow(BrokerChannel *channel, const AmqpFrame *frame)
 {
     Consumer *consumer = channel->consumers->pdata[0];
     channel->credit += frame->count;
@@ -53,10 +47,8 @@ void broker_session_drain(BrokerQueue *queue)
             queue->drains = true;
             continue;
         }
-        AmqpFrame *frame = amqp_frame_new(channel->broker->amqp, FRAME_LINK_FLOW, channel->number);
-        frame->flags = FRAME_DRAIN;
         channel->credit = 0;
         channel->drains = false;
-        broker_connection_send(channel->connection, frame);
+        broker_channel_send(channel, (AmqpFrame){ .method = FRAME_LINK_FLOW, .flags = FRAME_DRAIN });
     }
 }
