@@ -8,8 +8,7 @@ AmqpChannel *amqp_channel_new(AmqpConnection *connection)
     while (number < connection->channels->len && connection->channels->pdata[number]) number++;
     if (number >= connection->channels->len) g_ptr_array_set_size(connection->channels, (int)number + 1);
     AmqpChannel *channel = g_new0(AmqpChannel, 1);
-    *channel = (AmqpChannel){ .connection = connection, .number = number, .open = connection->open, .first_open = 1,
-                              .unconfirmed = g_hash_table_new(g_direct_hash, g_direct_equal) };
+    *channel = (AmqpChannel){ .connection = connection, .number = number, .open = connection->open };
     connection->channels->pdata[number] = channel;
     return channel;
 }
@@ -20,7 +19,6 @@ void amqp_channel_end(AmqpChannel *channel)
     channel->connection->channels->pdata[channel->number] = NULL;
     g_queue_clear_full(&channel->inbox, amqp_frame_free);
     if (channel->answer) amqp_frame_free(channel->answer);
-    g_hash_table_unref(channel->unconfirmed);
     g_free(channel);
 }
 
@@ -69,9 +67,7 @@ int amqp_channel_ask(AmqpChannel *channel, AmqpFrame request)
 static void receive_confirm(AmqpChannel *channel, const AmqpFrame *frame)
 {
     bool multiple = frame->flags & FRAME_MULTIPLE, stored = !(frame->flags & FRAME_REFUSE);
-    uint64_t first = multiple ? channel->first_open : frame->tag;
-    for (uint64_t n = first; n <= frame->tag; n++) g_hash_table_remove(channel->unconfirmed, GSIZE_TO_POINTER(n));
-    if (multiple) channel->first_open = frame->tag + 1;
+    channel->unconfirmed -= frame->count;
     if (channel->confirmed) channel->confirmed(channel->confirmed_user, frame->tag, multiple, stored);
 }
 
@@ -176,7 +172,8 @@ int amqp_publish(AmqpChannel *channel, const AmqpTarget *to, IpcMessage *message
     }
     channel->account->published++;
     if (channel->session) channel->credit--;
-    if (channel->confirms) g_hash_table_add(channel->unconfirmed, GSIZE_TO_POINTER(++channel->published));
+    channel->published += channel->confirms;
+    channel->unconfirmed += channel->confirms;
     ipc_tell(connection->amqp->ipc, &(IpcEvent){ .event = "amqp.publish", .node = connection->host,
         .process = process_name(connection->process), .object = channel->account->object, .message = message->id });
     amqp_channel_send(channel, (AmqpFrame){
@@ -197,7 +194,7 @@ int amqp_confirm(AmqpChannel *channel, AmqpConfirmed confirmed, void *user)
 }
 
 uint64_t amqp_published(const AmqpChannel *channel) { return channel->published; }
-unsigned amqp_unconfirmed(const AmqpChannel *channel) { return g_hash_table_size(channel->unconfirmed); }
+unsigned amqp_unconfirmed(const AmqpChannel *channel) { return channel->unconfirmed; }
 
 void amqp_on_returned(AmqpChannel *channel, AmqpReturned returned, void *user)
 {

@@ -53,7 +53,7 @@ struct AmqpFrame {
     AmqpMethod method;
     unsigned flags, channel;
     int code;                   /* reply code; 0: no error */
-    uint32_t count;             /* prefetch limit, or credit */
+    uint32_t count;             /* prefetch limit, credit, or number of confirmed publications */
     uint32_t consumer;          /* number of a consumer on its channel */
     int priority;               /* priority of a new consumer */
     AmqpQueueState queue;       /* in the answer to QUEUE_DECLARE */

@@ -17,8 +17,7 @@ struct AmqpChannel {
     Account *account;           /* message counters of `exchange` */
     bool confirms;
     uint64_t published;         /* number of the last publication */
-    GHashTable *unconfirmed;    /* set with the numbers of all unconfirmed publications */
-    uint64_t first_open;        /* all publications with a lower number are confirmed */
+    unsigned unconfirmed;       /* number of publications that the broker has not confirmed yet */
     AmqpConfirmed confirmed;
     void *confirmed_user;
     AmqpReturned returned;

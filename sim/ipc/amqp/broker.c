@@ -11,7 +11,7 @@ void broker_tell(const BrokerQueue *queue, const char *event, const AmqpContent 
 {
     const Broker *broker = queue->broker;
     if (G_LIKELY(!ipc_watched(broker->ipc)) || broker->amqp->finished) return;
-    ipc_tell(broker->ipc, &(IpcEvent){ .event = event, .node = broker->host, .object = queue->label,
+    ipc_tell(broker->ipc, &(IpcEvent){ .event = event, .node = broker->host, .object = queue->account->object,
                                        .message = content->message->id, .reason = reason });
 }
 

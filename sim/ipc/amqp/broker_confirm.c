@@ -33,36 +33,27 @@ void broker_confirm_channel_closed(BrokerChannel *channel)
     TAILQ_INIT(&channel->open);
 }
 
-/* Removes and frees the first finished confirm; returns its number. */
-static uint64_t done_take(Broker *broker)
-{
-    Confirm *confirm = STAILQ_FIRST(&broker->done);
-    uint64_t number = confirm->number;
-    STAILQ_REMOVE_HEAD(&broker->done, done);
-    TAILQ_REMOVE(&confirm->channel->open, confirm, open);
-    g_slice_free(Confirm, confirm);
-    return number;
-}
-
 /* Sends the finished confirms.  If all older publications are confirmed, combines consecutive confirms into one frame
  * with FRAME_MULTIPLE. */
 void broker_confirm_flush(Broker *broker)
 {
-    const Confirm *confirm;
+    Confirm *confirm;
     while ((confirm = STAILQ_FIRST(&broker->done))) {
         BrokerChannel *channel = confirm->channel;
-        bool oldest = confirm == TAILQ_FIRST(&channel->open), refused = confirm->refused, multiple = false;
-        uint64_t number = done_take(broker);
-        while (oldest && (confirm = STAILQ_FIRST(&broker->done)) && confirm == TAILQ_FIRST(&channel->open) &&
-               confirm->refused == refused) {
-            number = done_take(broker);
-            multiple = true;
-        }
-        AmqpMethod method = channel->session ? FRAME_LINK_DISPOSITION : refused ? FRAME_NACK : FRAME_ACK;
-        unsigned flags = (multiple ? FRAME_MULTIPLE : 0) | (refused ? FRAME_REFUSE : 0);
+        bool oldest = confirm == TAILQ_FIRST(&channel->open), refused = confirm->refused;
+        AmqpFrame frame = { .method = channel->session ? FRAME_LINK_DISPOSITION : refused ? FRAME_NACK : FRAME_ACK };
+        do {
+            frame.tag = confirm->number;
+            frame.count++;
+            STAILQ_REMOVE_HEAD(&broker->done, done);
+            TAILQ_REMOVE(&channel->open, confirm, open);
+            g_slice_free(Confirm, confirm);
+            confirm = STAILQ_FIRST(&broker->done);
+        } while (oldest && confirm && confirm == TAILQ_FIRST(&channel->open) && confirm->refused == refused);
+        frame.flags = (frame.count > 1 ? FRAME_MULTIPLE : 0) | (refused ? FRAME_REFUSE : 0);
         ipc_tell(broker->ipc, &(IpcEvent){ .event = "amqp.confirm", .node = broker->host, .object = broker->name,
-                                           .number = number, .reason = refused ? "nack" : "ack" });
-        broker_channel_send(channel, (AmqpFrame){ .method = method, .tag = number, .flags = flags });
+                                           .number = frame.tag, .reason = refused ? "nack" : "ack" });
+        broker_channel_send(channel, frame);
     }
 }
 

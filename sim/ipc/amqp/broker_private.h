@@ -61,7 +61,6 @@ struct BrokerQueue {
     RouteEnd end;                       /* must be first: the broker casts RouteEnd * to BrokerQueue * */
     Broker *broker;
     AmqpQueueSettings set;              /* its strings are interned */
-    const char *label;                  /* full name in the form BROKER.QUEUE; interned */
     Account *account;
     BrokerConnection *owner;            /* the only connection that may use the queue; NULL: not exclusive */
     Level *levels;                      /* one Level per priority from 0 to set.max_priority */

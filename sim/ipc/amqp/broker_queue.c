@@ -2,8 +2,6 @@
 /* Messages in a queue, ordered by priority, then by position. */
 #include "ipc/amqp/broker_private.h"
 
-static void due(void *subject);
-
 /* ---- messages of one priority ---- */
 
 static Entry *previous_of(Entry *entry) { return TAILQ_PREV(entry, EntryList, place); }
@@ -94,6 +92,8 @@ Entry *broker_queue_head(BrokerQueue *queue)
     expire_heads(queue, false);
     return first_of(queue);
 }
+
+static void due(void *subject);
 
 /* Sets the timer to the time when the first message expires. */
 static void watch_head(BrokerQueue *queue)
@@ -219,7 +219,7 @@ static void queue_new(Broker *broker, const char *name, const AmqpQueueSettings 
     BrokerQueue *queue = g_new0(BrokerQueue, 1);
     g_autofree char *label = g_strdup_printf("%s.%s", broker->name, name);
     *queue = (BrokerQueue){ .end = { .name = name }, .broker = broker, .set = *settings, .owner = owner,
-                            .label = g_intern_string(label), .account = ipc_account(broker->ipc, "amqp", label),
+                            .account = ipc_account(broker->ipc, "amqp", label),
                             .levels = g_new0(Level, settings->max_priority + 1), .consumers = g_ptr_array_new() };
     for (unsigned i = 0; i <= settings->max_priority; i++) TAILQ_INIT(&queue->levels[i].entries);
     TAILQ_INIT(&queue->able);
