@@ -29,7 +29,6 @@ static void started(void *user)
     receiver_listen(manager);
     for (guint i = 0; i < manager->channels->len; i++) {
         MqChannel *channel = manager->channels->pdata[i];
-        channel->state = channel->stopped ? MQ_STOPPED : MQ_INACTIVE;
         if (!channel->sender || channel->stopped) continue;
         bool waits = channel->xmitq->ready + channel->xmitq->hidden > 0 && is_triggered(channel);
         if (waits || channel->settings.start == MQ_AUTO) (void)mq_channel_start(channel);
@@ -68,7 +67,7 @@ static void wake_soon(MqChannel *channel)
 static void noticed(Notice *notice)
 {
     MqChannel *channel = (MqChannel *)notice;
-    bool sends = channel->state == MQ_RUNNING && !channel->asking;
+    bool sends = channel->state == MQ_RUNNING && !channel->in_doubt;
     if (sends || (channel->state == MQ_INACTIVE && channel->xmitq->ready == 1 && is_triggered(channel)))
         wake_soon(channel);
 }
@@ -198,7 +197,7 @@ int manager_resolve(void *user, const char *name, const char *target, Destinatio
 
 /* ---- channels ---- */
 
-static MqChannel *channel_new(MqManager *manager, const char *name, const MqChannelSettings *settings)
+MqChannel *mq_define_receiver(MqManager *manager, const char *name, const MqChannelSettings *settings)
 {
     MqChannel *channel = g_new0(MqChannel, 1);
     *channel = (MqChannel){ .manager = manager, .name = g_intern_string(name), .settings = *settings };
@@ -208,20 +207,13 @@ static MqChannel *channel_new(MqManager *manager, const char *name, const MqChan
 
 MqChannel *mq_define_sender(MqManager *manager, const char *name, const MqChannelSettings *settings)
 {
-    MqChannel *channel = channel_new(manager, name, settings);
+    MqChannel *channel = mq_define_receiver(manager, name, settings);
     channel->sender = true;
     channel->xmitq = transmission(manager, settings->xmitq);
     g_assert(channel->xmitq);
-    channel->settings.xmitq = NULL;                     /* forget this string, because the caller owns it */
-    channel->notice.call = noticed;
-    notice_join(channel->xmitq, &channel->notice);
+    notice_join(channel->xmitq, &channel->notice, noticed);
     if (settings->start == MQ_AUTO && manager_is_up(manager)) wake_soon(channel);
     return channel;
-}
-
-MqChannel *mq_define_receiver(MqManager *manager, const char *name, const MqChannelSettings *settings)
-{
-    return channel_new(manager, name, settings);
 }
 
 MqChannel *mq_channel_find(const MqManager *manager, const char *name)

@@ -48,8 +48,6 @@ struct MqChannel {
     Connection *connection;
     Agent *agent;
     uint32_t batch_size;
-    bool asking;                                /* the sender waits for the confirmation of a batch */
-    bool stops;                                 /* the channel stops after the current batch */
     uint32_t short_left, long_left;
     IpcTimer batch_timer, beat_timer, answer_timer, idle_timer, retry_timer, wake_timer;
     SimTime sent;                               /* time when the channel last sent anything */

@@ -8,7 +8,7 @@ struct Agent {
     MqChannel *channel;         /* NULL: the sender has not named the channel yet */
     Connection *connection;
     UnitOfWork batch;
-    QueuePdu *held;             /* message that has arrived, but is not on its queue yet; NULL: none */
+    QueuePdu held;              /* message that is not on its queue yet; held.message is NULL if there is none */
     uint32_t tries;
     SimTime heartbeat, last_received;
     IpcTimer retry, silence, beat;
@@ -19,8 +19,10 @@ static IpcTimer later(Agent *agent, SimTime delay, IpcCall call)
     return ipc_after(agent->manager->ipc, agent->manager->address.host, delay, call, agent);
 }
 
-static QueuePdu *flow_new(const Agent *agent, QueuePduKind kind) { return queue_pdu_new(agent->manager->all, kind); }
-static void out(Agent *agent, QueuePdu *pdu) { queue_pdu_send(agent->connection, pdu, CHANNEL_HEADER); }
+static void out(Agent *agent, QueuePdu pdu)
+{
+    queue_pdu_send(agent->manager->all, agent->connection, pdu, CHANNEL_HEADER);
+}
 
 /* Returns the message counters of the queue to which the message is addressed. */
 static Account *account_of(const Agent *agent, const QueuePdu *pdu)
@@ -46,8 +48,8 @@ void agent_end(Agent *agent)
     ipc_cancel(manager->ipc, &agent->beat);
     if (running) connection_free(agent->connection);
     /* The sender keeps no copy of a message outside of a batch, so such a message is lost. */
-    if (running && agent->held && agent->held->fast) count_drop(agent, agent->held, IPC_DROP_NONPERSISTENT_CHANNEL);
-    if (agent->held) queue_pdu_free(agent->held);
+    if (running && agent->held.fast) count_drop(agent, &agent->held, IPC_DROP_NONPERSISTENT_CHANNEL);
+    ipc_message_drop(agent->held.message);
     unit_backout(&agent->batch);
     if (channel && running) {
         if (channel->counts.in_batch) channel_tell(channel, "mq.batch.backout", channel->counts.in_batch, NULL);
@@ -61,9 +63,7 @@ void agent_end(Agent *agent)
 /* Sends a refusal or an error, and closes the connection. */
 static void give_up(Agent *agent, QueuePduKind kind, const char *reason)
 {
-    QueuePdu *pdu = flow_new(agent, kind);
-    pdu->reason = reason;
-    out(agent, pdu);
+    out(agent, (QueuePdu){ .kind = kind, .reason = reason });
     agent_end(agent);
 }
 
@@ -99,7 +99,7 @@ static bool dead_letter(Agent *agent, const QueuePdu *pdu, const char *reason)
 static void beat(void *subject)
 {
     Agent *agent = subject;
-    out(agent, flow_new(agent, QPDU_BEAT_BACK));
+    out(agent, (QueuePdu){ .kind = QPDU_BEAT_BACK });
     agent->beat = later(agent, MAX(1, agent->heartbeat / 2), beat);
 }
 
@@ -108,7 +108,7 @@ static void deliver(void *subject)
 {
     Agent *agent = subject;
     MqChannel *channel = agent->channel;
-    const QueuePdu *pdu = agent->held;
+    const QueuePdu *pdu = &agent->held;
     bool paused = channel->state == MQ_PAUSED;
     Destination destination;
     int error = manager_resolve(agent->manager, pdu->name ? pdu->name : "", pdu->manager, &destination);
@@ -128,7 +128,8 @@ static void deliver(void *subject)
     else channel->counts.in_batch++;
     ipc_cancel(agent->manager->ipc, &agent->beat);
     channel_state(channel, MQ_RUNNING);
-    g_clear_pointer(&agent->held, queue_pdu_free);
+    ipc_message_drop(pdu->message);
+    agent->held = (QueuePdu){ 0 };
     if (paused) connection_pause(agent->connection, false);
 }
 
@@ -138,7 +139,7 @@ static void silent(void *subject)
 {
     Agent *agent = subject;
     SimTime now = ipc_now(agent->manager->ipc), due = agent->last_received + 2 * agent->heartbeat;
-    if (due <= now && !agent->held) agent_end(agent);
+    if (due <= now && !agent->held.message) agent_end(agent);
     else agent->silence = later(agent, due > now ? due - now : 2 * agent->heartbeat, silent);
 }
 
@@ -153,14 +154,14 @@ static void init(Agent *agent, const QueuePdu *pdu)
     channel->agent = agent;
     agent->channel = channel;
     agent->heartbeat = pdu->wait;
-    if (pdu->reset) channel->sequence = pdu->number, channel->luwid = 0;
+    if (pdu->reset) {
+        channel->sequence = pdu->number;
+        channel->luwid = 0;
+    }
     channel->counts.attempts++;
     channel_state(channel, MQ_RUNNING);
-    QueuePdu *answer = flow_new(agent, QPDU_ACCEPT);
-    answer->number = channel->sequence;
-    answer->luwid = channel->luwid;
-    answer->count = channel->settings.batch_size;
-    out(agent, answer);
+    out(agent, (QueuePdu){ .kind = QPDU_ACCEPT, .number = channel->sequence, .luwid = channel->luwid,
+                           .count = channel->settings.batch_size });
     if (agent->heartbeat) agent->silence = later(agent, 2 * agent->heartbeat, silent);
 }
 
@@ -175,16 +176,14 @@ static void commit(Agent *agent, const QueuePdu *pdu)
     channel_tell(channel, "mq.batch.commit", channel->counts.in_batch, NULL);
     channel->counts.in_batch = 0;
     unit_commit(&agent->batch);
-    QueuePdu *answer = flow_new(agent, QPDU_CONFIRMED);
-    answer->luwid = pdu->luwid;
-    out(agent, answer);
+    out(agent, (QueuePdu){ .kind = QPDU_CONFIRMED, .luwid = pdu->luwid });
 }
 
-static void data(Agent *agent, QueuePdu *pdu)
+static void data(Agent *agent, const QueuePdu *pdu)
 {
-    if (pdu->account) pdu->account->delivered++, pdu->account = NULL;
+    if (pdu->account) pdu->account->delivered++;
     g_assert(pdu->fast || pdu->number == agent->channel->sequence + agent->channel->counts.in_batch + 1);
-    agent->held = pdu;
+    agent->held = *pdu;
     agent->tries = 0;
     deliver(agent);
 }
@@ -192,16 +191,12 @@ static void data(Agent *agent, QueuePdu *pdu)
 static void received(void *user, Connection *connection, void *content, uint32_t size)
 {
     Agent *agent = user;
-    QueuePdu *pdu = content;
+    QueuePdu pdu = queue_pdu_take(content);
     agent->last_received = ipc_now(agent->manager->ipc);
-    if (pdu->kind == QPDU_DATA) {
-        data(agent, pdu);
-        return;
-    }
-    if (pdu->kind == QPDU_INIT) init(agent, pdu);
-    else if (pdu->kind == QPDU_CONFIRM) commit(agent, pdu);
-    else if (pdu->kind == QPDU_HEARTBEAT) out(agent, flow_new(agent, QPDU_BEAT_BACK));
-    queue_pdu_free(pdu);
+    if (pdu.kind == QPDU_DATA) data(agent, &pdu);
+    else if (pdu.kind == QPDU_INIT) init(agent, &pdu);
+    else if (pdu.kind == QPDU_CONFIRM) commit(agent, &pdu);
+    else if (pdu.kind == QPDU_HEARTBEAT) out(agent, (QueuePdu){ .kind = QPDU_BEAT_BACK });
 }
 
 static void ended(void *user, Connection *connection) { agent_end(user); }

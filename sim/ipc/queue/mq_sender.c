@@ -10,15 +10,10 @@ static IpcTimer later(MqChannel *channel, SimTime delay, IpcCall call)
     return ipc_after(channel->manager->ipc, host_of(channel), delay, call, channel);
 }
 
-static QueuePdu *flow_new(const MqChannel *channel, QueuePduKind kind)
-{
-    return queue_pdu_new(channel->manager->all, kind);
-}
-
-static void out(MqChannel *channel, QueuePdu *pdu)
+static void out(MqChannel *channel, QueuePdu pdu)
 {
     channel->sent = now_of(channel);
-    queue_pdu_send(channel->connection, pdu, CHANNEL_HEADER);
+    queue_pdu_send(channel->manager->all, channel->connection, pdu, CHANNEL_HEADER);
 }
 
 /* ---- end of a connection ---- */
@@ -36,7 +31,6 @@ void sender_close(MqChannel *channel)
                            &channel->retry_timer, &channel->wake_timer };
     for (size_t i = 0; i < G_N_ELEMENTS(timers); i++) ipc_cancel(channel->manager->ipc, timers[i]);
     g_clear_pointer(&channel->connection, connection_free);
-    channel->asking = channel->stops = false;
     if (channel->in_doubt) {
         if (channel->state == MQ_RUNNING || channel->state == MQ_STOPPING) {
             channel->counts.doubts++;
@@ -51,7 +45,7 @@ void sender_close(MqChannel *channel)
 
 static void give_up_or_retry(MqChannel *channel, const char *reason)
 {
-    bool stops = channel->stops || channel->stopped;
+    bool stops = channel->state == MQ_STOPPING || channel->stopped;
     channel_tell(channel, "mq.break", 0, reason);
     sender_close(channel);
     if (!stops && !channel->short_left && !channel->long_left) channel->stopped = stops = true;
@@ -83,7 +77,7 @@ static void beat(void *subject)
     if (due <= now) {
         due = now + channel->settings.heartbeat;
         if (!channel->answer_timer) {
-            out(channel, flow_new(channel, QPDU_HEARTBEAT));
+            out(channel, (QueuePdu){ .kind = QPDU_HEARTBEAT });
             expect_answer(channel);
         }
     }
@@ -91,18 +85,17 @@ static void beat(void *subject)
 }
 
 /* Closes the connection.  Called only while no batch is in progress. */
-static void leave(MqChannel *channel)
+static void leave(MqChannel *channel, MqState state)
 {
-    bool stops = channel->stops;
     sender_close(channel);
-    channel_state(channel, stops ? MQ_STOPPED : MQ_INACTIVE);
+    channel_state(channel, state);
 }
 
 static void idle(void *subject)
 {
     MqChannel *channel = subject;
     SimTime due = channel->idle_since + channel->settings.disconnect, now = now_of(channel);
-    if (due <= now && !channel->xmitq->ready && !channel->batch.gets.length) leave(channel);
+    if (due <= now && !channel->xmitq->ready && !channel->batch.gets.length) leave(channel, MQ_INACTIVE);
     else channel->idle_timer = later(channel, due > now ? due - now : channel->settings.disconnect, idle);
 }
 
@@ -113,20 +106,18 @@ static void confirm(void *subject)
 {
     MqChannel *channel = subject;
     ipc_cancel(channel->manager->ipc, &channel->batch_timer);
-    channel->in_doubt = channel->asking = true;
+    channel->in_doubt = true;
     channel->batch.survives_stop = true;
     channel->doubt_sequence = channel->sequence + channel->batch.gets.length;
-    QueuePdu *pdu = flow_new(channel, QPDU_CONFIRM);
-    pdu->number = channel->doubt_sequence;
-    pdu->luwid = ++channel->sent_luwid;
-    out(channel, pdu);
+    channel->sent_luwid++;
+    out(channel, (QueuePdu){ .kind = QPDU_CONFIRM, .number = channel->doubt_sequence, .luwid = channel->sent_luwid });
     expect_answer(channel);
 }
 
 static void commit(MqChannel *channel)
 {
     uint32_t count = channel->batch.gets.length;
-    channel->in_doubt = channel->asking = false;
+    channel->in_doubt = false;
     channel->sequence = channel->doubt_sequence;
     channel->luwid = channel->sent_luwid;
     channel->counts.batches++;
@@ -143,28 +134,24 @@ void sender_resolve(MqChannel *channel, bool committed)
         commit(channel);
         return;
     }
-    channel->in_doubt = channel->asking = false;
+    channel->in_doubt = false;
     channel->counts.resent += channel->batch.gets.length;
     unit_backout(&channel->batch);
 }
 
 static void data(MqChannel *channel, QueueEntry *entry)
 {
-    QueuePdu *pdu = flow_new(channel, QPDU_DATA);
-    pdu->message = entry->message;
-    pdu->name = entry->target;
-    pdu->manager = entry->manager;
-    pdu->expires = entry->expires;
-    pdu->fast = !channel->settings.normal && !entry->persistent;
-    if (pdu->fast) {
-        pdu->account = entry->queue->account;
+    QueuePdu pdu = { .kind = QPDU_DATA, .name = entry->target, .manager = entry->manager, .expires = entry->expires,
+                     .fast = !channel->settings.normal && !entry->persistent };
+    if (pdu.fast) {
+        pdu.account = entry->queue->account;
+        pdu.message = queue_remove(entry);
         channel->counts.fast++;
         channel->idle_since = now_of(channel);
-        queue_leaves(entry);
     } else {
-        ipc_message_hold(pdu->message);
         unit_adopt(&channel->batch, entry);
-        pdu->number = channel->sequence + channel->batch.gets.length;
+        pdu.message = ipc_message_hold(entry->message);
+        pdu.number = channel->sequence + channel->batch.gets.length;
         SimTime interval = channel->settings.batch_interval;
         if (interval && channel->batch.gets.length == 1) channel->batch_timer = later(channel, interval, confirm);
     }
@@ -173,7 +160,7 @@ static void data(MqChannel *channel, QueueEntry *entry)
 
 void sender_pump(MqChannel *channel)
 {
-    if (channel->state != MQ_RUNNING || channel->asking) return;
+    if (channel->state != MQ_RUNNING || channel->in_doubt) return;
     while (channel->batch.gets.length < channel->batch_size) {
         if (!connection_room(channel->connection)) return;
         QueueEntry *entry = queue_pick(channel->xmitq, NULL);
@@ -186,13 +173,9 @@ void sender_pump(MqChannel *channel)
 
 void sender_stop(MqChannel *channel)
 {
-    channel->stops = true;
-    if (!channel->batch.gets.length) {
-        leave(channel);
-        return;
-    }
-    if (!channel->asking) confirm(channel);
-    channel_state(channel, MQ_STOPPING);
+    if (channel->batch.gets.length && !channel->in_doubt) confirm(channel);
+    if (channel->in_doubt) channel_state(channel, MQ_STOPPING);
+    else leave(channel, MQ_STOPPED);
 }
 
 /* ---- messages from the receiver ---- */
@@ -222,34 +205,29 @@ static void confirmed(MqChannel *channel, const QueuePdu *pdu)
 {
     g_assert(channel->in_doubt && pdu->luwid == channel->sent_luwid);
     commit(channel);
-    if (channel->stops) leave(channel);
+    if (channel->state == MQ_STOPPING) leave(channel, MQ_STOPPED);
     else sender_pump(channel);
 }
 
 static void received(void *user, Connection *connection, void *content, uint32_t size)
 {
     MqChannel *channel = user;
-    QueuePdu *pdu = content;
+    QueuePdu pdu = queue_pdu_take(content);
     ipc_cancel(channel->manager->ipc, &channel->answer_timer);
     /* After an error, the receiver has cancelled the batch.  The sender returns the messages to its queue. */
-    if (pdu->kind == QPDU_ERROR && channel->in_doubt) sender_resolve(channel, false);
-    if (pdu->kind == QPDU_ACCEPT) accepted(channel, pdu);
-    else if (pdu->kind == QPDU_CONFIRMED) confirmed(channel, pdu);
-    else if (pdu->kind == QPDU_BEAT_BACK && channel->asking) expect_answer(channel);
-    else if (pdu->kind == QPDU_REFUSE || pdu->kind == QPDU_ERROR) give_up_or_retry(channel, pdu->reason);
-    queue_pdu_free(pdu);
+    if (pdu.kind == QPDU_ERROR && channel->in_doubt) sender_resolve(channel, false);
+    if (pdu.kind == QPDU_ACCEPT) accepted(channel, &pdu);
+    else if (pdu.kind == QPDU_CONFIRMED) confirmed(channel, &pdu);
+    else if (pdu.kind == QPDU_BEAT_BACK && channel->in_doubt) expect_answer(channel);
+    else if (pdu.kind == QPDU_REFUSE || pdu.kind == QPDU_ERROR) give_up_or_retry(channel, pdu.reason);
 }
 
 static void connected(void *user, Connection *connection)
 {
     MqChannel *channel = user;
     channel_state(channel, MQ_BINDING);
-    QueuePdu *pdu = flow_new(channel, QPDU_INIT);
-    pdu->name = channel->name;
-    pdu->number = channel->sequence;
-    pdu->reset = channel->resets;
-    pdu->wait = channel->settings.heartbeat;
-    out(channel, pdu);
+    out(channel, (QueuePdu){ .kind = QPDU_INIT, .name = channel->name, .number = channel->sequence,
+                             .reset = channel->resets, .wait = channel->settings.heartbeat });
     expect_answer(channel);
 }
 

@@ -164,9 +164,7 @@ static void finish(void *state)
             for (const GList *link = unit->gets.head; link; link = link->next)
                 ((QueueEntry *)link->data)->queue->account->queued++;
     }
-    const QueuePdu *pdu;
-    LIST_FOREACH(pdu, &all->pdus, others)
-        if (pdu->account) pdu->account->in_flight++;
+    queue_pdu_count(all);
     all->stopped = true;
 }
 

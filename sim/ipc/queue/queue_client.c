@@ -17,19 +17,17 @@ struct StoreClient {
     UnitOfWork unit;
     GPtrArray *opened;          /* open queues by handle number; elements: Opened *, NULL: closed */
     IpcTimer later;             /* timeout of a get, or end of a disk write */
-    QueuePdu *request;          /* request that waits for the disk */
+    QueuePdu request;           /* request that waits for the disk */
 };
 
-static void answer(StoreClient *client, QueuePdu *reply)
+static void answer(StoreClient *client, QueuePdu reply)
 {
-    queue_pdu_send(client->connection, reply, client->store->settings.header);
+    queue_pdu_send(client->store->all, client->connection, reply, client->store->settings.header);
 }
 
 static void answer_status(StoreClient *client, int status)
 {
-    QueuePdu *reply = queue_pdu_new(client->store->all, QPDU_REPLY);
-    reply->status = status;
-    answer(client, reply);
+    answer(client, (QueuePdu){ .kind = QPDU_REPLY, .status = status });
 }
 
 static void opened_free(void *opened)
@@ -45,7 +43,7 @@ static void client_end(StoreClient *client)
     ipc_cancel(store->all->ipc, &client->later);
     getter_leave(&client->getter);
     g_ptr_array_unref(client->opened);
-    if (client->request) queue_pdu_free(client->request);
+    ipc_message_drop(client->request.message);
     unit_backout(&client->unit);
     if (!store->all->stopped) connection_free(client->connection);
     g_free(client);
@@ -66,40 +64,25 @@ static Opened *opened_of(const StoreClient *client, const QueuePdu *request)
 
 static void serve_open(StoreClient *client, const QueuePdu *request)
 {
-    Destination destination;
-    int error = destination_find(client->store, request->name, request->manager, &destination);
-    QueuePdu *reply = queue_pdu_new(client->store->all, QPDU_REPLY);
-    reply->status = error;
-    reply->number = client->opened->len;
-    if (!error) {
-        Opened *opened = g_new0(Opened, 1);
-        *opened = (Opened){ .client = client, .number = reply->number, .destination = destination };
-        g_ptr_array_add(client->opened, opened);
-    }
-    answer(client, reply);
+    Opened opened = { .client = client, .number = client->opened->len };
+    int error = destination_find(client->store, request->name, request->manager, &opened.destination);
+    if (!error) g_ptr_array_add(client->opened, g_memdup2(&opened, sizeof opened));
+    answer(client, (QueuePdu){ .kind = QPDU_REPLY, .status = error, .number = opened.number });
 }
 
 static void serve_put(StoreClient *client, QueuePdu *request)
 {
-    UnitOfWork *unit = request->unit ? &client->unit : NULL;
-    const Destination *destination = &opened_of(client, request)->destination;
-    answer_status(client, queue_add(entry_new(destination, g_steal_pointer(&request->message)), unit));
+    QueueEntry *entry = entry_new(&opened_of(client, request)->destination, g_steal_pointer(&request->message));
+    answer_status(client, queue_add(entry, request->unit ? &client->unit : NULL));
 }
 
 static void give(Getter *getter, QueueEntry *entry)
 {
     StoreClient *client = (StoreClient *)getter;
-    QueuePdu *reply = queue_pdu_new(client->store->all, QPDU_REPLY);
     ipc_cancel(client->store->all->ipc, &client->later);
-    reply->message = entry->message;
-    reply->backouts = entry->backouts;
-    reply->reason = entry->reason;
-    if (getter->unit) {
-        ipc_message_hold(reply->message);
-    } else {
-        reply->account = entry->queue->account;
-        queue_leaves(entry);
-    }
+    QueuePdu reply = { .kind = QPDU_REPLY, .backouts = entry->backouts, .reason = entry->reason,
+                       .account = getter->unit ? NULL : entry->queue->account };
+    reply.message = getter->unit ? ipc_message_hold(entry->message) : queue_remove(entry);
     answer(client, reply);
 }
 
@@ -114,16 +97,11 @@ static void serve_get(StoreClient *client, const QueuePdu *request)
 {
     const Destination *destination = &opened_of(client, request)->destination;
     client->getter.unit = request->unit ? &client->unit : NULL;
-    client->getter.give = give;
-    if (destination->target) {
-        answer_status(client, -IPC_ENOTSUP);
-        return;
-    }
-    QueueEntry *entry = queue_pick(destination->queue, client->getter.unit);
+    QueueEntry *entry = destination->target ? NULL : queue_pick(destination->queue, client->getter.unit);
     if (entry) {
         give(&client->getter, entry);
-    } else if (request->wait == 0) {
-        answer_status(client, -IPC_EAGAIN);
+    } else if (destination->target || request->wait == 0) {
+        answer_status(client, destination->target ? -IPC_ENOTSUP : -IPC_EAGAIN);
     } else {
         getter_join(destination->queue, &client->getter);
         if (request->wait > 0)
@@ -134,9 +112,7 @@ static void serve_get(StoreClient *client, const QueuePdu *request)
 static void notify(Notice *notice)
 {
     Opened *opened = (Opened *)notice;
-    QueuePdu *pdu = queue_pdu_new(opened->client->store->all, QPDU_NOTICE);
-    pdu->number = opened->number;
-    answer(opened->client, pdu);
+    answer(opened->client, (QueuePdu){ .kind = QPDU_NOTICE, .number = opened->number });
 }
 
 static void serve_notify(StoreClient *client, const QueuePdu *request)
@@ -145,10 +121,8 @@ static void serve_notify(StoreClient *client, const QueuePdu *request)
     Queue *queue = opened->destination.queue;
     notice_leave(&opened->notice);
     answer_status(client, opened->destination.target ? -IPC_ENOTSUP : 0);
-    /* In this kind of request, `unit` is false if the client wants no more notifications. */
-    if (!request->unit || opened->destination.target) return;
-    opened->notice.call = notify;
-    notice_join(queue, &opened->notice);
+    if (!request->subscribes || opened->destination.target) return;
+    notice_join(queue, &opened->notice, notify);
     for (uint32_t i = 0; i < queue->ready; i++) notify(&opened->notice);
 }
 
@@ -160,18 +134,13 @@ static void serve(StoreClient *client, QueuePdu *request)
     case QPDU_PUT: serve_put(client, request); break;
     case QPDU_GET: serve_get(client, request); break;
     case QPDU_NOTIFY: serve_notify(client, request); break;
-    case QPDU_COMMIT: unit_commit(&client->unit), answer_status(client, 0); break;
-    case QPDU_BACKOUT: unit_backout(&client->unit), answer_status(client, 0); break;
+    case QPDU_COMMIT: unit_commit(&client->unit); answer_status(client, 0); break;
+    case QPDU_BACKOUT: unit_backout(&client->unit); answer_status(client, 0); break;
     default: g_assert_not_reached();
     }
-    queue_pdu_free(request);
 }
 
-static void stored(void *subject)
-{
-    StoreClient *client = subject;
-    serve(client, g_steal_pointer(&client->request));
-}
+static void stored(void *client) { serve(client, &((StoreClient *)client)->request); }
 
 /* Returns the time that the disk needs for a request. */
 static SimTime disk(const StoreClient *client, const QueuePdu *request)
@@ -184,12 +153,13 @@ static SimTime disk(const StoreClient *client, const QueuePdu *request)
 static void received(void *user, Connection *connection, void *content, uint32_t size)
 {
     StoreClient *client = user;
-    SimTime wait = disk(client, content);
+    QueuePdu request = queue_pdu_take(content);
+    SimTime wait = disk(client, &request);
     if (!wait) {
-        serve(client, content);
+        serve(client, &request);
         return;
     }
-    client->request = content;
+    client->request = request;
     client->later = ipc_after(client->store->all->ipc, client->store->at.host, wait, stored, client);
 }
 
@@ -200,7 +170,7 @@ static bool incoming(void *user, Connection *connection)
     static const ConnectionUser calls = { .received = received, .ended = ended, .label = queue_pdu_label };
     QueueStore *store = user;
     StoreClient *client = g_new0(StoreClient, 1);
-    *client = (StoreClient){ .store = store, .connection = connection };
+    *client = (StoreClient){ .getter.give = give, .store = store, .connection = connection };
     client->opened = g_ptr_array_new_with_free_func(opened_free);
     LIST_INSERT_HEAD(&store->clients, client, others);
     connection_use(connection, &calls, client);

@@ -97,9 +97,9 @@ static QueueEntry *first_unexpired(Queue *queue)
     }
 }
 
-/* Inserts a message into the queue, sorted by `order`.  `back` is true for a message that returns to the queue.  Such a
- * message is old, so the search for its position starts at the front. */
-static void list(Queue *queue, QueueEntry *entry, bool back)
+/* Makes a message readable, and notifies the subscribers unless the store is stopping.  `back` is true for a message
+ * that returns to the queue.  Such a message is old, so the search for its position starts at the front. */
+static void show(Queue *queue, QueueEntry *entry, bool back)
 {
     GQueue *level = &queue->levels[level_of(entry)];
     GList *at = back ? level->head : level->tail;
@@ -112,12 +112,6 @@ static void list(Queue *queue, QueueEntry *entry, bool back)
     }
     queue->top = MAX(queue->top, level_of(entry));
     queue->ready++;
-}
-
-/* Makes a message readable.  Notifies the subscribers, unless the store is stopping. */
-static void show(Queue *queue, QueueEntry *entry, bool back)
-{
-    list(queue, entry, back);
     if (queue->store->up)
         for (GSList *item = queue->notices; item; item = item->next) ((Notice *)item->data)->call(item->data);
     while (queue->getters.head && first_unexpired(queue)) {
@@ -155,7 +149,10 @@ bool queue_has_room(Queue *queue)
 void queue_enter(QueueEntry *entry)
 {
     Queue *queue = entry->queue;
-    if (G_UNLIKELY(entry->meant_for != NULL)) entry->meant_for->entered++, entry->meant_for->dead_lettered++;
+    if (entry->meant_for) {
+        entry->meant_for->entered++;
+        entry->meant_for->dead_lettered++;
+    }
     queue->account->published++;
     queue->account->entered++;
     queue->counts.puts++;
@@ -201,7 +198,8 @@ void queue_return(QueueEntry *entry, bool counts)
 {
     Queue *queue = entry->queue;
     queue_unhide(entry);
-    if (counts) entry->backouts++, queue->counts.backouts++;
+    entry->backouts += counts;
+    queue->counts.backouts += counts;
     if (queue->store->purges && !entry->persistent) {
         queue->account->dropped[IPC_DROP_NONPERSISTENT_RESTART]++;
         entry_free(entry);
@@ -210,23 +208,22 @@ void queue_return(QueueEntry *entry, bool counts)
     show(queue, entry, true);
 }
 
-void queue_leaves(QueueEntry *entry)
+IpcMessage *queue_remove(QueueEntry *entry)
 {
     Queue *queue = entry->queue;
     queue_unhide(entry);
     queue->counts.gets++;
     queue->counts.wait_time += (double)(queues_now(queue->store->all) - entry->since);
     queue_tell(queue, "q.get", entry, NULL);
-    entry->message = NULL;
+    IpcMessage *message = g_steal_pointer(&entry->message);
     entry_free(entry);
+    return message;
 }
 
 IpcMessage *queue_done(QueueEntry *entry)
 {
-    IpcMessage *message = entry->message;
     entry->queue->account->delivered++;
-    queue_leaves(entry);
-    return message;
+    return queue_remove(entry);
 }
 
 /* ---- waiting processes ---- */
@@ -245,10 +242,10 @@ void getter_leave(Getter *getter)
     getter->queue = NULL;
 }
 
-void notice_join(Queue *queue, Notice *notice)
+void notice_join(Queue *queue, Notice *notice, void (*call)(Notice *notice))
 {
     queue->notices = g_slist_append(queue->notices, notice);
-    notice->queue = queue;
+    *notice = (Notice){ .call = call, .queue = queue };
 }
 
 void notice_leave(Notice *notice)

@@ -29,6 +29,13 @@ static void noticed(Notice *notice)
     handle_notify((QueueHandle *)((char *)notice - offsetof(QueueHandle, notice)));
 }
 
+static void give(Getter *getter, QueueEntry *entry)
+{
+    QueueHandle *handle = (QueueHandle *)getter;
+    handle->handed = entry;
+    (void)wait_list_wake(&handle->waiting);
+}
+
 void handle_return(QueueHandle *handle)
 {
     QueueEntry *entry = g_steal_pointer(&handle->handed);
@@ -42,15 +49,7 @@ void handle_free(QueueHandle *handle)
     getter_leave(&handle->getter);
     notice_leave(&handle->notice);
     handle_return(handle);
-    ipc_message_drop(handle->storing);
     g_free(handle);
-}
-
-static QueuePdu *request_new(const QueueHandle *handle, QueuePduKind kind)
-{
-    QueuePdu *request = queue_pdu_new(handle->session->store->all, kind);
-    request->number = handle->number;
-    return request;
 }
 
 /* ---- functions for processes ---- */
@@ -60,16 +59,11 @@ int queue_open(Process *self, QueueStore *store, const char *name, const char *m
     int error = 0;
     QueueSession *session = session_with(self, store, &error);
     if (!session) return error;
-    QueueHandle opened = { .session = session };        /* copied to the heap if the queue can be opened */
+    QueueHandle opened = { .getter.give = give, .session = session };
     if (session->connection) {
-        QueuePdu *request = queue_pdu_new(store->all, QPDU_OPEN), *reply;
-        request->name = g_intern_string(name);
-        request->manager = g_intern_string(manager);
-        error = session_call(session, request, &reply);
-        if (!error) {
-            opened.number = reply->number;
-            queue_pdu_free(reply);
-        }
+        error = session_call(session, (QueuePdu){ .kind = QPDU_OPEN, .name = g_intern_string(name),
+                                                  .manager = g_intern_string(manager) });
+        opened.number = session->reply.number;
     } else {
         error = destination_find(store, name, manager, &opened.destination);
     }
@@ -91,27 +85,19 @@ static int disk_wait(QueueSession *session, SimTime latency)
     return session->error;
 }
 
-static int put_remote(QueueHandle *handle, IpcMessage *message, bool unit)
-{
-    QueueSession *session = handle->session;
-    QueuePdu *request = request_new(handle, QPDU_PUT);
-    request->message = message;
-    request->unit = unit;
-    session->in_unit |= unit;
-    return session_call(session, request, NULL);
-}
-
 int queue_put(QueueHandle *handle, IpcMessage *message, int flags)
 {
     QueueSession *session = handle->session;
     bool unit = flags & QUEUE_UNIT;
     int error = session->error;
-    if (session->connection) return put_remote(handle, message, unit);
+    if (session->connection)
+        return session_call(session, (QueuePdu){ .kind = QPDU_PUT, .number = handle->number, .message = message,
+                                                 .unit = unit });
     SimTime latency = error || unit ? 0 : destination_latency(&handle->destination, message);
     if (latency && queue_has_room(handle->destination.queue)) {
-        handle->storing = message;
+        process_keep(session->process, message);
         error = disk_wait(session, latency);
-        handle->storing = NULL;
+        process_unkeep(session->process, message);
     }
     if (!error) return queue_add(entry_new(&handle->destination, message), unit ? &session->unit : NULL);
     ipc_message_drop(message);
@@ -121,30 +107,19 @@ int queue_put(QueueHandle *handle, IpcMessage *message, int flags)
 static int get_remote(QueueHandle *handle, QueueTaken *taken, SimTime wait, bool unit)
 {
     QueueSession *session = handle->session;
-    QueuePdu *request = request_new(handle, QPDU_GET), *reply;
-    request->wait = wait;
-    request->unit = unit;
-    session->in_unit |= unit;
-    int error = session_call(session, request, &reply);
+    QueuePdu request = { .kind = QPDU_GET, .number = handle->number, .wait = wait, .unit = unit };
+    int error = session_call(session, request);
     if (error) return error;
-    *taken = (QueueTaken){ g_steal_pointer(&reply->message), reply->backouts, reply->reason };
-    if (reply->account) reply->account->delivered++;
-    queue_pdu_free(reply);
+    *taken = (QueueTaken){ session->reply.message, session->reply.backouts, session->reply.reason };
+    if (session->reply.account) session->reply.account->delivered++;
+    session->reply = (QueuePdu){ 0 };
     return 0;
-}
-
-static void give(Getter *getter, QueueEntry *entry)
-{
-    QueueHandle *handle = (QueueHandle *)getter;
-    handle->handed = entry;
-    (void)wait_list_wake(&handle->waiting);
 }
 
 /* Waits for a message.  Returns NULL on timeout or if the store went down. */
 static QueueEntry *wait_for(QueueHandle *handle, UnitOfWork *unit, SimTime until)
 {
     handle->getter.unit = unit;
-    handle->getter.give = give;
     getter_join(handle->destination.queue, &handle->getter);
     bool woken = process_wait(handle->session->process, &handle->waiting, until);
     if (!woken) getter_leave(&handle->getter);
@@ -181,17 +156,13 @@ int queue_notify(QueueHandle *handle, void (*handler)(QueueHandle *handle, void 
     handle->handler = handler;
     handle->argument = argument;
     handle->notifications = 0;
-    if (session->connection) {
-        QueuePdu *request = request_new(handle, QPDU_NOTIFY);
-        request->unit = handler != NULL;
-        return session_call(session, request, NULL);
-    }
+    QueuePdu request = { .kind = QPDU_NOTIFY, .number = handle->number, .subscribes = handler != NULL };
+    if (session->connection) return session_call(session, request);
     Queue *queue = handle->destination.queue;
     if (handle->destination.target) return -IPC_ENOTSUP;
     notice_leave(&handle->notice);
     if (!handler) return 0;
-    handle->notice.call = noticed;
-    notice_join(queue, &handle->notice);
+    notice_join(queue, &handle->notice, noticed);
     for (uint32_t i = 0; i < queue->ready; i++) handle_notify(handle);
     return 0;
 }
@@ -202,8 +173,7 @@ static int unit_end(QueueSession *session, bool commits)
         bool begun = session->in_unit;
         session->in_unit = false;
         if (!begun) return 0;
-        if (session->error) return session->error;
-        return session_call(session, queue_pdu_new(session->store->all, commits ? QPDU_COMMIT : QPDU_BACKOUT), NULL);
+        return session_call(session, (QueuePdu){ .kind = commits ? QPDU_COMMIT : QPDU_BACKOUT });
     }
     int error = commits ? disk_wait(session, unit_latency(&session->unit)) : 0;
     if (error) return error;
@@ -242,8 +212,9 @@ bool queue_in_unit(Process *self)
 void queue_close(QueueHandle *handle)
 {
     QueueSession *session = handle->session;
-    if (session->connection)
-        queue_pdu_send(session->connection, request_new(handle, QPDU_CLOSE), session->store->settings.header);
+    const QueueStore *store = session->store;
+    QueuePdu request = { .kind = QPDU_CLOSE, .number = handle->number };
+    if (session->connection) queue_pdu_send(store->all, session->connection, request, store->settings.header);
     handle_free(handle);
     session_drop_if_dead(session);
 }

@@ -2,34 +2,34 @@
 /* Protocol messages of queues and queue managers. */
 #include "ipc/queue/queue_private.h"
 
-QueuePdu *queue_pdu_new(Queues *all, QueuePduKind kind)
+QueuePdu queue_pdu_take(void *record)
 {
-    QueuePdu *pdu = g_slice_new(QueuePdu);
-    *pdu = (QueuePdu){ .all = all, .kind = (uint8_t)kind, .expires = -1 };
-    LIST_INSERT_HEAD(&all->pdus, pdu, others);
+    QueuePdu pdu = *(QueuePdu *)record;
+    g_slice_free(QueuePdu, record);
     return pdu;
-}
-
-void queue_pdu_free(QueuePdu *pdu)
-{
-    LIST_REMOVE(pdu, others);
-    ipc_message_drop(pdu->message);
-    g_slice_free(QueuePdu, pdu);
 }
 
 /* Called when a connection ends before it has delivered `content`.  If this was the only copy of a message, the
  * message is lost. */
 static void lost(void *content)
 {
-    QueuePdu *pdu = content;
-    if (pdu->account && !pdu->all->stopped) {
-        IpcDrop reason = pdu->fast ? IPC_DROP_NONPERSISTENT_CHANNEL : IPC_DROP_PEER_GONE;
-        pdu->account->dropped[reason]++;
-        ipc_tell(pdu->all->ipc, &(IpcEvent){ .event = "q.drop", .object = pdu->account->object,
-                                             .message = pdu->message->id, .reason = ipc_drop_names[reason] });
+    QueuePdu pdu = queue_pdu_take(content);
+    if (pdu.account && !pdu.all->stopped) {
+        IpcDrop reason = pdu.fast ? IPC_DROP_NONPERSISTENT_CHANNEL : IPC_DROP_PEER_GONE;
+        pdu.account->dropped[reason]++;
+        ipc_tell(pdu.all->ipc, &(IpcEvent){ .event = "q.drop", .object = pdu.account->object,
+                                            .message = pdu.message->id, .reason = ipc_drop_names[reason] });
     }
-    queue_pdu_free(pdu);
+    ipc_message_drop(pdu.message);
 }
+
+static void count(void *content, void *unused)
+{
+    const QueuePdu *pdu = content;
+    if (pdu->account) pdu->account->in_flight++;
+}
+
+void queue_pdu_count(Queues *all) { stream_each(all->ipc, lost, count, NULL); }
 
 void queue_pdu_label(const void *content, GString *words)
 {
@@ -44,10 +44,12 @@ void queue_pdu_label(const void *content, GString *words)
     if (pdu->message && pdu->backouts) g_string_append(words, " again");
 }
 
-void queue_pdu_send(Connection *connection, QueuePdu *pdu, uint32_t header_size)
+void queue_pdu_send(Queues *all, Connection *connection, QueuePdu pdu, uint32_t header_size)
 {
     enum { BARE = 32 };
-    connection_send(connection, pdu, lost, pdu->message ? pdu->message->size + header_size : BARE);
+    uint32_t size = pdu.message ? pdu.message->size + header_size : BARE;
+    pdu.all = all;
+    connection_send(connection, g_slice_dup(QueuePdu, &pdu), lost, size);
 }
 
 StreamOptions queue_stream_options(const QueueStoreSettings *settings)

@@ -1,38 +1,27 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "ipc/queue/queue_port.h"
 
-#include <glib.h>
-#include <sys/queue.h>
-
-typedef struct User User;
-
 struct QueuePort {
     QueuePortSettings set;
     uint64_t moved;
-    LIST_HEAD(, User) users;
+    GHashTable *users;          /* set of User *, owned */
 };
 
 /* A process that uses the port. */
-struct User {
+typedef struct {
     Resource resource;          /* must be the first member */
-    LIST_ENTRY(User) others;
     QueuePort *port;
     Process *process;
     QueueHandle *handle;        /* NULL: the queue must be opened again */
     InletOptions options;
     WaitList notifications;     /* TAKE_NOTIFY: the process waits here for new messages */
     bool was_notified;
-};
-
-static void user_free(User *user)
-{
-    LIST_REMOVE(user, others);
-    g_free(user);
-}
+} User;
 
 static void user_end(Resource *resource, ProcessEnd why)
 {
-    user_free((User *)resource);        /* the handle is closed by the queue library */
+    User *user = (User *)resource;
+    g_hash_table_remove(user->port->users, user);       /* the handle is closed by the queue library */
 }
 
 static void notified(QueueHandle *handle, void *argument)
@@ -65,14 +54,14 @@ static void close_user(void *handle)
     User *user = handle;
     if (user->handle) queue_close(user->handle);
     process_disowns(&user->resource);
-    user_free(user);
+    g_hash_table_remove(user->port->users, user);
 }
 
 static void *inlet_open(void *object, Process *thread, const InletOptions *options)
 {
     User *user = g_new0(User, 1);
     *user = (User){ .resource.end = user_end, .port = object, .process = thread, .options = *options };
-    LIST_INSERT_HEAD(&user->port->users, user, others);
+    g_hash_table_add(user->port->users, user);
     process_owns(thread, &user->resource);
     if (!user_open(user)) return user;
     close_user(user);
@@ -83,8 +72,7 @@ static void *inlet_open(void *object, Process *thread, const InletOptions *optio
 
 static void *outlet_open(void *object, Process *thread, const OutletOptions *options)
 {
-    static const InletOptions none;
-    return inlet_open(object, thread, &none);
+    return inlet_open(object, thread, &(InletOptions){ 0 });
 }
 
 static int outlet_put(void *handle, IpcMessage *message, const char *key)
@@ -171,14 +159,14 @@ Inlet queue_port_inlet(QueuePort *port)
 QueuePort *queue_port_new(const QueuePortSettings *settings)
 {
     QueuePort *port = g_new0(QueuePort, 1);
-    port->set = *settings;
+    *port = (QueuePort){ .set = *settings, .users = g_hash_table_new_full(NULL, NULL, g_free, NULL) };
     return port;
 }
 
 void queue_port_free(void *data)
 {
     QueuePort *port = data;
-    while (!LIST_EMPTY(&port->users)) user_free(LIST_FIRST(&port->users));
+    g_hash_table_unref(port->users);
     g_free(port);
 }
 

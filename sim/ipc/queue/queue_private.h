@@ -98,9 +98,8 @@ typedef enum {
 } QueuePduKind;
 
 /* A protocol data unit (PDU): a request, a reply, or a message between the two ends of a channel. */
-typedef struct QueuePdu QueuePdu;
-struct QueuePdu {
-    LIST_ENTRY(QueuePdu) others;
+typedef struct {
+    QueuePduKind kind;
     Queues *all;
     IpcMessage *message;
     Account *account;           /* message counters to update if `message` is lost; NULL: none */
@@ -114,16 +113,16 @@ struct QueuePdu {
     uint32_t count;             /* maximum batch size */
     uint32_t backouts;
     int32_t status;
-    uint8_t kind;               /* a value of QueuePduKind */
-    bool unit, fast, reset;
-};
+    bool unit;                  /* QPDU_PUT, QPDU_GET: the request is part of the transaction */
+    bool subscribes;            /* QPDU_NOTIFY: true starts the notifications, false ends them */
+    bool fast, reset;
+} QueuePdu;
 
 struct Queues {
     Ipc *ipc;
     GPtrArray *stores;          /* elements: QueueStore *, owned */
     LIST_HEAD(, QueueSession) sessions;
     GHashTable *by_process;     /* Process * → OwnSessions *, owned */
-    LIST_HEAD(, QueuePdu) pdus;
     bool stopped;
 };
 
@@ -142,20 +141,19 @@ int queue_add(QueueEntry *entry, UnitOfWork *unit);
 void queue_enter(QueueEntry *entry);            /* makes a message readable for all processes */
 void queue_unhide(const QueueEntry *entry);     /* subtracts the message from entry->queue->hidden */
 /* Takes the first message and adds it to `unit`.  If `unit` is NULL, the caller must pass the entry to queue_done(),
- * queue_leaves(), queue_return() or unit_adopt().  Returns NULL if the queue is empty. */
+ * queue_remove(), queue_return() or unit_adopt().  Returns NULL if the queue is empty. */
 QueueEntry *queue_pick(Queue *queue, UnitOfWork *unit);
 /* Puts a message back at its old position in the queue.  If `counts` is true, also increases its backout count. */
 void queue_return(QueueEntry *entry, bool counts);
-IpcMessage *queue_done(QueueEntry *entry);      /* removes an entry after delivery; the caller owns the message */
-/* Like queue_done(), but does not count the message as delivered. */
-void queue_leaves(QueueEntry *entry);
+IpcMessage *queue_remove(QueueEntry *entry);    /* frees the entry and returns its message, which the caller owns */
+IpcMessage *queue_done(QueueEntry *entry);      /* like queue_remove(), but also counts the message as delivered */
 void queue_purge(Queue *queue);                 /* drops nonpersistent messages */
 void queue_count(Queue *queue);                 /* counts the readable messages at the end of the run */
 void queue_clear(Queue *queue);
 
 void getter_join(Queue *queue, Getter *getter);
 void getter_leave(Getter *getter);
-void notice_join(Queue *queue, Notice *notice);
+void notice_join(Queue *queue, Notice *notice, void (*call)(Notice *notice));
 void notice_leave(Notice *notice);
 
 /* ---- transactions (queue_unit.c) ---- */
@@ -170,10 +168,11 @@ void unit_purge(UnitOfWork *unit);                            /* drops the nonpe
 void unit_free(UnitOfWork *unit);                             /* frees its messages without counting them */
 
 /* ---- connections (queue_pdu.c) ---- */
-QueuePdu *queue_pdu_new(Queues *all, QueuePduKind kind);
-void queue_pdu_free(QueuePdu *pdu);                             /* also releases its message */
+/* Sends a copy of `pdu`, which takes ownership of pdu.message. */
+void queue_pdu_send(Queues *all, Connection *connection, QueuePdu pdu, uint32_t header_size);
+QueuePdu queue_pdu_take(void *record);          /* frees a received record and returns its PDU */
+void queue_pdu_count(Queues *all);              /* counts the messages that are still in transit */
 void queue_pdu_label(const void *pdu, GString *words);          /* appends text such as "put orders #3" */
-void queue_pdu_send(Connection *connection, QueuePdu *pdu, uint32_t header_size);
 StreamOptions queue_stream_options(const QueueStoreSettings *settings);
 
 /* ---- stores (queue.c) and remote clients (queue_client.c) ---- */

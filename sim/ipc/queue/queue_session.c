@@ -17,14 +17,14 @@ static void session_free(QueueSession *session)
     LIST_REMOVE(session, others);
     LIST_REMOVE(session, own);
     while (!LIST_EMPTY(&session->handles)) handle_free(LIST_FIRST(&session->handles));
-    if (session->reply) queue_pdu_free(session->reply);
+    ipc_message_drop(session->reply.message);
     g_free(session);
 }
 
 static void session_end(Resource *resource, ProcessEnd why)
 {
     QueueSession *session = (QueueSession *)resource;
-    Account *unread = session->reply ? session->reply->account : NULL;
+    Account *unread = session->reply.account;
     if (unread) unread->dropped[IPC_DROP_CRASH]++;      /* the reply had the only copy of a message */
     unit_backout(&session->unit);
     if (session->connection) connection_free(session->connection);
@@ -89,15 +89,15 @@ static void ended(void *user, Connection *connection) { session_break(user, -IPC
 static void received(void *user, Connection *connection, void *content, uint32_t size)
 {
     QueueSession *session = user;
-    QueuePdu *pdu = content;
-    if (pdu->kind == QPDU_NOTICE) {
+    QueuePdu pdu = queue_pdu_take(content);
+    if (pdu.kind == QPDU_NOTICE) {
         QueueHandle *handle;
         LIST_FOREACH(handle, &session->handles, others)
-            if (handle->number == pdu->number) handle_notify(handle);
-        queue_pdu_free(pdu);
+            if (handle->number == pdu.number) handle_notify(handle);
         return;
     }
-    g_assert(!session->reply);
+    g_assert(!session->replied);
+    session->replied = true;
     session->reply = pdu;
     wake(session);
 }
@@ -139,20 +139,15 @@ QueueSession *session_with(Process *self, QueueStore *store, int *error)
     return NULL;
 }
 
-int session_call(QueueSession *session, QueuePdu *request, QueuePdu **out)
+int session_call(QueueSession *session, QueuePdu request)
 {
-    int error = session->error;
-    if (!error && process_running(session_ipc(session)) != session->process) error = -IPC_EDEADLK;
-    if (error) {
-        queue_pdu_free(request);
-        return error;
+    session->in_unit |= request.unit;
+    if (session->error || process_running(session_ipc(session)) != session->process) {
+        ipc_message_drop(request.message);
+        return session->error ? session->error : -IPC_EDEADLK;
     }
-    queue_pdu_send(session->connection, request, session->store->settings.header);
-    while (!session->reply && !session->error) (void)process_wait(session->process, &session->waiting, -1);
-    QueuePdu *reply = g_steal_pointer(&session->reply);
-    if (!reply) return session->error;
-    error = reply->status;
-    if (out && !error) *out = reply;
-    else queue_pdu_free(reply);
-    return error;
+    session->replied = false;
+    queue_pdu_send(session->store->all, session->connection, request, session->store->settings.header);
+    while (!session->replied && !session->error) (void)process_wait(session->process, &session->waiting, -1);
+    return session->replied ? session->reply.status : session->error;
 }

@@ -11,7 +11,6 @@ struct QueueHandle {
     Destination destination;    /* only for a local store: the opened queue */
     uint32_t number;            /* only for a remote store: number of the handle at that store */
     QueueEntry *handed;         /* message that has arrived while the process waited; NULL: none */
-    IpcMessage *storing;        /* message being written to disk; dropped if the process ends */
     WaitList waiting;
     void (*handler)(QueueHandle *handle, void *argument);
     void *argument;
@@ -32,7 +31,8 @@ struct QueueSession {
     /* True if the process has a transaction that `unit` does not hold: the store is on another host, or has stopped. */
     bool in_unit;
     UnitOfWork unit;
-    QueuePdu *reply;
+    bool replied;               /* the reply to the last request has arrived */
+    QueuePdu reply;
     WaitList waiting;
     LIST_HEAD(, QueueHandle) handles;
 };
@@ -47,9 +47,8 @@ OwnSessions *sessions_of(Process *process);     /* all sessions of the process, 
 QueueSession *session_with(Process *self, QueueStore *store, int *error);
 void session_drop_if_dead(QueueSession *session);       /* frees a session that has failed and has no open queues */
 
-/* Sends a request and waits for the reply.  Returns its status, or an error if there is no reply.  If the status is 0
- * and `reply` is not NULL, sets *reply, which the caller must free. */
-int session_call(QueueSession *session, QueuePdu *request, QueuePdu **reply);
+/* Sends a request and waits until session->reply is set.  Returns the status of the reply, or an error. */
+int session_call(QueueSession *session, QueuePdu request);
 
 /* ---- queue_handle.c ---- */
 void handle_notify(QueueHandle *handle);        /* schedules one call of handle->handler */
