@@ -146,7 +146,10 @@ static void finish(void *state)
     const ZeromqSocket *socket;
     const Pipe *pipe;
     TAILQ_FOREACH(socket, &all->sockets, entry) {
-        TAILQ_FOREACH(pipe, &socket->pipes, entry) parcels_count(&pipe->in), parcels_count(&pipe->out);
+        TAILQ_FOREACH(pipe, &socket->pipes, entry) {
+            parcels_count(&pipe->in);
+            parcels_count(&pipe->out);
+        }
         parcels_count(&socket->notices);
         if (socket->stash.account) socket->stash.account->queued++;
     }

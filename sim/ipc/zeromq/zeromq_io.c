@@ -103,7 +103,8 @@ int zeromq_send(ZeromqSocket *socket, IpcMessage *message, unsigned flags)
         int error = part ? send_part(socket, message, flags & ZEROMQ_SNDMORE) : socket->pattern->send(socket, message);
         if (error == 0) zeromq_tell(socket, "zmq.send", id, 0, NULL);
         if (error != -IPC_EAGAIN) return error;
-        if (!socket->muted) socket->counts->muted++, zeromq_tell(socket, "zmq.mute", id, 0, NULL);
+        socket->counts->muted += !socket->muted;
+        if (!socket->muted) zeromq_tell(socket, "zmq.mute", id, 0, NULL);
         socket->muted = true;
         if (flags & ZEROMQ_DONTWAIT) return error;
         Process *self = process_running(socket->all->ipc);
@@ -116,28 +117,24 @@ int zeromq_send(ZeromqSocket *socket, IpcMessage *message, unsigned flags)
 
 /* ---- receiving ---- */
 
-static int fetch(ZeromqSocket *socket, Parcel *parcel)
-{
-    if (!socket->stash.message) return socket->pattern->fetch(socket, parcel);
-    *parcel = socket->stash;
-    socket->stash = (Parcel){ 0 };
-    return 0;
-}
-
 int zeromq_recv(ZeromqSocket *socket, IpcMessage **message, unsigned flags)
 {
     if (!socket->pattern->fetch) return -IPC_ENOTSUP;
     SimTime until = limit_of(socket, socket->options.rcvtimeo);
-    Parcel parcel;
-    for (;;) {
-        int error = fetch(socket, &parcel);
+    while (!socket->stash.message) {
+        int error = socket->pattern->fetch(socket, &socket->stash);
         if (error == 0) break;
         if (error != -IPC_EAGAIN || flags & ZEROMQ_DONTWAIT) return error;
         error = block(socket, &socket->readers, until);
         if (error) return error;
     }
+    Parcel parcel = socket->stash;
+    socket->stash = (Parcel){ 0 };
     if (socket->pattern->taken) socket->pattern->taken(socket);
-    if (parcel.account) parcel.account->delivered++, socket->counts->received++;
+    if (parcel.account) {
+        parcel.account->delivered++;
+        socket->counts->received++;
+    }
     zeromq_tell(socket, "zmq.recv", parcel.message->id, 0, NULL);
     *message = parcel.message;
     return 0;
@@ -155,7 +152,7 @@ static bool readable(ZeromqSocket *socket)
 
 static bool writable(ZeromqSocket *socket)
 {
-    return socket->pattern->send && (!socket->pattern->writable || socket->pattern->writable(socket));
+    return socket->pattern->send && (!socket->pattern->ready || socket->pattern->ready(socket, NULL) == 0);
 }
 
 static unsigned look(ZeromqPoll *items, unsigned count)

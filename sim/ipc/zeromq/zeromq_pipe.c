@@ -130,12 +130,8 @@ void pipe_arrived(Pipe *pipe, Parcel parcel)
         zeromq_drop(socket, &parcel, IPC_DROP_PEER_GONE);
         return;
     }
-    if (socket->pattern->arrived) {
-        socket->pattern->arrived(socket, pipe, parcel);
-        return;
-    }
+    if (socket->pattern->arrived && socket->pattern->arrived(socket, pipe, parcel)) return;
     parcels_push(socket, &pipe->in, parcel);
-    if (socket->pattern->noticed) socket->pattern->noticed(socket, pipe);
     activate(&socket->rotations[ROTATION_READ], pipe);
     zeromq_wake_readers(socket);
 }
@@ -185,7 +181,10 @@ void pipe_close_out(Pipe *pipe)
     if (!pipe->attached) return;
     pipe->attached = false;
     leave(&socket->rotations[ROTATION_WRITE], pipe);
-    if (socket->reserved == pipe) socket->reserved = NULL, socket->dropping = true;
+    if (socket->reserved == pipe) {
+        socket->reserved = NULL;
+        socket->dropping = true;
+    }
     if (socket->asked_of == pipe && socket->type == ZEROMQ_REP) socket->asked_of = NULL;
     if (socket->pattern->closed) socket->pattern->closed(socket, pipe);
 }

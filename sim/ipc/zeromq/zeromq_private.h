@@ -133,21 +133,18 @@ typedef struct {
     void (*attached)(ZeromqSocket *socket, Pipe *pipe);
     /* (optional) Called when the socket can no longer write to a pipe. */
     void (*closed)(ZeromqSocket *socket, Pipe *pipe);
-    /* (optional) Handles a parcel that arrives.  Default: appends it to pipe->in. */
-    void (*arrived)(ZeromqSocket *socket, Pipe *pipe, Parcel parcel);
-    /* (optional) Called after a parcel was appended to pipe->in. */
-    void (*noticed)(ZeromqSocket *socket, Pipe *pipe);
-    /* (optional) Called for the first part of a multipart message.  Returns 0 if the socket can send now, or an error.
-     * May choose the pipe for the message and store it in socket->reserved. */
-    int (*ready)(ZeromqSocket *socket, const IpcMessage *message);
+    /* (optional) Called when a parcel arrives.  If it returns true, it has taken the parcel; otherwise the parcel is
+     * appended to pipe->in. */
+    bool (*arrived)(ZeromqSocket *socket, Pipe *pipe, Parcel parcel);
+    /* (optional) Returns 0 if the socket can send now, or an error.  `first` is the first part of a multipart message;
+     * the function may choose the pipe for it (socket->reserved).  zeromq_poll() passes NULL as `first`. */
+    int (*ready)(ZeromqSocket *socket, const IpcMessage *first);
     int (*send)(ZeromqSocket *socket, IpcMessage *message);
     int (*fetch)(ZeromqSocket *socket, Parcel *parcel);
     /* (optional) Called when the application gets a message. */
     void (*taken)(ZeromqSocket *socket);
     /* (optional) Returns true if the application can receive a message now.  Default: tries to fetch a message. */
     bool (*readable)(ZeromqSocket *socket);
-    /* (optional) Returns true if the application can send a message now.  Default: always true. */
-    bool (*writable)(ZeromqSocket *socket);
 } Pattern;
 
 extern const Pattern zeromq_pair, zeromq_push, zeromq_pull, zeromq_dealer;          /* zeromq_queue.c */
@@ -156,8 +153,8 @@ extern const Pattern zeromq_pub, zeromq_sub, zeromq_xpub, zeromq_xsub;          
 void zeromq_resubscribe(ZeromqSocket *socket, Pipe *pipe);      /* SUB, XSUB: send all subscriptions to a new peer */
 void zeromq_count_filtered(Pipe *pipe);         /* PUB: counts the messages that the peer did not subscribe to */
 
-int zeromq_queue_ready(ZeromqSocket *socket, const IpcMessage *message);
 int zeromq_queue_fetch(ZeromqSocket *socket, Parcel *parcel);
+int zeromq_queue_ready(ZeromqSocket *socket, const IpcMessage *first);
 
 /* ---- sockets (zeromq.c) ---- */
 

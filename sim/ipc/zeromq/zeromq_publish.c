@@ -121,18 +121,19 @@ static void add(ZeromqSocket *socket, Pipe *pipe, Topic *topic)
     if ((!known && topic->pipes->len == 1) || socket->options.verbose) notice(socket, 1, &topic->text);
 }
 
-static void pub_arrived(ZeromqSocket *socket, Pipe *pipe, Parcel parcel)
+static bool pub_arrived(ZeromqSocket *socket, Pipe *pipe, Parcel parcel)
 {
     const Frame *first = parcel.message->frames;
     if (parcel.kind == ZMTP_MESSAGE && socket->type == ZEROMQ_XPUB) {
         parcels_push(socket, &socket->notices, parcel);
         zeromq_wake_readers(socket);
-        return;
+        return true;
     }
     if (parcel.kind == ZMTP_SUBSCRIBE) add(socket, pipe, topic_of(socket, first->data, first->size));
     Topic *topic = parcel.kind == ZMTP_CANCEL && socket->topics ? g_tree_lookup(socket->topics, first) : NULL;
     if (topic && pipe->topics && g_ptr_array_remove(pipe->topics, topic)) cancel(socket, pipe, topic);
     zeromq_drop(socket, &parcel, IPC_DROP_PROTOCOL);
+    return true;
 }
 
 /* Stores all pipes with a matching subscription in socket->found, without duplicates. */
@@ -151,11 +152,17 @@ static void find_subscribers(ZeromqSocket *socket, const IpcMessage *message)
         }
 }
 
-/* Releases the original of a message.  If no pipe got a copy, counts the message as dropped for this reason. */
-static void release(ZeromqSocket *socket, IpcMessage *message, bool copied, IpcDrop reason)
+/* Sends the message to each of the pipes.  If there are none, counts the message as dropped with `reason`. */
+static void send_copies(ZeromqSocket *socket, IpcMessage *message, const GPtrArray *pipes, IpcDrop reason)
 {
-    Parcel parcel = copied ? (Parcel){ .message = message } : zeromq_enter(socket, message);
-    zeromq_drop(socket, &parcel, reason);
+    socket->account->published++;
+    for (guint i = 0; i < pipes->len; i++) pipe_offer(pipes->pdata[i], zeromq_enter(socket, ipc_message_hold(message)));
+    if (pipes->len) {
+        ipc_message_drop(message);
+    } else {
+        Parcel parcel = zeromq_enter(socket, message);
+        zeromq_drop(socket, &parcel, reason);
+    }
 }
 
 static int pub_send(ZeromqSocket *socket, IpcMessage *message)
@@ -164,15 +171,13 @@ static int pub_send(ZeromqSocket *socket, IpcMessage *message)
     if (socket->options.nodrop)
         for (guint i = 0; i < socket->found->len; i++)
             if (!pipe_writable(socket->found->pdata[i])) return -IPC_EAGAIN;
-    socket->account->published++;
     socket->published++;
     for (guint i = 0; i < socket->found->len; i++) {
         Pipe *pipe = socket->found->pdata[i];
         pipe->matched++;
         if (!pipe_writable(pipe)) pipe->peer_counts->overflowed++;
-        pipe_offer(pipe, zeromq_enter(socket, ipc_message_hold(message)));
     }
-    release(socket, message, socket->found->len > 0, IPC_DROP_NO_SUBSCRIBER);
+    send_copies(socket, message, socket->found, IPC_DROP_NO_SUBSCRIBER);
     return 0;
 }
 
@@ -180,8 +185,6 @@ static int xpub_fetch(ZeromqSocket *socket, Parcel *parcel)
 {
     return parcels_pop(&socket->notices, parcel, NULL) ? 0 : -IPC_EAGAIN;
 }
-
-static bool xpub_readable(ZeromqSocket *socket) { return socket->notices.parcels.length > 0; }
 
 /* ---- the subscribing side ---- */
 
@@ -262,10 +265,10 @@ static int xsub_send(ZeromqSocket *socket, IpcMessage *message)
         ipc_message_drop(message);
         return 0;
     }
-    socket->account->published++;
+    g_autoptr(GPtrArray) pipes = g_ptr_array_new();
     Pipe *pipe;
-    TAILQ_FOREACH(pipe, &socket->pipes, entry) pipe_offer(pipe, zeromq_enter(socket, ipc_message_hold(message)));
-    release(socket, message, !TAILQ_EMPTY(&socket->pipes), IPC_DROP_PEER_GONE);
+    TAILQ_FOREACH(pipe, &socket->pipes, entry) g_ptr_array_add(pipes, pipe);
+    send_copies(socket, message, pipes, IPC_DROP_PEER_GONE);
     return 0;
 }
 
@@ -274,7 +277,7 @@ const Pattern zeromq_pub = {
 };
 const Pattern zeromq_xpub = {
     .peers = 1 << ZEROMQ_SUB | 1 << ZEROMQ_XSUB, .closed = pub_closed, .arrived = pub_arrived,
-    .send = pub_send, .fetch = xpub_fetch, .readable = xpub_readable,
+    .send = pub_send, .fetch = xpub_fetch,
 };
 const Pattern zeromq_sub = { .peers = 1 << ZEROMQ_PUB | 1 << ZEROMQ_XPUB, .fetch = sub_fetch };
 const Pattern zeromq_xsub = {

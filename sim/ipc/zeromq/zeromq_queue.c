@@ -2,12 +2,11 @@
 /* PUSH, PULL, DEALER and PAIR: send round robin, receive with fair queueing. */
 #include "ipc/zeromq/zeromq_private.h"
 
-static bool queue_writable(ZeromqSocket *socket) { return pipe_write_next(socket) != NULL; }
-
-int zeromq_queue_ready(ZeromqSocket *socket, const IpcMessage *message)
+int zeromq_queue_ready(ZeromqSocket *socket, const IpcMessage *first)
 {
-    socket->reserved = pipe_write_next(socket);
-    return socket->reserved ? 0 : -IPC_EAGAIN;
+    Pipe *pipe = pipe_write_next(socket);
+    if (first) socket->reserved = pipe;
+    return pipe ? 0 : -IPC_EAGAIN;
 }
 
 static int queue_send(ZeromqSocket *socket, IpcMessage *message)
@@ -24,19 +23,14 @@ int zeromq_queue_fetch(ZeromqSocket *socket, Parcel *parcel)
     return pipe_read_next(socket, parcel) ? 0 : -IPC_EAGAIN;
 }
 
-const Pattern zeromq_push = {
-    .peers = 1 << ZEROMQ_PULL, .ready = zeromq_queue_ready, .send = queue_send, .writable = queue_writable,
-};
-const Pattern zeromq_pull = {
-    .peers = 1 << ZEROMQ_PUSH, .fetch = zeromq_queue_fetch, .readable = pipe_waits,
-};
+const Pattern zeromq_push = { .peers = 1 << ZEROMQ_PULL, .ready = zeromq_queue_ready, .send = queue_send };
+const Pattern zeromq_pull = { .peers = 1 << ZEROMQ_PUSH, .fetch = zeromq_queue_fetch, .readable = pipe_waits };
 const Pattern zeromq_dealer = {
     .peers = 1 << ZEROMQ_REP | 1 << ZEROMQ_DEALER | 1 << ZEROMQ_ROUTER,
     .ready = zeromq_queue_ready, .send = queue_send, .fetch = zeromq_queue_fetch, .readable = pipe_waits,
-    .writable = queue_writable,
 };
 /* A PAIR socket has only one peer; see pipe_is_refused(). */
 const Pattern zeromq_pair = {
     .peers = 1 << ZEROMQ_PAIR, .ready = zeromq_queue_ready, .send = queue_send,
-    .fetch = zeromq_queue_fetch, .readable = pipe_waits, .writable = queue_writable,
+    .fetch = zeromq_queue_fetch, .readable = pipe_waits,
 };

@@ -31,9 +31,10 @@ static void router_attached(ZeromqSocket *socket, Pipe *pipe)
 }
 
 /* A peer has no route while another peer uses its routing id.  Tries again to add the route when a message arrives. */
-static void router_arrived(ZeromqSocket *socket, Pipe *pipe)
+static bool router_arrived(ZeromqSocket *socket, Pipe *pipe, Parcel parcel)
 {
     if (!pipe->routed && pipe->attached) router_attached(socket, pipe);
+    return false;
 }
 
 /* Removes the route to the peer, but keeps its identity for messages that are not read yet. */
@@ -56,10 +57,10 @@ static int destination(ZeromqSocket *socket, const IpcMessage *message, Pipe **p
     return pipe_writable(*pipe) ? 0 : -IPC_EAGAIN;
 }
 
-static int router_ready(ZeromqSocket *socket, const IpcMessage *message)
+static int router_ready(ZeromqSocket *socket, const IpcMessage *first)
 {
     Pipe *pipe;
-    return socket->options.mandatory ? destination(socket, message, &pipe) : 0;
+    return first && socket->options.mandatory ? destination(socket, first, &pipe) : 0;
 }
 
 static int router_send(ZeromqSocket *socket, IpcMessage *message)
@@ -120,7 +121,7 @@ static int rep_fetch(ZeromqSocket *socket, Parcel *parcel)
 
 static void rep_taken(ZeromqSocket *socket) { socket->asked = true; }
 
-static int rep_ready(ZeromqSocket *socket, const IpcMessage *message) { return socket->asked ? 0 : -IPC_EFSM; }
+static int rep_ready(ZeromqSocket *socket, const IpcMessage *first) { return socket->asked ? 0 : -IPC_EFSM; }
 
 static int rep_send(ZeromqSocket *socket, IpcMessage *message)
 {
@@ -140,14 +141,12 @@ static int rep_send(ZeromqSocket *socket, IpcMessage *message)
     return 0;
 }
 
-static bool rep_writable(ZeromqSocket *socket) { return socket->asked; }
-
 /* ---- REQ ---- */
 
-static int req_ready(ZeromqSocket *socket, const IpcMessage *message)
+static int req_ready(ZeromqSocket *socket, const IpcMessage *first)
 {
     if (socket->asked && !socket->options.relaxed) return -IPC_EFSM;
-    return zeromq_queue_ready(socket, message);
+    return zeromq_queue_ready(socket, first);
 }
 
 /* Drops late replies, so that the next request does not receive them. */
@@ -209,22 +208,17 @@ static void req_taken(ZeromqSocket *socket)
     socket->asked_of = NULL;
 }
 
-static bool req_writable(ZeromqSocket *socket)
-{
-    return (!socket->asked || socket->options.relaxed) && pipe_write_next(socket) != NULL;
-}
-
 const Pattern zeromq_req = {
     .peers = 1 << ZEROMQ_REP | 1 << ZEROMQ_ROUTER, .ready = req_ready,
-    .send = req_send, .fetch = req_fetch, .taken = req_taken, .writable = req_writable,
+    .send = req_send, .fetch = req_fetch, .taken = req_taken,
 };
 /* A REP socket sends each reply to the peer that sent the request, so it never has to choose a peer. */
 const Pattern zeromq_rep = {
     .peers = 1 << ZEROMQ_REQ | 1 << ZEROMQ_DEALER, .ready = rep_ready,
-    .send = rep_send, .fetch = rep_fetch, .taken = rep_taken, .writable = rep_writable,
+    .send = rep_send, .fetch = rep_fetch, .taken = rep_taken,
 };
 const Pattern zeromq_router = {
     .peers = 1 << ZEROMQ_REQ | 1 << ZEROMQ_DEALER | 1 << ZEROMQ_ROUTER, .attached = router_attached,
-    .closed = router_closed, .noticed = router_arrived, .ready = router_ready, .send = router_send,
+    .closed = router_closed, .arrived = router_arrived, .ready = router_ready, .send = router_send,
     .fetch = router_fetch, .readable = pipe_waits,
 };
