@@ -146,13 +146,17 @@ int amqp_channel_code(const AmqpChannel *channel) { return channel->code; }
 /* ---- publishing ---- */
 
 /* Waits until the send buffer of the transport accepts data; with AMQP 1.0, until the broker grants credit. */
-static int wait_for_room(AmqpChannel *channel)
+static int wait_for_room(AmqpChannel *channel, IpcMessage *message)
 {
     AmqpConnection *connection = channel->connection;
     SimTime limit = amqp_connection_limit(connection);
     while (channel->open && !(channel->session ? channel->credit > 0 : connection_room(connection->stream))) {
         Process *self = process_running(connection->amqp->ipc);
-        if (!self || !process_wait(self, &channel->waiting, limit)) return -IPC_EAGAIN;
+        if (!self) return -IPC_EAGAIN;
+        process_keep(self, message);
+        bool woken = process_wait(self, &channel->waiting, limit);
+        process_unkeep(self, message);
+        if (!woken) return -IPC_EAGAIN;
     }
     return channel->open ? 0 : amqp_channel_error(channel);
 }
@@ -160,7 +164,7 @@ static int wait_for_room(AmqpChannel *channel)
 int amqp_publish(AmqpChannel *channel, const AmqpTarget *to, IpcMessage *message)
 {
     AmqpConnection *connection = channel->connection;
-    int error = channel->open ? wait_for_room(channel) : -IPC_EPIPE;
+    int error = channel->open ? wait_for_room(channel, message) : -IPC_EPIPE;
     if (error) {
         ipc_message_drop(message);
         return error;

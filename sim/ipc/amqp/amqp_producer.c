@@ -163,11 +163,13 @@ static int producer_put(void *handle, IpcMessage *message, const char *key)
     Process *self = producer->of_thread.process;
     int error = -IPC_ENOTCONN;
     uint64_t number = 0;
+    process_keep(self, message);
     do {
         while (!usable(producer) && producer->options.resend) (void)process_wait(self, &producer->ready, -1);
         if (!usable(producer)) break;
         error = send(producer, key, message, &number);
     } while (error < 0 && producer->options.resend);
+    process_unkeep(self, message);
     if (error < 0 || !producer->options.confirm) {
         ipc_message_drop(message);
         return error;

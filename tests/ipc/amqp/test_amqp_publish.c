@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "amqp_lab.h"
+#include "ipc/amqp/amqp_topology.h"
 
 static void note_return(void *user, int code, const AmqpTarget *to, IpcMessage *message)
 {
@@ -219,6 +220,51 @@ static void transactions(Bench *bench, Process *self)
     CLOSES(connection, channel, AMQP_PRECONDITION, amqp_tx_commit(channel));
 }
 
+static int live_messages;
+
+static void message_ended(void *user, uint64_t id) { live_messages--; }
+
+static IpcMessage *counted_message(void)
+{
+    IpcMessage *message = ipc_message_new(NULL, 100000);
+    message->on_end = message_ended;
+    live_messages++;
+    return message;
+}
+
+static void fills_the_send_buffer(Bench *bench, Process *self)
+{
+    AmqpChannel *channel = dial_channel(bench, self);
+    lab_link(bench->lab, 0, 1, false);
+    for (;;) publish(channel, "", "q", counted_message());
+}
+
+static void waits_for_a_connection(Bench *bench, Process *self)
+{
+    Outlet outlet = amqp_topology_outlet(bench->shared[0], "");
+    void *handle = outlet.open(outlet.object, self, &(OutletOptions){ .resend = true });
+    broker_stop(bench->broker);
+    sync_up(self);
+    (void)outlet.put(handle, counted_message(), "q");
+}
+
+static void blocked_publisher_crashes(void)
+{
+    static const Body bodies[] = { fills_the_send_buffer, waits_for_a_connection };
+    for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++) {
+        Bench *bench = bench_new(NULL);
+        AmqpTopology *topology = amqp_topology_new(broker_address(bench->broker), &amqp_defaults, AMQP_0_9_1);
+        bench->shared[0] = topology;
+        Process *publisher = bench_program(bench, bodies[i]);
+        lab_run(bench->lab, 1 * S);
+        g_assert_cmpint(live_messages, >, 0);
+        process_crash(publisher);
+        bench_free(bench, 0);
+        amqp_topology_free(topology);
+        g_assert_cmpint(live_messages, ==, 0);
+    }
+}
+
 static void row_33(void) { bench_play(NULL, refused); }
 static void row_35(void) { bench_play(NULL, transactions); }
 
@@ -231,5 +277,6 @@ int main(int argc, char **argv)
     ROW("AMQP-33 a full queue with reject-publish causes negative confirms", row_33);
     ROW("AMQP-34 resending gives at-least-once delivery", row_34);
     ROW("AMQP-35 transactions", row_35);
+    ROW("the message of a blocked publisher is freed when the publisher crashes", blocked_publisher_crashes);
     return g_test_run();
 }
