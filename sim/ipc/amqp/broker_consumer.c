@@ -122,7 +122,7 @@ void broker_queue_pump(BrokerQueue *queue)
         able_add(consumer);
     }
     broker_queue_trim(queue);
-    if (queue->drains) broker_session_drain(queue);
+    if (queue->has_drains) broker_session_drain(queue);
 }
 
 /* ---- acknowledging ---- */

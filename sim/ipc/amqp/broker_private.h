@@ -52,7 +52,7 @@ TAILQ_HEAD(EntryList, Entry);
 /* The messages of one priority, ascending by position. */
 typedef struct {
     struct EntryList entries;
-    Entry *finger;                      /* last requeued message; the next requeued message probably belongs near it */
+    Entry *last_requeued;               /* last requeued message; the next requeued message probably belongs near it */
 } Level;
 
 TAILQ_HEAD(ConsumerList, Consumer);
@@ -73,7 +73,7 @@ struct BrokerQueue {
     GPtrArray *consumers;               /* elements: Consumer *, in order of subscription */
     Consumer *active;                   /* the active consumer, if single-active-consumer is set */
     bool deleted;
-    bool drains;                        /* true if the channel of some consumer may have `drains` set */
+    bool has_drains;                    /* true if the channel of some consumer may have `drains` set */
     SimTime used;
     IpcTimer ttl_timer, unused_timer;
     SimTime ttl_due;

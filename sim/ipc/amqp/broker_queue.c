@@ -9,12 +9,12 @@ static Entry *previous_of(Entry *entry) { return TAILQ_PREV(entry, EntryList, pl
 /* Inserts a requeued message at its old position.  The search starts at the message that was requeued last. */
 static void level_insert(Level *level, Entry *entry)
 {
-    Entry *after = level->finger ? level->finger : TAILQ_FIRST(&level->entries), *next;
+    Entry *after = level->last_requeued ? level->last_requeued : TAILQ_FIRST(&level->entries), *next;
     while (after && after->position > entry->position) after = previous_of(after);
     while (after && (next = TAILQ_NEXT(after, place)) && next->position < entry->position) after = next;
     if (after) TAILQ_INSERT_AFTER(&level->entries, after, entry, place);
     else TAILQ_INSERT_HEAD(&level->entries, entry, place);
-    level->finger = entry;
+    level->last_requeued = entry;
 }
 
 static Level *level_of(const Entry *entry) { return &entry->queue->levels[entry->level]; }
@@ -38,7 +38,8 @@ void broker_queue_take(Entry *entry)
 {
     BrokerQueue *queue = entry->queue;
     Level *level = level_of(entry);
-    if (level->finger == entry) level->finger = previous_of(entry) ? previous_of(entry) : TAILQ_NEXT(entry, place);
+    if (level->last_requeued == entry)
+        level->last_requeued = previous_of(entry) ? previous_of(entry) : TAILQ_NEXT(entry, place);
     TAILQ_REMOVE(&level->entries, entry, place);
     queue->ready--;
     queue->bytes -= entry->content->message->size;

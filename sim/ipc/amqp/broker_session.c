@@ -32,19 +32,19 @@ void broker_session_flow(BrokerChannel *channel, const AmqpFrame *frame)
 {
     Consumer *consumer = channel->consumers->pdata[0];
     channel->credit += frame->count;
-    if (frame->flags & FRAME_DRAIN) channel->drains = consumer->queue->drains = true;
+    if (frame->flags & FRAME_DRAIN) channel->drains = consumer->queue->has_drains = true;
     broker_consumer_refresh(consumer);
     broker_queue_pump(consumer->queue);
 }
 
 void broker_session_drain(BrokerQueue *queue)
 {
-    queue->drains = false;
+    queue->has_drains = false;
     for (guint i = 0; i < queue->consumers->len; i++) {
         BrokerChannel *channel = ((Consumer *)queue->consumers->pdata[i])->channel;
         if (!channel->drains) continue;
         if (channel->credit && queue->ready) {
-            queue->drains = true;
+            queue->has_drains = true;
             continue;
         }
         channel->credit = 0;

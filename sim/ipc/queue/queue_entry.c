@@ -194,12 +194,12 @@ QueueEntry *queue_pick(Queue *queue, UnitOfWork *unit)
     return entry;
 }
 
-void queue_return(QueueEntry *entry, bool counts)
+void queue_return(QueueEntry *entry, bool is_backout)
 {
     Queue *queue = entry->queue;
     queue_unhide(entry);
-    entry->backouts += counts;
-    queue->counts.backouts += counts;
+    entry->backouts += is_backout;
+    queue->counts.backouts += is_backout;
     if (queue->store->purges && !entry->persistent) {
         queue->account->dropped[IPC_DROP_NONPERSISTENT_RESTART]++;
         entry_free(entry);

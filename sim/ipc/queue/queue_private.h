@@ -144,7 +144,7 @@ void queue_unhide(const QueueEntry *entry);     /* subtracts the message from en
  * queue_remove(), queue_return() or unit_adopt().  Returns NULL if the queue is empty. */
 QueueEntry *queue_pick(Queue *queue, UnitOfWork *unit);
 /* Puts a message back at its old position in the queue.  If `counts` is true, also increases its backout count. */
-void queue_return(QueueEntry *entry, bool counts);
+void queue_return(QueueEntry *entry, bool is_backout);
 IpcMessage *queue_remove(QueueEntry *entry);    /* frees the entry and returns its message, which the caller owns */
 IpcMessage *queue_done(QueueEntry *entry);      /* like queue_remove(), but also counts the message as delivered */
 void queue_purge(Queue *queue);                 /* drops nonpersistent messages */

@@ -33,7 +33,7 @@ static void endpoints_close(ZeromqSocket *socket)
 {
     Pipe *pipe;
     TAILQ_FOREACH(pipe, &socket->pipes, entry)
-        if (!pipe->dialed) pipe->endpoint = NULL;
+        if (!pipe->outgoing) pipe->endpoint = NULL;
     for (Endpoint *endpoint = TAILQ_FIRST(&socket->endpoints), *next; endpoint; endpoint = next) {
         next = TAILQ_NEXT(endpoint, entry);
         if (!endpoint->pipe) endpoint_close(endpoint);        /* an endpoint with a pipe is still in use */
@@ -229,7 +229,7 @@ static Endpoint *endpoint_find(const ZeromqSocket *socket, const char *name, boo
 {
     Endpoint *endpoint;
     TAILQ_FOREACH(endpoint, &socket->endpoints, entry)
-        if (endpoint->bound == bound && !endpoint->cut && strcmp(endpoint->name, name) == 0) break;
+        if (endpoint->bound == bound && !endpoint->disconnected && strcmp(endpoint->name, name) == 0) break;
     return endpoint;
 }
 
@@ -267,7 +267,7 @@ int zeromq_disconnect(ZeromqSocket *socket, const char *name)
     Endpoint *endpoint = endpoint_find(socket, name, false);
     if (!endpoint) return -IPC_ENOENT;
     if (endpoint->pipe) pipe_leave(endpoint->pipe);
-    if (endpoint->pipe) endpoint->cut = true;
+    if (endpoint->pipe) endpoint->disconnected = true;
     else endpoint_close(endpoint);
     return 0;
 }

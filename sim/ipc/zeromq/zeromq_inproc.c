@@ -13,32 +13,32 @@ static void share_queue(Pipe *pipe, Pipe *peer)
     pipe_meet(pipe, peer->socket);
 }
 
-static void join(Pipe *dialed, Endpoint *bound)
+static void join(Pipe *outgoing, Endpoint *bound)
 {
-    ZeromqSocket *here = dialed->socket, *there = bound->socket;
+    ZeromqSocket *here = outgoing->socket, *there = bound->socket;
     Pipe *other = pipe_new(bound);
     if (pipe_is_refused(other, here)) {
         pipe_free(other);
-        pipe_end(dialed);
+        pipe_end(outgoing);
         return;
     }
-    share_queue(dialed, other);
-    share_queue(other, dialed);
-    pipe_attach(dialed);
+    share_queue(outgoing, other);
+    share_queue(other, outgoing);
+    pipe_attach(outgoing);
     pipe_attach(other);
     zeromq_attached(here, true);
     zeromq_attached(there, true);
-    ParcelQueue early = dialed->out;                    /* messages sent before the peer bound the endpoint */
+    ParcelQueue early = outgoing->out;                    /* messages sent before the peer bound the endpoint */
     Parcel parcel;
-    dialed->out = (ParcelQueue){ 0 };
-    while (parcels_pop(&early, &parcel, NULL)) pipe_write(dialed, parcel);
-    if (dialed->leaving) {                              /* the socket was closed, and has now sent its last messages */
-        pipe_finish(dialed);
+    outgoing->out = (ParcelQueue){ 0 };
+    while (parcels_pop(&early, &parcel, NULL)) pipe_write(outgoing, parcel);
+    if (outgoing->leaving) {                              /* the socket was closed, and has now sent its last messages */
+        pipe_finish(outgoing);
         return;
     }
-    zeromq_resubscribe(here, dialed);
+    zeromq_resubscribe(here, outgoing);
     zeromq_resubscribe(there, other);
-    pipe_credited(dialed);
+    pipe_credited(outgoing);
 }
 
 int inproc_bind(Endpoint *endpoint)

@@ -62,12 +62,12 @@ Pipe *pipe_new(Endpoint *endpoint)
     ZeromqSocket *socket = endpoint->socket;
     const ZeromqOptions *options = &socket->options;
     Pipe *pipe = g_new(Pipe, 1);
-    *pipe = (Pipe){ .socket = socket, .endpoint = endpoint, .dialed = !endpoint->bound,
+    *pipe = (Pipe){ .socket = socket, .endpoint = endpoint, .outgoing = !endpoint->bound,
                     .in = { .limit = options->rcvhwm, .conflate = options->conflate },
                     .out = { .limit = options->sndhwm, .conflate = options->conflate },
                     .slot = { NOT_IN_ROTATION, NOT_IN_ROTATION }, .interval = options->reconnect_ivl };
     TAILQ_INSERT_TAIL(&socket->pipes, pipe, entry);
-    if (pipe->dialed) endpoint->pipe = pipe;
+    if (pipe->outgoing) endpoint->pipe = pipe;
     return pipe;
 }
 
@@ -114,7 +114,7 @@ void pipe_write(Pipe *pipe, Parcel parcel)
         return;
     }
     parcels_push(pipe->socket, &pipe->out, parcel);
-    if (pipe->shaken) session_flush(pipe);
+    if (pipe->handshake_done) session_flush(pipe);
 }
 
 void pipe_offer(Pipe *pipe, Parcel parcel)
@@ -216,7 +216,7 @@ void pipe_leave(Pipe *pipe)
     leave(&socket->rotations[ROTATION_READ], pipe);
     pipe_empty(pipe, &pipe->in, IPC_DROP_PEER_GONE);
     if (linger == 0) pipe_empty(pipe, &pipe->out, IPC_DROP_LINGER);
-    if (!pipe->dialed) pipe->endpoint = NULL;
+    if (!pipe->outgoing) pipe->endpoint = NULL;
     pipe->leaving = true;
     if (!pipe->out.parcels.length) pipe_finish(pipe);
     else if (linger > 0) pipe->linger = ipc_after(socket->all->ipc, socket->host, linger, linger_ends, pipe);

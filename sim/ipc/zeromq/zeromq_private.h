@@ -59,7 +59,7 @@ struct Pipe {
     ZeromqSocket *socket;
     TAILQ_ENTRY(Pipe) entry;    /* links the pipes in socket->pipes */
     Endpoint *endpoint;         /* NULL: the endpoint was closed */
-    bool dialed;                /* true if zeromq_connect() created the pipe */
+    bool outgoing;              /* true if zeromq_connect() created the pipe */
     ParcelQueue in;             /* messages for the socket to read */
     /* Messages to send.  An in-process pipe uses this queue only until the peer binds the endpoint. */
     ParcelQueue out;
@@ -72,7 +72,7 @@ struct Pipe {
     GPtrArray *topics;          /* PUB: subscriptions of the peer; elements: Topic *; NULL: never subscribed */
     ZeromqCounts *peer_counts;  /* counters of the peer's socket; NULL before the handshake */
     bool returning, peer_returning;     /* true if this end (or the peer's end) has connected before */
-    uint64_t since;             /* PUB: value of socket->published when `matched` was last set to 0 */
+    uint64_t published_before;  /* PUB: value of socket->published when `matched` was last set to 0 */
     uint64_t matched;           /* PUB: number of recent messages that matched a subscription of the peer */
     GBytes *identity;           /* routing id of the peer, or an id that a ROUTER has generated; NULL: none */
     bool routed;                /* ROUTER: socket->routes contains this pipe */
@@ -80,7 +80,7 @@ struct Pipe {
     Pipe *peer;                 /* in-process: pipe of the peer; NULL: no peer has bound the endpoint, or it has left */
 
     Connection *connection;     /* only for tcp; NULL: disconnected */
-    bool shaken;                /* the ZMTP handshake is complete */
+    bool handshake_done;
     bool paused;                /* receiving is paused because `in` is full */
     SimTime interval;           /* delay before the next reconnection */
     IpcTimer flush, retry, limit, ping, silence, ttl, linger;
@@ -164,7 +164,7 @@ struct Endpoint {
     const char *name;           /* interned */
     bool bound;
     const char *key;            /* only in-process: host and name, as an interned string; NULL: tcp */
-    bool cut;                   /* zeromq_disconnect() was called, but the pipe still sends queued messages */
+    bool disconnected;          /* zeromq_disconnect() was called, but the pipe still sends queued messages */
     Address address;            /* only for tcp */
     Listener *listener;         /* only for bound tcp endpoints */
     Pipe *pipe;                 /* pipe of a connected endpoint; NULL: closed, or a bound endpoint */

@@ -101,15 +101,15 @@ void zeromq_count_filtered(Pipe *pipe)
 {
     uint64_t published = pipe->socket->published;
     if (!pipe->topics) return;
-    pipe->peer_counts->filtered += published - pipe->since - pipe->matched;
-    pipe->since = published;
+    pipe->peer_counts->filtered += published - pipe->published_before - pipe->matched;
+    pipe->published_before = published;
     pipe->matched = 0;
 }
 
 static void add(ZeromqSocket *socket, Pipe *pipe, Topic *topic)
 {
     if (!pipe->topics) {
-        pipe->since = socket->published;
+        pipe->published_before = socket->published;
         if (!pipe->peer_returning) pipe->peer_counts->early += socket->published;
         pipe->topics = g_ptr_array_new();
     }
@@ -192,7 +192,7 @@ static int xpub_fetch(ZeromqSocket *socket, Parcel *parcel)
  * zeromq_resubscribe() sends all subscriptions later. */
 static void tell_up(ZmtpKind kind, const void *topic, uint32_t size, Pipe *pipe)
 {
-    bool connected = pipe->attached && (pipe->peer || pipe->shaken);
+    bool connected = pipe->attached && (pipe->peer || pipe->handshake_done);
     if (connected) pipe_write(pipe, (Parcel){ ipc_message_new(topic, size), NULL, kind });
 }
 

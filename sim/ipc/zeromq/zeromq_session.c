@@ -11,7 +11,7 @@ void session_pump(Pipe *pipe)
 {
     Parcel parcel;
     bool credit = false, room = false;
-    if (!pipe->shaken) return;
+    if (!pipe->handshake_done) return;
     while (pipe->out.parcels.length && connection_room(pipe->connection) > 0) {
         (void)parcels_pop(&pipe->out, &parcel, &credit);
         zmtp_send(pipe, parcel);
@@ -49,8 +49,8 @@ void session_close(Pipe *pipe)
     ipc_cancel(ipc, &pipe->ttl);
     Connection *connection = g_steal_pointer(&pipe->connection);
     if (connection && !pipe->socket->all->stopped) connection_free(connection);
-    if (pipe->shaken) zeromq_attached(pipe->socket, false);
-    pipe->shaken = pipe->paused = false;
+    if (pipe->handshake_done) zeromq_attached(pipe->socket, false);
+    pipe->handshake_done = pipe->paused = false;
 }
 
 /* Called when the connection is lost, when the handshake takes too long, or when the peer is silent for too long. */
@@ -59,9 +59,9 @@ static void lost(void *subject)
     Pipe *pipe = subject;
     ZeromqSocket *socket = pipe->socket;
     const ZeromqOptions *options = &socket->options;
-    bool was_connected = pipe->shaken;
+    bool was_connected = pipe->handshake_done;
     session_close(pipe);
-    if (!pipe->dialed || options->reconnect_ivl < 0 || (socket->type == ZEROMQ_PAIR && was_connected)) {
+    if (!pipe->outgoing || options->reconnect_ivl < 0 || (socket->type == ZEROMQ_PAIR && was_connected)) {
         pipe_end(pipe);
         return;
     }
@@ -105,7 +105,7 @@ static void shaken(Pipe *pipe, const ZmtpRecord *ready)
     }
     pipe_meet(pipe, ready->from);
     pipe->peer_returning = ready->returning;
-    pipe->shaken = true;
+    pipe->handshake_done = true;
     zeromq_attached(socket, true);
     pipe_attach(pipe);
     zeromq_resubscribe(socket, pipe);
