@@ -11,9 +11,9 @@
  *   IPC_EPIPE       the channel or connection was closed or lost before the call
  *   IPC_ECONNREFUSED, IPC_ETIMEDOUT, IPC_ECONNRESET, IPC_EHOSTUNREACH  errors of the transport
  *   IPC_EAGAIN      nothing available, or the call would have to wait
- *   IPC_EDEADLK     a function that waits was called from a handler
+ *   IPC_EDEADLK     a function that waits was called from a callback
  * Functions that wait for the broker suspend the calling process, at most for the `timeout` of the connection.
- * All others can also be called from handlers.
+ * All others can also be called from callbacks.
  *
  * Sources: AMQP 0-9-1 (amqp0-9-1.xml); documentation of RabbitMQ 3.13; measurements with RabbitMQ 3.10.8.  Where
  * they differ, this library follows RabbitMQ: the same consumer can receive a rejected message again, overflow also
@@ -58,10 +58,11 @@ typedef struct {
 
 extern const AmqpQueueSettings amqp_queue_defaults; /* not durable, no limits */
 
-/* Match rule of a headers exchange (x-match). */
+/* A headers exchange requires that a message matches all headers of a binding, or at least one (any).  Headers whose
+ * names start with "x-" are compared only by the rules …_WITH_X. */
 typedef enum { AMQP_ALL, AMQP_ANY, AMQP_ALL_WITH_X, AMQP_ANY_WITH_X } AmqpMatch;
 
-typedef struct { const char *key, *value; } AmqpArgument;   /* a list ends with a NULL key */
+typedef struct { const char *key, *value; } AmqpArgument;   /* the last element of an array has the key NULL */
 
 /* Binds `destination` to the exchange `source`.  `destination` is the name of a queue or, if `to_exchange` is set, of
  * another exchange. */
@@ -77,13 +78,13 @@ typedef struct { uint32_t ready, unacked, consumers; } AmqpQueueState;
 
 typedef enum { AMQP_REJECTED, AMQP_EXPIRED, AMQP_MAXLEN } AmqpDeathReason;
 extern const char *const amqp_death_names[];
-/* A dead-lettered message has a history (x-death) of these records.  The message was published to `exchange` with the
- * routing key `key`, and `queue` removed it `count` times for `reason`. */
+/* One record in the history of a dead letter (header x-death).  The message was published to `exchange` with the
+ * routing key `key`.  Then `queue` removed it `count` times for `reason`. */
 typedef struct {
     const char *queue, *exchange, *key;
     AmqpDeathReason reason;
     uint32_t count;
-    SimTime expiration;                             /* original TTL of the message; -1: none */
+    SimTime expiration;                             /* original time to live of the message; -1: none */
 } AmqpDeath;
 
 /* ---- connections ---- */
@@ -92,9 +93,9 @@ typedef struct AmqpConnection AmqpConnection;
 typedef struct AmqpChannel AmqpChannel;
 
 typedef struct {
-    SimTime heartbeat;          /* If no frame arrives during this time, the connection has failed.  Each side sends at
-                                 * least one frame per half of this time.  Client and broker use the smaller of their
-                                 * two values; 0: use the value of the other side */
+    /* The connection fails if no frame arrives during this time.  Client and broker use the smaller of their two
+     * values; 0: use the value of the broker.  An idle side sends a heartbeat after half of the time. */
+    SimTime heartbeat;
     SimTime timeout;            /* maximum time that a function waits; -1: no limit */
     StreamOptions stream;
 } AmqpSettings;
@@ -131,8 +132,8 @@ int amqp_bind(AmqpChannel *channel, const AmqpBinding *binding);
 
 typedef struct { const char *exchange, *key; bool mandatory; } AmqpTarget;
 
-/* Publishes a message and takes ownership of it, even if the call fails.  Waits only while the send
- * buffer is full; if called from a handler, returns IPC_EAGAIN instead. */
+/* Publishes a message and takes ownership of it, even if the call fails.  Waits while the send buffer is full.  A
+ * callback cannot wait, and gets IPC_EAGAIN instead. */
 int amqp_publish(AmqpChannel *channel, const AmqpTarget *to, IpcMessage *message);
 
 /* Called when the broker confirms publication `number`.  If `multiple` is true, the broker also confirms all earlier
@@ -147,8 +148,8 @@ unsigned amqp_unconfirmed(const AmqpChannel *channel);
 typedef void (*AmqpReturned)(void *user, int code, const AmqpTarget *to, IpcMessage *message);
 void amqp_on_returned(AmqpChannel *channel, AmqpReturned returned, void *user);
 
-int amqp_tx_select(AmqpChannel *channel);           /* waits for the broker, as amqp_tx_commit() does */
-int amqp_tx_commit(AmqpChannel *channel);
+int amqp_tx_select(AmqpChannel *channel);           /* switches the channel to transactions; waits for the broker */
+int amqp_tx_commit(AmqpChannel *channel);           /* waits for the broker */
 
 /* ---- consuming ---- */
 
@@ -178,8 +179,8 @@ int amqp_consume(AmqpChannel *channel, const AmqpConsume *settings);
 /* Waits for the broker.  Returns 1 and the first message of the queue, or 0 if the queue is empty. */
 int amqp_get(AmqpChannel *channel, const char *queue, bool auto_ack, AmqpDelivery *delivery);
 
-/* Waits for the next delivery to a consumer and returns 1.  If there is no delivery until the absolute time `until`
- * (-1: no limit; 0: do not wait), returns IPC_EAGAIN. */
+/* Waits for the next delivery to a consumer and returns 1.  Returns IPC_EAGAIN if nothing has arrived at the time
+ * `until` (-1: no limit; 0: do not wait). */
 int amqp_next(AmqpChannel *channel, AmqpDelivery *delivery, SimTime until);
 unsigned amqp_waiting(const AmqpChannel *channel);  /* number of deliveries ready for amqp_next() */
 
@@ -205,6 +206,5 @@ int amqp10_receiver(AmqpConnection *connection, const char *queue, bool settled,
 /* Allows the broker to send `credit` more messages.  If `drain` is set, this permission ends when the queue is empty,
  * and amqp_next() then returns 0. */
 int amqp10_flow(AmqpChannel *session, uint32_t credit, bool drain);
-/* Requests one message.  Returns 1 and the message.  If the queue is empty: waits for a message if `waits` is set,
- * otherwise returns 0. */
+/* Requests one message, and returns 1 when it has arrived.  If the queue is empty and `waits` is false, returns 0. */
 int amqp10_get(AmqpChannel *session, bool waits, AmqpDelivery *delivery);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* AMQP 1.0 clients: sessions, links and credit. */
+/* Client of AMQP 1.0: opens sessions, and tells the broker how many messages it may send (credit). */
 #include "ipc/amqp/amqp_private.h"
 
-/* Opens a session with one link.  `name` is the name of an exchange if `flags` contains FRAME_SENDS, otherwise the name
- * of a queue.  If the broker refuses the link, the session stays open until the connection is closed. */
+/* Opens a session that sends to the exchange `name` (flag FRAME_SENDS), or receives from the queue `name`.  If the
+ * broker refuses, the unused session stays open until the connection is closed. */
 static int link_open(AmqpConnection *connection, const char *name, unsigned flags, AmqpChannel **out)
 {
     AmqpChannel *channel;

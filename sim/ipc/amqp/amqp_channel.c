@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Functions of a client's channel: sends requests and publications, and receives answers and confirms. */
+/* Channel of an AMQP client: sends requests and publications, and receives answers and confirms. */
 #include "ipc/amqp/amqp_private.h"
 
 AmqpChannel *amqp_channel_new(AmqpConnection *connection)
@@ -145,7 +145,8 @@ int amqp_channel_code(const AmqpChannel *channel) { return channel->code; }
 
 /* ---- publishing ---- */
 
-/* Waits until the send buffer of the transport accepts data; with AMQP 1.0, until the broker grants credit. */
+/* Waits until the client may send: until the send buffer has free space or, with AMQP 1.0, the broker allows more
+ * messages. */
 static int wait_for_room(AmqpChannel *channel, IpcMessage *message)
 {
     AmqpConnection *connection = channel->connection;

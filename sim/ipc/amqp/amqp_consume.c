@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Functions with which an AMQP client declares exchanges and queues, receives messages and acknowledges them. */
+/* AMQP client: declares exchanges and queues, receives messages and acknowledges them. */
 #include "ipc/amqp/amqp_private.h"
 
 /* ---- declaring ---- */
@@ -36,7 +36,7 @@ int amqp_bind(AmqpChannel *channel, const AmqpBinding *binding)
 static void delivery_from(AmqpFrame *frame, AmqpDelivery *delivery)
 {
     AmqpContent *content = g_steal_pointer(&frame->content);
-    if (frame->account) frame->account->delivered++;    /* `account` is only set with automatic acknowledgement */
+    if (frame->account) frame->account->delivered++;    /* only for messages that need no acknowledgement */
     amqp_frame_settled(frame);
     *delivery = (AmqpDelivery){
         .tag = frame->tag, .consumer = frame->consumer, .redelivered = frame->flags & FRAME_REDELIVERED,

@@ -6,7 +6,7 @@
 const char *const amqp_death_names[] = { "rejected", "expired", "maxlen", NULL };
 const AmqpQueueSettings amqp_queue_defaults = { .message_ttl = -1, .expires = -1, .max_length = -1, .max_bytes = -1 };
 
-/* ---- contents ---- */
+/* ---- publications ---- */
 
 AmqpContent *amqp_content_new(IpcMessage *message, const char *exchange, const char *key)
 {
@@ -75,8 +75,8 @@ void amqp_frame_free(void *frame)
     amqp_frame_drop(frame, ((AmqpFrame *)frame)->fresh ? IPC_DROP_PEER_GONE : IPC_DROP_AUTO_ACK);
 }
 
-/* Returns the size in bytes.  Each frame adds 8 bytes to its payload.  A publication has three frames: method, header
- * and body. */
+/* Returns the size in bytes.  Real AMQP sends a publication as three frames: method, header and body.  Each of them has
+ * 8 bytes of overhead. */
 static uint32_t size_of(const AmqpFrame *frame)
 {
     enum { OVERHEAD = 8, METHOD_ID = 4, ARGUMENTS = 12, CONTENT_HEADER = 14, PROPERTY = 6 };

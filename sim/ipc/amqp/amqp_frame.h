@@ -13,7 +13,7 @@
 
 #include "ipc/amqp/amqp.h"
 
-/* The methods from LINK_OPEN to the end belong to AMQP 1.0. */
+/* All kinds of frames.  The kinds LINK_… belong to AMQP 1.0. */
 #define AMQP_METHODS(X) \
     X(HEADER) X(START) X(START_OK) X(TUNE) X(OPEN) X(OPEN_OK) X(CLOSE) X(CLOSE_OK) \
     X(HEARTBEAT) X(CHANNEL_OPEN) X(CHANNEL_CLOSE) X(CHANNEL_CLOSE_OK) X(OK) \
@@ -41,14 +41,14 @@ typedef struct AmqpContent {
     IpcMessage *message;        /* holds one reference to the message */
     const char *exchange, *key;
     SimTime ttl;                /* time to live; -1: no limit */
-    AmqpDeath *deaths;          /* x-death history, newest record first; owned */
+    AmqpDeath *deaths;          /* history of a dead letter, newest record first; owned */
 } AmqpContent;
 
 typedef struct Amqp Amqp;
 
 typedef struct AmqpFrame AmqpFrame;
 struct AmqpFrame {
-    LIST_ENTRY(AmqpFrame) entry;        /* links the frames in amqp->flying; used if `account` is not NULL */
+    LIST_ENTRY(AmqpFrame) entry;        /* links the frames in amqp->flying */
     Amqp *amqp;
     AmqpMethod method;
     unsigned flags, channel;
@@ -86,11 +86,11 @@ AmqpContent *amqp_content_new(IpcMessage *message, const char *exchange, const c
 AmqpContent *amqp_content_hold(AmqpContent *content);
 void amqp_content_drop(AmqpContent *content);                /* NULL is allowed */
 
-/* Sends a copy of *frame, which takes ownership of `content` and `settings`.  If `stream` is NULL, the copy is lost. */
+/* Sends a copy of *frame.  The copy owns `content` and `settings`.  If `stream` is NULL, the copy is lost at once. */
 void amqp_frame_send(Amqp *amqp, Connection *stream, const AmqpFrame *frame);
-void amqp_frame_settled(AmqpFrame *frame);                   /* sets `account` to NULL: the message has arrived */
-void amqp_frame_drop(AmqpFrame *frame, IpcDrop reason);      /* frees the frame; counts its message as dropped */
-void amqp_frame_free(void *frame);                           /* calls amqp_frame_drop() with the default reason */
+void amqp_frame_settled(AmqpFrame *frame);                   /* marks the message in the frame as arrived */
+void amqp_frame_drop(AmqpFrame *frame, IpcDrop reason);      /* frees the frame; its `account` counts a drop */
+void amqp_frame_free(void *frame);                           /* like amqp_frame_drop(); chooses the reason itself */
 void amqp_frame_label(const void *frame, GString *words);    /* appends text such as "publish news.at #3" */
 
 /* Returns a copy in a single memory block, with interned strings. */
@@ -104,7 +104,7 @@ typedef struct {
     IpcCall send;               /* send(owner) must send a heartbeat frame */
     IpcCall silent;             /* silent(owner) is called if no frame has arrived during `timeout` */
     SimTime timeout;            /* 0: no heartbeats */
-    SimTime received, sent;     /* times of the last frames */
+    SimTime received, sent;     /* times when the last frame was received and sent */
     IpcTimer watch_timer, send_timer;
 } AmqpHeartbeat;
 

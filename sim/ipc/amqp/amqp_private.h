@@ -25,7 +25,7 @@ struct AmqpChannel {
     void (*closed)(void *user, AmqpChannel *channel);
     void *closed_user;
     bool session;               /* true if the channel uses AMQP 1.0 */
-    bool drained;               /* AMQP 1.0: the broker has no more messages for the last request */
+    bool drained;               /* AMQP 1.0: the broker has reported that the queue is empty */
     uint32_t credit;            /* AMQP 1.0: number of messages that the sender may still send */
 };
 
@@ -54,7 +54,7 @@ void amqp_channel_end(AmqpChannel *channel);     /* frees the channel without no
 void amqp_channel_lost(AmqpChannel *channel, int code);     /* marks the channel as closed; wakes waiting processes */
 void amqp_channel_receive(AmqpChannel *channel, AmqpFrame *frame);
 void amqp_channel_send(AmqpChannel *channel, AmqpFrame frame);
-/* Like amqp_channel_open(); `method` is FRAME_CHANNEL_OPEN, or FRAME_LINK_OPEN for AMQP 1.0. */
+/* Opens a channel if `method` is FRAME_CHANNEL_OPEN, or a session of AMQP 1.0 if it is FRAME_LINK_OPEN. */
 int amqp_channel_begin(AmqpConnection *connection, AmqpMethod method, AmqpChannel **channel);
 /* Sends a request and waits until the answer is in channel->answer.  Returns 0 or an error. */
 int amqp_channel_ask(AmqpChannel *channel, AmqpFrame request);

@@ -16,11 +16,11 @@ typedef struct {
     Resource of_thread;
     DeclaredExchange *exchange;
     OutletOptions options;
-    Process *keeper;            /* keeps the connection open, and waits for the last confirms */
+    Process *keeper;            /* second process; keeps the connection open, and waits for the last confirms */
     AmqpChannel *channel;       /* NULL: disconnected */
     GQueue unconfirmed;         /* elements: Unconfirmed *, ascending by number */
     bool over;                  /* the producer has finished */
-    WaitList changed;           /* `keeper` waits here until the channel closes or the last confirm arrives */
+    WaitList changed;           /* `keeper` waits here for the last confirm, or the end of the channel */
     WaitList ready;             /* the producer waits here for a connection */
 } ProducerHandle;
 

@@ -12,8 +12,8 @@ typedef struct {
     AmqpExchange set;           /* settings of the exchange; set.alternate is an interned string */
     GPtrArray *bindings;        /* outgoing bindings in order of creation; elements: AmqpBinding *, owned */
     GHashTable *routes;         /* cache: routing key → queues for this key (GPtrArray of RouteEnd *) */
-    uint64_t version;           /* `routes` is valid only while this number equals Router.version */
-    uint32_t stamp;
+    uint64_t version;           /* value of Router.version when `routes` was filled */
+    uint32_t stamp;             /* number of the last routed message that has visited this exchange */
 } Exchange;
 
 struct Router {
@@ -21,7 +21,7 @@ struct Router {
     GHashTable *queues;         /* interned name → RouteEnd * */
     uint64_t version;           /* increases whenever an exchange, a queue or a binding is added or removed */
     GPtrArray *found;           /* queues found for the current message; elements: RouteEnd * */
-    uint32_t stamp;
+    uint32_t stamp;             /* number of the current message */
     bool cacheable;
 };
 
@@ -119,7 +119,7 @@ static void remove_destination(Router *router, const char *name, bool is_exchang
     router->version++;
     g_autoptr(GList) names = g_hash_table_get_keys(router->exchanges);
     for (const GList *l = names; l; l = l->next) {
-        Exchange *source = find(router, l->data);           /* NULL: a recursive call has removed it */
+        Exchange *source = find(router, l->data);           /* NULL: the exchange was removed meanwhile */
         if (!source || !source->bindings->len) continue;
         for (guint i = source->bindings->len; i-- > 0;) {
             const AmqpBinding *b = source->bindings->pdata[i];
@@ -160,8 +160,8 @@ static bool same_word(const char *pattern, const char *word)
 
 static bool is_hash(const char *word) { return word[0] == '#' && (word[1] == '\0' || word[1] == '.'); }
 
-/* In a pattern, * stands for one word, and # for any number of words.  At first, # stands for no word.  After each
- * mismatch, the most recent # takes one more word, and the comparison continues after this word. */
+/* A # in the pattern matches any number of words.  The loop first tries to match no word with it.  After a mismatch,
+ * the loop returns to the last #, and tries again with one more word. */
 bool amqp_topic_matches(const char *pattern, const char *key)
 {
     const char *p = *pattern ? pattern : NULL, *k = *key ? key : NULL;

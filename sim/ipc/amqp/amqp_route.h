@@ -9,7 +9,7 @@
 /* The part of a queue that the router uses.  It is the first member of BrokerQueue. */
 typedef struct {
     const char *name;
-    uint32_t stamp;             /* equals Router.stamp if the current message has already reached this queue */
+    uint32_t stamp;             /* number of the last routed message that has reached this queue */
 } RouteEnd;
 
 typedef struct Router Router;
@@ -17,12 +17,11 @@ typedef struct Router Router;
 Router *amqp_router_new(void);       /* with the predefined exchanges "", amq.direct, amq.fanout, … */
 void amqp_router_free(Router *router);
 
-/* The next two functions return 0 or a reply code (403, 404, 406).  If `settings` is NULL, amqp_router_declare() only
- * checks that the exchange exists. */
+/* Returns 0 or the reply code of an error.  If `settings` is NULL, only checks that the exchange exists. */
 int amqp_router_declare(Router *router, const char *name, const AmqpExchange *settings);
-int amqp_router_bind(Router *router, const AmqpBinding *binding);
+int amqp_router_bind(Router *router, const AmqpBinding *binding);        /* returns 0 or a reply code */
 
-/* Adds a queue.  The default exchange finds it by its name. */
+/* Adds a queue.  The default exchange routes messages to the queue if their routing key is the name of the queue. */
 void amqp_router_add(Router *router, RouteEnd *queue);
 /* Removes a queue and its bindings. */
 void amqp_router_remove(Router *router, RouteEnd *queue);

@@ -108,8 +108,8 @@ void broker_start(Broker *broker)
     broker_settle(broker);
 }
 
-/* Sets all pointers to transport connections to NULL.  After a host crash and at the end of the run, the transport
- * frees these connections itself. */
+/* Makes the broker forget its transport connections.  After a host crash and at the end of the run, the transport frees
+ * them, so the broker must not use them any more. */
 static void discard_streams(const Broker *broker)
 {
     for (guint i = 0; i < broker->connections->len; i++)

@@ -21,8 +21,8 @@ typedef struct {
     SimTime heartbeat;
     SimTime ack_timeout;        /* if a client does not acknowledge a delivery within this time, the broker closes the
                                  * channel with the reply code 406; 0: no limit */
-    /* If 1, the broker marks all stored messages as redelivered after a crash, as RabbitMQ 3.10.8 does.  If 0, it marks
-     * only the messages that it has delivered before. */
+    /* Which messages get the flag "redelivered" after a crash.  1: all messages in stable storage, as in RabbitMQ
+     * 3.10.8.  0: only the messages that were delivered before the crash. */
     int flag_all_after_crash;
     StreamOptions stream;
 } BrokerSettings;

@@ -28,13 +28,13 @@ void broker_confirm_channel_closed(BrokerChannel *channel)
 {
     broker_confirm_flush(channel->broker);      /* removes the confirms of this channel from broker->done */
     Confirm *confirm;
-    /* The other confirms still wait for disk writes.  After the last write, broker_confirm_part() frees them. */
+    /* The remaining confirms wait for disk writes.  broker_confirm_part() frees each of them after its last write. */
     TAILQ_FOREACH(confirm, &channel->open, open) confirm->channel = NULL;
     TAILQ_INIT(&channel->open);
 }
 
-/* Sends the finished confirms.  If all older publications are confirmed, combines consecutive confirms into one frame
- * with FRAME_MULTIPLE. */
+/* Sends the confirms that are ready.  One frame with FRAME_MULTIPLE can confirm several consecutive publications, but
+ * only if no older publication is still unconfirmed. */
 void broker_confirm_flush(Broker *broker)
 {
     Confirm *confirm;

@@ -32,8 +32,8 @@ static void able_add(Consumer *consumer)
     consumer->able = true;
 }
 
-/* Adds the consumer to the round robin of its queue if it can receive a message.  As in RabbitMQ, a consumer is removed
- * only when its turn comes and it cannot receive. */
+/* As in RabbitMQ, a consumer that cannot receive stays in the round robin until it is its turn.  Only then is it
+ * removed, and this function must add it again. */
 void broker_consumer_refresh(Consumer *consumer)
 {
     if (!consumer->able && may_take(consumer)) able_add(consumer);
@@ -143,7 +143,7 @@ static void forget(BrokerChannel *channel, uint64_t tag, const Entry *entry)
 static void settle_all(BrokerChannel *channel, uint64_t first, uint64_t last, bool accepts)
 {
     BrokerQueue *queue = NULL;
-    g_autoptr(GPtrArray) others = NULL;             /* affected queues in addition to `queue` */
+    g_autoptr(GPtrArray) others = NULL;             /* the queues of earlier tags, if there is more than one queue */
     for (uint64_t tag = first; tag <= last; tag++) {
         Entry *entry = unacked(channel, tag);
         if (!entry) continue;
@@ -166,8 +166,8 @@ static void settle_all(BrokerChannel *channel, uint64_t first, uint64_t last, bo
     if (queue) broker_queue_pump(queue);
 }
 
-/* Requeues the unacknowledged messages of `consumer` with the delivery tags `first` to `last`, newest first.  If
- * `consumer` is NULL, requeues those that basic.get fetched or whose consumer was cancelled. */
+/* Requeues the messages that `consumer` has not acknowledged, from the delivery tag `last` down to `first`.  If
+ * `consumer` is NULL, requeues the messages that belong to no consumer. */
 static void requeue_of(BrokerChannel *channel, const Consumer *consumer, uint64_t first, uint64_t last)
 {
     g_autoptr(GPtrArray) queues = g_ptr_array_new();

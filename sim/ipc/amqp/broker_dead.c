@@ -18,7 +18,8 @@ void broker_dead_letter(BrokerQueue *queue, AmqpContent *content, AmqpDeathReaso
     g_queue_push_tail(&queue->broker->dead, g_memdup2(&dead, sizeof dead));
 }
 
-/* Returns the x-death history with `dead` added, newest record first.  It has one record per queue and reason. */
+/* Returns the history of the dead letter, with a new first record for `dead`.  The history has one record per queue and
+ * reason. */
 static AmqpDeath *history(const AmqpContent *content, const Dead *dead, uint32_t *count)
 {
     AmqpDeath *deaths = g_new(AmqpDeath, content->death_count + 1);
@@ -36,8 +37,8 @@ static AmqpDeath *history(const AmqpContent *content, const Dead *dead, uint32_t
     return deaths;
 }
 
-/* Returns true if the message was dead-lettered from this queue before and has not been rejected since (RabbitMQ's
- * cycle rule). */
+/* Returns true if the message would circulate forever: it has left this queue as a dead letter before, and no consumer
+ * has rejected it since.  RabbitMQ drops such messages. */
 static bool is_cycle(const AmqpContent *content, const char *queue)
 {
     for (uint32_t i = 0; i < content->death_count; i++) {

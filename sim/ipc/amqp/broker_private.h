@@ -15,8 +15,8 @@ typedef struct BrokerConnection BrokerConnection;
 
 /* A publication that is not confirmed yet. */
 typedef struct Confirm {
-    TAILQ_ENTRY(Confirm) open;          /* links in the list channel->open, which is sorted by `number` */
-    STAILQ_ENTRY(Confirm) done;         /* link in the list broker->done */
+    TAILQ_ENTRY(Confirm) open;          /* links the confirms in channel->open, oldest first */
+    STAILQ_ENTRY(Confirm) done;         /* links the confirms in broker->done, which are ready to be sent */
     BrokerChannel *channel;             /* NULL: the channel was closed */
     uint64_t number;
     /* Number of queues that have not stored the message yet, plus 1 while the broker routes the message. */
@@ -33,12 +33,12 @@ typedef struct Write {
 
 /* A message in one queue. */
 struct Entry {
-    TAILQ_ENTRY(Entry) place;           /* links in the list Level.entries */
+    TAILQ_ENTRY(Entry) place;           /* links the messages in Level.entries */
     AmqpContent *content;
     BrokerQueue *queue;
     Confirm *confirm;                   /* confirm that waits for the disk write; NULL: none */
     Write *write;
-    uint64_t position;
+    uint64_t position;                  /* number of the message in its queue, in order of arrival */
     SimTime expires;                    /* expiry time; -1: never */
     uint8_t level;
     bool redelivered, stored;
@@ -49,10 +49,10 @@ struct Entry {
 };
 
 TAILQ_HEAD(EntryList, Entry);
-/* The messages of one priority, ascending by position. */
+/* The waiting messages of one priority, oldest first. */
 typedef struct {
     struct EntryList entries;
-    Entry *last_requeued;               /* last requeued message; the next requeued message probably belongs near it */
+    Entry *last_requeued;               /* the search for the position of a requeued message starts here */
 } Level;
 
 TAILQ_HEAD(ConsumerList, Consumer);
@@ -66,21 +66,21 @@ struct BrokerQueue {
     Level *levels;                      /* one Level per priority from 0 to set.max_priority */
     uint32_t ready;                     /* number of messages that wait for delivery */
     uint32_t unacked;                   /* number of messages that were delivered but not acknowledged */
-    uint32_t deepest;                   /* maximum of `ready` so far */
+    uint32_t deepest;                   /* largest number of waiting messages so far */
     uint64_t bytes;                     /* total size of the ready messages */
     uint64_t next_position;
     struct ConsumerList able;           /* consumers that can receive a message, in round-robin order */
     GPtrArray *consumers;               /* elements: Consumer *, in order of subscription */
     Consumer *active;                   /* the active consumer, if single-active-consumer is set */
     bool deleted;
-    bool has_drains;                    /* true if the channel of some consumer may have `drains` set */
+    bool has_drains;                    /* AMQP 1.0: a consumer may wait for the report that the queue is empty */
     SimTime used;
     IpcTimer ttl_timer, unused_timer;
     SimTime ttl_due;
 };
 
 struct Consumer {
-    TAILQ_ENTRY(Consumer) turn;         /* links in the list queue->able */
+    TAILQ_ENTRY(Consumer) turn;         /* links the consumers in queue->able */
     BrokerQueue *queue;
     BrokerChannel *channel;
     uint32_t number, prefetch, unacked;
@@ -94,7 +94,7 @@ struct BrokerChannel {
     unsigned number;
     bool closing, confirms, transacted;
     GHashTable *unacked;                /* key: delivery tag, value: Entry * */
-    uint64_t first;                     /* oldest unacknowledged delivery tag; last + 1 if there is none */
+    uint64_t first;                     /* oldest unacknowledged delivery tag; `last` + 1 if there is none */
     uint64_t last;                      /* newest delivery tag */
     uint32_t prefetch;                  /* maximum number of unacknowledged messages of each new consumer */
     uint32_t prefetch_all;              /* maximum number of unacknowledged messages of the channel */
@@ -106,7 +106,7 @@ struct BrokerChannel {
     IpcTimer ack_timer;
     bool session;                       /* this is a session of AMQP 1.0 */
     uint32_t credit;                    /* AMQP 1.0: number of messages that the sender may still send */
-    bool drains;                        /* AMQP 1.0: set `credit` to 0 when the queue is empty */
+    bool drains;                        /* AMQP 1.0: the consumer has asked for a report when the queue is empty */
 };
 
 struct BrokerConnection {
@@ -132,7 +132,7 @@ struct Broker {
     STAILQ_HEAD(, Write) writes;
     IpcTimer write_timer;
     STAILQ_HEAD(, Confirm) done;
-    GQueue dead;                        /* messages for dead-letter exchanges; see broker_dead.c */
+    GQueue dead;                        /* dead letters to publish at the end of the current event */
 };
 
 SimTime broker_now(const Broker *broker);
@@ -168,8 +168,8 @@ void broker_queue_recover(BrokerQueue *queue, bool crashed);   /* removes messag
 void broker_queue_pump(BrokerQueue *queue);    /* delivers ready messages, then calls broker_queue_trim() */
 void broker_consumer_new(BrokerChannel *channel, BrokerQueue *queue, const AmqpFrame *request);
 void broker_consumer_end(Consumer *consumer);  /* frees the consumer; its deliveries stay unacknowledged */
-void broker_consumer_refresh(Consumer *consumer);           /* adds the consumer to the round robin if it can receive */
-void broker_channel_refresh(BrokerChannel *channel);      /* adds its consumers to the round robin; delivers messages */
+void broker_consumer_refresh(Consumer *consumer);           /* lets the consumer take turns again if it can receive */
+void broker_channel_refresh(BrokerChannel *channel);      /* resumes deliveries to the consumers of the channel */
 /* Removes a message from its queue and sends it in `frame`.  `consumer` is NULL if basic.get requested the message. */
 void broker_channel_hand_out(BrokerChannel *channel, Entry *entry, Consumer *consumer, bool auto_ack, AmqpFrame frame);
 /* Handles an acknowledgement or a rejection.  Returns 0, or a reply code if the delivery tag is unknown. */
@@ -182,7 +182,8 @@ void broker_publish(BrokerChannel *channel, AmqpFrame *frame);      /* puts the 
 
 /* ---- broker_confirm.c ---- */
 Confirm *broker_confirm_new(BrokerChannel *channel);
-/* Subtracts 1 from confirm->waits.  If the result is 0, the broker confirms the message to the publisher. */
+/* Called when a queue has stored the message, or routing has ended.  After the last call, the broker sends the
+ * confirm. */
 void broker_confirm_part(Confirm *confirm);
 void broker_confirm_channel_closed(BrokerChannel *channel);
 void broker_store_write(Broker *broker, Entry *entry);
@@ -208,7 +209,7 @@ void broker_connection_send(BrokerConnection *connection, const AmqpFrame *frame
 /* ---- broker_session.c: AMQP 1.0 ---- */
 void broker_session_attach(BrokerChannel *channel, const AmqpFrame *frame);
 void broker_session_flow(BrokerChannel *channel, const AmqpFrame *frame);
-void broker_session_grant(BrokerChannel *channel);     /* refills channel->credit if at least half is used */
-/* Notifies each consumer that has requested a drain, if the queue is empty or the consumer may receive no more
- * messages.  Sets the credit of these consumers to 0. */
+void broker_session_grant(BrokerChannel *channel);     /* allows a publisher to send more messages, if necessary */
+/* A consumer can request all waiting messages up to its credit (drain).  This function tells each such consumer when
+ * the queue is empty or its credit is used up, and sets its credit to 0. */
 void broker_session_drain(BrokerQueue *queue);

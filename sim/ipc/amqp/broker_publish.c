@@ -2,8 +2,8 @@
 /* Routes publications to queues, and returns messages that no queue receives. */
 #include "ipc/amqp/broker_private.h"
 
-/* Counts a message that no queue receives.  Notifies the publisher if it has set `mandatory` or, with AMQP 1.0, if it
- * waits for a confirmation. */
+/* Counts a message that no queue receives.  The publisher is notified if it has set the flag `mandatory`.  With AMQP
+ * 1.0, it is notified if it expects confirms. */
 static void unroutable(BrokerChannel *channel, AmqpFrame *frame, Confirm *confirm)
 {
     bool returned = channel->session ? confirm != NULL : frame->flags & FRAME_MANDATORY;

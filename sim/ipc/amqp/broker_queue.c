@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Messages in a queue, ordered by priority, then by position. */
+/* The queues of a broker.  Messages are ordered by priority, then by time of arrival. */
 #include "ipc/amqp/broker_private.h"
 
 /* ---- messages of one priority ---- */

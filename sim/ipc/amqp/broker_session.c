@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The parts of the broker that only AMQP 1.0 needs: links and their credit. */
+/* The parts of the broker that only AMQP 1.0 needs.  A sender needs permission (credit) for each message. */
 #include "ipc/amqp/broker_private.h"
 
 void broker_session_grant(BrokerChannel *channel)

@@ -35,28 +35,28 @@ typedef struct {
     int keeps_all;              /* 1: nonpersistent messages survive a normal stop, as with NPMCLASS(HIGH) */
     int overlay;                /* 1: send client packets over overlay links */
     SimTime heartbeat;          /* heartbeat interval of client connections; 0: none */
-    SimTime store_latency;      /* time to write a persistent message to disk; channels ignore this time */
+    SimTime store_latency;      /* time to write a persistent message to disk; delays only applications */
 } MqManagerSettings;
 
 typedef struct {
     uint32_t max_depth;         /* maximum number of messages; 0: no limit */
     int transmission;           /* 1: a transmission queue */
     int fifo;                   /* 1: first in, first out; 0: by priority */
-    int trigger_first;          /* 1: the first message starts an inactive channel; only for a transmission queue */
-    const char *channel;        /* name of the channel to start; NULL: the channel that reads this queue */
+    int trigger_first;          /* 1: a message for an empty transmission queue starts its channel */
+    const char *channel;        /* name of the channel that `trigger_first` starts; NULL: any sender of this queue */
 } MqQueueSettings;
 
-/* What starts a channel, in addition to mq_channel_start().  MQ_MANUAL: nothing.  MQ_TRIGGERED: the first message on
- * its transmission queue (see `trigger_first`).  MQ_AUTO: such a message, or the start of its manager. */
+/* When a channel starts without mq_channel_start().  MQ_MANUAL: never.  MQ_TRIGGERED: when a message arrives in its
+ * empty transmission queue (see `trigger_first`).  MQ_AUTO: as MQ_TRIGGERED, and also when its manager starts. */
 typedef enum { MQ_AUTO, MQ_MANUAL, MQ_TRIGGERED } MqStart;
 
 /* The names in capitals are the attributes of IBM MQ. */
 typedef struct {
     const char *xmitq;          /* only for a sender: name of its transmission queue */
-    Address to;                 /* only for a sender: mq_address() of the receiver's manager */
-    uint32_t batch_size;        /* BATCHSZ: batch size limit, default 50; the smaller value of both ends is used */
-    SimTime batch_interval;     /* BATCHINT: maximum duration of a batch; 0: until the transmission queue is empty */
-    int normal;                 /* NPMSPEED: 1: batches also contain nonpersistent messages; 0: they do not */
+    Address to;                 /* only for a sender: address of the receiving manager, from mq_address() */
+    uint32_t batch_size;   /* BATCHSZ: maximum messages per batch, default 50; the smaller value of both ends applies */
+    SimTime batch_interval;     /* BATCHINT: maximum duration of a batch; 0: the batch ends when the queue is empty */
+    int normal;                 /* NPMSPEED: 1: send nonpersistent messages in batches; 0: send them without commit */
     SimTime heartbeat;          /* HBINT: heartbeat interval, default 300 s; 0: no heartbeats */
     SimTime disconnect;         /* DISCINT: idle time until the sender disconnects, default 6000 s; 0: never */
     /* A channel that has failed is restarted up to short_retries times, each time after short_timer, then up to
@@ -79,9 +79,9 @@ QueueStore *mq_store(const MqManager *manager);                 /* argument for 
 Address mq_address(const MqManager *manager);                   /* address to which channels connect */
 
 Queue *mq_define_local(MqManager *manager, const char *name, const MqQueueSettings *settings);
-/* Defines `name` as a local name for the queue `queue` of the manager `target`.  If `queue` is NULL, `name` becomes
- * another name for the manager `target`.  Messages go through the transmission queue `xmitq`.  If `xmitq` is NULL, they
- * go through the queue named `target` or, if there is none, the default transmission queue. */
+/* Defines `name` as a local name for the queue `queue` of the manager `target`.  If `queue` is NULL, `name` stands for
+ * the manager `target` itself.  `xmitq` is the transmission queue; NULL: the queue with the same name as `target`, or
+ * else the default transmission queue. */
 void mq_define_remote(MqManager *manager, const char *name, const char *queue, const char *target, const char *xmitq);
 void mq_define_alias(MqManager *manager, const char *name, const char *queue);
 /* Defines the sending end of a channel.  Its transmission queue must exist.  If settings->start is MQ_AUTO, the
@@ -114,9 +114,9 @@ typedef struct {
     bool in_doubt;
     uint32_t in_batch;          /* number of messages that were sent, but not committed */
     uint64_t batches, messages; /* number of committed batches, and of committed messages */
-    uint64_t fast;              /* number of messages sent outside of batches */
+    uint64_t fast;              /* number of nonpersistent messages that were sent without commit */
     uint64_t resent;            /* number of messages sent again */
-    uint64_t doubts;            /* number of connections that were lost while a batch was in doubt */
+    uint64_t doubts;            /* number of connections lost before the receiver had confirmed a commit */
     uint64_t attempts;          /* number of times that the channel started */
     uint64_t retries;           /* number of times that the channel started again after a failure */
 } MqChannelStatus;

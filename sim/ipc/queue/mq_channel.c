@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Commands of an operator, who starts, stops and resets channels, and reads their status. */
+/* Operator commands for channels: start, stop, resolve, reset, and status. */
 #include "ipc/queue/mq_private.h"
 
 const MqChannelSettings mq_channel_defaults = {

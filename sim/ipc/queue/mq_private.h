@@ -10,7 +10,7 @@
  * - to the queue `base` of the queue manager `target`, if both are set. */
 typedef struct {
     Queue *queue;                               /* the local queue, or NULL */
-    const char *base, *target, *xmitq, *channel;        /* interned */
+    const char *base, *target, *xmitq, *channel;        /* names, from g_intern_string() */
     bool triggers;
 } Definition;
 
@@ -41,8 +41,8 @@ struct MqChannel {
     uint64_t luwid;                             /* id of the last committed batch (logical unit of work) */
     uint64_t sent_luwid;                        /* id of the last batch that the sender asked to commit */
     bool in_doubt, resets, stopped;
-    uint32_t doubt_sequence;                    /* number of the last message in the batch `sent_luwid` */
-    UnitOfWork batch;                           /* messages not committed yet; on stable storage only if `in_doubt` */
+    uint32_t doubt_sequence;                    /* last sequence number that the sender asked to commit */
+    UnitOfWork batch;                           /* uncommitted messages; they survive a crash only if `in_doubt` */
     /* The next members are lost in a crash. */
     MqState state;
     Connection *connection;

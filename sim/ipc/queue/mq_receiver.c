@@ -47,7 +47,7 @@ void agent_end(Agent *agent)
     ipc_cancel(manager->ipc, &agent->silence);
     ipc_cancel(manager->ipc, &agent->beat);
     if (running) connection_free(agent->connection);
-    /* The sender keeps no copy of a message outside of a batch, so such a message is lost. */
+    /* A `fast` message is not part of a batch.  The sender has no copy of it, so it is lost. */
     if (running && agent->held.fast) count_drop(agent, &agent->held, IPC_DROP_NONPERSISTENT_CHANNEL);
     ipc_message_drop(agent->held.message);
     unit_backout(&agent->batch);
@@ -78,8 +78,8 @@ static int put(Agent *agent, const QueuePdu *pdu, const Destination *destination
     return queue_add(entry, pdu->fast ? NULL : &agent->batch);
 }
 
-/* Puts an undeliverable message on the dead-letter queue.  If this fails, a message outside of a batch is dropped.
- * Returns false only if a message of a batch could not be stored. */
+/* Puts an undeliverable message on the dead-letter queue.  If that queue is missing or full, the message is dropped.  A
+ * message of a batch must not be dropped; in this case the function returns false. */
 static bool dead_letter(Agent *agent, const QueuePdu *pdu, const char *reason)
 {
     const MqManager *manager = agent->manager;

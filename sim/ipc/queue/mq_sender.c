@@ -180,9 +180,8 @@ void sender_stop(MqChannel *channel)
 
 /* ---- messages from the receiver ---- */
 
-/* Called when the receiver accepts the channel.  The receiver reports the last batch that it has committed.  If the
- * sender does not know whether its last batch has arrived, it looks at this report.  If the report names the batch, the
- * sender commits the batch, too.  If not, the sender sends the messages of the batch again. */
+/* Called when the receiver accepts the channel and reports its last committed batch.  If the sender is in doubt about a
+ * batch, this report decides whether the sender commits the batch or sends its messages again. */
 static void accepted(MqChannel *channel, const QueuePdu *pdu)
 {
     if (channel->in_doubt) sender_resolve(channel, pdu->luwid == channel->sent_luwid);

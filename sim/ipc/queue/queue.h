@@ -33,15 +33,14 @@ typedef struct {
     const char *manager;        /* name of the queue manager, as in QUEUE@MANAGER; NULL: no queue manager */
     /* Size of the header of each message, bytes.  Requests and replies without a message always have 32 bytes. */
     uint32_t header;
-    SimTime heartbeat;          /* interval of keepalive probes on an idle connection, which fails after three
-                                 * intervals without an answer; 0: none */
+    SimTime heartbeat;          /* interval of keepalive probes; a connection fails after 3 silent intervals; 0: none */
     int overlay;                /* 1: send packets over overlay links */
     int keeps_all;              /* 1: nonpersistent messages survive a normal stop */
 } QueueStoreSettings;
 
 typedef struct {
     uint32_t max_depth;         /* maximum number of messages, including uncommitted ones; 0: no limit */
-    int by_priority;            /* 1: highest priority first, then oldest first; otherwise only oldest first */
+    int by_priority;            /* 1: deliver by priority, then by age; 0: deliver the oldest message first */
     bool persistent;            /* all messages are persistent */
     bool transmission;          /* the queue stores messages for other queue managers (transmission queue) */
     SimTime store_latency;      /* time to write a persistent message to disk; delays its put or commit */
@@ -61,11 +60,11 @@ void queue_store_start(QueueStore *store);
 typedef struct {
     uint32_t depth;                 /* number of messages that can be read */
     uint32_t uncommitted;           /* number of messages in unfinished transactions */
-    uint32_t deepest;               /* maximum of (depth + uncommitted) so far */
+    uint32_t deepest;               /* largest number of messages so far, including uncommitted ones */
     uint64_t puts, gets;
     uint64_t refused;               /* number of puts to a full queue */
     uint64_t backouts;
-    double depth_time;              /* sum of queue length × duration in ns, with uncommitted messages */
+    double depth_time;              /* integral of (depth + uncommitted) over time, in messages × ns */
     double wait_time;               /* sum of the times that the read messages have waited in the queue, ns */
 } QueueCounts;
 QueueCounts queue_counts(const Queue *queue);

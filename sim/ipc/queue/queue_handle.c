@@ -39,7 +39,7 @@ static void give(Getter *getter, QueueEntry *entry)
 void handle_return(QueueHandle *handle)
 {
     QueueEntry *entry = g_steal_pointer(&handle->handed);
-    if (entry && !handle->getter.unit) queue_return(entry, false);      /* a transaction returns its messages itself */
+    if (entry && !handle->getter.unit) queue_return(entry, false);      /* in a transaction, the backout does this */
 }
 
 void handle_free(QueueHandle *handle)
@@ -76,7 +76,8 @@ int queue_open(Process *self, QueueStore *store, const char *name, const char *m
     return 0;
 }
 
-/* Waits while a local store writes to its disk.  Returns < 0 if the store went down, or if called from a handler. */
+/* Waits while a local store writes to its disk.  Returns an error if the store goes down meanwhile.  A notification
+ * handler cannot wait, and also gets an error. */
 static int disk_wait(QueueSession *session, SimTime latency)
 {
     if (!latency) return 0;
@@ -182,8 +183,8 @@ static int unit_end(QueueSession *session, bool commits)
     return 0;
 }
 
-/* Commits or backs out the transaction of a process at all stores.  If one store has lost the transaction, the other
- * stores back it out. */
+/* Commits or backs out the transaction of a process at all stores.  If one of the stores has failed, always backs
+ * out. */
 static int units_end(Process *self, bool commits)
 {
     QueueSession *session;

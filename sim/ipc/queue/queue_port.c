@@ -21,7 +21,7 @@ typedef struct {
 static void user_end(Resource *resource, ProcessEnd why)
 {
     User *user = (User *)resource;
-    g_hash_table_remove(user->port->users, user);       /* the handle is closed by the queue library */
+    g_hash_table_remove(user->port->users, user);       /* the queue library closes user->handle */
 }
 
 static void notified(QueueHandle *handle, void *argument)
@@ -45,7 +45,7 @@ static int check_handle(User *user, int error)
 {
     bool broken = error < 0 && error != -IPC_EAGAIN && error != -IPC_ENOBUFS && error != -IPC_ENOTSUP;
     if (broken && user->handle) queue_close(g_steal_pointer(&user->handle));
-    user->was_notified |= broken;              /* do not wait for a notification from the closed handle */
+    user->was_notified |= broken;              /* a closed handle sends no notification, so do not wait for one */
     return error;
 }
 
@@ -106,8 +106,7 @@ static int take_one(User *user, QueueTaken *taken)
     return error;
 }
 
-/* Moves a message to the backout queue.  Removes it from the old queue and adds it to the
- * backout queue in one transaction. */
+/* Moves a message from its queue to the backout queue in one transaction. */
 static int move_away(User *user, const QueueTaken *taken)
 {
     QueuePort *port = user->port;

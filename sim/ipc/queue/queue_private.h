@@ -31,8 +31,8 @@ struct UnitOfWork {
     LIST_ENTRY(UnitOfWork) others;      /* links the transactions in store->units */
     QueueStore *store;          /* NULL: the transaction has not started */
     GQueue gets, puts;
-    /* True: the transaction stays open when the store stops.  A channel sets this flag while it does not know whether
-     * its receiver has committed the messages. */
+    /* If true, the transaction stays open when the store stops.  A channel needs this while it waits for the receiver
+     * to confirm a commit. */
     bool survives_stop;
 };
 
@@ -45,7 +45,7 @@ struct Getter {
     void (*give)(Getter *getter, QueueEntry *entry);
 };
 
-/* A subscription to a queue, which calls call() for each new message.  call() must not change the queue. */
+/* A subscription to a queue.  The queue calls call() for each new message.  call() must not change the queue. */
 typedef struct Notice Notice;
 struct Notice { void (*call)(Notice *notice); Queue *queue; };
 
@@ -55,7 +55,7 @@ struct Queue {
     QueueSettings settings;
     Account *account;
     GQueue *levels;             /* one list of readable messages per priority; only one list without `by_priority` */
-    unsigned top;               /* all lists with a higher index are empty */
+    unsigned top;               /* index of the highest nonempty list in `levels`; 0 if all are empty */
     uint32_t ready;             /* number of readable messages */
     uint32_t hidden;            /* number of messages that wait for a commit or a backout */
     uint64_t last_order;
@@ -78,7 +78,7 @@ struct QueueStore {
     Address at;
     QueueStoreSettings settings;
     bool stopped, up;
-    bool purges;                /* the store is down, and its nonpersistent messages are lost */
+    bool purges;                /* true while the store is down, unless it keeps its nonpersistent messages */
     GPtrArray *queues;          /* elements: Queue *, owned */
     LIST_HEAD(, UnitOfWork) units;
     LIST_HEAD(, StoreClient) clients;
@@ -139,11 +139,11 @@ bool queue_has_room(Queue *queue);              /* may remove expired messages t
  * queue is full, frees the entry and returns -IPC_ENOBUFS. */
 int queue_add(QueueEntry *entry, UnitOfWork *unit);
 void queue_enter(QueueEntry *entry);            /* makes a message readable for all processes */
-void queue_unhide(const QueueEntry *entry);     /* subtracts the message from entry->queue->hidden */
+void queue_unhide(const QueueEntry *entry);     /* stops counting the message as uncommitted (Queue.hidden) */
 /* Takes the first message and adds it to `unit`.  If `unit` is NULL, the caller must pass the entry to queue_done(),
  * queue_remove(), queue_return() or unit_adopt().  Returns NULL if the queue is empty. */
 QueueEntry *queue_pick(Queue *queue, UnitOfWork *unit);
-/* Puts a message back at its old position in the queue.  If `counts` is true, also increases its backout count. */
+/* Puts a message back at its old position in the queue.  If `is_backout` is true, also increases its backout count. */
 void queue_return(QueueEntry *entry, bool is_backout);
 IpcMessage *queue_remove(QueueEntry *entry);    /* frees the entry and returns its message, which the caller owns */
 IpcMessage *queue_done(QueueEntry *entry);      /* like queue_remove(), but also counts the message as delivered */
@@ -168,7 +168,7 @@ void unit_purge(UnitOfWork *unit);                            /* drops the nonpe
 void unit_free(UnitOfWork *unit);                             /* frees its messages without counting them */
 
 /* ---- connections (queue_pdu.c) ---- */
-/* Sends a copy of `pdu`, which takes ownership of pdu.message. */
+/* Sends a copy of `pdu`.  The copy owns pdu.message. */
 void queue_pdu_send(Queues *all, Connection *connection, QueuePdu pdu, uint32_t header_size);
 QueuePdu queue_pdu_take(void *record);          /* frees a received record and returns its PDU */
 void queue_pdu_count(Queues *all);              /* counts the messages that are still in transit */

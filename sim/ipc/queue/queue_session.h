@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Internal declarations for queue_session.c and queue_handle.c: access of a process to stores and queues. */
+/* Internals of queue_session.c and queue_handle.c, through which processes use stores and queues. */
 #pragma once
 #include "ipc/queue/queue_private.h"
 
@@ -28,7 +28,8 @@ struct QueueSession {
     Connection *connection;     /* NULL: the store is on the same host */
     int error;                  /* < 0: the store or the connection has failed */
     bool connected;
-    /* True if the process has a transaction that `unit` does not hold: the store is on another host, or has stopped. */
+    /* True if the process has a transaction at a remote store, or had one when the store stopped.  Otherwise `unit`
+     * holds the transaction. */
     bool in_unit;
     UnitOfWork unit;
     bool replied;               /* the reply to the last request has arrived */
@@ -52,6 +53,6 @@ int session_call(QueueSession *session, QueuePdu request);
 
 /* ---- queue_handle.c ---- */
 void handle_notify(QueueHandle *handle);        /* schedules one call of handle->handler */
-/* If a message was taken from the queue for the process, but the process has not received it yet, puts it back. */
+/* Returns handle->handed to its queue, because the waiting process will not receive this message. */
 void handle_return(QueueHandle *handle);
 void handle_free(QueueHandle *handle);

@@ -53,7 +53,7 @@ void unit_purge(UnitOfWork *unit)
         next = link->next;
         if (entry->persistent) continue;
         g_queue_unlink(&unit->gets, link);
-        queue_return(entry, false);             /* drops the message, because the store is down */
+        queue_return(entry, false);             /* the store is down, so this call drops the message */
     }
 }
 

@@ -52,7 +52,7 @@ void zeromq_release(ZeromqSocket *socket)
     g_ptr_array_add(all->closed, socket);               /* not freed yet: a process may still be blocked on it */
 }
 
-/* Drops the messages stored in the closed socket itself and wakes blocked processes. */
+/* Last step of closing a socket: drops its messages that are in no pipe, and wakes the blocked processes. */
 static void clear(ZeromqSocket *socket)
 {
     Parcel parcel;
@@ -175,7 +175,7 @@ static const Library zeromq_library = {
 
 /* ---- endpoints ---- */
 
-/* Reads an address: "nHOST:PORT", or "*:PORT" for the host of the socket. */
+/* Parses an address such as "n3:5000" (node 3, port 5000).  In "*:5000", the * means the host of the socket. */
 static bool read_address(const ZeromqSocket *socket, const char *text, Address *address)
 {
     guint64 host = socket->host, port;

@@ -32,14 +32,14 @@ typedef enum {
     ZEROMQ_XPUB, ZEROMQ_XSUB, ZEROMQ_TYPES
 } ZeromqType;
 
-extern const char *const zeromq_type_names[ZEROMQ_TYPES];      /* "PAIR" … */
+extern const char *const zeromq_type_names[ZEROMQ_TYPES];      /* "PAIR", "PUB", … */
 
 typedef struct {
-    uint32_t sndhwm, rcvhwm;            /* high-water marks, in messages; 0: unlimited */
+    uint32_t sndhwm, rcvhwm;            /* maximum messages in each send and receive queue; 0: unlimited */
     SimTime linger;                     /* time to send queued messages after close; -1: unlimited */
     SimTime sndtimeo, rcvtimeo;         /* timeout of blocking calls; -1: none */
     SimTime reconnect_ivl;              /* delay before a reconnection; -1: do not reconnect */
-    SimTime reconnect_ivl_max;          /* if > reconnect_ivl: the delay doubles at each attempt, up to this maximum */
+    SimTime reconnect_ivl_max;          /* the delay doubles at each attempt up to this maximum; 0: constant delay */
     SimTime heartbeat_ivl;              /* interval between pings; 0: no pings */
     SimTime heartbeat_timeout;          /* maximum time without traffic after a ping; 0: the same as heartbeat_ivl */
     SimTime heartbeat_ttl;              /* the peer disconnects after this time without traffic; 0: never */
@@ -54,7 +54,7 @@ typedef struct {
     bool relaxed;                       /* REQ: allow a new request before the reply */
     bool correlate;                     /* REQ: number the requests to detect late replies */
     bool strict_rfc;                    /* drop unread messages when their sender disconnects */
-    const char *routing_id;             /* copied; NULL: none */
+    const char *routing_id;             /* name of this socket at a ROUTER; the string is copied; NULL: none */
 } ZeromqOptions;
 
 extern const ZeromqOptions zeromq_defaults;
@@ -98,8 +98,8 @@ int zeromq_poll(ZeromqPoll *items, unsigned count, SimTime timeout);
 /* Forwards messages between two sockets in both directions until one of them is closed. */
 void zeromq_proxy(ZeromqSocket *front, ZeromqSocket *back);
 
-/* Inserts a frame at the front, for example the address for a ROUTER.  The caller must own the only reference to
- * the message. */
+/* Inserts a frame at the front of a message, for example the routing id of the receiver.  The caller must own the only
+ * reference to the message. */
 void zeromq_prepend(IpcMessage *message, const void *data, uint32_t size);
 
 /* Returns a port for the endpoint with this name.  Each new name gets the next port: 5000, 5001, … */
@@ -110,7 +110,7 @@ typedef struct {
     uint64_t received;          /* messages received by the application */
     uint64_t attached, detached;        /* connections established and closed */
     uint64_t retried;           /* reconnection attempts */
-    uint64_t muted;             /* how often a sender found all queues full */
+    uint64_t muted;             /* how often sending became impossible because the queues were full */
     /* The next three counters are for SUB and XSUB sockets.  They count messages that publishers did not send. */
     uint64_t early;             /* messages published before the first subscription had arrived */
     uint64_t filtered;          /* messages without a matching subscription */

@@ -2,8 +2,7 @@
 /* In-process endpoints: two pipes, each of which writes to the input queue of the other. */
 #include "ipc/zeromq/zeromq_private.h"
 
-/* Connects `pipe` to `peer`, which then writes directly to pipe->in.  The options of both sockets apply to this
- * queue. */
+/* Lets `peer` write directly to pipe->in.  The limit of this queue is the sum of the limits of sender and receiver. */
 static void share_queue(Pipe *pipe, Pipe *peer)
 {
     uint32_t sndhwm = peer->socket->options.sndhwm, rcvhwm = pipe->socket->options.rcvhwm;
@@ -32,7 +31,7 @@ static void join(Pipe *outgoing, Endpoint *bound)
     Parcel parcel;
     outgoing->out = (ParcelQueue){ 0 };
     while (parcels_pop(&early, &parcel, NULL)) pipe_write(outgoing, parcel);
-    if (outgoing->leaving) {                              /* the socket was closed, and has now sent its last messages */
+    if (outgoing->leaving) {    /* the socket was already closed; it only waited for this peer */
         pipe_finish(outgoing);
         return;
     }

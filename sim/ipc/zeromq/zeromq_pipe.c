@@ -197,7 +197,8 @@ void pipe_end(Pipe *pipe)
     pipe_empty(pipe, &pipe->out, IPC_DROP_PEER_GONE);
     if (socket->options.strict_rfc) pipe_empty(pipe, &pipe->in, IPC_DROP_PEER_GONE);
     pipe->gone = true;
-    if (pipe->in.parcels.length && pipe->slot[ROTATION_READ] != NOT_IN_ROTATION) return;    /* has unread messages */
+    /* Keep the pipe until the application has read its messages. */
+    if (pipe->in.parcels.length && pipe->slot[ROTATION_READ] != NOT_IN_ROTATION) return;
     pipe_finish(pipe);
 }
 

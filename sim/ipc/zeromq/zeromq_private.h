@@ -16,20 +16,20 @@ typedef struct Endpoint Endpoint;
 /* ZMTP frames and commands. */
 typedef enum { ZMTP_MESSAGE, ZMTP_SUBSCRIBE, ZMTP_CANCEL, ZMTP_GREETING, ZMTP_READY, ZMTP_PING, ZMTP_PONG } ZmtpKind;
 
-/* One element of a queue; owns one reference to the message. */
+/* A parcel is a message or a subscription in a queue.  It owns one reference to `message`. */
 typedef struct {
     IpcMessage *message;
     Account *account;           /* message counters of the sender; NULL: do not count this message */
     ZmtpKind kind;              /* MESSAGE, SUBSCRIBE or CANCEL */
 } Parcel;
 
-/* A queue for at most `limit` messages.  As in libzmq, the writer learns of free space only each time the reader has
- * read (limit + 1) / 2 messages. */
+/* A queue for at most `limit` messages.  As in libzmq, the writer does not see free space at once: it is notified each
+ * time the reader has read half of `limit` messages. */
 typedef struct {
     GQueue parcels;             /* elements: Parcel *, owned, oldest first */
     uint32_t limit;             /* maximum number of messages; 0: unlimited */
     uint64_t written, read;     /* number of messages written and read so far */
-    uint64_t credited;          /* value of `read` that the writer knows */
+    uint64_t credited;          /* value of `read` when the writer was last notified */
     bool conflate;              /* keep only the newest message; `limit` has no effect */
 } ParcelQueue;
 
@@ -40,7 +40,7 @@ void parcels_push(ZeromqSocket *socket, ParcelQueue *queue, Parcel parcel);
 /* Removes the oldest parcel.  Returns false if the queue is empty.  Sets *credit to true if the caller must now tell
  * the writer that the queue has room for more messages.  `credit` may be NULL. */
 bool parcels_pop(ParcelQueue *queue, Parcel *parcel, bool *credit);
-void parcels_count(const ParcelQueue *queue);               /* adds 1 to account->queued for each message */
+void parcels_count(const ParcelQueue *queue);               /* counts the messages as queued at the end of the run */
 
 /* ---- round robin among the pipes of a socket (zeromq_pipe.c) ---- */
 
@@ -67,13 +67,13 @@ struct Pipe {
     bool gone;                  /* the peer left permanently; the pipe is freed after its last message is read */
     bool leaving;               /* closed by the socket; queued messages are still sent */
     bool ignored;               /* new messages are dropped, because another peer took over the routing id */
-    uint32_t slot[ROTATIONS];   /* for each rotation, the index of this pipe in it, or NOT_IN_ROTATION */
-    uint64_t stamp;             /* PUB: equals socket->stamp if the current message matches this pipe */
+    uint32_t slot[ROTATIONS];   /* index of this pipe in socket->rotations[i].pipes, or NOT_IN_ROTATION */
+    uint64_t stamp;             /* PUB: number (socket->stamp) of the last message that matched this pipe */
     GPtrArray *topics;          /* PUB: subscriptions of the peer; elements: Topic *; NULL: never subscribed */
     ZeromqCounts *peer_counts;  /* counters of the peer's socket; NULL before the handshake */
-    bool returning, peer_returning;     /* true if this end (or the peer's end) has connected before */
-    uint64_t published_before;  /* PUB: value of socket->published when `matched` was last set to 0 */
-    uint64_t matched;           /* PUB: number of recent messages that matched a subscription of the peer */
+    bool returning, peer_returning;     /* this end, or the peer, has connected before */
+    uint64_t published_before;  /* PUB: value of socket->published at the last zeromq_count_filtered() */
+    uint64_t matched;           /* PUB: messages sent to this peer since the last zeromq_count_filtered() */
     GBytes *identity;           /* routing id of the peer, or an id that a ROUTER has generated; NULL: none */
     bool routed;                /* ROUTER: socket->routes contains this pipe */
 
@@ -88,11 +88,11 @@ struct Pipe {
 
 Pipe *pipe_new(Endpoint *endpoint);
 void pipe_free(Pipe *pipe);                     /* drops its queued messages with the reason IPC_DROP_PEER_GONE */
-void pipe_finish(Pipe *pipe);                   /* frees the pipe, and a closed socket with its last pipe */
+void pipe_finish(Pipe *pipe);                   /* frees the pipe, then calls zeromq_release() for its socket */
 bool pipe_writable(const Pipe *pipe);
-void pipe_write(Pipe *pipe, Parcel parcel);     /* adds a parcel, even if the queue is full */
-void pipe_offer(Pipe *pipe, Parcel parcel);     /* adds a parcel; drops it if the pipe is full or closed */
-void pipe_arrived(Pipe *pipe, Parcel parcel);   /* handles a parcel from the peer */
+void pipe_write(Pipe *pipe, Parcel parcel);     /* sends a message, even if the queue is full */
+void pipe_offer(Pipe *pipe, Parcel parcel);     /* sends a message; drops it if the pipe is full or closed */
+void pipe_arrived(Pipe *pipe, Parcel parcel);   /* handles a message or a subscription from the peer */
 void pipe_credited(Pipe *pipe);                 /* lets the socket write again, after the queue was full */
 void pipe_meet(Pipe *pipe, const ZeromqSocket *peer);       /* stores the routing id and the counters of the peer */
 void pipe_attach(Pipe *pipe);
@@ -100,12 +100,12 @@ void pipe_attach(Pipe *pipe);
 bool pipe_is_refused(const Pipe *pipe, const ZeromqSocket *peer);
 void pipe_close_out(Pipe *pipe);                /* stops the socket from writing to the pipe */
 void pipe_end(Pipe *pipe);                      /* closes the pipe after the peer has left permanently */
-void pipe_leave(Pipe *pipe);                    /* closes the pipe; sends its messages during the linger time */
+void pipe_leave(Pipe *pipe);                    /* closes the pipe; queued messages are still sent for `linger` ns */
 void pipe_empty(Pipe *pipe, ParcelQueue *queue, IpcDrop reason);
 Pipe *pipe_read_next(ZeromqSocket *socket, Parcel *parcel);     /* reads from the pipes in turn; NULL: no message */
 bool pipe_waits(ZeromqSocket *socket);                          /* true if a message can be read */
-Pipe *pipe_write_next(ZeromqSocket *socket);                    /* next pipe with room; NULL: all queues are full */
-/* Returns socket->reserved or, if it is NULL, the next pipe with room.  Passes the turn to the following pipe. */
+Pipe *pipe_write_next(ZeromqSocket *socket);                    /* next writable pipe; NULL: all queues are full */
+/* Returns the pipe for the next message, and advances the round robin.  A multipart message uses socket->reserved. */
 Pipe *pipe_write_turn(ZeromqSocket *socket);
 
 /* ---- ZMTP over a connection (zeromq_zmtp.c) ---- */
@@ -133,11 +133,11 @@ typedef struct {
     void (*attached)(ZeromqSocket *socket, Pipe *pipe);
     /* (optional) Called when the socket can no longer write to a pipe. */
     void (*closed)(ZeromqSocket *socket, Pipe *pipe);
-    /* (optional) Called when a parcel arrives.  If it returns true, it has taken the parcel; otherwise the parcel is
-     * appended to pipe->in. */
+    /* (optional) Called when a parcel arrives.  Returns true if it has handled the parcel, or false if the parcel must
+     * be appended to pipe->in. */
     bool (*arrived)(ZeromqSocket *socket, Pipe *pipe, Parcel parcel);
-    /* (optional) Returns 0 if the socket can send now, or an error.  `first` is the first part of a multipart message;
-     * the function may choose the pipe for it (socket->reserved).  zeromq_poll() passes NULL as `first`. */
+    /* (optional) Returns 0 if the socket can send now, or an error.  `first` is the first part of a multipart message,
+     * or NULL if the application only polls.  May store the pipe for the message in socket->reserved. */
     int (*ready)(ZeromqSocket *socket, const IpcMessage *first);
     int (*send)(ZeromqSocket *socket, IpcMessage *message);
     int (*fetch)(ZeromqSocket *socket, Parcel *parcel);
@@ -163,11 +163,11 @@ struct Endpoint {
     ZeromqSocket *socket;
     const char *name;           /* interned */
     bool bound;
-    const char *key;            /* only in-process: host and name, as an interned string; NULL: tcp */
+    const char *key;            /* in-process: "HOST inproc://NAME", interned; NULL for tcp */
     bool disconnected;          /* zeromq_disconnect() was called, but the pipe still sends queued messages */
     Address address;            /* only for tcp */
     Listener *listener;         /* only for bound tcp endpoints */
-    Pipe *pipe;                 /* pipe of a connected endpoint; NULL: closed, or a bound endpoint */
+    Pipe *pipe;                 /* pipe that zeromq_connect() has created; NULL: none */
 };
 
 struct ZeromqSocket {
@@ -187,21 +187,21 @@ struct ZeromqSocket {
     WaitList readers, writers;
     bool closing;
     bool muted;                 /* the last call to send found all queues full */
-    Parcel stash;               /* message that zeromq_poll() has fetched for the next zeromq_recv(); NULL: none */
+    Parcel stash;    /* message that the next zeromq_recv() returns; stash.message is NULL if there is none */
 
-    IpcMessage *partial;        /* frames sent so far with ZEROMQ_SNDMORE */
-    Pipe *reserved;             /* destination of `partial` */
-    bool dropping;              /* the reserved pipe was closed: drop `partial` */
+    IpcMessage *partial;        /* unfinished multipart message: the frames passed with ZEROMQ_SNDMORE so far */
+    Pipe *reserved;             /* pipe that will send the unfinished multipart message */
+    bool dropping;              /* the pipe `reserved` was closed, so the unfinished message will be dropped */
 
     bool asked;                 /* REQ: waits for a reply.  REP: must send a reply */
-    Pipe *asked_of;             /* REQ: peer that must reply.  REP: peer that waits for a reply.  NULL: disconnected */
+    Pipe *asked_of;             /* REQ, REP: the peer of the current request; NULL: none, or disconnected */
     uint32_t request;           /* REQ with the option `correlate`: number of the last request */
-    IpcMessage *envelope;       /* REP: envelope of the current request */
+    IpcMessage *envelope;       /* REP: address frames of the current request; the reply repeats them */
     GHashTable *routes;         /* ROUTER: maps the identity of a peer (GBytes *) to its pipe (Pipe *) */
     uint32_t identities;        /* ROUTER: number of identities generated so far */
-    GTree *topics;              /* subscriptions in byte order; elements: Topic *; NULL: none */
+    GTree *topics;              /* subscribed topics, sorted by their bytes; elements: Topic *; NULL: none */
     GPtrArray *found;           /* PUB: pipes with a matching subscription */
-    uint64_t stamp;             /* PUB: increases with each attempt to send a message */
+    uint64_t stamp;             /* PUB: number of the current attempt to send a message */
     uint64_t published;         /* PUB: number of messages sent by the application */
     ParcelQueue notices;        /* XPUB: subscriptions that the application has not read yet, oldest first */
 };
@@ -224,8 +224,10 @@ void zeromq_release(ZeromqSocket *socket);      /* if the socket is closed and h
 /* Returns a message that may be modified: `message` itself, or a copy if others refer to it. */
 IpcMessage *zeromq_own(IpcMessage *message);
 void zeromq_shift(IpcMessage *message, unsigned frames);        /* removes the first `frames` frames */
-int zeromq_envelope(const IpcMessage *message);     /* index of the empty frame after the addresses; -1: none */
-/* Returns the index of the empty frame in a reply: 0, or 1 after a request number.  Returns -1 for an invalid reply. */
+/* In a request, an empty frame separates the addresses from the body.  Returns its index, or -1 if there is none. */
+int zeromq_envelope(const IpcMessage *message);
+/* A reply starts with an empty frame, or with a request number and an empty frame.  Returns the index of the empty
+ * frame, or -1 for an invalid reply. */
 int zeromq_reply_delimiter(const IpcMessage *message);
 
 /* ---- events and message accounting (zeromq_account.c) ---- */
@@ -233,7 +235,7 @@ int zeromq_reply_delimiter(const IpcMessage *message);
 ZeromqCounts *zeromq_counts_of(Zeromq *all, const char *name);
 void zeromq_tell(ZeromqSocket *socket, const char *event, uint64_t message, uint64_t number, const char *reason);
 void zeromq_attached(ZeromqSocket *socket, bool attached);      /* counts a peer that has connected or disconnected */
-Parcel zeromq_enter(ZeromqSocket *socket, IpcMessage *message);         /* makes a parcel, and counts the message */
+Parcel zeromq_enter(ZeromqSocket *socket, IpcMessage *message);    /* counts a new message and returns it as a parcel */
 void zeromq_drop(ZeromqSocket *where, Parcel *parcel, IpcDrop reason);
 void zeromq_lose(Zeromq *all, NodeId host, const char *process, Parcel *parcel, IpcDrop reason);
 

@@ -41,8 +41,8 @@ static Topic *topic_of(ZeromqSocket *socket, const void *text, uint32_t size)
     return topic;
 }
 
-/* Returns the next topic that is a prefix of the message, shortest first, or NULL.  *size is the minimum length of the
- * topic: start with 0; each call increases it. */
+/* Finds the shortest topic that is a prefix of the message and has at least *size bytes.  Returns NULL if there is
+ * none.  Increases *size, so that the next call finds the next longer topic. */
 static const Topic *topic_match(const ZeromqSocket *socket, const IpcMessage *message, uint32_t *size)
 {
     static const Frame nothing;
@@ -64,8 +64,8 @@ static const Topic *topic_match(const ZeromqSocket *socket, const IpcMessage *me
 
 /* ---- the publishing side ---- */
 
-/* Reports a subscription (`what` is 1) or cancellation (`what` is 0).  The application of an XPUB receives a message
- * that consists of the byte `what` and the topic. */
+/* Reports a subscription if `what` is 1, or a cancellation if it is 0.  An XPUB socket also passes it to the
+ * application as a message: the byte `what`, followed by the topic. */
 static void notice(ZeromqSocket *socket, char what, const Frame *topic)
 {
     if (ipc_watched(socket->all->ipc)) {
@@ -202,14 +202,13 @@ static gboolean repeat(gpointer topic, gpointer value, gpointer pipe)
     return FALSE;
 }
 
-/* Sends all subscriptions to a new connection.  Removes old subscriptions that still wait in the queue. */
 void zeromq_resubscribe(ZeromqSocket *socket, Pipe *pipe)
 {
     uint32_t waiting = pipe->out.parcels.length;
     Parcel parcel;
     if (socket->type != ZEROMQ_SUB && socket->type != ZEROMQ_XSUB) return;
     if (socket->topics) g_tree_foreach(socket->topics, repeat, pipe);
-    /* Remove the old subscriptions from the queue, and keep its messages. */
+    /* The queue may contain subscriptions for the previous connection.  Remove only those. */
     for (; waiting; waiting--) {
         (void)parcels_pop(&pipe->out, &parcel, NULL);
         if (parcel.kind == ZMTP_MESSAGE) parcels_push(socket, &pipe->out, parcel);
@@ -217,8 +216,8 @@ void zeromq_resubscribe(ZeromqSocket *socket, Pipe *pipe)
     }
 }
 
-/* Adds (ZMTP_SUBSCRIBE) or removes (ZMTP_CANCEL) one subscription.  Publishers learn of each added subscription,
- * because an XPUB socket can report repetitions.  They learn of a removal only if it was the last subscription. */
+/* Adds (ZMTP_SUBSCRIBE) or removes (ZMTP_CANCEL) one subscription.  A socket can subscribe to a topic several times.
+ * It sends each subscription to the publishers, but only the last cancellation. */
 static void change_subscription(ZeromqSocket *socket, ZmtpKind kind, const void *text, uint32_t size)
 {
     Topic *topic = topic_of(socket, text, size);

@@ -6,7 +6,7 @@
 
 /* ---- ROUTER ---- */
 
-/* Generates an identity for a peer without routing id: byte 0 and a number, as in libzmq. */
+/* Generates a routing id for a peer that has none.  As in libzmq, it is a zero byte followed by a 32-bit number. */
 static GBytes *generated(ZeromqSocket *socket)
 {
     uint32_t n = ++socket->identities;
@@ -14,7 +14,8 @@ static GBytes *generated(ZeromqSocket *socket)
     return g_bytes_new(bytes, sizeof bytes);
 }
 
-/* Adds a route to the peer.  If another peer has the same routing id, replaces that peer only with `handover`. */
+/* Adds a route to the peer.  If another peer has the same routing id, the new peer replaces it only if the option
+ * `handover` is set. */
 static void router_attached(ZeromqSocket *socket, Pipe *pipe)
 {
     if (!socket->routes) socket->routes = g_hash_table_new(g_bytes_hash, g_bytes_equal);
@@ -23,21 +24,21 @@ static void router_attached(ZeromqSocket *socket, Pipe *pipe)
     if (other) {
         if (!socket->options.handover) return;
         pipe_close_out(other);
-        other->ignored = true;                          /* its connection stays open, as in libzmq */
+        other->ignored = true;                          /* the old peer stays connected, as in libzmq */
     }
     g_hash_table_insert(socket->routes, pipe->identity, pipe);
     pipe->routed = true;
     rotation_add(&socket->rotations[ROTATION_READ], pipe);
 }
 
-/* A peer has no route while another peer uses its routing id.  Tries again to add the route when a message arrives. */
+/* A peer gets no route if its routing id is in use.  The id may be free again when the peer sends a message. */
 static bool router_arrived(ZeromqSocket *socket, Pipe *pipe, Parcel parcel)
 {
     if (!pipe->routed && pipe->attached) router_attached(socket, pipe);
     return false;
 }
 
-/* Removes the route to the peer, but keeps its identity for messages that are not read yet. */
+/* Removes the route to the peer.  Keeps pipe->identity, because unread messages still need it. */
 static void router_closed(ZeromqSocket *socket, Pipe *pipe)
 {
     if (pipe->routed) g_hash_table_remove(socket->routes, pipe->identity);
@@ -73,7 +74,7 @@ static int router_send(ZeromqSocket *socket, IpcMessage *message)
     if (message->frame_count) zeromq_shift(message, 1);
     Parcel parcel = zeromq_enter(socket, message);
     if (error) zeromq_drop(socket, &parcel, error == -IPC_EAGAIN ? IPC_DROP_HWM : IPC_DROP_UNROUTABLE);
-    else if (!message->frame_count) zeromq_drop(socket, &parcel, IPC_DROP_PROTOCOL);    /* no frame after the address */
+    else if (!message->frame_count) zeromq_drop(socket, &parcel, IPC_DROP_PROTOCOL);    /* the message has no body */
     else pipe_write(pipe, parcel);
     return 0;
 }

@@ -18,7 +18,8 @@ void session_pump(Pipe *pipe)
         room |= credit;
     }
     if (room) pipe_credited(pipe);
-    if (pipe->leaving && !pipe->out.parcels.length) pipe_finish(pipe);  /* the connection still sends its buffer */
+    /* The transport continues to send its buffer after the pipe is freed. */
+    if (pipe->leaving && !pipe->out.parcels.length) pipe_finish(pipe);
 }
 
 static void flush(void *subject)

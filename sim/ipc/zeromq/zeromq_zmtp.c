@@ -32,7 +32,7 @@ void zmtp_label(const void *content, GString *words)
     const ZmtpRecord *record = content;
     const IpcMessage *message = record->parcel.message;
     ZmtpKind kind = record->parcel.kind;
-    if (kind == ZMTP_MESSAGE && !message) return;          /* a multipart message is described only at its last frame */
+    if (kind == ZMTP_MESSAGE && !message) return;          /* only the last frame of a message gets a label */
     g_string_append(words, kind == ZMTP_MESSAGE ? zeromq_type_names[record->from->type] : commands[kind]);
     if (message && message->frame_count) frame_words(&message->frames[zeromq_envelope(message) + 1], words);
     if (message && kind == ZMTP_MESSAGE) g_string_append_printf(words, " #%u", (uint32_t)message->id);
