@@ -89,15 +89,15 @@ typedef struct { char *source, *destination, *key, *headers; int match; } Bindin
 
 static const Param binding_params[] = {
     { "source", PARAM_TEXT, offsetof(BindingConfig, source), NULL, 0, 0,
-      "exchange that receives the messages: BROKER.EXCHANGE", NULL },
+      "exchange that the messages come from: BROKER.EXCHANGE", NULL },
     { "destination", PARAM_TEXT, offsetof(BindingConfig, destination), NULL, 0, 0,
-      "BROKER.QUEUE, or BROKER.EXCHANGE if no queue has this name", NULL },
+      "queue or exchange that the messages go to: BROKER.NAME; if both have this name, the queue is used", NULL },
     { "key", PARAM_TEXT, offsetof(BindingConfig, key), "", 0, 0,
       "routing key; a topic exchange allows patterns: * matches one word, # any number of words (write \"#\" in "
       "quotes)", NULL },
     { "x-match", PARAM_CHOICE, offsetof(BindingConfig, match), "all", 0, 0,
-      "all: a message must match all `headers`; any: at least one; only all-with-x and any-with-x also compare headers "
-      "that start with x-",
+      "whether a message must match all `headers` or any of them; headers that start with x- are ignored, except with "
+      "all-with-x and any-with-x",
       "all|any|all-with-x|any-with-x" },
     { "headers", PARAM_TEXT, offsetof(BindingConfig, headers), "", 0, 0,
       "headers to match, only for a headers exchange: KEY:VALUE, …", NULL },
@@ -197,7 +197,7 @@ static void check_queue(const ModelSection *section, ModelCheck *check)
 
 /* ---- building ---- */
 
-/* Result of build() for a [broker], and for its exchanges and queues. */
+/* A running broker, and the exchanges, queues and bindings that the scenario declares for it. */
 typedef struct { Broker *broker; AmqpTopology *topology; } BuiltBroker;
 
 static void stop_broker(void *subject, const char *value) { broker_stop(subject); }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Names and keys that the sections of several models have. */
+/* Parsing of names and keys that several models share. */
 #include "model/model.h"
 
 #include <string.h>

@@ -21,8 +21,7 @@ typedef struct {
 
 /* A kind of section, such as [queue NAME]. */
 typedef struct {
-    /* Must be the first member.  variant.name is the keyword, such as "queue"; variant.check() checks the keys of one
-     * section. */
+    /* Must be the first member.  variant.name is the keyword of the section, such as "queue". */
     Variant variant;
     void (*check)(const ModelSection *section, ModelCheck *check);  /* (optional) checks references to other sections */
 

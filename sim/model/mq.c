@@ -21,15 +21,15 @@ typedef struct { char *from, *to; MqChannelSettings settings; } MqChannelConfig;
 static const Param manager_params[] = {
     { "node", PARAM_COUNT, offsetof(MqManagerConfig, node), "0", 0, 0, "node of the queue manager", NULL },
     { "dead-letter-queue", PARAM_TEXT, offsetof(MqManagerConfig, settings.dead_letter_queue), "", 0, 0,
-      "queue of this manager for messages that a channel cannot deliver; default: none, the channel stops", NULL },
+      "queue for messages that a channel cannot deliver to this manager; without this queue, the channel stops", NULL },
     { "default-xmitq", PARAM_TEXT, offsetof(MqManagerConfig, settings.default_xmitq), "", 0, 0,
       "transmission queue that is used if the destination manager has no transmission queue of its own", NULL },
     { "npmclass", PARAM_CHOICE, offsetof(MqManagerConfig, settings.keeps_all), "normal", 0, 0,
-      "when nonpersistent messages are lost; normal: at each stop or crash of the manager; high: only at a crash",
+      "normal: nonpersistent messages are lost if the manager stops or crashes; high: only if it crashes",
       "normal|high" },
     { "heartbeat", PARAM_DURATION, offsetof(MqManagerConfig, settings.heartbeat), "10 s", 0, 1e18,
-      "heartbeat interval of client connections; a connection fails after three intervals without an answer; 0 s: "
-      "no heartbeats", NULL },
+      "heartbeat interval of client connections, which fail after three intervals without an answer; 0 s: no "
+      "heartbeats", NULL },
     { "store-latency", PARAM_DURATION, offsetof(MqManagerConfig, settings.store_latency), "0 s", 0, 0x1p62,
       "time to write a persistent message to disk; delays the puts and commits of processes, but not channels",
       NULL },
@@ -46,15 +46,15 @@ static const Param queue_params[] = {
       "order of delivery: highest priority first, or oldest first",
       "priority|fifo" },
     { "trigger", PARAM_CHOICE, offsetof(MqQueueConfig, set.trigger_first), "none", 0, 0,
-      "first: a message that arrives in the empty transmission queue starts the inactive channel", "none|first" },
+      "first: start the channel when a message arrives in this transmission queue while it is empty", "none|first" },
     { "channel", PARAM_TEXT, offsetof(MqQueueConfig, set.channel), "", 0, 0,
       "name of the [channel] to start; default: the channel that reads this queue", NULL },
     { "remote", PARAM_TEXT, offsetof(MqQueueConfig, remote), "", 0, 0,
-      "QUEUE@QMGR: this queue stands for a queue of another manager; @QMGR: it stands for that manager", NULL },
+      "forward messages to a queue of another manager: QUEUE@QMGR; @QMGR defines another name for a manager", NULL },
     { "alias", PARAM_TEXT, offsetof(MqQueueConfig, alias), "", 0, 0,
-      "make this queue an alias of the given queue of the same manager", NULL },
+      "make this queue an alias: its messages go to the given queue, which must have the same manager", NULL },
     { "xmitq", PARAM_TEXT, offsetof(MqQueueConfig, xmitq), "", 0, 0,
-      "transmission queue for `remote`; default: the queue with the name of the remote manager, or else default-xmitq",
+      "transmission queue for `remote`; default: the queue named like the remote manager, otherwise `default-xmitq`",
       NULL },
     { "backout-threshold", PARAM_COUNT, offsetof(MqQueueConfig, threshold), "0", 0, 1e6,
       "move a message to the backout queue after this number of backouts (rollbacks); 0: never", NULL },
@@ -154,8 +154,8 @@ static void check_manager(const ModelSection *section, ModelCheck *check)
     check_own(check, "default-xmitq", section->name, config->settings.default_xmitq, true);
 }
 
-/* Checks the key `remote`, such as orders@hq.  The part after @ must name a [qmgr], or an [mq-queue] that stands for a
- * manager. */
+/* Checks the key `remote`, such as orders@hq.  The part after @ must name a [qmgr], or an [mq-queue] that defines
+ * another name for a manager. */
 static void check_remote(const MqQueueConfig *config, const char *manager, ModelCheck *check)
 {
     const char *target = strchr(config->remote, '@') + 1;
@@ -282,7 +282,7 @@ static const MetricName metrics[] = {
       "mean time from the put of a message to its final removal from the queue" },
     { "mq_refused", "messages", "messages refused", BETTER_LOWER, 6, "messages refused because the queue was full" },
     { "mq_backouts", "messages", "messages backed out", BETTER_LOWER, 6,
-      "messages returned to the queue by a backout or because the process that held them ended" },
+      "messages returned to the queue because their consumer rolled back or ended" },
     { "mq_moved", "messages", "messages moved to the backout queue", BETTER_LOWER, 6,
       "messages moved to the backout queue" },
     { "mq_batches", "batches", "batches committed", BETTER_NEITHER, 0, "batches that the channel committed" },

@@ -14,13 +14,13 @@ typedef struct {
 
 static const Param params[] = {
     { "node", PARAM_NODES, FIELD(node), "0", 0, 0,
-      "node of the process; with several nodes, `count` processes are placed on them in turn", NULL },
+      "node that runs the processes; several nodes are used round-robin", NULL },
     { "count", PARAM_COUNT, FIELD(count), "1", 1, 100000,
       "number of processes; if more than 1, they are called NAME[0], NAME[1], …", NULL },
     { "start", PARAM_DURATION, FIELD(start), "0 s", 0, 0, "start time", NULL },
     { "restart", PARAM_TEXT, FIELD(restart), "", 0, 0,
-      "restart delay after a crash of the process or a restart of its host, such as after(2 s) or "
-      "after(exponential(2 s)); never: no restart; default: restart only when the host restarts", NULL },
+      "delay before a crashed process restarts, such as after(2 s) or after(exponential(2 s)); never: no restart; "
+      "default: the process restarts only when its host restarts", NULL },
     PARAM_END
 };
 

@@ -93,7 +93,7 @@ static const MetricName metrics[] = {
     { "queue_refused", "messages", "messages refused", BETTER_LOWER, 6,
       "messages refused because the queue was full" },
     { "queue_backouts", "messages", "messages backed out", BETTER_LOWER, 6,
-      "messages returned to the queue by a backout or because the process that held them ended" },
+      "messages returned to the queue because their consumer rolled back or ended" },
     { "queue_moved", "messages", "messages moved to the backout queue", BETTER_LOWER, 6,
       "messages moved to the backout queue" },
     METRIC_END

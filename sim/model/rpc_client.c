@@ -28,7 +28,7 @@ static const Param client_params[] = {
       "name of the method in traces and charts", NULL },
     { "calls", PARAM_COUNT, FIELD(calls), "1", 0, 4e9, "number of calls per process", NULL },
     { "arrivals", PARAM_DURATION_LAW, FIELD(arrivals), "1 s", 0, 0,
-      "time between calls; closed loop: from the end of a call to the next call; open loop: from call to call", NULL },
+      "time from the end of a call to the next call; with loop = open: time between the starts of two calls", NULL },
     { "loop", PARAM_CHOICE, FIELD(loop), "closed", 0, 0,
       "closed: wait for each call before the next one; open: calls can overlap", "closed|open" },
     { "spread", PARAM_CHOICE, FIELD(spread), "turns", 0, 0,
@@ -63,8 +63,8 @@ static const Param client_params[] = {
       "size of each request", NULL },
     { "reply-size", PARAM_SIZE, FIELD(reply_size), "0 B", 0, 0x1p31, "size of each reply", NULL },
     { "reissue", PARAM_CHOICE, FIELD(reissue), "none", 0, 0,
-      "only with streams: whether the client repeats its last call after a restart of the server; if-acked: only if "
-      "the call succeeded; if-not-acked: only if it failed", "none|always|never|if-acked|if-not-acked" },
+      "repeat the last call when the server has restarted (needs transport = stream); if-acked: only a successful "
+      "call; if-not-acked: only a failed call", "none|always|never|if-acked|if-not-acked" },
     PARAM_END
 };
 
@@ -109,7 +109,7 @@ typedef struct {
     const Config *config;
     const char *name;
     GArray *targets;                    /* addresses of the servers; elements: Address */
-    /* The last section in the key `rpc`.  The client uses its transport and semantics for all servers. */
+    /* The last [rpc] section that the key `rpc` names.  Its transport and semantics are used for all servers. */
     const RpcServed *served;
     Client *clients;
     uint32_t count;
@@ -131,7 +131,7 @@ typedef struct {
     Client *client;
     SimTime began;
     uint32_t replies, failures, needed, asked;
-    uint32_t holders;                   /* reference count: 1 per missing result, and 1 while call() runs */
+    uint32_t holders;                   /* number of references: call() and each unfinished request hold one */
     RpcStatus status;
     bool over;
     WaitList waiting;
@@ -165,7 +165,7 @@ static void result_arrived(void *user, RpcStatus status, const IpcMessage *reply
     pending_drop(pending);
 }
 
-/* Creates a request.  The field `id` of its message tells the server which size the reply must have. */
+/* Creates a request.  The size of the reply is passed to the server in the field `id` of the message. */
 static RpcRequest request_of(const Config *config, SimTime now)
 {
     bool empty = !config->request_size && !config->reply_size;
@@ -212,8 +212,8 @@ static void call(Process *self, Client *client, bool wait)
     all->blocked += process_now(self) - now;
 }
 
-/* Waits for a restart of the server, and then repeats the last call if the key `reissue` requires it.  Gives up at the
- * time `due` (-1: never), but not within 60 s after a failed call. */
+/* Waits for a restart of the server, and then repeats the last call if the key `reissue` requires it.  Waits until the
+ * time `due` (-1: no limit).  If the last call has failed, waits at least 60 s. */
 static void reissue(Process *self, Client *client, SimTime due)
 {
     enum { PATIENCE_S = 60 };

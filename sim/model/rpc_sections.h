@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Data of [rpc NAME] (rpc.c) that [rpc-client NAME] (rpc_client.c) also uses. */
+/* Types that rpc.c and rpc_client.c share. */
 #pragma once
 #include "ipc/rpc/rpc.h"
 #include "model/model.h"
@@ -13,7 +13,7 @@ typedef struct {
 } RpcServerConfig;
 
 typedef struct RpcServed RpcServed;
-/* One process of an [rpc] section; `all` is the section. */
+/* The address of one server process, and its [rpc] section. */
 typedef struct { RpcServed *all; Address at; } RpcPlace;
 
 struct RpcServed {

@@ -25,7 +25,7 @@ static const Param server_params[] = {
     { "read-size", PARAM_SIZE, offsetof(SocketServerConfig, read_size), "64 KiB", 1, 0x1p30,
       "maximum number of bytes per receive", NULL },
     { "answer", PARAM_CHOICE, offsetof(SocketServerConfig, answer), "none", 0, 0,
-      "what the server sends; echo: all received data; at-end: answer-size bytes after the client has closed its side",
+      "echo: the server sends all received data back; at-end: it sends one answer when the client has closed its side",
       "none|echo|at-end" },
     { "answer-size", PARAM_SIZE, offsetof(SocketServerConfig, answer_size), "100 B", 1, 0x1p30,
       "size of the answer if `answer` is at-end", NULL },
@@ -337,7 +337,7 @@ static const MetricName metrics[] = {
     { "socket_round_trip_p99_ms", "ms", "round trip, p99", BETTER_LOWER, 0,
       "time within which 99 % of the echoes are complete" },
     { "socket_open", "connections", "connections open at the end", BETTER_NEITHER, 0,
-      "connections that were still open when the run or their client ended" },
+      "connections that were open at the end of the run, or when their client crashed" },
     METRIC_END
 };
 

@@ -22,7 +22,7 @@ static const Param client_params[] = {
     { "server", PARAM_TEXT, FIELD(server), "", 0, 0,
       "name of the [socket-server NAME]; if it has several processes, clients are assigned to them in turn", NULL },
     { "address", PARAM_TEXT, FIELD(address), "", 0, 0,
-      "node and port to connect to, such as n3:80; replaces `server`, and may be an address without a server", NULL },
+      "node and port to connect to instead of `server`, such as n3:80; no server needs to listen there", NULL },
     { "connections", PARAM_COUNT, FIELD(connections), "1", 0, 4e9,
       "number of connections per process, one after the other", NULL },
     { "arrivals", PARAM_DURATION_LAW, FIELD(arrivals), "1 s", 0, 0,

@@ -25,7 +25,7 @@ static const Param producer_params[] = {
     { "to", PARAM_TEXT, offsetof(ProducerConfig, to), NULL, 0, 0,
       "destination: name of a [zmq] or [queue], QUEUE@MANAGER, BROKER.EXCHANGE or BROKER", NULL },
     { "topics", PARAM_TEXT, offsetof(ProducerConfig, topics), "", 0, 0,
-      "each message gets one of these topics at random: a list of NAME:WEIGHT, or zipf(COUNT, EXPONENT)", NULL },
+      "topics, of which each message gets one at random: NAME:WEIGHT, NAME:WEIGHT, … or zipf(COUNT, EXPONENT)", NULL },
     { "keys", PARAM_TEXT, offsetof(ProducerConfig, keys), "", 0, 0,
       "each message gets one of these routing keys at random; same form as `topics`", NULL },
     { "headers", PARAM_TEXT, offsetof(ProducerConfig, headers), "", 0, 0,

@@ -5,7 +5,7 @@
 
 const Param zmq_params[] = {
     { "processes", PARAM_TEXT, offsetof(ZmqConfig, processes), "", 0, 0,
-      "processes with this socket, one socket each: NAME, NAME[0..3], …", NULL },
+      "processes that each open such a socket: NAME, NAME[0..3], …", NULL },
     { "process", PARAM_TEXT, offsetof(ZmqConfig, process), "", 0, 0, "the same as `processes`, for a single process",
       NULL },
     { "type", PARAM_CHOICE, offsetof(ZmqConfig, type), NULL, 0, 0, "socket type",
@@ -25,7 +25,7 @@ const Param zmq_params[] = {
     { "rcvbuf", PARAM_SIZE, offsetof(ZmqConfig, options.rcvbuf), "212992 B", 1, 0x1p40,
       "receive buffer of each connection", NULL },
     { "linger", PARAM_DURATION, offsetof(ZmqConfig, options.linger), "off", 0, 0x1p62,
-      "time to send queued messages after the socket is closed; off: no limit", NULL },
+      "maximum time for which a closed socket still sends its queued messages; off: no limit", NULL },
     { "immediate", PARAM_BOOL, offsetof(ZmqConfig, options.immediate), "no", 0, 0,
       "queue messages only for established connections", NULL },
     { "conflate", PARAM_BOOL, offsetof(ZmqConfig, options.conflate), "no", 0, 0, "keep only the newest message", NULL },
@@ -65,10 +65,10 @@ const Param zmq_params[] = {
 
 const Param zmq_proxy_params[] = {
     { "process", PARAM_TEXT, offsetof(ZmqProxyConfig, processes), NULL, 0, 0,
-      "processes that run a proxy, one proxy each", NULL },
-    { "front", PARAM_TEXT, offsetof(ZmqProxyConfig, front), NULL, 0, 0, "first [zmq] socket of these processes", NULL },
+      "processes that each run such a proxy", NULL },
+    { "front", PARAM_TEXT, offsetof(ZmqProxyConfig, front), NULL, 0, 0, "[zmq] socket at the front of the proxy", NULL },
     { "back", PARAM_TEXT, offsetof(ZmqProxyConfig, back), NULL, 0, 0,
-      "second [zmq] socket; messages are forwarded in both directions", NULL },
+      "[zmq] socket at the back of the proxy; messages are forwarded in both directions", NULL },
     PARAM_END
 };
 

@@ -25,7 +25,6 @@ void zmq_check_proxy(const ModelSection *section, ModelCheck *check);
  * errors at `key`.  Does nothing if there is no such socket. */
 void zmq_check_user(ModelCheck *check, const char *key, const char *name, const char *processes, bool sends);
 
-/* Returns PROCESS of the endpoint "PROCESS.NAME", or NULL if the endpoint does not have this form.  The caller frees
- * the string. */
+/* Returns "worker" for the endpoint "worker.in", or NULL if the endpoint has another form.  The caller frees it. */
 char *zmq_process_of(const char *endpoint);
 bool zmq_is_local(const char *endpoint);        /* true for inproc://NAME */

@@ -40,7 +40,7 @@ typedef struct Carrier Carrier;
 /* Starts an endpoint on every host that is up, and on the other hosts when they come up.  `ipc` frees the carrier. */
 Carrier *carrier_new(Ipc *ipc, const CarrierSettings *settings, const CarrierUser *user);
 
-/* Sends a message of `size` bytes to a different host.  `number` is passed on to deliver() or lost(). */
+/* Sends a message of `size` bytes to a different host.  `number` identifies the message in deliver() or lost(). */
 void carrier_send(Carrier *carrier, NodeId from, NodeId to, uint32_t number, uint32_t size);
 
 uint32_t carrier_held(const Carrier *carrier);      /* number of messages in transit */

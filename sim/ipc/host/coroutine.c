@@ -43,7 +43,7 @@ struct Coroutine {
     void (*entry)(void *argument);
     void *argument;
     bool ended;
-    bool marked;                /* true: the stack has no guard page, so overflows are detected with MARK */
+    bool marked;                /* true if the stack has no guard page and starts with the value MARK instead */
     Coroutine *next_free;
 };
 
@@ -111,7 +111,7 @@ static void begin(void)
     coroutine->entry(coroutine->argument);
     coroutine->ended = true;
 #ifdef FIBERS
-    __sanitizer_start_switch_fiber(NULL, caller->bottom, caller->size);  /* first argument NULL: the coroutine ends */
+    __sanitizer_start_switch_fiber(NULL, caller->bottom, caller->size);  /* NULL: this stack is not used again */
 #endif
     coroutine_switch(&coroutine->own.pointer, caller->pointer);
     g_assert_not_reached();
@@ -145,7 +145,7 @@ static void chunk_add(CoroutineSlab *slab)
     char *chunk = mmap(NULL, CHUNK * each, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
     if (chunk == MAP_FAILED) g_error("not enough address space for the stack of another process");
     bool guarded = slab->all->len < GUARDED;
-    (void)madvise(chunk, CHUNK * each, MADV_NOHUGEPAGE);        /* use small pages: a stack needs only 8 KiB */
+    (void)madvise(chunk, CHUNK * each, MADV_NOHUGEPAGE);        /* huge pages would waste memory */
     g_ptr_array_add(slab->chunks, chunk);
     for (int i = CHUNK - 1; i >= 0; i--) {
         char *low = chunk + (size_t)i * each;
@@ -170,7 +170,7 @@ Coroutine *coroutine_new(CoroutineSlab *slab, void (*entry)(void *argument), voi
     coroutine->argument = argument;
     coroutine->ended = false;
 #ifdef FIBERS
-    __asan_unpoison_memory_region(coroutine->memory, COROUTINE_STACK);  /* AddressSanitizer: the stack is valid again */
+    __asan_unpoison_memory_region(coroutine->memory, COROUTINE_STACK);
 #endif
     if (coroutine->marked) memcpy(coroutine->memory, &MARK, sizeof MARK);
     void **top = (void **)(coroutine->memory + COROUTINE_STACK);
@@ -183,7 +183,7 @@ Coroutine *coroutine_new(CoroutineSlab *slab, void (*entry)(void *argument), voi
     memset(top, 0, 20 * sizeof *top);
     top[11] = (void *)(uintptr_t)begin;         /* register x30: return address */
 #else
-    ucontext_t *first = (ucontext_t *)(coroutine->memory + 64);  /* the first context is stored in the new stack */
+    ucontext_t *first = (ucontext_t *)(coroutine->memory + 64);  /* stored near the bottom of the new stack */
     getcontext(first);
     first->uc_stack = (stack_t){ .ss_sp = coroutine->memory, .ss_size = COROUTINE_STACK };
     makecontext(first, begin, 0);

@@ -19,7 +19,7 @@ typedef struct {
     uint32_t hosts;
     uint64_t seed;
     /* Starts a timer: calls ipc_timer() with `tag` after `delay` >= 0 ns, unless the timer is cancelled or the host
-     * goes down.  `tag` is less than 2^30.  Returns a handle for cancel(), which is never 0. */
+     * goes down.  `tag` is less than 2^30.  Returns a handle for cancel(); the handle is never 0. */
     uint64_t (*timer)(void *user, NodeId host, SimTime delay, uint32_t tag);
     void (*cancel)(void *user, uint64_t timer);
     /* Sends a packet to a different host.  If `overlay` is true, the packet travels hop by hop over
@@ -108,15 +108,15 @@ void ipc_on_settle(Ipc *ipc, void (*settle)(void *data), void *data);
 
 /* ---- message accounting ---- */
 
-/* Message counters of an object, such as a queue.  If a message is copied to several queues or receivers, each copy is
- * one "instance".  Each instance is counted once in `entered`, and once in one of the counters after `entered`. */
+/* An account counts the messages of an object, such as a queue.  If a message is copied to several queues or
+ * receivers, each copy is counted once in `entered`, and once in one of the counters after `entered`. */
 typedef struct {
     char *model, *object;       /* such as "zmq" and "out"; owned */
     uint64_t published;         /* number of messages that applications sent; copies are not counted */
-    uint64_t entered;           /* number of message instances; includes those that were dropped immediately */
+    uint64_t entered;           /* number of copies, including copies that were dropped immediately */
     uint64_t delivered;         /* received by an application, and acknowledged if the model requires it */
     uint64_t returned;          /* returned to the sender */
-    uint64_t dead_lettered;     /* moved to a dead-letter queue; they enter the account of that queue */
+    uint64_t dead_lettered;     /* moved to a dead-letter queue, which counts them again as `entered` */
     uint64_t expired;
     uint64_t dropped[IPC_DROP_REASONS];
     uint64_t queued, in_flight; /* not yet delivered at the end of the run */

@@ -24,7 +24,7 @@ typedef struct {
     uint16_t frame_count, header_count;
     Frame *frames;              /* owned */
     Header *headers;            /* owned */
-    void (*on_end)(void *user, uint64_t id);    /* (optional) called when the message is freed; not copied */
+    void (*on_end)(void *user, uint64_t id);    /* (optional) called when this message, not a copy, is freed */
     void *end_user;
 } IpcMessage;
 

@@ -45,8 +45,8 @@ typedef struct {
     void *(*open)(void *object, Process *thread, const InletOptions *options);
     /* Receives a message; blocks until one is available.  The caller owns the reference in *taken. */
     int (*take)(void *handle, Taken *taken);
-    /* If `done` is true, acknowledges the message.  Otherwise, `requeue` decides: if true, the message returns to the
-     * queue; if false, it is rejected.  Has no effect in models without acknowledgements. */
+    /* Acknowledges the message if `done` is true, and otherwise rejects it.  A rejected message returns to the queue
+     * if `requeue` is true.  Has no effect in models without acknowledgements. */
     int (*settle)(void *handle, const Taken *taken, bool done, bool requeue);
     void (*close)(void *handle);
 } Inlet;

@@ -114,8 +114,8 @@ static void start(Ipc *ipc, void *state)
     ipc_on_settle(ipc, settle, all);
 }
 
-/* Makes all processes forget their resources at the end of the run.  Other libraries free these resources, possibly
- * before the processes are freed. */
+/* Empties the resource lists of all processes at the end of the run.  Afterwards, other libraries can free the
+ * resources in any order. */
 static void detach(void *state)
 {
     Processes *all = state;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The RPC library: protocol messages and their distribution to clients and servers. */
+/* The RPC library: creates protocol messages, and passes arriving ones to clients and servers. */
 #include "ipc/rpc/rpc_private.h"
 
 static const Library rpc_library;
@@ -147,7 +147,8 @@ static void rpc_unfinished(void *state, Packet *packet) { pdu_free(packet->conte
 static void rpc_finish(void *state)
 {
     Rpc *rpc = state;
-    for (guint i = 0; i < rpc->totals->len; i++) {  /* servers: replies without an outcome are still in flight */
+    /* A reply of a server that was neither delivered nor dropped is still in flight. */
+    for (guint i = 0; i < rpc->totals->len; i++) {
         const Totals *totals = rpc->totals->pdata[i];
         if (!totals->calls.calls) totals->account->in_flight += (uint64_t)account_balance(totals->account);
     }

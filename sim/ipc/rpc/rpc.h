@@ -41,7 +41,7 @@ typedef enum { RPC_MAYBE, RPC_AT_LEAST_ONCE, RPC_AT_MOST_ONCE } RpcSemantics;
 typedef enum { RPC_FIFO, RPC_PRIORITY, RPC_PREEMPTIVE } RpcDiscipline;
 typedef enum {
     ORPHANS_IGNORED,            /* orphans are completed; their replies are dropped */
-    ORPHANS_EXTERMINATED,       /* a restarted client asks the servers to kill the calls in its log */
+    ORPHANS_EXTERMINATED,       /* a client logs its calls, and after a restart asks the servers to kill them */
     ORPHANS_REINCARNATED,       /* after a client restarts, the server kills all calls from the client's host */
     ORPHANS_GENTLE,             /* like ORPHANS_REINCARNATED, but the server kills only the calls of this client */
     ORPHANS_EXPIRE              /* the server pauses a call at regular intervals, until the client confirms the call */
@@ -64,8 +64,8 @@ typedef struct {
     SimTime quantum;                /* ORPHANS_EXPIRE: time after which the client must confirm a call */
     int reply_first;                /* 1: send the reply before the work is done */
     int overlay;                    /* 1: send packets over overlay links */
-    /* (optional) Called three times per call, which has two steps: the work and the reply.  `done` is the number of
-     * finished steps: 0, 1 or 2.  The function may crash the process of the server. */
+    /* (optional) A server handles a call in two steps: it does the work and it sends the reply.  This function runs
+     * before, between and after these steps, with `done` = 0, 1 and 2.  It may crash the process of the server. */
     void (*step)(void *user, RpcExecution *execution, int done);
     /* (optional) Returns the time for which a call occupies a thread; default: 0. */
     SimTime (*service)(void *user, const RpcExecution *execution, Random *random);
@@ -120,7 +120,7 @@ typedef struct {
     SimTime initial_backoff, max_backoff;
     double multiplier;
     RpcJitter jitter;
-    uint32_t retryable;             /* bit mask of the statuses after which a call is retried: 1 << RpcStatus */
+    uint32_t retryable;             /* a call is retried after a status if the bit 1 << status is set */
     bool wait_for_ready;            /* wait for a connection until the deadline, instead of failing at once */
     /* Only over streams: true if the client sends its unfinished calls again after the connection breaks.  This does
      * not count as a new attempt. */
@@ -136,7 +136,7 @@ typedef struct {
 extern const RpcPolicy rpc_policy_defaults;
 
 /* Creates a channel from a process to a server.  The channel connects at the first call.  If policy->checks_incarnation
- * is set, this function blocks until the server has sent its incarnation (the number of its starts). */
+ * is set, this function asks the server how often it has started, and waits for the answer. */
 RpcChannel *rpc_dial(Process *owner, Address server, const RpcPolicy *policy);
 
 typedef struct {

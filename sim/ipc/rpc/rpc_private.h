@@ -59,7 +59,7 @@ struct RpcChannel {
     NodeId host;
     Address here;               /* address at which this channel receives datagrams */
     Address server;             /* address of the server */
-    uint64_t process;  /* upper 32 bits: hash of the owner's name; lower 32 bits: number of the owner's starts */
+    uint64_t process;           /* id of `owner`: hash of its name (upper 32 bits), number of starts (lower 32 bits) */
     Account *account;
     RpcChannelCounts *counts;   /* shared by all channels with this name */
     ChannelState state;
@@ -67,7 +67,7 @@ struct RpcChannel {
     SimTime backoff;            /* delay before the next connection attempt */
     IpcTimer reconnect;
     bool was_broken;
-    unsigned incarnation;       /* how often the server had started when this channel was created; 0: unknown */
+    unsigned incarnation;       /* the server's number of starts when this channel was created; 0: unknown */
     GQueue calls;               /* pending calls */
     WaitList restarts;          /* processes that wait in rpc_wait_restart() */
 };
@@ -128,7 +128,7 @@ struct RpcServer {
 /* rpc.c */
 RpcPdu *pdu_new(PduKind kind, uint64_t call);
 void pdu_free(void *pdu);                   /* frees a message after it was handled */
-void pdu_lose(void *pdu);                   /* frees a lost message; counts it if it is a reply */
+void pdu_lose(void *pdu);                   /* frees a lost message; a lost reply is counted as dropped */
 uint32_t pdu_size(const RpcPdu *pdu);
 void pdu_label(const void *pdu, GString *words);        /* appends text such as "call print" or "reply UNAVAILABLE" */
 void pdu_post(Rpc *rpc, Address from, Address to, RpcPdu *pdu, bool overlay);   /* sends `pdu`; takes ownership */
@@ -145,7 +145,7 @@ void channel_close(RpcChannel *channel, bool host_down);
 void call_send(RpcFuture *future);                      /* sends the call over the connection, or as a datagram */
 void call_attempt_failed(RpcFuture *future, RpcStatus status);      /* retries the call, or ends it with this status */
 void call_abandon(RpcFuture *future);                   /* ends the call because its process has ended */
-/* Asks the server for channel->incarnation, and blocks until the answer arrives or `retry_interval` is over. */
+/* Asks the server how often it has started.  Blocks until the answer arrives, for at most `retry_interval`. */
 void channel_greet(RpcChannel *channel);
 void channel_receive(Rpc *rpc, NodeId host, RpcPdu *pdu);
 
@@ -155,7 +155,7 @@ void server_free(void *server);
 void remember_reply(RpcServer *server, const RpcExecution *execution);
 
 /* rpc_server_service.c */
-/* Updates the sums over time in RpcServerCounts, such as `busy` and `idle`, to the present time. */
+/* Adds the time since the last update to the times in RpcServerCounts, such as `busy` and `idle`. */
 void server_integrate(RpcServer *server);
 /* Adds a call to the queue.  A new call goes behind the other calls of its priority, an interrupted call before
  * them. */

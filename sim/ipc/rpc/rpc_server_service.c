@@ -28,7 +28,7 @@ void server_enqueue(RpcServer *server, RpcExecution *execution, bool interrupted
 {
     server_integrate(server);
     GList *before = server->waiting.tail;
-    int lowest = execution->priority + interrupted;     /* calls with a lower priority are overtaken */
+    int lowest = execution->priority + interrupted;     /* the call is queued before calls below this priority */
     while (before && server->settings.discipline != RPC_FIFO && ((RpcExecution *)before->data)->priority < lowest)
         before = before->prev;
     execution->state = interrupted ? EXECUTION_PAUSED : EXECUTION_QUEUED;
@@ -81,7 +81,7 @@ void execution_free(RpcExecution *execution)
     g_slice_free(RpcExecution, execution);
 }
 
-/* Calls settings.step(), if it is set.  Returns false if the server has ended during this call. */
+/* Runs settings.step(), if it is set.  Returns false if that function has crashed the server. */
 static bool step(RpcExecution *execution, int done)
 {
     RpcServer *server = execution->server;
@@ -150,7 +150,7 @@ static void not_renewed(void *subject)
     server_dispatch(server);
 }
 
-/* Called at the end of each `quantum`: pauses the call until its client confirms that it still waits. */
+/* Pauses the call, and asks the client whether it still needs the result.  Without an answer, the call is killed. */
 static void quantum_over(void *subject)
 {
     RpcExecution *execution = subject;

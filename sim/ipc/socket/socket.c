@@ -249,7 +249,7 @@ void socket_tell(const Socket *socket, const char *event, uint64_t number) { tel
 
 void socket_called(Socket *socket, const char *call)
 {
-    /* Charts show at most 8 calls per socket.  The 9th report tells the chart that there are too many. */
+    /* Charts show at most 8 calls per socket.  One more call is recorded, to show that there are more than 8. */
     enum { MOST = 9 };
     if (socket->calls < MOST) tell(socket, "sock.call", ++socket->calls, call);
 }

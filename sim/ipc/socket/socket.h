@@ -44,11 +44,11 @@ typedef enum {
     SOCKET_KEEPIDLE,                        /* idle time before the first probe; default: 2 h */
     SOCKET_KEEPINTVL,                       /* time between two probes; default: 75 s */
     SOCKET_KEEPCNT,                         /* number of unanswered probes before the connection fails; default: 9 */
-    SOCKET_USER_TIMEOUT,                    /* maximum time without an acknowledgement; 0: fail after 15 resends */
+    SOCKET_USER_TIMEOUT,                    /* maximum time without an acknowledgement; 0: 15 retransmissions */
     SOCKET_SYN_RETRIES,                     /* maximum number of retransmissions of a SYN; default: 6 */
     SOCKET_RTO,                             /* initial retransmission timeout; default: 1 s */
     SOCKET_OVERFLOW_RESETS,                 /* 1: reset connections when the backlog is full; 0: drop the request */
-    SOCKET_TIME_WAIT,                       /* duration of TIME-WAIT (2 MSL); 0: none */
+    SOCKET_TIME_WAIT,                       /* time for which a port stays reserved after close(); default: 0 */
     SOCKET_OVERLAY,                         /* send packets over overlay links */
     SOCKET_CONGESTION,                      /* a value of type CongestionControl; default: none */
     SOCKET_ERROR,                           /* read-only; returns the pending error and clears it */

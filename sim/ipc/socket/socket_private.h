@@ -48,9 +48,9 @@ struct SocketLibrary {
     GHashTable *tables;         /* key: Process *, value: Descriptors * */
     Descriptors *latest;        /* cache: the table that was looked up last */
     Socket **bound[2];          /* bound[type][host] is a linked list of the bound sockets */
-    uint32_t *ports;            /* per host: offset from FIRST_PORT of the last automatically chosen port */
+    uint32_t *ports;            /* for each host: number of ports that were tried for automatic binding */
     GArray *time_waits;         /* elements: TimeWait */
-    Account *bytes, *datagrams; /* count the bytes of streams and of datagrams; NULL: not used */
+    Account *bytes, *datagrams; /* byte counters of streams and of datagrams; NULL until the first send */
 };
 
 extern const Library socket_library;
@@ -66,8 +66,8 @@ typedef struct {
 
 /* socket.c */
 Socket *socket_find(Process *self, int fd);                 /* NULL: bad descriptor */
-Socket *socket_new(Process *self, SocketType type);         /* gets the smallest free descriptor; NULL: none is free */
-void socket_bind_port(Socket *socket, uint32_t port);       /* port 0: any free port; ignores a bound socket */
+Socket *socket_new(Process *self, SocketType type);         /* NULL: the process has no free descriptor */
+void socket_bind_port(Socket *socket, uint32_t port);       /* port 0: any free port; no effect if already bound */
 /* Returns the pending error as a negative number and clears it; 0: none. */
 int socket_error_once(Socket *socket);
 void socket_tell(const Socket *socket, const char *event, uint64_t number);

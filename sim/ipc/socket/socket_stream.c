@@ -143,7 +143,7 @@ int socket_accept(Process *self, int fd, Address *peer)
     return made->fd;
 }
 
-/* An earlier connect() has returned EINPROGRESS; returns its final result.  After a failure, the socket can connect
+/* Returns the final result of a connect() that has returned EINPROGRESS.  After a failure, the socket can connect
  * again. */
 static int report_connect(Socket *socket)
 {
@@ -308,7 +308,7 @@ int socket_shutdown(Process *self, int fd, SocketSide side)
     if (socket->state == SOCKET_LISTENING && !(side & SOCKET_READ_SIDE)) return 0;
     if (socket->state == SOCKET_LISTENING || socket->state == SOCKET_CONNECTING) {
         if (socket->state == SOCKET_CONNECTING) socket->error = IPC_ECONNRESET;
-        reset_to_new(socket);                           /* as in Linux, the socket stops listening or connecting */
+        reset_to_new(socket);                           /* stop listening or connecting, as Linux does */
         return 0;
     }
     if (socket->state != SOCKET_CONNECTED) socket->is_dead = socket->unreported;

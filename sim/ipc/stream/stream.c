@@ -169,8 +169,7 @@ bool connection_is_open(const Connection *connection)
 
 void connection_abort(Connection *end)
 {
-    /* The host of the connection has crashed. */
-    if (!ipc_is_up(end->all->ipc, end->here.host)) return;      /* the crash has already freed the connection */
+    if (!ipc_is_up(end->all->ipc, end->here.host)) return;      /* a host crash has already freed the connection */
     g_assert(end->state != END_FREE);
     if (end->state == END_OPEN || end->state == END_HALF) send_control(end, KIND_RST);
     end_release(end);
@@ -214,7 +213,7 @@ static void arrive(void *state, Packet *packet)
     if (!kept) segment_free(packet->content, all);
 }
 
-/* Frees the other end of the connection if it is only waiting for this end to close. */
+/* Frees the peer of a crashed end if the peer has closed its side and only waits for a FIN, which will never come. */
 static void release_closing_peer(Connection *end)
 {
     Connection *peer = end_find(end->all, end->peer_id);

@@ -56,7 +56,7 @@ typedef struct {
 typedef enum { CONGESTION_NONE, CONGESTION_RENO, CONGESTION_CUBIC } CongestionControl;
 
 typedef struct {
-    uint64_t sndbuf, rcvbuf;        /* buffer sizes in bytes; 0 means 212,992, the default of Linux */
+    uint64_t sndbuf, rcvbuf;        /* buffer sizes in bytes; 0 selects the default of Linux (208 KiB) */
     uint32_t syn_retries;           /* maximum retransmissions of a SYN; stream_defaults has 6 (127 s in total) */
     SimTime rto;                    /* initial retransmission timeout; 0 means 1 s */
     SimTime user_timeout;           /* maximum time without an acknowledgement; 0: fail after 15 retransmissions */
@@ -73,9 +73,9 @@ extern const StreamOptions stream_defaults;
 /* The listener queues at most `backlog` connections that are not accepted yet.  Further requests are dropped, or
  * reset if `overflow_resets` is set.
  *
- * `incoming` is called when a handshake is complete.  It either takes the connection with connection_use()
- * and returns true, or leaves it in the backlog for listener_take() and returns false.  Without `incoming`,
- * all connections go to the backlog, and `backlog` also limits the number of incomplete handshakes. */
+ * incoming() is called when a handshake is complete.  It returns true if it has accepted the connection with
+ * connection_use().  If it returns false, the connection waits in the backlog for listener_take().
+ * If `incoming` is NULL, all connections wait in the backlog, and incomplete handshakes also count as backlog. */
 typedef struct {
     uint32_t backlog;
     bool overflow_resets;
@@ -106,7 +106,7 @@ Address connection_peer(const Connection *connection);
 bool connection_is_open(const Connection *connection);      /* established, and not shut down for sending */
 
 /* Queues a record for sending, even if the send buffer is full.  To limit the queue, check connection_room() first.
- * If received() does not take the content, release(content) is called later; `release` may be NULL. */
+ * If the record is never passed to received(), release(content) is called to free it; `release` may be NULL. */
 void connection_send(Connection *connection, void *content, void (*release)(void *content), uint32_t size);
 uint64_t connection_room(Connection *connection);           /* free bytes in the send buffer */
 uint64_t connection_unsent(Connection *connection);         /* bytes that are not sent or not acknowledged yet */
@@ -126,7 +126,7 @@ bool connection_ended(const Connection *connection);
 /* Size of the peer's receive buffer in bytes.  Records should not be larger. */
 uint32_t connection_window(const Connection *connection);
 
-/* Closes this side; the peer's ended() is called after the last record. */
+/* Closes this side for sending.  When the peer has received all records, its callback ended() runs. */
 void connection_shutdown(Connection *connection);
 void connection_abort(Connection *connection);      /* resets and frees the connection; queued records are lost */
 
@@ -134,6 +134,6 @@ void connection_abort(Connection *connection);      /* resets and frees the conn
  * followed by a normal shutdown.  The user is not notified any more. */
 void connection_free(Connection *connection);
 
-/* Calls call(content, data) for the content of each undelivered record that was sent with this `release` function.
- * Used to count undelivered messages at the end of the run. */
+/* Runs call(content, data) for undelivered records, so that a library can count them at the end of the run.  Selects
+ * the records for which the same function `release` was passed to connection_send(). */
 void stream_each(Ipc *ipc, void (*release)(void *content), void (*call)(void *content, void *data), void *data);

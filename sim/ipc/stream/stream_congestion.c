@@ -14,7 +14,7 @@
 struct Congestion {
     double window;                      /* congestion window, bytes */
     double threshold;                   /* window at which slow start ends, bytes */
-    double inflation;                   /* fast recovery: extra window for the bytes that arrived after a gap */
+    double inflation;                   /* bytes added to the window during fast recovery */
     uint64_t recover;                   /* recovery ends when all data before this byte is acknowledged */
     bool recovers;
     double most;                        /* CUBIC: window before the last reduction, bytes */
@@ -60,7 +60,7 @@ void congestion_acknowledged(Connection *end, uint64_t bytes)
     state->recovers = false;
     state->inflation = 0;
     double flying = acked + (double)(end->sequence - end->una);
-    if (flying + 2 * SEGMENT < state->window) return;           /* no growth: the window does not limit the sender */
+    if (flying + 2 * SEGMENT < state->window) return;           /* the window grows only while it is nearly full */
     if (state->window < state->threshold) state->window += acked;
     else if (end->options.congestion == CONGESTION_CUBIC) state->window += cubic_growth(end, acked);
     else state->window += acked * SEGMENT / state->window;

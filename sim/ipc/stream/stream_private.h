@@ -19,7 +19,7 @@ struct Segment {
     uint64_t ack;               /* acknowledgement: all bytes before this sequence number were received */
     uint64_t edge;              /* end of the receive window: only bytes before this sequence number may be sent */
     SimTime sent;
-    SimTime echo;               /* start time of the round trip that this packet completes; -1: unknown */
+    SimTime echo;               /* the receiver measures the round-trip time from this time; -1: no measurement */
     void *content;
     void (*release)(void *content);
 };
@@ -40,10 +40,10 @@ enum {
 
 struct Connection {
     Streams *all;
-    /* The ids of this end and of the other end.  Lower 32 bits: index in Streams.ends.  Upper 32 bits: a number that
-     * grows each time the struct is reused. */
+    /* Ids of the two ends of the connection.  The lower 32 bits of an id are the index in Streams.ends.  The upper
+     * 32 bits count how often the struct was reused. */
     uint64_t id, peer_id;
-    uint64_t closed_id;         /* id of the last normally closed connection in this (reused) struct */
+    uint64_t closed_id;         /* id of the last connection that used this struct and was closed without an error */
     Address here, peer;
     EndState state;
     bool orphan;                /* freed by its user, but still closing */
@@ -81,8 +81,8 @@ struct Connection {
     uint64_t told_ack, told_edge;
     uint64_t unread_bytes, partial;
     uint32_t head_read, early_count;
-    SimTime echo_sent;          /* send time of the last segment that arrived in the correct order */
-    SimTime echo_at;            /* arrival time of the segment of `echo_sent`; -1: none has arrived */
+    SimTime echo_sent;          /* when the peer sent the last segment that arrived in order */
+    SimTime echo_at;            /* when the last segment arrived in order; -1: never */
     SimTime heard;
     IpcTimer timer, keep_timer, wake_timer;
 };
@@ -149,11 +149,11 @@ SimTime implicit_ack_time(const Connection *end);       /* time at which the imp
 void implicit_ack_apply(Connection *end);               /* acknowledges the sent data, if the time has come */
 void send_room_made(Connection *end);                   /* notifies the user that waits for free buffer space */
 
-/* stream_congestion.c; without congestion control, the functions have no effect */
+/* stream_congestion.c.  These functions have no effect on a connection without congestion control. */
 Congestion *congestion_new(void);                       /* free with g_free() */
 uint64_t congestion_edge(const Connection *end);        /* first byte after the congestion window */
 void congestion_acknowledged(Connection *end, uint64_t bytes);          /* call after `bytes` bytes were acknowledged */
-void congestion_duplicates(Connection *end, unsigned segments);         /* `segments` have arrived after a gap */
+void congestion_duplicates(Connection *end, unsigned segments);         /* call after duplicate acknowledgements */
 void congestion_timeout(Connection *end);
 bool congestion_retransmits(const Connection *end, bool hole);          /* true if lost segments may be resent now */
 

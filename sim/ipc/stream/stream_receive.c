@@ -152,7 +152,7 @@ static void receive_data(Connection *end, Segment *segment)
     }
     receive_deliver(end);
     if (end->id != id || end->state != END_OPEN) return;
-    /* The user may have sent data during receive_deliver(); that data has carried the acknowledgement. */
+    /* If the user has sent data during receive_deliver(), the acknowledgement was sent with the data. */
     bool already_acked = end->expected != before && end->told_ack == end->expected;
     bool sender_may_block = end->expected - end->told_ack >= MAX(end->options.rcvbuf / 4, 1);
     if ((answer && !already_acked) || sender_may_block) {

@@ -32,7 +32,7 @@ void send_reset(Streams *all, const Packet *packet)
     bool asks = packet->kind == KIND_FIN || packet->kind == KIND_PROBE;
     const Connection *closed = index < all->ends->len ? all->ends->pdata[index] : NULL;
     if (asks && closed && closed->closed_id == packet->word) {
-        kind = KIND_ACK;            /* repeat the lost last acknowledgement, as TCP does in the state TIME-WAIT */
+        kind = KIND_ACK;            /* the final acknowledgement was lost; repeat it, as TCP does in TIME-WAIT */
         segment->ack = ((const Segment *)packet->content)->seq + (packet->kind == KIND_FIN);
     }
     Packet back = { .library = &stream_library, .from = packet->to, .to = packet->from, .port_from = packet->port_to,
@@ -58,7 +58,7 @@ void implicit_ack_apply(Connection *end)
 
 /* ---- data ---- */
 
-/* Returns true if the sender will probably have to wait for the acknowledgement of this segment. */
+/* Returns true if the segment must be acknowledged at once, because the send buffer is getting full. */
 static bool wants_answer(const Connection *end, uint64_t length)
 {
     uint64_t held = end->sequence - end->una + end->queued_bytes, sndbuf = end->options.sndbuf;
