@@ -346,8 +346,11 @@ static void a_stopped_reader_fills_both_buffers(void)
     g_assert_cmpuint(connection_unread(server), ==, 4);
     g_string_truncate(pair->side[CLIENT].log, 0);
     lab_run(pair->lab, 2 * S);
-    g_assert_nonnull(connection_peek(server));
+    const char *oldest = connection_peek(server);
+    g_assert_cmpstr(oldest, ==, "x");
     connection_read(server, 1);
+    g_assert_cmpuint(connection_unread(server), ==, 3);
+    g_assert_true(connection_peek(server) != oldest);                   /* the record had exactly one byte */
     lab_run(pair->lab, 2100 * MS);
     g_assert_cmpstr(pair->side[CLIENT].log->str, ==, "drained@2030 ");  /* window update, byte, acknowledgement */
     connection_pause(server, false);
