@@ -25,7 +25,7 @@
 #include <ucontext.h>
 #endif
 
-enum { CHUNK = 256, GUARDED = 16384, PAGE = 4096 };
+enum { CHUNK = 256, GUARDED = 16384, PAGE = 4096, MAPPING = CHUNK * (PAGE + COROUTINE_STACK) };
 static const uint64_t MARK = 0x62616e79616e2121u;       /* a stack overflow overwrites this value */
 
 /* A stack on which no code is running at the moment. */
@@ -47,9 +47,11 @@ struct Coroutine {
     Coroutine *next_free;
 };
 
+/* CHUNK coroutines, whose stacks are in one memory mapping. */
+typedef struct { char *mapping; Coroutine coroutines[CHUNK]; } Chunk;
+
 struct CoroutineSlab {
-    GPtrArray *chunks;          /* memory mappings, each for CHUNK stacks */
-    GPtrArray *all;             /* elements: Coroutine * */
+    GPtrArray *chunks;          /* elements: Chunk * */
     Coroutine *free;
     Coroutine *running;
 };
@@ -117,47 +119,46 @@ static void begin(void)
     g_assert_not_reached();
 }
 
+static void chunk_free(gpointer data)
+{
+    Chunk *chunk = data;
+#ifdef FIBERS
+    __asan_unpoison_memory_region(chunk->mapping, MAPPING);
+#endif
+    (void)munmap(chunk->mapping, MAPPING);
+    g_free(chunk);
+}
+
 CoroutineSlab *coroutine_slab_new(void)
 {
     CoroutineSlab *slab = g_new0(CoroutineSlab, 1);
-    slab->chunks = g_ptr_array_new();
-    slab->all = g_ptr_array_new_with_free_func(g_free);
+    slab->chunks = g_ptr_array_new_with_free_func(chunk_free);
     return slab;
 }
 
 void coroutine_slab_free(CoroutineSlab *slab)
 {
-    if (!slab) return;
-    for (guint i = 0; i < slab->chunks->len; i++) {
-#ifdef FIBERS
-        __asan_unpoison_memory_region(slab->chunks->pdata[i], (size_t)CHUNK * (COROUTINE_STACK + PAGE));
-#endif
-        (void)munmap(slab->chunks->pdata[i], (size_t)CHUNK * (COROUTINE_STACK + PAGE));
-    }
     g_ptr_array_unref(slab->chunks);
-    g_ptr_array_unref(slab->all);
     g_free(slab);
 }
 
 static void chunk_add(CoroutineSlab *slab)
 {
-    size_t each = COROUTINE_STACK + PAGE;
-    char *chunk = mmap(NULL, CHUNK * each, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-    if (chunk == MAP_FAILED) g_error("not enough address space for the stack of another process");
-    bool guarded = slab->all->len < GUARDED;
-    (void)madvise(chunk, CHUNK * each, MADV_NOHUGEPAGE);        /* huge pages would waste memory */
+    Chunk *chunk = g_new(Chunk, 1);
+    chunk->mapping = mmap(NULL, MAPPING, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+    if (chunk->mapping == MAP_FAILED) g_error("not enough address space for the stack of another process");
+    bool guarded = slab->chunks->len * CHUNK < GUARDED;
+    (void)madvise(chunk->mapping, MAPPING, MADV_NOHUGEPAGE);    /* huge pages would waste memory */
     g_ptr_array_add(slab->chunks, chunk);
     for (int i = CHUNK - 1; i >= 0; i--) {
-        char *low = chunk + (size_t)i * each;
-        if (guarded) (void)mprotect(low, PAGE, PROT_NONE);
-        Coroutine *coroutine = g_new0(Coroutine, 1);
-        *coroutine = (Coroutine){ .slab = slab, .memory = low + PAGE, .marked = !guarded, .next_free = slab->free,
-                                  .own = { .bottom = low + PAGE, .size = COROUTINE_STACK } };
+        char *guard = chunk->mapping + i * (PAGE + COROUTINE_STACK), *stack = guard + PAGE;
+        if (guarded) (void)mprotect(guard, PAGE, PROT_NONE);
+        chunk->coroutines[i] = (Coroutine){ .slab = slab, .memory = stack, .marked = !guarded, .next_free = slab->free,
+                                            .own = { .bottom = stack, .size = COROUTINE_STACK } };
 #ifdef VALGRIND_STACK_REGISTER
-        (void)VALGRIND_STACK_REGISTER(low + PAGE, low + PAGE + COROUTINE_STACK);
+        (void)VALGRIND_STACK_REGISTER(stack, stack + COROUTINE_STACK);
 #endif
-        slab->free = coroutine;
-        g_ptr_array_add(slab->all, coroutine);
+        slab->free = &chunk->coroutines[i];
     }
 }
 
@@ -195,7 +196,6 @@ Coroutine *coroutine_new(CoroutineSlab *slab, void (*entry)(void *argument), voi
 
 void coroutine_free(Coroutine *coroutine)
 {
-    if (!coroutine) return;
     g_assert(coroutine->slab->running != coroutine);
     coroutine->next_free = coroutine->slab->free;
     coroutine->slab->free = coroutine;

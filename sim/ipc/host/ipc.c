@@ -5,35 +5,31 @@
 #include <sys/queue.h>
 
 #include "ipc/host/errors.h"
+#include "ipc/host/pool.h"
 
-typedef struct Timer Timer;
-struct Timer {
-    LIST_ENTRY(Timer) others;   /* links the timers in Ipc.host_timers[host] or in Ipc.unused_timers */
-    IpcCall call;               /* NULL: the timer is not running */
+typedef struct Timer {
+    PoolItem item;
+    LIST_ENTRY(Timer) others;   /* links the pending timers of a host */
+    IpcCall call;
     void *subject;
     uint64_t handle;            /* result of Fabric.timer(), needed to cancel the timer */
-    uint32_t index;             /* index in Ipc.timers */
-    /* Counts how often this struct was reused.  IpcTimer contains the count, so old handles can be recognized. */
-    uint32_t serial;
-};
-
-/* A packet in flight. */
-typedef struct Flight Flight;
-struct Flight { Ipc *ipc; Packet packet; uint32_t index; bool used; Flight *next_unused; };
+} Timer;
 
 LIST_HEAD(Timers, Timer);
 
+/* A packet in flight.  Its index in the pool is the number of the packet. */
+typedef struct { PoolItem item; Ipc *ipc; Packet packet; } Flight;
+
 typedef struct { const Library *library; void *state; } LibraryState;
+typedef struct { void *object; GDestroyNotify destroy; } Adopted;
 
 struct Ipc {
     Fabric fabric;
-    GPtrArray *timers;          /* elements: Timer * */
+    Pool timers, flights;
     struct Timers *host_timers; /* for each host: list of its pending timers */
-    struct Timers unused_timers;
-    GPtrArray *flights;         /* elements: Flight * */
-    Flight *unused_flight;
     LibraryState *libraries;    /* in order of first use */
     unsigned library_count;
+    GArray *adopted;            /* objects passed to ipc_adopt(); elements: Adopted */
     GPtrArray *accounts;        /* elements: Account * */
     Random *randoms;            /* one per host */
     void (*settle)(void *data);
@@ -45,22 +41,29 @@ struct Ipc {
     bool finished;
 };
 
-static void account_free(gpointer data)
+void *ipc_adopt(Ipc *ipc, void *object, GDestroyNotify destroy)
 {
-    Account *account = data;
-    g_free(account->model);
-    g_free(account->object);
-    g_free(account);
+    g_array_append_val(ipc->adopted, ((Adopted){ object, destroy }));
+    return object;
 }
+
+GPtrArray *ipc_list(Ipc *ipc, GDestroyNotify free_element)
+{
+    return ipc_adopt(ipc, g_ptr_array_new_with_free_func(free_element), (GDestroyNotify)g_ptr_array_unref);
+}
+
+static void adopted_free(gpointer adopted) { ((Adopted *)adopted)->destroy(((Adopted *)adopted)->object); }
 
 Ipc *ipc_new(const Fabric *fabric)
 {
     Ipc *ipc = g_new0(Ipc, 1);
     ipc->fabric = *fabric;
-    ipc->timers = g_ptr_array_new_with_free_func(g_free);
-    ipc->host_timers = g_new0(struct Timers, fabric->hosts + 1);
-    ipc->flights = g_ptr_array_new_with_free_func(g_free);
-    ipc->accounts = g_ptr_array_new_with_free_func(account_free);
+    ipc->adopted = g_array_new(FALSE, FALSE, sizeof(Adopted));
+    g_array_set_clear_func(ipc->adopted, adopted_free);
+    ipc->timers = pool_new(ipc);
+    ipc->flights = pool_new(ipc);
+    ipc->host_timers = ipc_new0(ipc, struct Timers, fabric->hosts);
+    ipc->accounts = ipc_list(ipc, g_free);
     return ipc;
 }
 
@@ -72,13 +75,8 @@ void ipc_free(Ipc *ipc)
         if (ipc->libraries[i].library->detach) ipc->libraries[i].library->detach(ipc->libraries[i].state);
     for (unsigned i = ipc->library_count; i-- > 0;)       /* stop a library before the libraries that it uses */
         if (ipc->libraries[i].library->stop) ipc->libraries[i].library->stop(ipc->libraries[i].state);
-    for (unsigned i = 0; i < ipc->library_count; i++) g_free(ipc->libraries[i].state);
+    g_array_unref(ipc->adopted);
     g_free(ipc->libraries);
-    g_ptr_array_unref(ipc->timers);
-    g_free(ipc->host_timers);
-    g_ptr_array_unref(ipc->flights);
-    g_free(ipc->randoms);
-    g_ptr_array_unref(ipc->accounts);
     g_free(ipc);
 }
 
@@ -93,11 +91,9 @@ static Packet flight_end(Flight *flight, PacketFate fate)
 {
     Ipc *ipc = flight->ipc;
     Packet packet = flight->packet;
-    g_assert(flight->used);
-    if (G_UNLIKELY(ipc->packet_watch != NULL)) ipc->packet_watch(ipc->packet_data, &packet, flight->index, fate);
-    flight->used = false;
-    flight->next_unused = ipc->unused_flight;
-    ipc->unused_flight = flight;
+    g_assert(flight->item.used);
+    if (G_UNLIKELY(ipc->packet_watch)) ipc->packet_watch(ipc->packet_data, &packet, (uint32_t)flight->item.id, fate);
+    pool_release(&ipc->flights, &flight->item);
     return packet;
 }
 
@@ -108,9 +104,9 @@ void ipc_finish(Ipc *ipc)
     ipc->packet_watch = NULL;
     for (unsigned i = 0; i < ipc->library_count; i++)
         if (ipc->libraries[i].library->finish) ipc->libraries[i].library->finish(ipc->libraries[i].state);
-    for (guint i = 0; i < ipc->flights->len; i++) {
-        Flight *flight = ipc->flights->pdata[i];
-        if (!flight->used) continue;
+    for (guint i = 0; i < ipc->flights.items->len; i++) {
+        Flight *flight = ipc->flights.items->pdata[i];
+        if (!flight->item.used) continue;
         Packet packet = flight_end(flight, PACKET_LOST);
         void *state = state_of(ipc, packet.library);
         if (packet.library->unfinished) packet.library->unfinished(state, &packet);
@@ -122,7 +118,7 @@ void *ipc_library(Ipc *ipc, const Library *library)
 {
     void *state = state_of(ipc, library);
     if (state) return state;
-    state = g_malloc0(library->size + 1);
+    state = ipc_new0(ipc, char, library->size + 1);
     ipc->libraries = g_renew(LibraryState, ipc->libraries, ipc->library_count + 1);
     ipc->libraries[ipc->library_count++] = (LibraryState){ library, state };
     if (library->start) library->start(ipc, state);
@@ -146,7 +142,7 @@ bool ipc_is_up(const Ipc *ipc, NodeId host) { return ipc->fabric.is_up(ipc->fabr
 
 Random *ipc_random(Ipc *ipc, NodeId host)
 {
-    if (!ipc->randoms) ipc->randoms = g_new0(Random, ipc->fabric.hosts);
+    if (!ipc->randoms) ipc->randoms = ipc_new0(ipc, Random, ipc->fabric.hosts);
     Random *random = &ipc->randoms[host];
     if (!random->key) *random = random_keyed(random_key(ipc->fabric.seed, "ipc"), host);
     return random;
@@ -157,65 +153,40 @@ Random *ipc_random(Ipc *ipc, NodeId host)
 static void timer_end(Ipc *ipc, Timer *timer)
 {
     LIST_REMOVE(timer, others);
-    LIST_INSERT_HEAD(&ipc->unused_timers, timer, others);
-    timer->call = NULL;
-    timer->serial++;
+    pool_release(&ipc->timers, &timer->item);
 }
 
 IpcTimer ipc_after(Ipc *ipc, NodeId host, SimTime delay, IpcCall call, void *subject)
 {
     g_assert(delay >= 0 && call && host < ipc->fabric.hosts);
-    Timer *timer = LIST_FIRST(&ipc->unused_timers);
-    if (timer) {
-        LIST_REMOVE(timer, others);
-    } else {
-        timer = g_new0(Timer, 1);
-        timer->index = ipc->timers->len;
-        g_ptr_array_add(ipc->timers, timer);
-    }
+    Timer *timer = pool_take(&ipc->timers, sizeof *timer);
     timer->call = call;
     timer->subject = subject;
-    timer->handle = ipc->fabric.timer(ipc->fabric.user, host, delay, timer->index);
+    timer->handle = ipc->fabric.timer(ipc->fabric.user, host, delay, (uint32_t)timer->item.id);
     LIST_INSERT_HEAD(&ipc->host_timers[host], timer, others);
-    return (uint64_t)timer->serial << 32 | (timer->index + 1);
+    return timer->item.id + 1;                          /* never 0, which means "no timer" */
 }
 
 void ipc_cancel(Ipc *ipc, IpcTimer *id)
 {
     if (!*id) return;
-    Timer *timer = ipc->timers->pdata[(uint32_t)*id - 1];
-    bool pending = timer->serial == *id >> 32;
+    Timer *timer = pool_find(&ipc->timers, *id - 1);
     *id = 0;
-    if (!pending) return;                               /* the timer has fired, or its host has crashed */
+    if (!timer) return;                                 /* the timer has fired, or its host has crashed */
     ipc->fabric.cancel(ipc->fabric.user, timer->handle);
     timer_end(ipc, timer);
 }
 
 void ipc_timer(Ipc *ipc, uint32_t tag)
 {
-    Timer *timer = ipc->timers->pdata[tag];
-    IpcCall call = timer->call;
-    g_assert(call);
+    Timer *timer = ipc->timers.items->pdata[tag];
+    g_assert(timer->item.used);
     timer_end(ipc, timer);
-    call(timer->subject);
+    timer->call(timer->subject);
     ipc_settle(ipc);
 }
 
 /* ---- packets ---- */
-
-static Flight *flight_new(Ipc *ipc, const Packet *packet)
-{
-    Flight *flight = ipc->unused_flight;
-    if (flight) {
-        ipc->unused_flight = flight->next_unused;
-    } else {
-        flight = g_new(Flight, 1);
-        flight->index = ipc->flights->len;
-        g_ptr_array_add(ipc->flights, flight);
-    }
-    *flight = (Flight){ .ipc = ipc, .packet = *packet, .index = flight->index, .used = true };
-    return flight;
-}
 
 static void arrive(void *flight)
 {
@@ -231,28 +202,31 @@ static void lose(Flight *flight)
 
 void ipc_send(Ipc *ipc, const Packet *packet)
 {
-    Flight *flight = flight_new(ipc, packet);
-    if (G_UNLIKELY(ipc->packet_watch != NULL)) ipc->packet_watch(ipc->packet_data, packet, flight->index, PACKET_SENT);
+    Flight *flight = pool_take(&ipc->flights, sizeof *flight);
+    uint32_t number = (uint32_t)flight->item.id;
+    flight->ipc = ipc;
+    flight->packet = *packet;
+    if (G_UNLIKELY(ipc->packet_watch)) ipc->packet_watch(ipc->packet_data, packet, number, PACKET_SENT);
     if (packet->from == packet->to) (void)ipc_after(ipc, packet->to, 0, arrive, flight);
-    else ipc->fabric.send(ipc->fabric.user, packet->from, packet->to, packet->size, flight->index, packet->overlay);
+    else ipc->fabric.send(ipc->fabric.user, packet->from, packet->to, packet->size, number, packet->overlay);
 }
 
 void ipc_packet_ends(const Ipc *ipc, uint32_t number, NodeId *from, NodeId *to)
 {
-    const Flight *flight = ipc->flights->pdata[number];
+    const Flight *flight = ipc->flights.items->pdata[number];
     *from = flight->packet.from;
     *to = flight->packet.to;
 }
 
 void ipc_arrived(Ipc *ipc, uint32_t number)
 {
-    arrive(ipc->flights->pdata[number]);
+    arrive(ipc->flights.items->pdata[number]);
     ipc_settle(ipc);
 }
 
 void ipc_lost(Ipc *ipc, uint32_t number)
 {
-    lose(ipc->flights->pdata[number]);
+    lose(ipc->flights.items->pdata[number]);
     ipc_settle(ipc);
 }
 
@@ -263,10 +237,9 @@ void ipc_host_down(Ipc *ipc, NodeId host)
     for (unsigned i = 0; i < ipc->library_count; i++)
         if (ipc->libraries[i].library->host_down) ipc->libraries[i].library->host_down(ipc->libraries[i].state, host);
     for (Timer *timer; (timer = LIST_FIRST(&ipc->host_timers[host]));) {
-        IpcCall call = timer->call;
         ipc->fabric.cancel(ipc->fabric.user, timer->handle);
         timer_end(ipc, timer);
-        if (call == arrive) lose(timer->subject);       /* this timer would have delivered a local packet */
+        if (timer->call == arrive) lose(timer->subject);        /* this timer would have delivered a local packet */
     }
     ipc_settle(ipc);
 }
@@ -287,8 +260,8 @@ Account *ipc_account(Ipc *ipc, const char *model, const char *object)
         if (strcmp(account->object, object) == 0 && strcmp(account->model, model) == 0) return account;
     }
     Account *account = g_new0(Account, 1);
-    account->model = g_strdup(model);
-    account->object = g_strdup(object);
+    account->model = ipc_adopt(ipc, g_strdup(model), g_free);
+    account->object = ipc_adopt(ipc, g_strdup(object), g_free);
     g_ptr_array_add(ipc->accounts, account);
     return account;
 }

@@ -50,6 +50,14 @@ uint32_t ipc_hosts(const Ipc *ipc);
 bool ipc_is_up(const Ipc *ipc, NodeId host);
 Random *ipc_random(Ipc *ipc, NodeId host);          /* the random number generator of this host */
 
+/* Makes `ipc` the owner of `object`, and returns `object`.  ipc_free() calls destroy(object) after it has stopped all
+ * libraries.  destroy() must not use other objects of the run. */
+void *ipc_adopt(Ipc *ipc, void *object, GDestroyNotify destroy);
+/* Like g_new0(), but `ipc` owns the memory. */
+#define ipc_new0(ipc, Type, count) ((Type *)ipc_adopt(ipc, g_new0(Type, count), g_free))
+/* Returns an empty array that `ipc` owns.  `free_element` may be NULL. */
+GPtrArray *ipc_list(Ipc *ipc, GDestroyNotify free_element);
+
 typedef void (*IpcCall)(void *subject);
 typedef uint64_t IpcTimer;                          /* 0: no timer */
 
@@ -92,7 +100,7 @@ struct Library {
     void (*unfinished)(void *state, Packet *packet);
     /* (optional) removes references to objects of other libraries; called for all libraries before the first stop(). */
     void (*detach)(void *state);
-    void (*stop)(void *state);                      /* (optional) frees the contents of the state */
+    void (*stop)(void *state);                      /* (optional) frees what `ipc` does not own; see ipc_adopt() */
     /* (optional) appends a description of the packet for charts, such as "call print". */
     void (*label)(void *state, const Packet *packet, GString *words);
 };
@@ -111,7 +119,7 @@ void ipc_on_settle(Ipc *ipc, void (*settle)(void *data), void *data);
 /* An account counts the messages of an object, such as a queue.  If a message is copied to several queues or
  * receivers, each copy is counted once in `entered`, and once in one of the counters after `entered`. */
 typedef struct {
-    char *model, *object;       /* such as "zmq" and "out"; owned */
+    char *model, *object;       /* such as "zmq" and "out" */
     uint64_t published;         /* number of messages that applications sent; copies are not counted */
     uint64_t entered;           /* number of copies, including copies that were dropped immediately */
     uint64_t delivered;         /* received by an application, and acknowledged if the model requires it */

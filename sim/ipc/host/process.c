@@ -63,8 +63,11 @@ static void end(Process *process, ProcessEnd why)
     coroutine_free(process->coroutine);
     process->coroutine = NULL;
     process->crashes_itself = false;
-    for (Resource *resource; (resource = g_queue_peek_head(&process->resources)); resource->end(resource, why))
+    while (process->resources.head) {
+        Resource *resource = process->resources.head->data;
         process_disowns(resource);
+        resource->end(resource, why);
+    }
     if (process->kept) g_ptr_array_set_size(process->kept, 0);
 }
 
@@ -78,6 +81,7 @@ static void enter(void *argument)
 static void resume(Process *process)
 {
     Processes *all = process->all;
+    process->is_ready = false;
     all->running = process;
     bool returned = !coroutine_resume(process->coroutine);
     all->running = NULL;
@@ -90,8 +94,7 @@ static void settle(void *data)
     Processes *all = data;
     if (all->settling || all->running) return;
     all->settling = true;
-    for (GList *link; (link = g_queue_pop_head_link(&all->ready)); resume(link->data))
-        ((Process *)link->data)->is_ready = false;
+    while (all->ready.head) resume(g_queue_pop_head_link(&all->ready)->data);
     all->settling = false;
 }
 

@@ -7,32 +7,15 @@ typedef struct { ProcessBody body; void *argument; } Step;
 
 struct Program {
     Process *main;
-    GArray *setups;                 /* elements: Step */
+    GPtrArray *setups;              /* elements: Step * */
     GPtrArray *threads;             /* elements: Process * */
     const Distribution *repair;     /* delay before a restart; NULL: no restart */
     Random random;
     IpcTimer restart;
+    GList link;                     /* links all programs of the run */
 };
 
-typedef struct { GPtrArray *list; } Programs;
-
 static const Library programs_library;
-
-static void program_free(gpointer data)
-{
-    Program *program = data;
-    g_array_unref(program->setups);
-    g_ptr_array_unref(program->threads);
-    g_free(program);
-}
-
-static void programs_start(Ipc *ipc, void *state)
-{
-    Programs *programs = state;
-    programs->list = g_ptr_array_new_with_free_func(program_free);
-}
-
-static void programs_stop(void *state) { g_ptr_array_unref(((Programs *)state)->list); }
 
 /* The code of the main process: it performs the setup, starts the threads, then waits forever.  The main process
  * must not end, because it owns the objects that the setup has created. */
@@ -40,7 +23,7 @@ static void run(Process *self, void *argument)
 {
     Program *program = argument;
     for (guint i = 0; i < program->setups->len; i++) {
-        const Step *step = &g_array_index(program->setups, Step, i);
+        const Step *step = program->setups->pdata[i];
         step->body(self, step->argument);
     }
     for (guint i = 0; i < program->threads->len; i++) process_restart(program->threads->pdata[i]);
@@ -58,20 +41,17 @@ static void restart_later(Program *program)
 
 Program *program_new(Ipc *ipc, NodeId host, const char *name, SimTime start)
 {
-    Program *program = g_new0(Program, 1);
-    program->setups = g_array_new(FALSE, FALSE, sizeof(Step));
-    program->threads = g_ptr_array_new();
-    program->main = process_new(ipc, host, name, run, program);
-    Programs *programs = ipc_library(ipc, &programs_library);
-    g_ptr_array_add(programs->list, program);
+    Program *program = ipc_new0(ipc, Program, 1);
+    *program = (Program){ .main = process_new(ipc, host, name, run, program), .setups = ipc_list(ipc, g_free),
+                          .threads = ipc_list(ipc, NULL), .link.data = program };
+    g_queue_push_tail_link(ipc_library(ipc, &programs_library), &program->link);
     (void)ipc_after(ipc, host, start, begin, program);
     return program;
 }
 
 void program_setup(Program *program, ProcessBody setup, void *argument)
 {
-    Step step = { setup, argument };
-    g_array_append_val(program->setups, step);
+    g_ptr_array_add(program->setups, g_memdup2(&(Step){ setup, argument }, sizeof(Step)));
 }
 
 void program_thread(Program *program, const char *role, ProcessBody body, void *argument)
@@ -112,16 +92,10 @@ void program_restart(Program *program)
     process_restart(program->main);
 }
 
-static void programs_host_up(void *state, NodeId host)
+static void host_up(void *programs, NodeId host)
 {
-    Programs *programs = state;
-    for (guint i = 0; i < programs->list->len; i++) {
-        Program *program = programs->list->pdata[i];
-        if (program_host(program) == host) restart_later(program);
-    }
+    for (GList *link = ((GQueue *)programs)->head; link; link = link->next)
+        if (program_host(link->data) == host) restart_later(link->data);
 }
 
-static const Library programs_library = {
-    .name = "program", .size = sizeof(Programs), .start = programs_start,
-    .host_up = programs_host_up, .stop = programs_stop,
-};
+static const Library programs_library = { .name = "program", .size = sizeof(GQueue), .host_up = host_up };
