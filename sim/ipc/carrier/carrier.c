@@ -15,12 +15,13 @@ Carrier *carrier_new(Ipc *ipc, const CarrierSettings *settings, const CarrierUse
     (void)process_running(ipc);
     Carrier *carrier = ipc_library(ipc, &carrier_library);
     *carrier = (Carrier){ .ipc = ipc, .settings = *settings, .user = *user, .model = model };
-    carrier->ends = g_new0(CarrierEnd, ipc_hosts(ipc));
-    carrier->transfers = g_array_new(FALSE, TRUE, sizeof(Transfer));
+    carrier->ends = ipc_new0(ipc, CarrierEnd, ipc_hosts(ipc));
+    carrier->transfers = pool_new(ipc);
     for (NodeId v = 0; v < ipc_hosts(ipc); v++) {
         CarrierEnd *end = &carrier->ends[v];
         g_autofree char *name = g_strdup_printf("carrier-%u", v);
         *end = (CarrierEnd){ .carrier = carrier, .host = v, .handles = g_hash_table_new(NULL, NULL) };
+        ipc_adopt(ipc, end->handles, (GDestroyNotify)g_hash_table_unref);
         if (model->prepare) model->prepare(end);
         end->process = process_new(ipc, v, name, model->body, end);
         if (ipc_is_up(ipc, v)) process_restart(end->process);
@@ -28,61 +29,50 @@ Carrier *carrier_new(Ipc *ipc, const CarrierSettings *settings, const CarrierUse
     return carrier;
 }
 
-static void carrier_stop(void *state)
-{
-    Carrier *carrier = state;
-    for (NodeId v = 0; v < ipc_hosts(carrier->ipc); v++) g_hash_table_unref(carrier->ends[v].handles);
-    g_free(carrier->ends);
-    g_array_unref(carrier->transfers);
-}
-
 static void host_down(void *state, NodeId host) { g_hash_table_remove_all(((Carrier *)state)->ends[host].handles); }
 static void host_up(void *state, NodeId host) { process_restart(((Carrier *)state)->ends[host].process); }
 
 static const Library carrier_library = {
-    .name = "carrier", .size = sizeof(Carrier), .host_down = host_down, .host_up = host_up, .stop = carrier_stop,
+    .name = "carrier", .size = sizeof(Carrier), .host_down = host_down, .host_up = host_up,
 };
-
-static Transfer *transfer_at(const Carrier *carrier, uint32_t index)
-{
-    return &g_array_index(carrier->transfers, Transfer, index);
-}
 
 void carrier_send(Carrier *carrier, NodeId from, NodeId to, uint32_t number, uint32_t size)
 {
-    uint32_t index = carrier->free ? carrier->free - 1 : carrier->transfers->len;
-    if (carrier->free) carrier->free = transfer_at(carrier, index)->next_free;
-    else g_array_set_size(carrier->transfers, index + 1);
-    Transfer *transfer = transfer_at(carrier, index);
-    *transfer = (Transfer){ .from = from, .to = to, .number = number, .serial = transfer->serial };
+    Transfer *transfer = pool_take(&carrier->transfers, sizeof *transfer);
+    *transfer = (Transfer){ .item = transfer->item, .carrier = carrier, .from = from, .to = to, .number = number,
+                            .size = size };
     carrier->in_transit++;
-    carrier->model->send(&carrier->ends[from], to, (TransferId)(transfer->serial + 1) << 32 | index, size);
+    CarrierEnd *end = &carrier->ends[from];
+    void *handle = g_hash_table_lookup(end->handles, GUINT_TO_POINTER(to));
+    if (!handle) {
+        handle = carrier->model->open(end, to);
+        g_hash_table_insert(end->handles, GUINT_TO_POINTER(to), handle);
+    }
+    if (handle) carrier->model->send(handle, transfer);
+    else carrier_lose(carrier, transfer->item.id);
 }
 
-/* Reports the result of a transfer, unless a result was reported before. */
-static void transfer_end(Carrier *carrier, TransferId id,
+static void transfer_end(Carrier *carrier, uint64_t id,
                          void (*report)(void *user, NodeId from, NodeId to, uint32_t number))
 {
-    Transfer *transfer = transfer_at(carrier, (uint32_t)id), ended = *transfer;
-    if (transfer->serial + 1 != id >> 32) return;
-    transfer->serial++;
-    transfer->next_free = carrier->free;
-    carrier->free = (uint32_t)id + 1;
+    Transfer *transfer = pool_find(&carrier->transfers, id);
+    if (!transfer) return;
+    pool_release(&carrier->transfers, &transfer->item);
     carrier->in_transit--;
-    report(carrier->user.user, ended.from, ended.to, ended.number);
+    report(carrier->user.user, transfer->from, transfer->to, transfer->number);
 }
 
-void carrier_deliver(Carrier *carrier, TransferId id) { transfer_end(carrier, id, carrier->user.deliver); }
-void carrier_lose(Carrier *carrier, TransferId id) { transfer_end(carrier, id, carrier->user.lost); }
+void carrier_deliver(Carrier *carrier, uint64_t id) { transfer_end(carrier, id, carrier->user.deliver); }
+void carrier_lose(Carrier *carrier, uint64_t id) { transfer_end(carrier, id, carrier->user.lost); }
 
-static void message_gone(void *user, TransferId transfer) { carrier_lose(user, transfer); }
+static void message_freed(void *carrier, uint64_t id) { carrier_lose(carrier, id); }
 
-IpcMessage *carrier_message(Carrier *carrier, TransferId transfer, uint32_t size)
+IpcMessage *carrier_message(const Transfer *transfer)
 {
-    IpcMessage *message = ipc_message_new(NULL, size);
-    message->id = transfer;
-    message->on_end = message_gone;
-    message->end_user = carrier;
+    IpcMessage *message = ipc_message_new(NULL, transfer->size);
+    message->id = transfer->item.id;
+    message->on_end = message_freed;
+    message->end_user = transfer->carrier;
     return message;
 }
 

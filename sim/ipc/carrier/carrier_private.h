@@ -2,14 +2,13 @@
 /* Internal declarations for carrier*.c. */
 #pragma once
 #include "ipc/carrier/carrier.h"
+#include "ipc/host/pool.h"
 #include "ipc/host/process.h"
 
 enum { CARRIER_PORT = 4000 };
 
-typedef uint64_t TransferId;  /* upper 32 bits: Transfer.serial + 1; lower 32 bits: index in Carrier.transfers */
-
-/* A message in transit.  This struct is reused for later messages; `serial` counts how often. */
-typedef struct { NodeId from, to; uint32_t number, next_free, serial; } Transfer;
+/* A message in transit. */
+typedef struct { PoolItem item; Carrier *carrier; NodeId from, to; uint32_t number, size; } Transfer;
 
 /* The endpoint on one host.  Its process receives the messages, and owns the sockets, channels or queues. */
 typedef struct {
@@ -26,7 +25,8 @@ typedef struct {
 typedef struct {
     void (*prepare)(CarrierEnd *end);                       /* (optional) called once for each host */
     ProcessBody body;                                       /* runs in end->process with the CarrierEnd as argument */
-    void (*send)(CarrierEnd *from, NodeId to, TransferId transfer, uint32_t size);
+    void *(*open)(CarrierEnd *from, NodeId to);             /* returns a handle for send(), or NULL on failure */
+    void (*send)(void *handle, Transfer *transfer);
 } CarrierModel;
 
 extern const CarrierModel carrier_stream, carrier_zeromq, carrier_queue, carrier_rpc;
@@ -37,19 +37,14 @@ struct Carrier {
     CarrierUser user;
     const CarrierModel *model;
     CarrierEnd *ends;           /* one per host */
-    GArray *transfers;          /* elements: Transfer */
-    uint32_t free;              /* index of the first unused transfer, plus 1; 0: all transfers are in use */
+    Pool transfers;
     uint32_t in_transit;        /* number of transfers in use */
 };
 
-static inline void *handle_of(const CarrierEnd *end, NodeId to)
-{
-    return g_hash_table_lookup(end->handles, GUINT_TO_POINTER(to));
-}
+/* These functions end the transfer with this id and report the result.  They have no effect if it has already ended. */
+void carrier_deliver(Carrier *carrier, uint64_t id);
+void carrier_lose(Carrier *carrier, uint64_t id);
 
-void carrier_deliver(Carrier *carrier, TransferId transfer);      /* reports a delivery if no result was reported yet */
-void carrier_lose(Carrier *carrier, TransferId transfer);         /* reports a loss if no result was reported yet */
-
-/* Creates a message of `size` bytes for this transfer.  When its last reference is dropped, the transfer
- * counts as lost unless it was delivered. */
-IpcMessage *carrier_message(Carrier *carrier, TransferId transfer, uint32_t size);
+/* Creates a message with the id and the size of the transfer.  If the message is freed before it is delivered, the
+ * transfer counts as lost. */
+IpcMessage *carrier_message(const Transfer *transfer);

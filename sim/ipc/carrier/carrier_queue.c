@@ -31,10 +31,9 @@ static void take(Process *self, void *argument)
 }
 
 /* Defines the transmission queue, the channel and the remote queue for messages from one host to another. */
-static void define(const CarrierEnd *from, const CarrierEnd *to, const char *remote)
+static void define(const CarrierEnd *from, const CarrierEnd *to, const char *remote, const char *channel)
 {
     g_autofree char *xmitq = g_strdup_printf("out-%u", to->host), *target = g_strdup_printf("carrier-%u", to->host);
-    g_autofree char *channel = g_strdup_printf("carrier-%u-%u", from->host, to->host);
     MqQueueSettings transmission = mq_queue_defaults;
     MqChannelSettings settings = mq_channel_defaults;
     transmission.max_depth = 0;
@@ -51,17 +50,19 @@ static void define(const CarrierEnd *from, const CarrierEnd *to, const char *rem
     (void)mq_define_sender(from->own, channel, &settings);
 }
 
-static void put(CarrierEnd *from, NodeId to, TransferId transfer, uint32_t size)
+static void *open_remote(CarrierEnd *from, NodeId to)
 {
-    QueueHandle *handle = handle_of(from, to);
+    QueueHandle *handle;
     g_autofree char *remote = g_strdup_printf("to-%u", to), *channel = g_strdup_printf("carrier-%u-%u", from->host, to);
-    if (!mq_channel_find(from->own, channel)) define(from, &from->carrier->ends[to], remote);
-    IpcMessage *message = carrier_message(from->carrier, transfer, size);
-    message->persistent = from->carrier->settings.persistent;
-    if (!handle && queue_open(from->process, mq_store(from->own), remote, NULL, &handle) >= 0)
-        g_hash_table_insert(from->handles, GUINT_TO_POINTER(to), handle);
-    if (handle) (void)queue_put(handle, message, 0);
-    else ipc_message_drop(message);
+    if (!mq_channel_find(from->own, channel)) define(from, &from->carrier->ends[to], remote, channel);
+    return queue_open(from->process, mq_store(from->own), remote, NULL, &handle) >= 0 ? handle : NULL;
 }
 
-const CarrierModel carrier_queue = { .prepare = manage, .body = take, .send = put };
+static void put(void *handle, Transfer *transfer)
+{
+    IpcMessage *message = carrier_message(transfer);
+    message->persistent = transfer->carrier->settings.persistent;
+    (void)queue_put(handle, message, 0);
+}
+
+const CarrierModel carrier_queue = { .prepare = manage, .body = take, .open = open_remote, .send = put };

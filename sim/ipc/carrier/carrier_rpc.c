@@ -25,20 +25,19 @@ static void serve(Process *self, void *argument)
 /* Ignores the result of the call, because arrive() reports the delivery. */
 static void ignore_result(void *user, RpcStatus status, const IpcMessage *reply) { }
 
-static void send_call(CarrierEnd *from, NodeId to, TransferId transfer, uint32_t size)
+static void *dial(CarrierEnd *from, NodeId to)
 {
-    const CarrierSettings *settings = &from->carrier->settings;
-    RpcChannel *channel = handle_of(from, to);
-    if (!channel) {
-        RpcPolicy policy = rpc_policy_defaults;
-        policy.name = "carrier-calls";
-        policy.retry_interval = settings->retry;
-        channel = rpc_dial(from->process, (Address){ to, CARRIER_PORT }, &policy);
-        g_hash_table_insert(from->handles, GUINT_TO_POINTER(to), channel);
-    }
-    RpcRequest request = { .method = "message", .request = carrier_message(from->carrier, transfer, size),
-                           .over = ignore_result, .deadline = ipc_now(from->carrier->ipc) + settings->deadline };
-    rpc_start(channel, &request);
+    RpcPolicy policy = rpc_policy_defaults;
+    policy.name = "carrier-calls";
+    policy.retry_interval = from->carrier->settings.retry;
+    return rpc_dial(from->process, (Address){ to, CARRIER_PORT }, &policy);
 }
 
-const CarrierModel carrier_rpc = { .body = serve, .send = send_call };
+static void send_call(void *channel, Transfer *transfer)
+{
+    const Carrier *carrier = transfer->carrier;
+    rpc_start(channel, &(RpcRequest){ .method = "message", .request = carrier_message(transfer), .over = ignore_result,
+                                      .deadline = ipc_now(carrier->ipc) + carrier->settings.deadline });
+}
+
+const CarrierModel carrier_rpc = { .body = serve, .open = dial, .send = send_call };

@@ -2,21 +2,16 @@
 /* Carries each message as one record of a connection.  Each pair of hosts has one connection per direction. */
 #include "ipc/carrier/carrier_private.h"
 
-/* The content of a record. */
-typedef struct { Carrier *carrier; TransferId transfer; } CarrierRecord;
-
 static void record_lost(void *content)
 {
-    CarrierRecord *record = content;
-    carrier_lose(record->carrier, record->transfer);
-    g_free(record);
+    const Transfer *transfer = content;
+    carrier_lose(transfer->carrier, transfer->item.id);
 }
 
 static void received(void *user, Connection *connection, void *content, uint32_t size)
 {
-    CarrierRecord *record = content;
-    carrier_deliver(record->carrier, record->transfer);
-    g_free(record);
+    const Transfer *transfer = content;
+    carrier_deliver(transfer->carrier, transfer->item.id);
 }
 
 static void accepted_ended(void *user, Connection *connection) { connection_free(connection); }
@@ -47,19 +42,17 @@ static void outgoing_ended(void *user, Connection *connection)
 
 static const ConnectionUser outgoing_calls = { .ended = outgoing_ended };
 
-static void send_record(CarrierEnd *from, NodeId to, TransferId transfer, uint32_t size)
+static void *open_connection(CarrierEnd *from, NodeId to)
 {
-    Connection *connection = handle_of(from, to);
-    if (!connection) {
-        StreamOptions options = stream_defaults;
-        options.congestion = from->carrier->settings.congestion;
-        connection = connection_open(from->carrier->ipc, from->host, (Address){ to, CARRIER_PORT }, &options,
-                                     &outgoing_calls, from);
-        g_hash_table_insert(from->handles, GUINT_TO_POINTER(to), connection);
-    }
-    CarrierRecord *record = g_new(CarrierRecord, 1);
-    *record = (CarrierRecord){ from->carrier, transfer };
-    connection_send(connection, record, record_lost, size);
+    StreamOptions options = stream_defaults;
+    options.congestion = from->carrier->settings.congestion;
+    Address address = { to, CARRIER_PORT };
+    return connection_open(from->carrier->ipc, from->host, address, &options, &outgoing_calls, from);
 }
 
-const CarrierModel carrier_stream = { .body = serve, .send = send_record };
+static void send_record(void *handle, Transfer *transfer)
+{
+    connection_send(handle, transfer, record_lost, transfer->size);
+}
+
+const CarrierModel carrier_stream = { .body = serve, .open = open_connection, .send = send_record };

@@ -25,15 +25,12 @@ static void pull(Process *self, void *argument)
     }
 }
 
-static void push(CarrierEnd *from, NodeId to, TransferId transfer, uint32_t size)
+static void *open_push(CarrierEnd *from, NodeId to) { return open_socket(from, ZEROMQ_PUSH, to); }
+
+static void push(void *socket, Transfer *transfer)
 {
-    ZeromqSocket *socket = handle_of(from, to);
-    if (!socket) {
-        socket = open_socket(from, ZEROMQ_PUSH, to);
-        g_hash_table_insert(from->handles, GUINT_TO_POINTER(to), socket);
-    }
-    IpcMessage *message = carrier_message(from->carrier, transfer, size);
+    IpcMessage *message = carrier_message(transfer);
     if (zeromq_send(socket, message, ZEROMQ_DONTWAIT) < 0) ipc_message_drop(message);
 }
 
-const CarrierModel carrier_zeromq = { .body = pull, .send = push };
+const CarrierModel carrier_zeromq = { .body = pull, .open = open_push, .send = push };
