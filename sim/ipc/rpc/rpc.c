@@ -34,23 +34,16 @@ static guint id_hash(gconstpointer id) { return (guint)((uintptr_t)id >> 32) * 3
 
 Totals *totals_of(Rpc *rpc, const char *name)
 {
+    Account *account = ipc_account(rpc->ipc, "rpc", name);
     for (guint i = 0; i < rpc->totals->len; i++) {
         Totals *totals = rpc->totals->pdata[i];
-        if (g_strcmp0(totals->name, name) == 0) return totals;
+        if (totals->account == account) return totals;
     }
     Totals *totals = g_new0(Totals, 1);
-    totals->executed = g_hash_table_new(id_hash, NULL);
-    totals->account = ipc_account(rpc->ipc, "rpc", name);
-    totals->name = totals->account->object;
+    totals->executed = ipc_adopt(rpc->ipc, g_hash_table_new(id_hash, NULL), (GDestroyNotify)g_hash_table_unref);
+    totals->account = account;
     g_ptr_array_add(rpc->totals, totals);
     return totals;
-}
-
-static void totals_free(gpointer data)
-{
-    Totals *totals = data;
-    g_hash_table_unref(totals->executed);
-    g_free(totals);
 }
 
 static void rpc_open(Ipc *ipc, void *state)
@@ -59,10 +52,9 @@ static void rpc_open(Ipc *ipc, void *state)
     rpc->ipc = ipc;
     rpc->servers = g_hash_table_new(id_hash, NULL);
     rpc->all_servers = g_ptr_array_new_with_free_func(server_free);
-    rpc->totals = g_ptr_array_new_with_free_func(totals_free);
-    rpc->channels = g_ptr_array_new();
-    rpc->futures = g_ptr_array_new_with_free_func(g_free);
-    rpc->unused = g_ptr_array_new();
+    rpc->totals = ipc_list(ipc, g_free);
+    rpc->channels = ipc_list(ipc, NULL);
+    rpc->futures = pool_new(ipc);
     rpc->log = g_array_new(FALSE, FALSE, sizeof(Logged));
     rpc->next_port = 1u << 16;
 }
@@ -73,15 +65,11 @@ static void rpc_stop(void *state)
     while (rpc->channels->len) channel_close(rpc->channels->pdata[rpc->channels->len - 1], true);
     g_hash_table_unref(rpc->servers);
     g_ptr_array_unref(rpc->all_servers);
-    g_ptr_array_unref(rpc->channels);
-    for (guint i = 0; i < rpc->futures->len; i++) {
-        RpcFuture *future = rpc->futures->pdata[i];
+    for (guint i = 0; i < rpc->futures.items->len; i++) {
+        RpcFuture *future = rpc->futures.items->pdata[i];
         ipc_message_drop(future->reply);
         ipc_message_drop(future->request.request);
     }
-    g_ptr_array_unref(rpc->futures);
-    g_ptr_array_unref(rpc->unused);
-    g_ptr_array_unref(rpc->totals);
     g_array_unref(rpc->log);
 }
 
@@ -152,16 +140,10 @@ static void rpc_finish(void *state)
         const Totals *totals = rpc->totals->pdata[i];
         if (!totals->calls.calls) totals->account->in_flight += (uint64_t)account_balance(totals->account);
     }
-    for (guint i = 0; i < rpc->futures->len; i++) {
-        const RpcFuture *future = rpc->futures->pdata[i];
-        if (future->channel) future->channel->account->in_flight++;
+    for (guint i = 0; i < rpc->futures.items->len; i++) {
+        const RpcFuture *future = rpc->futures.items->pdata[i];
+        if (future->channel) future->channel->totals->account->in_flight++;
     }
-}
-
-void rpc_tell(Rpc *rpc, const char *event, NodeId node, const char *object, uint64_t call, uint64_t number)
-{
-    ipc_tell(rpc->ipc, &(IpcEvent){ .event = event, .node = node, .object = object, .message = call,
-                                    .number = number });
 }
 
 static const Library rpc_library = {

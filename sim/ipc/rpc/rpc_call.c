@@ -10,21 +10,20 @@ static void attempt(RpcFuture *future);
 
 /* ---- begin and end of a call ---- */
 
-static uint64_t id_of(const RpcFuture *future) { return (uint64_t)future->serial << 32 | future->index; }
+static void tell(const RpcFuture *future, const char *event, uint64_t number, const char *reason)
+{
+    const RpcChannel *channel = future->channel;
+    ipc_tell(future->rpc->ipc, &(IpcEvent){ .event = event, .node = channel->host, .object = channel->policy.name,
+                                            .message = future->item.id, .number = number, .reason = reason });
+}
 
 static RpcFuture *call_new(RpcChannel *channel, const RpcRequest *request)
 {
-    Rpc *rpc = channel->rpc;
-    guint unused = rpc->unused->len;
-    RpcFuture *future = unused ? g_ptr_array_steal_index(rpc->unused, unused - 1) : g_new0(RpcFuture, 1);
-    if (!unused) {
-        future->index = rpc->futures->len;
-        g_ptr_array_add(rpc->futures, future);
-    }
-    *future = (RpcFuture){ .rpc = rpc, .channel = channel, .serial = future->serial + 1, .index = future->index,
-                           .request = *request, .link.data = future };
-    channel->account->published++;
-    channel->account->entered++;
+    RpcFuture *future = pool_take(&channel->rpc->futures, sizeof *future);
+    *future = (RpcFuture){ .item = future->item, .rpc = channel->rpc, .channel = channel, .request = *request,
+                           .link.data = future };
+    channel->totals->account->published++;
+    channel->totals->account->entered++;
     g_queue_push_tail_link(&channel->calls, &future->link);
     return future;
 }
@@ -34,33 +33,29 @@ static void future_free(RpcFuture *future)
     ipc_message_drop(future->reply);
     ipc_message_drop(future->request.request);
     future->reply = future->request.request = NULL;
-    future->channel = NULL;
-    g_ptr_array_add(future->rpc->unused, future);
+    pool_release(&future->rpc->futures, &future->item);
 }
 
-static void timers_stop(RpcFuture *future)
+/* Stops the timers of the call, and removes the call from its channel. */
+static void detach(RpcFuture *future)
 {
-    Ipc *ipc = future->channel->rpc->ipc;
-    ipc_cancel(ipc, &future->deadline);
-    ipc_cancel(ipc, &future->again);
-    ipc_cancel(ipc, &future->backoff);
+    ipc_cancel(future->rpc->ipc, &future->deadline);
+    ipc_cancel(future->rpc->ipc, &future->again);
+    ipc_cancel(future->rpc->ipc, &future->backoff);
+    g_queue_unlink(&future->channel->calls, &future->link);
+    future->channel = NULL;
 }
 
 static void finish(RpcFuture *future, RpcStatus status, IpcMessage *reply)
 {
-    RpcChannel *channel = future->channel;
-    Account *account = channel->account;
-    timers_stop(future);
-    g_queue_unlink(&future->channel->calls, &future->link);
-    future->channel = NULL;
+    Account *account = future->channel->totals->account;
+    tell(future, "rpc.status", status, rpc_status_name(status));
+    detach(future);
     future->status = status;
     future->reply = reply;
     if (status == RPC_OK) account->delivered++;
     else if (status == RPC_DEADLINE_EXCEEDED) account->expired++;
     else account->returned++;
-    IpcEvent told = { .event = "rpc.status", .node = channel->host, .object = channel->policy.name,
-                      .message = id_of(future), .number = status, .reason = rpc_status_name(status) };
-    ipc_tell(channel->rpc->ipc, &told);
     wait_list_wake_all(&future->waiting);
     if (!future->request.over) return;
     future->request.over(future->request.user, status, reply);
@@ -72,7 +67,7 @@ static void finish(RpcFuture *future, RpcStatus status, IpcMessage *reply)
 static RpcPdu *call_pdu(const RpcFuture *future, PduKind kind)
 {
     const RpcChannel *channel = future->channel;
-    RpcPdu *pdu = pdu_new(kind, id_of(future));
+    RpcPdu *pdu = pdu_new(kind, future->item.id);
     pdu->process = channel->process;
     pdu->method = future->request.method;
     pdu->priority = future->request.priority;
@@ -97,7 +92,7 @@ void call_send(RpcFuture *future)
     RpcPdu *pdu = call_pdu(future, PDU_CALL);
     if (future->request.request) pdu->message = ipc_message_hold(future->request.request);
     future->sent = true;
-    channel->counts->transmissions++;
+    channel->totals->calls.transmissions++;
     channel_post(channel, pdu);
 }
 
@@ -105,9 +100,8 @@ static void send_again(void *subject)
 {
     RpcFuture *future = subject;
     RpcChannel *channel = future->channel;
-    channel->counts->retransmissions++;
-    rpc_tell(channel->rpc, "rpc.retransmit", channel->host, channel->policy.name, id_of(future),
-             channel->counts->transmissions);
+    channel->totals->calls.retransmissions++;
+    tell(future, "rpc.retransmit", channel->totals->calls.transmissions, NULL);
     future->again = ipc_after(channel->rpc->ipc, channel->host, channel->policy.retry_interval, send_again, future);
     call_send(future);
 }
@@ -129,11 +123,10 @@ static void retry(void *subject)
 {
     RpcFuture *future = subject;
     future->backoff = 0;
-    future->channel->counts->retries++;
+    future->channel->totals->calls.retries++;
     attempt(future);
 }
 
-/* Starts another attempt if the policy allows it; otherwise ends the call. */
 void call_attempt_failed(RpcFuture *future, RpcStatus status)
 {
     RpcChannel *channel = future->channel;
@@ -172,11 +165,10 @@ static void deadline_over(void *future) { finish(future, RPC_DEADLINE_EXCEEDED, 
 void call_abandon(RpcFuture *future)
 {
     RpcChannel *channel = future->channel;
-    Logged logged = { id_of(future), channel->owner, channel->server };
+    Logged logged = { future->item.id, channel->owner, channel->server };
     if (channel->policy.logs_calls) g_array_append_val(channel->rpc->log, logged);
-    timers_stop(future);
-    g_queue_unlink(&channel->calls, &future->link);
-    channel->account->dropped[IPC_DROP_CRASH]++;
+    detach(future);
+    channel->totals->account->dropped[IPC_DROP_CRASH]++;
     if (future->request.over) future->request.over(future->request.user, RPC_CANCELLED, NULL);
     future_free(future);
 }
@@ -185,8 +177,8 @@ static RpcFuture *start(RpcChannel *channel, const RpcRequest *request)
 {
     Ipc *ipc = channel->rpc->ipc;
     RpcFuture *future = call_new(channel, request);
-    channel->counts->calls++;
-    rpc_tell(channel->rpc, "rpc.send", channel->host, channel->policy.name, id_of(future), 0);
+    channel->totals->calls.calls++;
+    tell(future, "rpc.send", 0, NULL);
     SimTime left = request->deadline - ipc_now(ipc);
     if (request->deadline >= 0) future->deadline = ipc_after(ipc, channel->host, MAX(0, left), deadline_over, future);
     attempt(future);
@@ -225,7 +217,8 @@ static void reply_arrive(Rpc *rpc, NodeId host, RpcFuture *future, RpcPdu *pdu)
 {
     if (!future || (pdu->status != RPC_OK && future->backoff)) {
         pdu->account->dropped[IPC_DROP_LATE_REPLY]++;
-        rpc_tell(rpc, "rpc.late", host, pdu->account->object, pdu->call, 0);
+        ipc_tell(rpc->ipc, &(IpcEvent){ .event = "rpc.late", .node = host, .object = pdu->account->object,
+                                        .message = pdu->call });
         return;
     }
     pdu->account->delivered++;
@@ -233,17 +226,10 @@ static void reply_arrive(Rpc *rpc, NodeId host, RpcFuture *future, RpcPdu *pdu)
     else call_attempt_failed(future, pdu->status);
 }
 
-/* Returns the pending call with this id, or NULL if it has ended. */
-static RpcFuture *future_of(const Rpc *rpc, uint64_t call, NodeId host)
-{
-    RpcFuture *future = (uint32_t)call < rpc->futures->len ? rpc->futures->pdata[(uint32_t)call] : NULL;
-    bool pending = future && future->channel && future->serial == call >> 32;
-    return pending && future->channel->host == host ? future : NULL;
-}
-
 void channel_receive(Rpc *rpc, NodeId host, RpcPdu *pdu)
 {
-    RpcFuture *future = future_of(rpc, pdu->call, host);
+    RpcFuture *future = pool_find(&rpc->futures, pdu->call);
+    if (future && !future->channel) future = NULL;      /* the call has ended, but its caller has not resumed yet */
     switch (pdu->kind) {
     case PDU_REPLY: reply_arrive(rpc, host, future, pdu); break;
     case PDU_UNREACHABLE: if (future) call_attempt_failed(future, RPC_UNAVAILABLE); break;

@@ -48,8 +48,12 @@ static void connection_over(void *user, Connection *connection)
         RpcFuture *call = link->data;
         next = link->next;
         if (call->backoff || (!call->sent && channel->policy.wait_for_ready)) continue;
-        if (call->sent && channel->policy.idempotent) call->sent = false, channel->counts->retransmissions++;
-        else call_attempt_failed(call, RPC_UNAVAILABLE);
+        if (call->sent && channel->policy.idempotent) {
+            call->sent = false;
+            channel->totals->calls.retransmissions++;
+        } else {
+            call_attempt_failed(call, RPC_UNAVAILABLE);
+        }
     }
 }
 
@@ -130,9 +134,8 @@ RpcChannel *rpc_dial(Process *owner, Address server, const RpcPolicy *policy)
     *channel = (RpcChannel){
         .resource = { .end = owner_ended }, .rpc = rpc, .policy = *policy, .owner = owner,
         .host = process_host(owner), .here = { process_host(owner), rpc->next_port++ }, .server = server,
-        .backoff = RECONNECT_FIRST,
+        .backoff = RECONNECT_FIRST, .totals = totals_of(rpc, policy->name),
         .process = (uint64_t)g_str_hash(process_name(owner)) << 32 | process_incarnation(owner),
-        .account = ipc_account(rpc->ipc, "rpc", policy->name), .counts = &totals_of(rpc, policy->name)->calls,
     };
     process_owns(owner, &channel->resource);
     g_ptr_array_add(rpc->channels, channel);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Internal declarations for rpc*.c. */
 #pragma once
+#include "ipc/host/pool.h"
 #include "ipc/rpc/rpc.h"
 
 typedef struct Rpc Rpc;                     /* state of the library in a run */
@@ -24,7 +25,6 @@ typedef struct {
 
 /* Statistics of all servers or channels with the same name.  They survive restarts. */
 typedef struct {
-    const char *name;           /* owned by `account` */
     unsigned incarnation;
     RpcServerCounts counts;
     GHashTable *executed;       /* ids of all calls that were executed */
@@ -38,8 +38,7 @@ struct Rpc {
     GPtrArray *all_servers;     /* including servers that have ended */
     GPtrArray *totals;          /* statistics of all servers and channels; elements: Totals * */
     GPtrArray *channels;        /* open channels; elements: RpcChannel * */
-    GPtrArray *futures;         /* all futures, used and unused; elements: RpcFuture * */
-    GPtrArray *unused;          /* unused futures */
+    Pool futures;               /* all calls of all clients; elements: RpcFuture */
     GArray *log;                /* for ORPHANS_EXTERMINATED: calls that were pending when their clients crashed */
     uint32_t next_port;
 };
@@ -60,8 +59,7 @@ struct RpcChannel {
     Address here;               /* address at which this channel receives datagrams */
     Address server;             /* address of the server */
     uint64_t process;           /* id of `owner`: hash of its name (upper 32 bits), number of starts (lower 32 bits) */
-    Account *account;
-    RpcChannelCounts *counts;   /* shared by all channels with this name */
+    Totals *totals;
     ChannelState state;
     Connection *connection;
     SimTime backoff;            /* delay before the next connection attempt */
@@ -74,9 +72,9 @@ struct RpcChannel {
 
 /* A call, from its start until the client has received the result. */
 typedef struct {
+    PoolItem item;              /* item.id is the id of the call */
     Rpc *rpc;
     RpcChannel *channel;        /* NULL if the call has ended, or if this struct is unused */
-    uint32_t serial, index;
     RpcRequest request;
     unsigned attempt;           /* number of the current attempt, from 1 */
     bool sent;                  /* true if the call was sent in the current attempt */
@@ -135,7 +133,6 @@ void pdu_post(Rpc *rpc, Address from, Address to, RpcPdu *pdu, bool overlay);   
 Totals *totals_of(Rpc *rpc, const char *name);          /* creates the totals at first use */
 Rpc *rpc_of(Ipc *ipc);
 static inline gpointer address_key(Address at) { return (gpointer)((uintptr_t)at.host << 32 | at.port); }
-void rpc_tell(Rpc *rpc, const char *event, NodeId node, const char *object, uint64_t call, uint64_t number);
 
 /* rpc_channel.c */
 void channel_connect(RpcChannel *channel);
@@ -164,5 +161,6 @@ void server_dispatch(RpcServer *server);                /* executes waiting call
 void server_answer(RpcServer *server, Address to, Connection *connection, uint64_t call, RpcStatus status,
                    IpcMessage *reply);
 void server_post(RpcServer *server, Address to, Connection *connection, RpcPdu *pdu);
+void server_tell(const RpcServer *server, const char *event, uint64_t call, uint64_t number);
 void execution_free(RpcExecution *execution);
 void orphans_message(RpcServer *server, NodeId from, const RpcPdu *pdu);   /* handles PDU_EPOCH, PDU_KILL, PDU_RENEW */

@@ -43,7 +43,7 @@ static bool is_duplicate(RpcServer *server, Address from, const RpcPdu *pdu)
     const Remembered *entry = g_hash_table_lookup(server->remembered, &pdu->call);
     if (!entry) return false;
     server->totals->counts.duplicates++;
-    rpc_tell(server->rpc, "rpc.dup", server->at.host, server->totals->name, pdu->call, entry->finished);
+    server_tell(server, "rpc.dup", pdu->call, entry->finished);
     if (!entry->finished) return true;
     server->totals->counts.resent++;
     server_answer(server, from, NULL, pdu->call, entry->status, entry->reply);
@@ -109,7 +109,7 @@ static void connection_over(void *user, Connection *connection)
             RpcExecution *execution = link->data;
             if (execution->connection != connection) continue;
             execution->connection = NULL;
-            rpc_tell(server->rpc, "rpc.cancelled", server->at.host, server->totals->name, execution->call, 0);
+            server_tell(server, "rpc.cancelled", execution->call, 0);
         }
     (void)g_ptr_array_remove(server->connections, connection);
     connection_free(connection);
@@ -148,12 +148,9 @@ static void server_end(Resource *resource, ProcessEnd why)
     g_hash_table_remove(server->rpc->servers, address_key(server->at));
     server->totals->counts.lost += server->waiting.length + server->running.length;
     executions_free(server);
-    if (why != PROCESS_HOST_DOWN) {
-        for (guint i = 0; i < server->connections->len; i++) connection_free(server->connections->pdata[i]);
-        if (server->listener) listener_close(server->listener);
-    }
-    g_ptr_array_set_size(server->connections, 0);
-    server->listener = NULL;
+    if (why == PROCESS_HOST_DOWN) return;
+    for (guint i = 0; i < server->connections->len; i++) connection_free(server->connections->pdata[i]);
+    if (server->listener) listener_close(server->listener);
 }
 
 RpcServer *rpc_serve(Process *owner, uint32_t port, const RpcServerSettings *settings)
@@ -161,21 +158,18 @@ RpcServer *rpc_serve(Process *owner, uint32_t port, const RpcServerSettings *set
     Rpc *rpc = rpc_of(process_ipc(owner));
     Address at = { process_host(owner), port };
     if (g_hash_table_contains(rpc->servers, address_key(at))) return NULL;
-    RpcServer *server = g_new0(RpcServer, 1);
+    RpcServer *server = ipc_new0(rpc->ipc, RpcServer, 1);
     *server = (RpcServer){ .resource = { .end = server_end }, .rpc = rpc, .settings = *settings, .at = at,
                            .totals = totals_of(rpc, settings->name), .counted = ipc_now(rpc->ipc) };
-    server->connections = g_ptr_array_new();
-    server->remembered = g_hash_table_new_full(g_int64_hash, g_int64_equal, NULL, remembered_free);
-    g_ptr_array_add(rpc->all_servers, server);
     if (settings->transport == RPC_STREAM) {
         ListenerSettings listens = { .backlog = 128, .options = stream_defaults, .incoming = incoming, .user = server };
         listens.options.overlay = settings->overlay;
         server->listener = listener_open(rpc->ipc, at, &listens);
-        if (!server->listener) {
-            server->ended = true;
-            return NULL;
-        }
+        if (!server->listener) return NULL;
     }
+    server->connections = ipc_list(rpc->ipc, NULL);
+    server->remembered = g_hash_table_new_full(g_int64_hash, g_int64_equal, NULL, remembered_free);
+    g_ptr_array_add(rpc->all_servers, server);
     g_hash_table_insert(rpc->servers, address_key(at), server);
     server->totals->incarnation++;
     process_owns(owner, &server->resource);
@@ -187,10 +181,7 @@ void server_free(void *data)
     RpcServer *server = data;
     executions_free(server);
     g_queue_clear(&server->finished);
-    process_disowns(&server->resource);
-    g_ptr_array_unref(server->connections);
     g_hash_table_unref(server->remembered);
-    g_free(server);
 }
 
 const char *rpc_method(const RpcExecution *execution) { return execution->method; }

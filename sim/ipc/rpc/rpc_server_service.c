@@ -2,6 +2,12 @@
 /* How a server handles calls: the calls wait in a queue, threads execute them, and the server sends the replies. */
 #include "ipc/rpc/rpc_private.h"
 
+void server_tell(const RpcServer *server, const char *event, uint64_t call, uint64_t number)
+{
+    ipc_tell(server->rpc->ipc, &(IpcEvent){ .event = event, .node = server->at.host, .message = call, .number = number,
+                                            .object = server->totals->account->object });
+}
+
 /* ---- time integrals ---- */
 
 void server_integrate(RpcServer *server)
@@ -52,7 +58,7 @@ void server_answer(RpcServer *server, Address to, Connection *connection, uint64
     pdu->account = server->totals->account;
     pdu->account->published++;
     pdu->account->entered++;
-    rpc_tell(server->rpc, "rpc.reply", server->at.host, server->totals->name, call, status);
+    server_tell(server, "rpc.reply", call, status);
     server_post(server, to, connection, pdu);
 }
 
@@ -62,7 +68,9 @@ static void reply(RpcExecution *execution)
     if (server->settings.semantics == RPC_AT_MOST_ONCE && !execution->by_connection) remember_reply(server, execution);
     if (execution->by_connection && !execution->connection) {           /* the client has disconnected */
         Account *account = server->totals->account;
-        account->published++, account->entered++, account->dropped[IPC_DROP_LATE_REPLY]++;
+        account->published++;
+        account->entered++;
+        account->dropped[IPC_DROP_LATE_REPLY]++;
         return;
     }
     server_answer(server, execution->client, execution->connection, execution->call, execution->status,
@@ -102,7 +110,7 @@ static void complete(void *subject)
     RpcServerCounts *counts = &server->totals->counts;
     counts->finished++;
     counts->repeated += !g_hash_table_add(server->totals->executed, (gpointer)(uintptr_t)execution->call);
-    rpc_tell(server->rpc, "rpc.exec.end", server->at.host, server->totals->name, execution->call, 0);
+    server_tell(server, "rpc.exec.end", execution->call, 0);
     if (!step(execution, settings->reply_first ? 2 : 1)) return;
     if (!settings->reply_first) {
         reply(execution);
@@ -137,7 +145,7 @@ static void kill_execution(RpcExecution *execution)
     RpcServer *server = execution->server;
     server_integrate(server);
     server->totals->counts.killed++;
-    rpc_tell(server->rpc, "rpc.exec.killed", server->at.host, server->totals->name, execution->call, 0);
+    server_tell(server, "rpc.exec.killed", execution->call, 0);
     g_queue_unlink(execution->state == EXECUTION_RUNNING ? &server->running : &server->waiting, &execution->link);
     execution_free(execution);
 }
@@ -156,7 +164,7 @@ static void quantum_over(void *subject)
     RpcExecution *execution = subject;
     RpcServer *server = execution->server;
     execution_stop(execution);
-    rpc_tell(server->rpc, "rpc.exec.stop", server->at.host, server->totals->name, execution->call, 0);
+    server_tell(server, "rpc.exec.stop", execution->call, 0);
     execution->quantum = ipc_after(server->rpc->ipc, server->at.host, server->settings.quantum, not_renewed, execution);
     if (!execution->by_connection || execution->connection)
         server_post(server, execution->client, execution->connection, pdu_new(PDU_ASK, execution->call));
@@ -213,8 +221,7 @@ static void begin(RpcExecution *execution)
     if (execution->state == EXECUTION_QUEUED) {
         server->totals->counts.begun++;
         server->totals->counts.waited += execution->arrived < ipc_now(ipc);
-        rpc_tell(server->rpc, "rpc.exec.begin", server->at.host, server->totals->name, execution->call,
-                 execution->attempt);
+        server_tell(server, "rpc.exec.begin", execution->call, execution->attempt);
         if (!step(execution, 0)) return;
         if (settings->reply_first) {
             reply(execution);

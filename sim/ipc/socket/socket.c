@@ -48,7 +48,6 @@ static void table_free(gpointer data)
         g_free(table->sockets->pdata[i]);
     }
     g_ptr_array_unref(table->sockets);
-    process_disowns(&table->resource);
     g_free(table);
 }
 
@@ -76,7 +75,7 @@ Socket *socket_find(Process *self, int fd)
 }
 
 /* Returns the smallest free descriptor, or -IPC_EMFILE. */
-static int descriptor_free(Descriptors *table)
+static int next_descriptor(Descriptors *table)
 {
     guint index = 0;
     while (index < table->sockets->len && table->sockets->pdata[index]) index++;
@@ -88,7 +87,7 @@ static int descriptor_free(Descriptors *table)
 Socket *socket_new(Process *self, SocketType type)
 {
     Descriptors *table = table_of(self);
-    int fd = descriptor_free(table);
+    int fd = next_descriptor(table);
     if (fd < 0) return NULL;
     Socket *socket = g_new0(Socket, 1);
     *socket = (Socket){ .all = table->all, .process = self, .type = type, .fd = fd, .here = { process_host(self), 0 } };
@@ -103,7 +102,7 @@ int socket_pass(Process *self, int fd, Process *to)
     if (!socket) return -IPC_EBADF;
     if (process_host(to) != process_host(self) || !process_is_up(to)) return -IPC_EINVAL;
     Descriptors *into = table_of(to);
-    int there = descriptor_free(into);
+    int there = next_descriptor(into);
     if (there < 0) return there;
     table_of(self)->sockets->pdata[fd - FIRST_DESCRIPTOR] = NULL;
     into->sockets->pdata[there - FIRST_DESCRIPTOR] = socket;
@@ -310,8 +309,8 @@ static void start(Ipc *ipc, void *state)
     SocketLibrary *all = state;
     all->ipc = ipc;
     all->tables = g_hash_table_new_full(NULL, NULL, NULL, table_free);
-    for (int i = 0; i < 2; i++) all->bound[i] = g_new0(Socket *, ipc_hosts(ipc) + 1);
-    all->ports = g_new0(uint32_t, ipc_hosts(ipc) + 1);
+    for (int i = 0; i < 2; i++) all->bound[i] = ipc_new0(ipc, Socket *, ipc_hosts(ipc));
+    all->ports = ipc_new0(ipc, uint32_t, ipc_hosts(ipc));
     all->time_waits = g_array_new(FALSE, FALSE, sizeof(TimeWait));
 }
 
@@ -342,8 +341,6 @@ static void stop(void *state)
 {
     SocketLibrary *all = state;
     g_hash_table_unref(all->tables);
-    for (int i = 0; i < 2; i++) g_free(all->bound[i]);
-    g_free(all->ports);
     g_array_unref(all->time_waits);
 }
 

@@ -6,14 +6,9 @@ static short state_of(Process *self, const SocketPoll *poll)
 {
     const Socket *socket = socket_find(self, poll->fd);
     if (!socket) return SOCKET_NVAL;
-    bool stream = socket->type == SOCKET_STREAM;
-    bool in = stream ? socket_stream_readable(socket) : socket->received.head || socket->shut_read;
-    bool out = stream ? socket_stream_writable(socket) : true;
-    bool hung_up = stream && (socket->state == SOCKET_DEAD || socket->state == SOCKET_NEW ||
-                              socket_stream_both_ended(socket));
-    int flags = (in ? poll->events & SOCKET_IN : 0) | (out ? poll->events & SOCKET_OUT : 0) |
-                (socket->error ? SOCKET_ERR : 0) | (hung_up ? SOCKET_HUP : 0);
-    return (short)flags;
+    int events = SOCKET_OUT | (socket->received.head || socket->shut_read ? SOCKET_IN : 0);
+    if (socket->type == SOCKET_STREAM) events = socket_stream_events(socket);
+    return (short)((events & (poll->events | SOCKET_HUP)) | (socket->error ? SOCKET_ERR : 0));
 }
 
 static int count_ready(Process *self, SocketPoll *polls, unsigned count)

@@ -81,9 +81,7 @@ SimTime socket_until(const Socket *socket, SocketOption time_out);  /* time at w
 void socket_wake(Socket *socket);                           /* wakes all processes that wait for the socket */
 int64_t socket_stream_send(Socket *socket, const char *data, size_t size, int flags);
 int64_t socket_stream_receive(Socket *socket, char *data, size_t size, int flags);
-bool socket_stream_readable(const Socket *socket);
-bool socket_stream_writable(const Socket *socket);
-bool socket_stream_both_ended(const Socket *socket);        /* true if both directions are closed */
+int socket_stream_events(const Socket *socket);             /* mask of SOCKET_IN, SOCKET_OUT and SOCKET_HUP */
 int socket_stream_connect(Socket *socket, Address to);
 /* Frees a piece of a stream.  Counts the unread bytes of the piece as dropped. */
 void socket_piece_free(void *content);

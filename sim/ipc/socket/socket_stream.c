@@ -271,26 +271,17 @@ int64_t socket_stream_receive(Socket *socket, char *data, size_t size, int flags
 
 /* ---- readiness ---- */
 
-bool socket_stream_readable(const Socket *socket)
+int socket_stream_events(const Socket *socket)
 {
-    if (socket->state == SOCKET_LISTENING) return listener_backlog(socket->listener) > 0;
-    if (socket->state == SOCKET_NEW) return socket->unreported;
-    if (socket->state == SOCKET_DEAD) return true;
-    if (socket->state == SOCKET_CONNECTING) return false;
-    return socket->shut_read || connection_ended(socket->connection) || connection_unread(socket->connection) > 0;
-}
-
-bool socket_stream_writable(const Socket *socket)
-{
-    /* In these states, a send does not block; it fails at once. */
-    if (socket->state == SOCKET_NEW || socket->state == SOCKET_DEAD) return true;
-    if (socket->state != SOCKET_CONNECTED) return false;
-    return socket->shut_write || connection_room(socket->connection) > 0;
-}
-
-bool socket_stream_both_ended(const Socket *socket)
-{
-    return socket->state == SOCKET_CONNECTED && socket->shut_write && connection_ended(socket->connection);
+    /* Without a connection, a send fails at once.  It does not block, so the socket counts as writable. */
+    if (socket->state == SOCKET_NEW) return (socket->unreported ? SOCKET_IN : 0) | SOCKET_OUT | SOCKET_HUP;
+    if (socket->state == SOCKET_DEAD) return SOCKET_IN | SOCKET_OUT | SOCKET_HUP;
+    if (socket->state == SOCKET_LISTENING) return listener_backlog(socket->listener) ? SOCKET_IN : 0;
+    if (socket->state == SOCKET_CONNECTING) return 0;
+    bool ended = connection_ended(socket->connection);
+    bool in = socket->shut_read || ended || connection_unread(socket->connection) > 0;
+    bool out = socket->shut_write || connection_room(socket->connection) > 0;
+    return (in ? SOCKET_IN : 0) | (out ? SOCKET_OUT : 0) | (ended && socket->shut_write ? SOCKET_HUP : 0);
 }
 
 /* ---- closing ---- */
@@ -311,9 +302,12 @@ int socket_shutdown(Process *self, int fd, SocketSide side)
         reset_to_new(socket);                           /* stop listening or connecting, as Linux does */
         return 0;
     }
-    if (socket->state != SOCKET_CONNECTED) socket->is_dead = socket->unreported;
-    if (socket->state != SOCKET_CONNECTED) return -IPC_ENOTCONN;
-    if (socket->type == SOCKET_STREAM && socket_stream_both_ended(socket)) return -IPC_ENOTCONN;
+    if (socket->state != SOCKET_CONNECTED) {
+        socket->is_dead = socket->unreported;
+        return -IPC_ENOTCONN;
+    }
+    if (socket->type == SOCKET_STREAM && socket->shut_write && connection_ended(socket->connection))
+        return -IPC_ENOTCONN;
     socket->unreported = false;
     if (side & SOCKET_READ_SIDE) socket->shut_read = true;
     if (side & SOCKET_WRITE_SIDE && !socket->shut_write) {

@@ -2,7 +2,7 @@
 /* Connections, and the effects of host failures. */
 #include "ipc/stream/stream_private.h"
 
-enum { CHUNK = 256, FIRST_PORT = 49152 };
+enum { FIRST_PORT = 49152 };
 
 const StreamOptions stream_defaults = { .syn_retries = 6 };
 
@@ -10,15 +10,8 @@ const StreamOptions stream_defaults = { .syn_retries = 6 };
 
 Segment *segment_new(Streams *all)
 {
-    Segment *segment = all->free_segment;
-    if (!segment) {
-        Segment *chunk = g_new0(Segment, CHUNK);
-        g_ptr_array_add(all->chunks, chunk);
-        for (unsigned i = 0; i < CHUNK; i++) chunk[i].next = i + 1 < CHUNK ? &chunk[i + 1] : NULL;
-        segment = chunk;
-    }
-    all->free_segment = segment->next;
-    *segment = (Segment){ .echo = -1 };
+    Segment *segment = pool_take(&all->segments, sizeof *segment);
+    *segment = (Segment){ .item = segment->item, .echo = -1 };
     return segment;
 }
 
@@ -26,8 +19,7 @@ void segment_free(Segment *segment, Streams *all)
 {
     if (segment->content && segment->release) segment->release(segment->content);
     segment->content = NULL;
-    segment->next = all->free_segment;
-    all->free_segment = segment;
+    pool_release(&all->segments, &segment->item);
 }
 
 static void segments_free(Segments *list, Streams *all)
@@ -80,10 +72,10 @@ static Connection *slot_take(Streams *all)
 
 static uint32_t port_take(Streams *all, NodeId host)
 {
-    uint32_t *next = &all->ports[host];
-    if (!*next) *next = FIRST_PORT;
-    while (listener_find(all, (Address){ host, *next })) ++*next;
-    return (*next)++;
+    Address at = { .host = host };
+    do at.port = FIRST_PORT + all->hosts[host].ports_tried++;
+    while (listener_find(all, at));
+    return at.port;
 }
 
 Connection *end_new(Streams *all, NodeId host, Address peer, const StreamOptions *options)
@@ -99,7 +91,7 @@ Connection *end_new(Streams *all, NodeId host, Address peer, const StreamOptions
     if (end->options.congestion) end->congestion = congestion_new();
     end->rto = end->options.rto;
     end->told_edge = end->options.rcvbuf;
-    LIST_INSERT_HEAD(&all->by_host[host], end, others);
+    LIST_INSERT_HEAD(&all->hosts[host].ends, end, others);
     return end;
 }
 
@@ -184,7 +176,7 @@ void connection_free(Connection *end)
     end->orphan = true;
     end->calls = NULL;
     if (!end->fin_queued) connection_shutdown(end);
-    else if (end->fin_sent && end->una == end->sequence && end->ended) end_finish(end);
+    else if (fin_acknowledged(end) && end->ended) end_finish(end);
 }
 
 /* ---- the library ---- */
@@ -193,12 +185,10 @@ static void start(Ipc *ipc, void *state)
 {
     Streams *all = state;
     all->ipc = ipc;
-    all->ends = g_ptr_array_new_with_free_func(g_free);
-    all->chunks = g_ptr_array_new_with_free_func(g_free);
+    all->ends = ipc_list(ipc, g_free);
+    all->segments = pool_new(ipc);
     STAILQ_INIT(&all->unused);
-    all->by_host = g_new0(struct Connections, ipc_hosts(ipc) + 1);
-    all->listeners = g_new0(struct Listeners, ipc_hosts(ipc) + 1);
-    all->ports = g_new0(uint32_t, ipc_hosts(ipc) + 1);
+    all->hosts = ipc_new0(ipc, StreamHost, ipc_hosts(ipc));
 }
 
 static void arrive(void *state, Packet *packet)
@@ -217,33 +207,32 @@ static void arrive(void *state, Packet *packet)
 static void release_closing_peer(Connection *end)
 {
     Connection *peer = end_find(end->all, end->peer_id);
-    if (peer && peer->orphan && peer->fin_sent && peer->una == peer->sequence) end_release(peer);
+    if (peer && peer->orphan && fin_acknowledged(peer)) end_release(peer);
 }
 
-static void host_down(void *state, NodeId host)
+static void host_down(void *state, NodeId number)
 {
-    Streams *all = state;
-    struct Connections *ends = &all->by_host[host];
+    StreamHost *host = &((Streams *)state)->hosts[number];
     Connection *end;
-    LIST_FOREACH(end, ends, others) end->closed_id = 0, end->orphan = false;
-    while (!LIST_EMPTY(ends)) {
-        release_closing_peer(LIST_FIRST(ends));
-        end_release(LIST_FIRST(ends));
+    Listener *listener;
+    LIST_FOREACH(end, &host->ends, others) {
+        end->closed_id = 0;
+        end->orphan = false;
     }
-    for (Listener *listener; (listener = LIST_FIRST(&all->listeners[host]));) {
-        LIST_REMOVE(listener, others);
-        all->gone = g_slist_prepend(all->gone, listener);
-        listener->gone = true;
+    while ((end = LIST_FIRST(&host->ends))) {
+        release_closing_peer(end);
+        end_release(end);
     }
+    LIST_FOREACH(listener, &host->listeners, others) listener->gone = true;
+    LIST_INIT(&host->listeners);
 }
 
 void stream_each(Ipc *ipc, void (*release)(void *content), void (*call)(void *content, void *data), void *data)
 {
     Streams *all = ipc_library(ipc, &stream_library);
-    for (guint c = 0; c < all->chunks->len; c++) {
-        Segment *chunk = all->chunks->pdata[c];
-        for (unsigned i = 0; i < CHUNK; i++)
-            if (chunk[i].content && chunk[i].release == release) call(chunk[i].content, data);
+    for (guint i = 0; i < all->segments.items->len; i++) {
+        const Segment *segment = all->segments.items->pdata[i];
+        if (segment->content && segment->release == release) call(segment->content, data);
     }
 }
 
@@ -251,17 +240,8 @@ static void stop(void *state)
 {
     Streams *all = state;
     for (uint32_t host = 0; host < ipc_hosts(all->ipc); host++) host_down(all, host);
-    for (guint c = 0; c < all->chunks->len; c++) {              /* frees the contents of segments in flight */
-        Segment *chunk = all->chunks->pdata[c];
-        for (unsigned i = 0; i < CHUNK; i++)
-            if (chunk[i].content && chunk[i].release) chunk[i].release(chunk[i].content);
-    }
-    g_ptr_array_unref(all->ends);
-    g_free(all->by_host);
-    g_slist_free_full(all->gone, g_free);
-    g_free(all->listeners);
-    g_free(all->ports);
-    g_ptr_array_unref(all->chunks);
+    for (guint i = 0; i < all->segments.items->len; i++)
+        if (((PoolItem *)all->segments.items->pdata[i])->used) segment_free(all->segments.items->pdata[i], all);
 }
 
 static void label(void *state, const Packet *packet, GString *words)

@@ -7,7 +7,7 @@ enum { ANSWER_RETRIES = 5 };        /* maximum number of repetitions of a SYN-AC
 Listener *listener_find(Streams *all, Address at)
 {
     Listener *listener;
-    LIST_FOREACH(listener, &all->listeners[at.host], others)
+    LIST_FOREACH(listener, &all->hosts[at.host].listeners, others)
         if (listener->at.port == at.port) break;
     return listener;
 }
@@ -16,10 +16,10 @@ Listener *listener_open(Ipc *ipc, Address at, const ListenerSettings *settings)
 {
     Streams *all = ipc_library(ipc, &stream_library);
     if (listener_find(all, at)) return NULL;
-    Listener *listener = g_new0(Listener, 1);
+    Listener *listener = ipc_new0(ipc, Listener, 1);
     *listener = (Listener){ .all = all, .at = at, .settings = *settings };
     listener->settings.options.port = at.port;
-    LIST_INSERT_HEAD(&all->listeners[at.host], listener, others);
+    LIST_INSERT_HEAD(&all->hosts[at.host].listeners, listener, others);
     return listener;
 }
 
@@ -40,7 +40,6 @@ void listener_close(Listener *listener)
     while (listener->full.head) connection_abort(listener->full.head->data);
     while (listener->half.head) connection_abort(listener->half.head->data);
     LIST_REMOVE(listener, others);
-    g_free(listener);
 }
 
 /* ---- handshakes ---- */

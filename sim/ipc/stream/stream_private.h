@@ -3,11 +3,13 @@
 #pragma once
 #include <sys/queue.h>
 
+#include "ipc/host/pool.h"
 #include "ipc/stream/stream.h"
 
 /* A packet of a connection.  It contains a record, a part of a record, a FIN, or only control information. */
 typedef struct Segment Segment;
 struct Segment {
+    PoolItem item;
     Segment *next;
     uint64_t seq;               /* sequence number of the first byte; a connection starts with 0 */
     uint32_t size;              /* bytes in this packet */
@@ -47,7 +49,8 @@ struct Connection {
     Address here, peer;
     EndState state;
     bool orphan;                /* freed by its user, but still closing */
-    bool paused, ended, ended_told, failed_told, suspect, fin_queued, fin_sent;
+    bool paused, ended, ended_told, failed_told, fin_queued, fin_sent;
+    bool suspect;               /* true from the loss of a packet until all data up to `recover` is acknowledged */
     bool blocked;               /* true if queued data must wait because the window is full */
     bool asked;                 /* true if the user waits for free buffer space */
     const ConnectionUser *calls;
@@ -56,7 +59,7 @@ struct Connection {
     Congestion *congestion;     /* owned; NULL: no congestion control */
     int error;
     uint32_t retries, probes;
-    LIST_ENTRY(Connection) others;          /* links the connections in Streams.by_host[host] */
+    LIST_ENTRY(Connection) others;          /* links the connections of a host */
     STAILQ_ENTRY(Connection) spare;         /* links the connections in Streams.unused */
     Listener *listener;         /* the listener, until the connection is accepted; then NULL */
 
@@ -89,7 +92,7 @@ struct Connection {
 
 struct Listener {
     Streams *all;
-    LIST_ENTRY(Listener) others;        /* links the listeners in Streams.listeners[host] */
+    LIST_ENTRY(Listener) others;        /* links the listeners of a host */
     Address at;
     ListenerSettings settings;
     GQueue half;                /* connections whose handshake is not complete */
@@ -98,24 +101,24 @@ struct Listener {
     bool gone;                  /* the host of this listener went down */
 };
 
-LIST_HEAD(Connections, Connection);
-LIST_HEAD(Listeners, Listener);
+typedef struct {
+    LIST_HEAD(, Connection) ends;
+    LIST_HEAD(, Listener) listeners;
+    uint32_t ports_tried;       /* number of ports that were tried for outgoing connections */
+} StreamHost;
 
 struct Streams {
     Ipc *ipc;
     GPtrArray *ends;            /* all connections, also unused ones; elements: Connection * */
     STAILQ_HEAD(, Connection) unused;       /* unused connections; the one that ended first is reused first */
-    Segment *free_segment;
-    GPtrArray *chunks;          /* elements: arrays of CHUNK segments */
-    struct Connections *by_host;
-    struct Listeners *listeners;        /* one list per host */
-    GSList *gone;               /* listeners of crashed hosts; kept because their users may still have pointers */
-    uint32_t *ports;            /* for each host: port at which the search for a free port starts; 0: FIRST_PORT */
+    Pool segments;
+    StreamHost *hosts;
 };
 
 extern const Library stream_library;
 
 static inline uint64_t segment_length(const Segment *segment) { return segment->size ? segment->size : 1; }
+static inline bool fin_acknowledged(const Connection *end) { return end->fin_sent && end->una == end->sequence; }
 
 /* stream.c */
 Segment *segment_new(Streams *all);
@@ -159,10 +162,9 @@ bool congestion_retransmits(const Connection *end, bool hole);          /* true 
 
 /* stream_retry.c */
 void retry_measure(Connection *end, SimTime round_trip);
-SimTime retry_rto(const Connection *end);               /* retransmission timeout without backoff */
-SimTime retry_deadline(const Connection *end);          /* time at which to retransmit or to fail */
+void retry_reset(Connection *end);                      /* resets the retry count and the exponential backoff */
+void retry_schedule(Connection *end);                   /* sets the timer to the next retransmission or timeout */
 void retry_at(Connection *end, SimTime due);            /* ensures that the timer expires at `due` or earlier */
-void retry_timer(void *subject);       /* called when the timer of a connection expires */
 void retry_lost(Connection *end, bool all);             /* retransmits the first lost segment, or all of them */
 void retry_packet_lost(void *state, Packet *packet);
 void retry_keepalive(Connection *end);                  /* starts the keepalive timer, if enabled */

@@ -18,15 +18,6 @@ static void tell_window(Connection *end)
 
 /* ---- delivery to the user ---- */
 
-static void hand_over(Connection *end, Segment *segment)
-{
-    void *content = segment->content;
-    uint32_t size = segment->whole;
-    if (end->calls->received) segment->content = NULL;
-    segment_free(segment, end->all);
-    if (end->calls->received) end->calls->received(end->user, end, content, size);
-}
-
 static void deliver_unread(Connection *end)
 {
     uint64_t id = end->id;
@@ -35,7 +26,10 @@ static void deliver_unread(Connection *end)
         Segment *segment = segments_pop(&end->unread);
         end->unread_bytes -= segment->whole - end->head_read;
         end->head_read = 0;
-        hand_over(end, segment);
+        void *content = end->calls->received ? g_steal_pointer(&segment->content) : NULL;
+        uint32_t size = segment->whole;
+        segment_free(segment, end->all);
+        if (end->calls->received) end->calls->received(end->user, end, content, size);
         if (end->id != id || !end->calls) return;
     }
     if (any) tell_window(end);
@@ -160,7 +154,7 @@ static void receive_data(Connection *end, Segment *segment)
         ack->hole = hole;
         send_packet(end, KIND_ACK, ack);
     }
-    if (end->orphan && end->ended && end->fin_sent && end->una == end->sequence) end_finish(end);
+    if (end->orphan && end->ended && fin_acknowledged(end)) end_finish(end);
 }
 
 bool receive_segment(Connection *end, Packet *packet)
@@ -174,7 +168,10 @@ bool receive_segment(Connection *end, Packet *packet)
     }
     if (end->state == END_HALF) connect_finish(end, segment);
     if (end->id == id && end->state == END_OPEN) {
-        if (end->blocked && !end->suspect) end->retries = 0, end->progress = end->heard;
+        if (end->blocked && !end->suspect) {
+            end->retries = 0;
+            end->progress = end->heard;
+        }
         send_acknowledged(end, segment);
     }
     if (end->id != id || end->state != END_OPEN) return false;

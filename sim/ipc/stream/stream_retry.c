@@ -5,10 +5,19 @@
 enum { RETRIES = 15 };
 static const SimTime RTO_MIN = 200 * SIM_MS, RTO_MAX = 120 * SIM_S;
 
-SimTime retry_rto(const Connection *end)
+static void retry_timer(void *subject);
+
+/* Returns the retransmission timeout without backoff. */
+static SimTime retry_rto(const Connection *end)
 {
     if (end->srtt < 0) return end->options.rto;
     return CLAMP(end->srtt + 4 * end->rttvar, RTO_MIN, RTO_MAX);
+}
+
+void retry_reset(Connection *end)
+{
+    end->retries = 0;
+    end->rto = retry_rto(end);
 }
 
 void retry_measure(Connection *end, SimTime round_trip)
@@ -33,11 +42,13 @@ void retry_at(Connection *end, SimTime due)
     end->timer = ipc_after(ipc, end->here.host, due - ipc_now(ipc), retry_timer, end);
 }
 
-SimTime retry_deadline(const Connection *end)
+static SimTime retry_deadline(const Connection *end)
 {
     SimTime due = end->base + end->rto;
     return end->options.user_timeout ? MIN(due, end->progress + end->options.user_timeout) : due;
 }
+
+void retry_schedule(Connection *end) { retry_at(end, retry_deadline(end)); }
 
 void retry_lost(Connection *end, bool all)
 {
@@ -57,14 +68,13 @@ static void suspect(Connection *end, uint64_t seq, SimTime sent)
 {
     if (!end->suspect) {
         end->suspect = true;
-        end->retries = 0;
-        end->rto = retry_rto(end);
+        retry_reset(end);
         end->una = MIN(end->una, seq);
         end->base = MAX(end->base, sent);
         end->progress = MAX(end->progress, sent);
     }
     end->recover = end->sequence;
-    retry_at(end, retry_deadline(end));
+    retry_schedule(end);
 }
 
 void retry_packet_lost(void *state, Packet *packet)
@@ -104,28 +114,24 @@ static void give_up_or_repeat(Connection *end, SimTime now)
         end_tell(end, "stream.probe", end->retries);
         send_control(end, KIND_PROBE);
     }
-    retry_at(end, retry_deadline(end));
+    retry_schedule(end);
 }
 
-static void open_timer(Connection *end)
-{
-    SimTime now = ipc_now(end->all->ipc);
-    if (end->suspect || end->blocked) {
-        if (now >= retry_deadline(end)) give_up_or_repeat(end, now);
-        else retry_at(end, retry_deadline(end));
-        return;
-    }
-    implicit_ack_apply(end);
-    if (end->asked && implicit_ack_pending(end)) retry_at(end, implicit_ack_time(end));
-    else send_room_made(end);
-}
-
-void retry_timer(void *subject)
+static void retry_timer(void *subject)
 {
     Connection *end = subject;
+    SimTime now = ipc_now(end->all->ipc);
     end->timer = 0;
-    if (end->state == END_OPEN) open_timer(end);
-    else connect_timer(end);
+    if (end->state != END_OPEN) {
+        connect_timer(end);
+    } else if (end->suspect || end->blocked) {
+        if (now >= retry_deadline(end)) give_up_or_repeat(end, now);
+        else retry_schedule(end);
+    } else {
+        implicit_ack_apply(end);
+        if (end->asked && implicit_ack_pending(end)) retry_at(end, implicit_ack_time(end));
+        else send_room_made(end);
+    }
 }
 
 /* ---- keepalive ---- */

@@ -74,7 +74,7 @@ static void send_next(Connection *end)
     implicit_ack_apply(end);
     if (end->una == end->sequence) {
         end->base = end->progress = now;
-        if (!end->suspect) end->rto = retry_rto(end), end->retries = 0;
+        if (!end->suspect) retry_reset(end);
     }
     end->last_sent = now;
     segment->seq = end->sequence;
@@ -120,11 +120,10 @@ void send_queued(Connection *end)
     bool blocked = end->queued.first != NULL;
     if (blocked && (sent || !end->blocked) && !end->suspect) {
         end->base = end->progress = ipc_now(end->all->ipc);
-        end->retries = 0;
-        end->rto = retry_rto(end);
+        retry_reset(end);
     }
     end->blocked = blocked;
-    if (blocked && !end->suspect) retry_at(end, retry_deadline(end));
+    if (blocked && !end->suspect) retry_schedule(end);
 }
 
 void connection_send(Connection *end, void *content, void (*release)(void *content), uint32_t size)
@@ -201,12 +200,12 @@ void send_acknowledged(Connection *end, const Segment *segment)
     }
     if (segment->hole) congestion_duplicates(end, FAST_RETRANSMIT);
     if ((progress || segment->hole) && congestion_retransmits(end, segment->hole)) retry_lost(end, true);
-    if (progress && end->suspect) retry_at(end, retry_deadline(end));
+    if (progress && end->suspect) retry_schedule(end);
     if ((progress || wider || (segment->hole && end->congestion)) && end->queued.first) send_queued(end);
     if (!progress && !end->fin_sent) return;
     send_room_made(end);
     if (end->id != id || end->state != END_OPEN) return;
-    if (end->fin_sent && end->una == end->sequence) {
+    if (fin_acknowledged(end)) {
         if (end->calls && end->calls->flushed && progress) end->calls->flushed(end->user, end);
         if (end->id == id && end->orphan && end->ended) end_finish(end);
     }
