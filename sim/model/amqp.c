@@ -203,6 +203,7 @@ typedef struct { Broker *broker; AmqpTopology *topology; } BuiltBroker;
 static void stop_broker(void *subject, const char *value) { broker_stop(subject); }
 static void kill_broker(void *subject, const char *value) { broker_kill(subject); }
 static void start_broker(void *subject, const char *value) { broker_start(subject); }
+static void topology_free(gpointer topology) { amqp_topology_free(topology); }
 
 static void *build_broker(const ModelSection *section, ModelScope *scope)
 {
@@ -213,9 +214,10 @@ static void *build_broker(const ModelSection *section, ModelScope *scope)
     client.stream.overlay = settings.stream.overlay;
     client.heartbeat = 0;                               /* the client accepts the heartbeat interval of the broker */
     client.timeout = 10 * SIM_S;
-    BuiltBroker *built = g_new0(BuiltBroker, 1);
+    BuiltBroker *built = model_new0(scope, BuiltBroker);
     built->broker = broker_new(model_ipc(scope), config->node, section->name, &settings);
     built->topology = amqp_topology_new(broker_address(built->broker), &client, (AmqpVersion)config->protocol);
+    ipc_adopt(model_ipc(scope), built->topology, topology_free);
     Outlet outlet = amqp_topology_outlet(built->topology, "");
     model_outlet(scope, section->name, &outlet);
     model_control(scope, "broker-stop", section->name, stop_broker, built->broker);
@@ -323,17 +325,10 @@ static void report_queue(void *built, ModelScope *scope)
     model_own(scope, "amqp_depth_max", broker_depth_max(((BuiltBroker *)built)->broker, name));
 }
 
-static void clear_broker(void *data)
-{
-    BuiltBroker *built = data;
-    amqp_topology_free(built->topology);
-    g_free(built);
-}
-
 static const ModelKind broker = {
     .variant = { .name = "broker", .summary = "an AMQP message broker",
                  .params = broker_params, .config_size = sizeof(BrokerConfig) },
-    .check = check_broker, .build = build_broker, .report = report_exchange, .clear = clear_broker,
+    .check = check_broker, .build = build_broker, .report = report_exchange,
 };
 
 static const ModelKind exchange = {

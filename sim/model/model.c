@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Parsing of names and keys that several models share. */
+/* Functions that several models use. */
 #include "model/model.h"
 
 #include <string.h>
@@ -42,4 +42,27 @@ void headers_check(const Keys *keys, const char *headers)
     g_auto(GStrv) list = parse_list(headers ? headers : "");
     for (char **header = list; *header; header++)
         if (!strchr(*header, ':')) keys_fault(keys, "headers", "invalid header '%s'; write KEY:VALUE", *header);
+}
+
+Random model_process_random(ModelScope *scope, uint32_t i) { return random_keyed(random_bits(model_random(scope)), i); }
+
+static void histogram_free(gpointer histogram)
+{
+    histogram_clear(histogram);
+    g_free(histogram);
+}
+
+Histogram *model_histogram(ModelScope *scope)
+{
+    return ipc_adopt(model_ipc(scope), g_new0(Histogram, 1), histogram_free);
+}
+
+void model_mean_ms(ModelScope *scope, const char *metric, const Histogram *times)
+{
+    model_ratio(scope, metric, (double)times->sum / SIM_MS, (double)times->count);
+}
+
+void model_quantile_ms(ModelScope *scope, const char *metric, const Histogram *times, double share)
+{
+    if (times->count) model_own(scope, metric, histogram_quantile(times, share) / SIM_MS);
 }

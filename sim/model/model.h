@@ -6,8 +6,9 @@
  * consumers last.  Objects of the same model are built in the order of Model.sections, and objects of the same kind in
  * the order of the scenario file. */
 #pragma once
-#include "core/variant.h"
+#include "core/histogram.h"
 #include "core/metric_name.h"
+#include "core/variant.h"
 #include "ipc/host/outlet.h"
 
 typedef struct ModelScope ModelScope;       /* passed to build() and report() of one section */
@@ -28,9 +29,8 @@ typedef struct {
     /* (optional) Checks that the object `name` exists.  Needed if one section creates several objects, such as
      * worker[0] to worker[3].  Without this function, the target of a failure must be the name of a section. */
     bool (*refer)(ModelCheck *check, const char *key, const char *name);
-    void *(*build)(const ModelSection *section, ModelScope *scope);
+    void *(*build)(const ModelSection *section, ModelScope *scope);     /* model_ipc() must own the result */
     void (*report)(void *built, ModelScope *scope);         /* (optional) stores the metrics at the end of a run */
-    void (*clear)(void *built);             /* (optional) frees the result of build() after the run */
 } ModelKind;
 
 static inline const ModelKind *model_kind(const Variant *section) { return (const ModelKind *)section; }
@@ -70,6 +70,12 @@ uint32_t model_nodes(const ModelScope *scope);
 bool model_strict(const ModelScope *scope);             /* value of strict-rfc in [scenario] */
 SimTime model_end(const ModelScope *scope);             /* end of the run */
 Random *model_random(ModelScope *scope);                /* random stream of this section */
+/* Returns a new random stream for process number `i` of this section. */
+Random model_process_random(ModelScope *scope, uint32_t i);
+
+/* Allocates a struct, filled with zeros, that is freed after the run. */
+#define model_new0(scope, Type) ipc_new0(model_ipc(scope), Type, 1)
+Histogram *model_histogram(ModelScope *scope);          /* an empty histogram that is freed after the run */
 
 uint32_t model_serial(ModelScope *scope);               /* a number that is unique in this run: 0, 1, … */
 
@@ -79,8 +85,8 @@ uint32_t model_port(ModelScope *scope, NodeId host, uint32_t port);
 /* Returns the result of build() for [section NAME], or NULL if it is missing or not built yet. */
 void *model_built(const ModelScope *scope, const char *section, const char *name);
 
-/* Returns the processes that the list `names` selects, in the order of the list.  The caller frees the array. */
-Program **model_programs(const ModelScope *scope, const char *names, uint32_t *count);
+/* Returns the processes (Program *) that the list `names` selects, in the same order.  The caller frees the array. */
+GPtrArray *model_programs(const ModelScope *scope, const char *names);
 
 /* Returns the number of processes of a section [process NAME]. */
 uint32_t process_section_count(const void *config);
@@ -124,3 +130,6 @@ void model_value(ModelScope *scope, const char *metric, double value);
 void model_ratio(ModelScope *scope, const char *metric, double numerator, double denominator);
 /* Like model_value(), but without a total.  For values that cannot be added, such as quantiles. */
 void model_own(ModelScope *scope, const char *metric, double value);
+/* These functions store the mean or a quantile of `times` (in ns) as ms.  They ignore an empty histogram. */
+void model_mean_ms(ModelScope *scope, const char *metric, const Histogram *times);
+void model_quantile_ms(ModelScope *scope, const char *metric, const Histogram *times, double share);

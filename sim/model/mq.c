@@ -255,7 +255,7 @@ static void *build_queue(const ModelSection *section, ModelScope *scope)
     Inlet inlet = queue_port_inlet(port);
     model_outlet(scope, full, &outlet);
     model_inlet(scope, full, &inlet);
-    return port;
+    return ipc_adopt(model_ipc(scope), port, queue_port_free);
 }
 
 static void *build_channel(const ModelSection *section, ModelScope *scope)
@@ -340,7 +340,7 @@ static const ModelKind manager = {
 static const ModelKind queue = {
     .variant = { .name = "mq-queue", .summary = "a local queue, a transmission queue, or another name for a queue",
                  .params = queue_params, .config_size = sizeof(MqQueueConfig), .check = queue_check },
-    .check = check_queue, .build = build_queue, .report = report_queue, .clear = queue_port_free,
+    .check = check_queue, .build = build_queue, .report = report_queue,
 };
 
 static const ModelKind channel = {

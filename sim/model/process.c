@@ -65,14 +65,14 @@ static void *build(const ModelSection *section, ModelScope *scope)
     const Config *config = section->config;
     uint32_t places;
     g_autofree NodeId *nodes = process_section_nodes(config, model_nodes(scope), model_random(scope), &places);
-    GPtrArray *programs = g_ptr_array_new();
+    GPtrArray *programs = ipc_list(model_ipc(scope), NULL);
     for (uint32_t i = 0; places && i < config->count; i++) {
         g_autofree char *name = config->count == 1 ? g_strdup(section->name)
                                                    : g_strdup_printf("%s[%u]", section->name, i);
         Program *program = program_new(model_ipc(scope), nodes[i % places], name, config->start);
         g_ptr_array_add(programs, program);
         if (config->repair.kind != LAW_ABSENT)
-            program_restarts(program, &config->repair, random_keyed(random_bits(model_random(scope)), i));
+            program_restarts(program, &config->repair, model_process_random(scope, i));
         model_control(scope, "process-crash", name, crash, program);
         model_control(scope, "process-restart", name, restart, program);
         g_autofree char *host = g_strdup_printf("n%u", nodes[i % places]);
@@ -80,8 +80,6 @@ static void *build(const ModelSection *section, ModelScope *scope)
     }
     return programs;
 }
-
-static void clear(void *programs) { g_ptr_array_unref(programs); }
 
 char *process_name_read(const char *name, char **base, uint32_t *low, uint32_t *high)
 {
@@ -130,7 +128,7 @@ bool model_refer_processes(ModelCheck *check, const char *key, const char *names
     return right && any;
 }
 
-Program **model_programs(const ModelScope *scope, const char *names, uint32_t *count)
+GPtrArray *model_programs(const ModelScope *scope, const char *names)
 {
     g_auto(GStrv) list = parse_list(names);
     GPtrArray *programs = g_ptr_array_new();
@@ -142,14 +140,13 @@ Program **model_programs(const ModelScope *scope, const char *names, uint32_t *c
         g_assert(built && !fault);                      /* always true, because the scenario was checked */
         for (uint32_t i = low; i < built->len && i <= high; i++) g_ptr_array_add(programs, built->pdata[i]);
     }
-    *count = programs->len;
-    return (Program **)g_ptr_array_free(programs, FALSE);
+    return programs;
 }
 
 static const ModelKind process = {
     .variant = { .name = "process", .summary = "one or more processes with a common name",
                  .params = params, .config_size = sizeof(Config), .check = restart_read, .clear = restart_clear },
-    .check = check, .refer = refer, .build = build, .clear = clear,
+    .check = check, .refer = refer, .build = build,
 };
 
 static const Variant *const sections[] = { &process.variant, NULL };

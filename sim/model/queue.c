@@ -80,7 +80,7 @@ static void *build(const ModelSection *section, ModelScope *scope)
     Inlet inlet = queue_port_inlet(port);
     model_outlet(scope, section->name, &outlet);
     model_inlet(scope, section->name, &inlet);
-    return port;
+    return ipc_adopt(model_ipc(scope), port, queue_port_free);
 }
 
 static const MetricName metrics[] = {
@@ -113,7 +113,7 @@ static void report(void *port, ModelScope *scope)
 static const ModelKind queue = {
     .variant = { .name = "queue", .summary = "a message queue on a node",
                  .params = params, .config_size = sizeof(Config), .check = check_config },
-    .check = check, .build = build, .report = report, .clear = queue_port_free,
+    .check = check, .build = build, .report = report,
 };
 
 static const Variant *const sections[] = { &queue.variant, NULL };

@@ -80,15 +80,16 @@ static void serve(Process *self, void *argument)
 
 static void *build(const ModelSection *section, ModelScope *scope)
 {
-    RpcServed *served = g_new0(RpcServed, 1);
-    served->config = section->config;
-    served->name = section->name;
-    g_autofree Program **programs = model_programs(scope, served->config->server, &served->count);
-    served->places = g_new0(RpcPlace, served->count);
-    for (uint32_t i = 0; i < served->count; i++) {
-        NodeId host = program_host(programs[i]);
-        served->places[i] = (RpcPlace){ served, { host, model_port(scope, host, served->config->port) } };
-        program_setup(programs[i], serve, &served->places[i]);
+    RpcServed *served = model_new0(scope, RpcServed);
+    *served = (RpcServed){ .config = section->config, .name = section->name,
+                           .places = ipc_list(model_ipc(scope), NULL) };
+    g_autoptr(GPtrArray) programs = model_programs(scope, served->config->server);
+    for (guint i = 0; i < programs->len; i++) {
+        NodeId host = program_host(programs->pdata[i]);
+        RpcPlace *place = model_new0(scope, RpcPlace);
+        *place = (RpcPlace){ .all = served, .at = { host, model_port(scope, host, served->config->port) } };
+        g_ptr_array_add(served->places, place);
+        program_setup(programs->pdata[i], serve, place);
     }
     return served;
 }
@@ -109,7 +110,7 @@ static void report(void *built, ModelScope *scope)
     model_value(scope, "rpc_executions_lost", (double)c.lost);
     Account *account = ipc_account(model_ipc(scope), "rpc", served->name);
     model_value(scope, "rpc_late_replies", (double)account->dropped[IPC_DROP_LATE_REPLY]);
-    if (served->count > 1) return;                      /* the following metrics are only valid for a single server */
+    if (served->places->len > 1) return;                /* the following metrics are only valid for a single server */
     model_own(scope, "rpc_utilisation", (double)c.busy / (time * threads));
     model_own(scope, "rpc_idle_share", (double)c.idle / time);
     model_own(scope, "rpc_line_mean", (double)c.waiting / time);
@@ -120,17 +121,10 @@ static void report(void *built, ModelScope *scope)
     model_ratio(scope, "rpc_wait_mean_ms", (double)c.waiting / SIM_MS, (double)c.begun);
 }
 
-static void clear(void *built)
-{
-    RpcServed *served = built;
-    g_free(served->places);
-    g_free(served);
-}
-
 static const ModelKind server = {
     .variant = { .name = "rpc", .summary = "processes that serve remote procedure calls",
                  .params = server_params, .config_size = sizeof(RpcServerConfig), .check = server_check },
-    .check = check, .build = build, .report = report, .clear = clear,
+    .check = check, .build = build, .report = report,
 };
 
 static const Variant *const sections[] = { &server.variant, &model_rpc_client.variant, NULL };

@@ -2,7 +2,6 @@
 /* [rpc-client NAME]: processes that call RPC servers. */
 #include <string.h>
 
-#include "core/histogram.h"
 #include "model/rpc_sections.h"
 
 typedef enum { REISSUE_NONE, REISSUE_ALWAYS, REISSUE_NEVER, REISSUE_ACKED, REISSUE_NOT_ACKED } Reissue;
@@ -102,67 +101,53 @@ static void check(const ModelSection *section, ModelCheck *check)
     if (!*list) model_fault(check, "rpc", "server missing; write the name of an [rpc NAME] section");
 }
 
-typedef struct Client Client;
-
 /* All client processes of one [rpc-client NAME] section. */
 typedef struct {
     const Config *config;
-    const char *name;
-    GArray *targets;                    /* addresses of the servers; elements: Address */
-    /* The last [rpc] section that the key `rpc` names.  Its transport and semantics are used for all servers. */
-    const RpcServed *served;
-    Client *clients;
-    uint32_t count;
-    Histogram latency;                  /* latency of successful calls */
+    RpcPolicy policy;                   /* config->policy, completed with the settings of the server */
+    GPtrArray *targets;                 /* the servers; elements: RpcPlace * */
+    Histogram *latency;                 /* latency of successful calls */
     uint64_t calls, statuses[RPC_STATUSES];
     SimTime blocked;
 } RpcClients;
 
-struct Client {
+typedef struct {
     RpcClients *all;
     RpcChannel **channels;              /* array with one channel per server; created when the process starts */
     uint32_t made, turn;
     RpcStatus status;                   /* result of the last call */
     Random random;
-};
+} Client;
 
-/* A pending call, to one or all servers. */
+/* A pending call, to one or all servers.  call() and each unfinished request hold a reference to it. */
 typedef struct {
     Client *client;
     SimTime began;
     uint32_t replies, failures, needed, asked;
-    uint32_t holders;                   /* number of references: call() and each unfinished request hold one */
-    RpcStatus status;
     bool over;
     WaitList waiting;
     const Ipc *ipc;
 } PendingCall;
 
-static void call_over(RpcClients *all, RpcStatus status, SimTime began, SimTime now)
+static void call_over(Client *client, RpcStatus status, SimTime began, SimTime now)
 {
-    all->statuses[status]++;
-    if (status == RPC_OK) histogram_add(&all->latency, (uint64_t)(now - began));
-}
-
-static void pending_drop(PendingCall *pending)
-{
-    if (!--pending->holders) g_free(pending);
+    client->status = status;
+    client->all->statuses[status]++;
+    if (status == RPC_OK) histogram_add(client->all->latency, (uint64_t)(now - began));
 }
 
 static void result_arrived(void *user, RpcStatus status, const IpcMessage *reply)
 {
     PendingCall *pending = user;
     if (status == RPC_OK) pending->replies++;
-    else pending->failures++, pending->status = status;
+    else pending->failures++;
     bool enough = pending->replies >= pending->needed, lost = pending->failures > pending->asked - pending->needed;
     if (!pending->over && (enough || lost)) {
         pending->over = true;
-        if (enough) pending->status = RPC_OK;
-        pending->client->status = pending->status;
-        call_over(pending->client->all, pending->status, pending->began, ipc_now(pending->ipc));
+        call_over(pending->client, status, pending->began, ipc_now(pending->ipc));
         wait_list_wake_all(&pending->waiting);
     }
-    pending_drop(pending);
+    g_rc_box_release(pending);
 }
 
 /* Creates a request.  The size of the reply is passed to the server in the field `id` of the message. */
@@ -188,26 +173,25 @@ static void call(Process *self, Client *client, bool wait)
     RpcChannel *channel = client->channels[client->turn++ % all->targets->len];
     all->calls++;
     if (wait && !every) {
-        client->status = rpc_call(channel, &request, NULL);
-        call_over(all, client->status, now, process_now(self));
+        RpcStatus status = rpc_call(channel, &request, NULL);
+        call_over(client, status, now, process_now(self));
         all->blocked += process_now(self) - now;
         return;
     }
-    PendingCall *pending = g_new0(PendingCall, 1);
+    PendingCall *pending = g_rc_box_new(PendingCall);
     *pending = (PendingCall){ .client = client, .began = now, .asked = every ? all->targets->len : 1,
                               .ipc = process_ipc(self) };
-    pending->holders = pending->asked + 1;
     pending->needed = every && config->quorum ? MIN(config->quorum, pending->asked) : pending->asked;
     for (uint32_t i = 0; i < pending->asked; i++) {
         RpcRequest part = request;
         part.request = request.request ? ipc_message_hold(request.request) : NULL;
         part.over = result_arrived;
-        part.user = pending;
+        part.user = g_rc_box_acquire(pending);
         rpc_start(every ? client->channels[i] : channel, &part);
     }
     ipc_message_drop(request.request);
     bool waits = wait && !pending->over;
-    pending_drop(pending);
+    g_rc_box_release(pending);
     if (waits) (void)process_wait(self, &pending->waiting, -1);
     all->blocked += process_now(self) - now;
 }
@@ -226,29 +210,27 @@ static void reissue(Process *self, Client *client, SimTime due)
         call(self, client, true);
 }
 
-static void dial(Process *self, Client *client)
+static RpcPolicy policy_of(const Config *config, const char *name, const RpcServerConfig *server)
 {
-    const RpcClients *all = client->all;
-    const Config *config = all->config;
     RpcPolicy policy = config->policy;
-    const RpcServerConfig *server = all->served->config;
-    policy.name = all->name;
+    policy.name = name;
     policy.transport = server->settings.transport;
     if (server->settings.semantics == RPC_MAYBE) policy.retry_interval = 0;
     policy.wait_for_ready |= config->reissue != REISSUE_NONE;
     policy.idempotent = server->idempotent;
     policy.logs_calls = server->settings.orphans == ORPHANS_EXTERMINATED;
     policy.overlay = server->settings.overlay;
-    for (guint i = 0; i < all->targets->len; i++)
-        client->channels[i] = rpc_dial(self, g_array_index(all->targets, Address, i), &policy);
+    return policy;
 }
 
 static void run_client(Process *self, void *argument)
 {
     Client *client = argument;
-    const Config *config = client->all->config;
+    const RpcClients *all = client->all;
+    const Config *config = all->config;
     process_sleep(self, config->start);
-    dial(self, client);
+    for (guint i = 0; i < all->targets->len; i++)
+        client->channels[i] = rpc_dial(self, ((RpcPlace *)all->targets->pdata[i])->at, &all->policy);
     SimTime due = process_now(self);
     while (client->made < config->calls) {
         due += distribution_time(&config->arrivals, &client->random);
@@ -265,23 +247,22 @@ static void run_client(Process *self, void *argument)
 
 static void *build(const ModelSection *section, ModelScope *scope)
 {
-    RpcClients *all = g_new0(RpcClients, 1);
-    all->config = section->config;
-    all->name = section->name;
-    all->targets = g_array_new(FALSE, FALSE, sizeof(Address));
-    g_auto(GStrv) list = parse_list(all->config->rpc);
+    const Config *config = section->config;
+    RpcClients *all = model_new0(scope, RpcClients);
+    *all = (RpcClients){ .config = config, .targets = ipc_list(model_ipc(scope), NULL),
+                         .latency = model_histogram(scope) };
+    g_auto(GStrv) list = parse_list(config->rpc);
     for (char **name = list; *name; name++) {
-        const RpcServed *served = all->served = model_built(scope, "rpc", *name);
-        for (uint32_t i = 0; i < served->count; i++) g_array_append_val(all->targets, served->places[i].at);
+        const RpcServed *served = model_built(scope, "rpc", *name);
+        g_ptr_array_extend(all->targets, served->places, NULL, NULL);
+        all->policy = policy_of(config, section->name, served->config);     /* the last [rpc] section sets the policy */
     }
-    g_autofree Program **programs = model_programs(scope, all->config->processes, &all->count);
-    all->clients = g_new0(Client, all->count);
-    for (uint32_t i = 0; i < all->count; i++) {
-        Client *client = &all->clients[i];
-        client->all = all;
-        client->channels = g_new0(RpcChannel *, all->targets->len + 1);
-        client->random = random_keyed(random_bits(model_random(scope)), i);
-        program_thread(programs[i], section->name, run_client, client);
+    g_autoptr(GPtrArray) programs = model_programs(scope, config->processes);
+    for (guint i = 0; i < programs->len; i++) {
+        Client *client = model_new0(scope, Client);
+        *client = (Client){ .all = all, .channels = ipc_new0(model_ipc(scope), RpcChannel *, all->targets->len + 1),
+                            .random = model_process_random(scope, i) };
+        program_thread(programs->pdata[i], section->name, run_client, client);
     }
     return all;
 }
@@ -294,15 +275,13 @@ static void report(void *built, ModelScope *scope)
     for (int status = 0; status < RPC_STATUSES; status++) over += ended[status];
     model_value(scope, "rpc_calls", (double)all->calls);
     model_ratio(scope, "rpc_success_ratio", (double)ended[RPC_OK], (double)all->calls);
-    model_ratio(scope, "rpc_latency_mean_ms", (double)all->latency.sum / SIM_MS, (double)all->latency.count);
-    if (all->latency.count) {
-        model_own(scope, "rpc_latency_p50_ms", histogram_quantile(&all->latency, 0.5) / SIM_MS);
-        model_own(scope, "rpc_latency_p95_ms", histogram_quantile(&all->latency, 0.95) / SIM_MS);
-        model_own(scope, "rpc_latency_p99_ms", histogram_quantile(&all->latency, 0.99) / SIM_MS);
-    }
+    model_mean_ms(scope, "rpc_latency_mean_ms", all->latency);
+    model_quantile_ms(scope, "rpc_latency_p50_ms", all->latency, 0.5);
+    model_quantile_ms(scope, "rpc_latency_p95_ms", all->latency, 0.95);
+    model_quantile_ms(scope, "rpc_latency_p99_ms", all->latency, 0.99);
     model_value(scope, "rpc_throughput", (double)ended[RPC_OK] * (double)SIM_S / (double)model_end(scope));
     model_value(scope, "rpc_blocked_s", (double)all->blocked / SIM_S);
-    RpcChannelCounts c = rpc_calls_of(model_ipc(scope), all->name);
+    RpcChannelCounts c = rpc_calls_of(model_ipc(scope), all->policy.name);
     model_value(scope, "rpc_transmissions", (double)c.transmissions);
     model_value(scope, "rpc_retransmissions", (double)c.retransmissions);
     model_value(scope, "rpc_retries", (double)c.retries);
@@ -314,18 +293,8 @@ static void report(void *built, ModelScope *scope)
     model_value(scope, "rpc_pending", (double)(all->calls - over + ended[RPC_CANCELLED]));
 }
 
-static void clear(void *built)
-{
-    RpcClients *all = built;
-    for (uint32_t i = 0; i < all->count; i++) g_free(all->clients[i].channels);
-    g_free(all->clients);
-    g_array_unref(all->targets);
-    histogram_clear(&all->latency);
-    g_free(all);
-}
-
 const ModelKind model_rpc_client = {
     .variant = { .name = "rpc-client", .summary = "processes that call RPC servers",
                  .params = client_params, .config_size = sizeof(Config), .check = client_check },
-    .check = check, .build = build, .report = report, .clear = clear,
+    .check = check, .build = build, .report = report,
 };

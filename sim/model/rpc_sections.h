@@ -12,16 +12,15 @@ typedef struct {
     RpcServerSettings settings;
 } RpcServerConfig;
 
-typedef struct RpcServed RpcServed;
-/* The address of one server process, and its [rpc] section. */
-typedef struct { RpcServed *all; Address at; } RpcPlace;
-
-struct RpcServed {
+/* The servers of one [rpc NAME] section. */
+typedef struct {
     const RpcServerConfig *config;
     const char *name;
-    RpcPlace *places;
-    uint32_t count;
+    GPtrArray *places;                  /* elements: RpcPlace * */
     RpcServer *latest;                  /* the server that started last; NULL: none has started */
-};
+} RpcServed;
+
+/* The address of one server process, and its [rpc] section. */
+typedef struct { RpcServed *all; Address at; } RpcPlace;
 
 extern const ModelKind model_rpc_client;

@@ -95,6 +95,16 @@ static void check(const ModelSection *section, ModelCheck *check)
 
 /* ---- one connection ---- */
 
+/* A process that accepts connections and passes them to its workers. */
+typedef struct {
+    Resource resource;                  /* must be the first member; owned by the accepting thread */
+    SocketServer *server;
+    GPtrArray *workers;                 /* all workers; elements: SocketWorker * */
+    GPtrArray *idle;
+    WaitList finished;
+    Random random;
+} SocketServing;
+
 /* A worker process.  It serves one connection at a time and is reused afterwards. */
 typedef struct {
     SocketServing *serving;
@@ -102,15 +112,6 @@ typedef struct {
     WaitList work;
     int fd;
 } SocketWorker;
-
-struct SocketServing {
-    Resource resource;                  /* must be the first member; owned by the accepting thread */
-    SocketServer *server;
-    GPtrArray *workers;                 /* all workers; elements: SocketWorker * */
-    GPtrArray *idle;
-    WaitList finished;
-    Random random;
-};
 
 static void answer(Process *self, SocketServing *serving, int fd, size_t size)
 {
@@ -174,9 +175,9 @@ static void hand_over(Process *self, SocketServing *serving, int fd)
     if (sleeps) (void)wait_list_wake(&worker->work);
 }
 
-/* ---- accepting ---- */
+/* ---- accepting connections ---- */
 
-static int bound(Process *self, SocketServing *serving)
+static int open_and_bind(Process *self, SocketServing *serving)
 {
     const SocketServerConfig *config = serving->server->config;
     int fd = socket_keys_open(&config->keys, self);
@@ -224,13 +225,11 @@ static void run_server(Process *self, void *argument)
 {
     SocketServing *serving = argument;
     const SocketServerConfig *config = serving->server->config;
-    serving->finished = (WaitList)G_QUEUE_INIT;
     g_ptr_array_set_size(serving->idle, 0);
-    for (guint i = 0; i < serving->workers->len; i++) g_ptr_array_add(serving->idle, serving->workers->pdata[i]);
-    serving->resource = (Resource){ .end = end_workers };
+    g_ptr_array_extend(serving->idle, serving->workers, NULL, NULL);
     process_owns(self, &serving->resource);
     process_sleep(self, config->start);
-    int fd = bound(self, serving);
+    int fd = open_and_bind(self, serving);
     if (config->keys.type) {
         take_datagrams(self, serving, fd);
     } else if (socket_listen(self, fd, (int)config->backlog) == 0) {
@@ -241,17 +240,16 @@ static void run_server(Process *self, void *argument)
 
 static void *build(const ModelSection *section, ModelScope *scope)
 {
-    SocketServer *server = g_new0(SocketServer, 1);
+    Ipc *ipc = model_ipc(scope);
+    SocketServer *server = model_new0(scope, SocketServer);
     server->config = section->config;
-    server->programs = model_programs(scope, server->config->processes, &server->count);
-    server->serving = g_new0(SocketServing, server->count);
-    for (uint32_t i = 0; i < server->count; i++) {
-        SocketServing *serving = &server->serving[i];
-        serving->server = server;
-        serving->workers = g_ptr_array_new_with_free_func(g_free);
-        serving->idle = g_ptr_array_new();
-        serving->random = random_keyed(random_bits(model_random(scope)), i);
-        program_thread(server->programs[i], section->name, run_server, serving);
+    server->programs = model_programs(scope, server->config->processes);
+    ipc_adopt(ipc, server->programs, (GDestroyNotify)g_ptr_array_unref);
+    for (guint i = 0; i < server->programs->len; i++) {
+        SocketServing *serving = model_new0(scope, SocketServing);
+        *serving = (SocketServing){ .resource.end = end_workers, .server = server, .workers = ipc_list(ipc, g_free),
+                                    .idle = ipc_list(ipc, NULL), .random = model_process_random(scope, i) };
+        program_thread(server->programs->pdata[i], section->name, run_server, serving);
     }
     return server;
 }
@@ -267,22 +265,10 @@ static void report(void *built, ModelScope *scope)
     model_value(scope, "socket_bind_failures", (double)server->bind_failures);
 }
 
-static void clear(void *built)
-{
-    SocketServer *server = built;
-    for (uint32_t i = 0; i < server->count; i++) {
-        g_ptr_array_unref(server->serving[i].workers);
-        g_ptr_array_unref(server->serving[i].idle);
-    }
-    g_free(server->serving);
-    g_free(server->programs);
-    g_free(server);
-}
-
 static const ModelKind server = {
     .variant = { .name = "socket-server", .summary = "processes that accept connections or receive datagrams",
                  .params = server_params, .config_size = sizeof(SocketServerConfig), .check = check_keys },
-    .check = check, .build = build, .report = report, .clear = clear,
+    .check = check, .build = build, .report = report,
 };
 
 static const Variant *const sections[] = { &server.variant, &model_socket_client.variant, NULL };

@@ -2,7 +2,6 @@
 /* [socket-client NAME]: processes that repeatedly connect, send data and close. */
 #include <string.h>
 
-#include "core/histogram.h"
 #include "model/socket_sections.h"
 
 typedef struct {
@@ -106,15 +105,11 @@ static void check(const ModelSection *section, ModelCheck *check)
 
 /* ---- the processes ---- */
 
-typedef struct SocketClient SocketClient;
-
 /* All client processes of one [socket-client NAME] section. */
 typedef struct {
     const Config *config;
-    const SocketServer *server;         /* NULL: only an address is given */
-    SocketClient *clients;
-    uint32_t count;
-    Histogram connecting, round_trips;
+    bool echo;                          /* true if the server sends all data back */
+    Histogram *connecting, *round_trips;
     uint64_t attempts, ended, connected, refused, unreachable;
     uint64_t completed, resets, timeouts, cut_short, failures, sent, received, datagrams, datagrams_back;
     SimTime blocked;                    /* total time that the clients were blocked in send() */
@@ -122,12 +117,12 @@ typedef struct {
     SimTime failed_at;                  /* time at which a client last noticed a failure; -1: never */
 } SocketClients;
 
-struct SocketClient {
+typedef struct {
     SocketClients *all;
     Address to;
     uint32_t made;
     Random random;
-};
+} SocketClient;
 
 /* Returns true if a socket call succeeded; otherwise counts the failure. */
 static bool succeeded(Process *self, SocketClients *all, int64_t outcome)
@@ -154,7 +149,7 @@ static bool connect_now(Process *self, SocketClient *client, int fd)
         return false;
     }
     all->connected++;
-    histogram_add(&all->connecting, (uint64_t)(process_now(self) - began));
+    histogram_add(all->connecting, (uint64_t)(process_now(self) - began));
     return true;
 }
 
@@ -185,14 +180,14 @@ static bool receive_all(Process *self, SocketClients *all, int fd, uint64_t size
     return true;
 }
 
-/* Sends one message.  If `echo` is true, waits until the server has sent all of it back. */
-static bool exchange_one(Process *self, SocketClients *all, int fd, uint64_t size, bool echo)
+/* Sends one message.  If the server echoes messages, waits until the complete echo has arrived. */
+static bool exchange_one(Process *self, SocketClients *all, int fd, uint64_t size)
 {
     SimTime began = process_now(self);
     bool datagram = all->config->keys.type;
     if (!send_one(self, all, fd, size)) return false;
     all->datagrams += datagram;
-    if (!echo) return true;
+    if (!all->echo) return true;
     if (datagram) {
         int64_t got = socket_receive(self, fd, NULL, SOCKET_DATAGRAM_MAX, 0);
         if (!succeeded(self, all, got)) return got == -IPC_EAGAIN;      /* after a timeout, send the next datagram */
@@ -201,7 +196,7 @@ static bool exchange_one(Process *self, SocketClients *all, int fd, uint64_t siz
     } else if (!receive_all(self, all, fd, size)) {
         return false;
     }
-    histogram_add(&all->round_trips, (uint64_t)(process_now(self) - began));
+    histogram_add(all->round_trips, (uint64_t)(process_now(self) - began));
     return true;
 }
 
@@ -209,10 +204,9 @@ static bool exchange(Process *self, SocketClient *client, int fd)
 {
     SocketClients *all = client->all;
     const Config *config = all->config;
-    bool echo = all->server && all->server->config->answer == ANSWER_ECHO;
     for (uint32_t i = 0; i < config->sizes->len; i++) {
         if (i) process_sleep(self, distribution_time(&config->think_time, &client->random));
-        if (!exchange_one(self, all, fd, g_array_index(config->sizes, uint64_t, i), echo)) return false;
+        if (!exchange_one(self, all, fd, g_array_index(config->sizes, uint64_t, i))) return false;
     }
     if (config->half_close && !succeeded(self, all, socket_shutdown(self, fd, SOCKET_WRITE_SIDE))) return false;
     return !(config->half_close || config->wait_for_end) || receive_all(self, all, fd, UINT64_MAX);
@@ -247,39 +241,21 @@ static void run_client(Process *self, void *argument)
 
 static void *build(const ModelSection *section, ModelScope *scope)
 {
-    SocketClients *all = g_new0(SocketClients, 1);
-    const Config *config = all->config = section->config;
-    all->last = all->failed_at = -1;
-    if (config->server) all->server = model_built(scope, "socket-server", config->server);
-    const SocketServer *server = all->server;
-    g_autofree Program **programs = model_programs(scope, config->processes, &all->count);
-    all->clients = g_new0(SocketClient, all->count);
-    for (uint32_t i = 0; i < all->count; i++) {
-        SocketClient *client = &all->clients[i];
-        client->all = all;
-        client->to = server ? (Address){ program_host(server->programs[i % server->count]), server->config->port }
-                            : (Address){ config->node, config->port };
-        client->random = random_keyed(random_bits(model_random(scope)), i);
-        program_thread(programs[i], section->name, run_client, client);
+    const Config *config = section->config;
+    const SocketServer *server = config->server ? model_built(scope, "socket-server", config->server) : NULL;
+    SocketClients *all = model_new0(scope, SocketClients);
+    *all = (SocketClients){ .config = config, .echo = server && server->config->answer == ANSWER_ECHO, .last = -1,
+                            .failed_at = -1, .connecting = model_histogram(scope),
+                            .round_trips = model_histogram(scope) };
+    g_autoptr(GPtrArray) programs = model_programs(scope, config->processes);
+    for (guint i = 0; i < programs->len; i++) {
+        Address to = { config->node, server ? server->config->port : config->port };
+        if (server) to.host = program_host(server->programs->pdata[i % server->programs->len]);
+        SocketClient *client = model_new0(scope, SocketClient);
+        *client = (SocketClient){ .all = all, .to = to, .random = model_process_random(scope, i) };
+        program_thread(programs->pdata[i], section->name, run_client, client);
     }
     return all;
-}
-
-static void report_times(const SocketClients *all, ModelScope *scope)
-{
-    model_ratio(scope, "socket_connect_mean_ms", (double)all->connecting.sum / SIM_MS, (double)all->connecting.count);
-    if (all->connecting.count) {
-        model_own(scope, "socket_connect_p50_ms", histogram_quantile(&all->connecting, 0.5) / SIM_MS);
-        model_own(scope, "socket_connect_p99_ms", histogram_quantile(&all->connecting, 0.99) / SIM_MS);
-        model_own(scope, "socket_connect_max_ms", (double)all->connecting.most / SIM_MS);
-    }
-    model_ratio(scope, "socket_round_trip_mean_ms", (double)all->round_trips.sum / SIM_MS,
-                (double)all->round_trips.count);
-    if (all->round_trips.count)
-        model_own(scope, "socket_round_trip_p99_ms", histogram_quantile(&all->round_trips, 0.99) / SIM_MS);
-    if (all->failed_at >= 0) model_own(scope, "socket_failed_at_s", (double)all->failed_at / SIM_S);
-    if (all->last >= 0) model_own(scope, "socket_last_s", (double)all->last / SIM_S);
-    model_value(scope, "socket_blocked_s", (double)all->blocked / SIM_S);
 }
 
 static void report(void *built, ModelScope *scope)
@@ -299,21 +275,20 @@ static void report(void *built, ModelScope *scope)
     model_value(scope, "socket_datagrams_sent", (double)all->datagrams);
     model_value(scope, "socket_datagrams_back", (double)all->datagrams_back);
     model_value(scope, "socket_open", (double)(all->attempts - all->ended));
-    report_times(all, scope);
-}
-
-static void clear(void *built)
-{
-    SocketClients *all = built;
-    histogram_clear(&all->connecting);
-    histogram_clear(&all->round_trips);
-    g_free(all->clients);
-    g_free(all);
+    model_mean_ms(scope, "socket_connect_mean_ms", all->connecting);
+    model_quantile_ms(scope, "socket_connect_p50_ms", all->connecting, 0.5);
+    model_quantile_ms(scope, "socket_connect_p99_ms", all->connecting, 0.99);
+    if (all->connecting->count) model_own(scope, "socket_connect_max_ms", (double)all->connecting->most / SIM_MS);
+    model_mean_ms(scope, "socket_round_trip_mean_ms", all->round_trips);
+    model_quantile_ms(scope, "socket_round_trip_p99_ms", all->round_trips, 0.99);
+    if (all->failed_at >= 0) model_own(scope, "socket_failed_at_s", (double)all->failed_at / SIM_S);
+    if (all->last >= 0) model_own(scope, "socket_last_s", (double)all->last / SIM_S);
+    model_value(scope, "socket_blocked_s", (double)all->blocked / SIM_S);
 }
 
 const ModelKind model_socket_client = {
     .variant = { .name = "socket-client", .summary = "processes that connect to a server and send data",
                  .params = client_params, .config_size = sizeof(Config), .check = check_keys,
                  .clear = clear_keys },
-    .check = check, .build = build, .report = report, .clear = clear,
+    .check = check, .build = build, .report = report,
 };

@@ -49,13 +49,9 @@ typedef struct {
     uint64_t answer_size, read_size;
 } SocketServerConfig;
 
-typedef struct SocketServing SocketServing;     /* a process that serves connections */
-
 typedef struct {
     const SocketServerConfig *config;
-    Program **programs;
-    uint32_t count;
-    SocketServing *serving;             /* array with one element per process */
+    GPtrArray *programs;                /* elements: Program * */
     uint64_t accepted, datagrams, received, answered, failures, bind_failures;
 } SocketServer;
 

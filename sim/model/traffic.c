@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* [producer NAME] and [consumer NAME]: processes that send messages to the queues, sockets and exchanges
  * of other sections, or receive messages from them. */
-#include "core/histogram.h"
 #include "model/keys.h"
 #include "model/zeromq_sections.h"
 
@@ -104,27 +103,24 @@ static void producer_check(void *data, const Keys *keys)
 
 static void producer_clear(void *data) { g_clear_pointer(&((ProducerConfig *)data)->choice, g_array_unref); }
 
-typedef struct Worker Worker;
-
-/* A [producer NAME] or [consumer NAME] section, with one worker for each of its processes. */
+/* A [producer NAME] or [consumer NAME] section. */
 typedef struct {
     const void *config;                 /* ProducerConfig or ConsumerConfig */
     Outlet outlet;                      /* destination: value of the key `to` or `forward` */
     Inlet inlet;                        /* source: value of the key `from` */
-    Worker *workers;
-    uint32_t count;
-    Histogram latency, blocked;
+    Histogram *latency, *blocked;
     uint64_t sent, failed, taken, duplicates, redelivered, rejected;
     SimTime last;                       /* time of the last message sent or received; -1: none */
 } Traffic;
 
-struct Worker {
+/* One process of a producer or consumer. */
+typedef struct {
     Traffic *traffic;
     uint32_t number;                    /* unique in the run; part of the message ids */
     uint32_t made;                      /* messages created so far, including those before a restart */
     GHashTable *seen;                   /* set of received message ids; consumers that compete for messages share it */
     Random random;
-};
+} Worker;
 
 static IpcMessage *message_make(Worker *worker, SimTime now)
 {
@@ -166,7 +162,7 @@ static void produce(Process *self, void *argument)
         const char *key = key_choice_draw(config->choice, &worker->random);
         SimTime began = process_now(self);
         int result = traffic->outlet.put(handle, message_make(worker, due), key);
-        histogram_add(&traffic->blocked, (uint64_t)(process_now(self) - began));
+        histogram_add(traffic->blocked, (uint64_t)(process_now(self) - began));
         traffic->sent += result >= 0;
         traffic->failed += result < 0;
         traffic->last = process_now(self);
@@ -183,7 +179,7 @@ static void count_taken(const Worker *worker, const Taken *taken, SimTime now)
     traffic->redelivered += taken->redelivered;
     if (!message->id) return;
     bool first = g_hash_table_add(worker->seen, g_memdup2(&message->id, sizeof message->id));
-    if (first) histogram_add(&traffic->latency, (uint64_t)(now - message->created));
+    if (first) histogram_add(traffic->latency, (uint64_t)(now - message->created));
     else traffic->duplicates++;
 }
 
@@ -254,18 +250,25 @@ static void check_consumer(const ModelSection *section, ModelCheck *check)
     if (config->forward) check_object(check, "forward", config->forward, config->processes, true);
 }
 
-/* Creates the workers of a section, which execute body(). */
-static Traffic *traffic_new(const ModelSection *section, ModelScope *scope, const char *processes, ProcessBody body)
+/* Creates a producer (`from` is NULL) or a consumer.  `to` may be NULL for a consumer. */
+static Traffic *traffic_new(ModelScope *scope, const char *processes, const char *from, const char *to)
 {
-    Traffic *traffic = g_new0(Traffic, 1);
-    traffic->config = section->config;
-    traffic->last = -1;
-    g_autofree Program **programs = model_programs(scope, processes, &traffic->count);
-    traffic->workers = g_new0(Worker, traffic->count);
-    for (uint32_t i = 0; i < traffic->count; i++) {
-        traffic->workers[i] = (Worker){ .traffic = traffic, .number = model_serial(scope),
-                                        .random = random_keyed(random_bits(model_random(scope)), i) };
-        program_thread(programs[i], section->name, body, &traffic->workers[i]);
+    const ModelSection *section = model_section(scope);
+    Traffic *traffic = model_new0(scope, Traffic);
+    *traffic = (Traffic){ .config = section->config, .latency = model_histogram(scope),
+                          .blocked = model_histogram(scope), .last = -1 };
+    if (from) traffic->inlet = *model_inlet_of(scope, from);
+    if (to) traffic->outlet = *model_outlet_of(scope, to);
+    g_autoptr(GPtrArray) programs = model_programs(scope, processes);
+    GHashTable *seen = NULL;
+    for (guint i = 0; i < programs->len; i++) {
+        if (!seen || traffic->inlet.copies)
+            seen = ipc_adopt(model_ipc(scope), g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL),
+                             (GDestroyNotify)g_hash_table_unref);
+        Worker *worker = model_new0(scope, Worker);
+        *worker = (Worker){ .traffic = traffic, .number = model_serial(scope), .seen = seen,
+                            .random = model_process_random(scope, i) };
+        program_thread(programs->pdata[i], section->name, from ? consume : produce, worker);
     }
     return traffic;
 }
@@ -273,22 +276,13 @@ static Traffic *traffic_new(const ModelSection *section, ModelScope *scope, cons
 static void *build_producer(const ModelSection *section, ModelScope *scope)
 {
     const ProducerConfig *config = section->config;
-    Traffic *traffic = traffic_new(section, scope, config->processes, produce);
-    traffic->outlet = *model_outlet_of(scope, config->to);
-    return traffic;
+    return traffic_new(scope, config->processes, NULL, config->to);
 }
 
 static void *build_consumer(const ModelSection *section, ModelScope *scope)
 {
     const ConsumerConfig *config = section->config;
-    Traffic *traffic = traffic_new(section, scope, config->processes, consume);
-    traffic->inlet = *model_inlet_of(scope, config->from);
-    if (config->forward) traffic->outlet = *model_outlet_of(scope, config->forward);
-    for (uint32_t i = 0; i < traffic->count; i++)
-        traffic->workers[i].seen = i && !traffic->inlet.copies
-            ? g_hash_table_ref(traffic->workers[0].seen)
-            : g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL);
-    return traffic;
+    return traffic_new(scope, config->processes, config->from, config->forward);
 }
 
 static const MetricName metrics[] = {
@@ -322,8 +316,8 @@ static void report_producer(void *built, ModelScope *scope)
     const Traffic *traffic = built;
     model_value(scope, "producer_sent", (double)traffic->sent);
     model_value(scope, "producer_failed", (double)traffic->failed);
-    model_ratio(scope, "producer_blocked_ms", (double)traffic->blocked.sum / SIM_MS, (double)traffic->blocked.count);
-    if (traffic->blocked.count) model_own(scope, "producer_blocked_max_ms", (double)traffic->blocked.most / SIM_MS);
+    model_mean_ms(scope, "producer_blocked_ms", traffic->blocked);
+    if (traffic->blocked->count) model_own(scope, "producer_blocked_max_ms", (double)traffic->blocked->most / SIM_MS);
     if (traffic->last >= 0) model_own(scope, "producer_last_s", (double)traffic->last / SIM_S);
 }
 
@@ -331,40 +325,27 @@ static void report_consumer(void *built, ModelScope *scope)
 {
     const Traffic *traffic = built;
     model_value(scope, "consumer_taken", (double)traffic->taken);
-    model_ratio(scope, "consumer_latency_mean_ms", (double)traffic->latency.sum / SIM_MS,
-                (double)traffic->latency.count);
-    if (traffic->latency.count) {
-        model_own(scope, "consumer_latency_p50_ms", histogram_quantile(&traffic->latency, 0.5) / SIM_MS);
-        model_own(scope, "consumer_latency_p95_ms", histogram_quantile(&traffic->latency, 0.95) / SIM_MS);
-        model_own(scope, "consumer_latency_p99_ms", histogram_quantile(&traffic->latency, 0.99) / SIM_MS);
-    }
+    model_mean_ms(scope, "consumer_latency_mean_ms", traffic->latency);
+    model_quantile_ms(scope, "consumer_latency_p50_ms", traffic->latency, 0.5);
+    model_quantile_ms(scope, "consumer_latency_p95_ms", traffic->latency, 0.95);
+    model_quantile_ms(scope, "consumer_latency_p99_ms", traffic->latency, 0.99);
     model_value(scope, "consumer_duplicates", (double)traffic->duplicates);
     model_value(scope, "consumer_redelivered", (double)traffic->redelivered);
     model_value(scope, "consumer_rejected", (double)traffic->rejected);
     if (traffic->last >= 0) model_own(scope, "consumer_last_s", (double)traffic->last / SIM_S);
 }
 
-static void clear(void *built)
-{
-    Traffic *traffic = built;
-    for (uint32_t i = 0; i < traffic->count; i++) g_clear_pointer(&traffic->workers[i].seen, g_hash_table_unref);
-    histogram_clear(&traffic->latency);
-    histogram_clear(&traffic->blocked);
-    g_free(traffic->workers);
-    g_free(traffic);
-}
-
 static const ModelKind producer = {
     .variant = { .name = "producer", .summary = "processes that send messages to a queue, socket or exchange",
                  .params = producer_params, .config_size = sizeof(ProducerConfig), .check = producer_check,
                  .clear = producer_clear },
-    .check = check_producer, .build = build_producer, .report = report_producer, .clear = clear,
+    .check = check_producer, .build = build_producer, .report = report_producer,
 };
 
 static const ModelKind consumer = {
     .variant = { .name = "consumer", .summary = "processes that receive messages from a queue or socket",
                  .params = consumer_params, .config_size = sizeof(ConsumerConfig) },
-    .check = check_consumer, .build = build_consumer, .report = report_consumer, .clear = clear,
+    .check = check_consumer, .build = build_consumer, .report = report_consumer,
 };
 
 static const Variant *const sections[] = { &producer.variant, &consumer.variant, NULL };

@@ -8,7 +8,13 @@
 
 /* ---- sockets ---- */
 
-typedef struct Sockets Sockets;
+/* The sockets of one [zmq NAME] section. */
+typedef struct {
+    const ZmqConfig *config;
+    const char *name;
+    GPtrArray *sockets;         /* elements: ProcessSocket * */
+    bool strict;                /* true if strict-rfc is set in this section or in [scenario] */
+} Sockets;
 
 /* The socket of one process. */
 typedef struct {
@@ -17,22 +23,16 @@ typedef struct {
     ZeromqSocket *socket;       /* opened again after each restart of the process */
     SimTime at;
     SimTime poll;               /* polling interval of the consumer; 0: the consumer blocks */
-    GPtrArray *bind, *connect;  /* endpoints, such as "tcp://n1:1400"; elements: char *, owned */
+    GPtrArray *bind, *connect;  /* endpoints, such as "tcp://n1:1400"; elements: char * */
 } ProcessSocket;
-
-struct Sockets {
-    const ZmqConfig *config;
-    const char *name;
-    ProcessSocket *sockets;
-    uint32_t count;
-    bool strict;                /* true if strict-rfc is set in this section or in [scenario] */
-};
 
 static ProcessSocket *socket_of(const Sockets *all, const Process *thread)
 {
     const Program *program = program_of(thread);
-    for (uint32_t i = 0; i < all->count; i++)
-        if (all->sockets[i].program == program) return &all->sockets[i];
+    for (guint i = 0; i < all->sockets->len; i++) {
+        ProcessSocket *own = all->sockets->pdata[i];
+        if (own->program == program) return own;
+    }
     return NULL;
 }
 
@@ -68,7 +68,8 @@ static void set_up(Process *self, void *argument)
     ZeromqOptions options = config->options;
     options.rcvtimeo = config->type == ZEROMQ_REQ ? options.sndtimeo : -1;
     options.strict_rfc = own->all->strict;
-    options.routing_id = g_strcmp0(config->routing_id, "process") ? config->routing_id : program_name(own->program);
+    options.routing_id = config->routing_id;
+    if (g_strcmp0(config->routing_id, "process") == 0) options.routing_id = program_name(own->program);
     own->socket = zeromq_open(self, (ZeromqType)config->type, own->all->name, &options);
     subscribe(own);
     if (own->at == 0) attach(self, own);
@@ -89,23 +90,23 @@ static void *outlet_open(void *object, Process *thread, const OutletOptions *opt
 }
 
 /* Prepends the frames that ZeroMQ requires: `key` (a routing id or topic) and an empty delimiter frame. */
-static IpcMessage *dress(const ProcessSocket *own, IpcMessage *message, const char *key)
+static IpcMessage *add_envelope(const ProcessSocket *own, IpcMessage *message, const char *key)
 {
     const ZmqConfig *config = own->all->config;
     bool addressed = config->type == ZEROMQ_ROUTER || config->type == ZEROMQ_DEALER;
     bool keyed = key && (config->type == ZEROMQ_ROUTER || config->type == ZEROMQ_PUB || config->type == ZEROMQ_XPUB);
     if (!addressed && !keyed) return message;
-    IpcMessage *dressed = ipc_message_copy(message);
+    IpcMessage *copy = ipc_message_copy(message);
     ipc_message_drop(message);
-    if (addressed) zeromq_prepend(dressed, NULL, 0);
-    if (keyed) zeromq_prepend(dressed, key, (uint32_t)strlen(key));
-    return dressed;
+    if (addressed) zeromq_prepend(copy, NULL, 0);
+    if (keyed) zeromq_prepend(copy, key, (uint32_t)strlen(key));
+    return copy;
 }
 
 static int outlet_put(void *handle, IpcMessage *message, const char *key)
 {
     ProcessSocket *own = handle;
-    message = dress(own, message, key);
+    message = add_envelope(own, message, key);
     int error = zeromq_send(own->socket, message, 0);
     if (error) ipc_message_drop(message);
     if (error || own->all->config->type != ZEROMQ_REQ) return error;
@@ -159,47 +160,40 @@ static void inlet_close(void *handle) { }        /* nothing to do: the process o
 
 /* ---- building ---- */
 
-/* Converts the endpoints in `text` to addresses such as tcp://n1:1400, and adds them to `list`.  If `only` is not NULL,
- * adds only the endpoints of that process. */
-static void add_endpoints(ModelScope *scope, GPtrArray *list, const char *text, const Program *only)
+/* Returns the addresses, such as tcp://n1:1400, of the endpoints in `text`.  If `only` is not NULL, omits the endpoints
+ * of other processes. */
+static GPtrArray *addresses_of(ModelScope *scope, const char *text, const Program *only)
 {
+    GPtrArray *list = ipc_list(model_ipc(scope), g_free);
     g_auto(GStrv) items = parse_list(text ? text : "");
     for (char **item = items; *item; item++) {
+        if (zmq_is_local(*item)) {
+            g_ptr_array_add(list, g_strdup(*item));
+            continue;
+        }
         g_autofree char *process = zmq_process_of(*item);
-        uint32_t count = 0;
-        if (zmq_is_local(*item)) g_ptr_array_add(list, g_strdup(*item));
-        if (zmq_is_local(*item)) continue;
-        g_autofree Program **programs = model_programs(scope, process, &count);
-        for (uint32_t i = 0; i < count; i++) {
-            if (only && programs[i] != only) continue;
-            g_autofree char *name = g_strconcat(program_name(programs[i]), strrchr(*item, '.'), NULL);
+        g_autoptr(GPtrArray) programs = model_programs(scope, process);
+        for (guint i = 0; i < programs->len; i++) {
+            const Program *program = programs->pdata[i];
+            if (only && program != only) continue;
+            g_autofree char *name = g_strconcat(program_name(program), strrchr(*item, '.'), NULL);
             uint32_t port = zeromq_port(model_ipc(scope), name);
-            g_ptr_array_add(list, g_strdup_printf("tcp://n%u:%u", program_host(programs[i]), port));
+            g_ptr_array_add(list, g_strdup_printf("tcp://n%u:%u", program_host(program), port));
         }
     }
+    return list;
 }
 
-static void build_socket(ModelScope *scope, ProcessSocket *own)
+static void build_socket(ModelScope *scope, Sockets *all, Program *program)
 {
-    const ZmqConfig *config = own->all->config;
-    own->at = distribution_time(&config->at, model_random(scope));
-    own->bind = g_ptr_array_new_with_free_func(g_free);
-    own->connect = g_ptr_array_new_with_free_func(g_free);
-    add_endpoints(scope, own->bind, config->bind, own->program);
-    add_endpoints(scope, own->connect, config->connect, NULL);
-    program_setup(own->program, set_up, own);
-    if (own->at > 0) program_thread(own->program, own->all->name, attach_later, own);
-}
-
-static void clear_sockets(void *built)
-{
-    Sockets *all = built;
-    for (uint32_t i = 0; i < all->count; i++) {
-        g_ptr_array_unref(all->sockets[i].bind);
-        g_ptr_array_unref(all->sockets[i].connect);
-    }
-    g_free(all->sockets);
-    g_free(all);
+    ProcessSocket *own = model_new0(scope, ProcessSocket);
+    *own = (ProcessSocket){ .all = all, .program = program };
+    own->at = distribution_time(&all->config->at, model_random(scope));
+    own->bind = addresses_of(scope, all->config->bind, program);
+    own->connect = addresses_of(scope, all->config->connect, NULL);
+    g_ptr_array_add(all->sockets, own);
+    program_setup(program, set_up, own);
+    if (own->at > 0) program_thread(program, all->name, attach_later, own);
 }
 
 /* True if each process with this socket receives its own copy of a message. */
@@ -207,18 +201,14 @@ static bool subscribes(const ZmqConfig *config) { return config->type == ZEROMQ_
 
 static void *build_sockets(const ModelSection *section, ModelScope *scope)
 {
-    Sockets *all = g_new0(Sockets, 1);
-    *all = (Sockets){ .config = section->config, .name = section->name };
+    Sockets *all = model_new0(scope, Sockets);
+    *all = (Sockets){ .config = section->config, .name = section->name, .sockets = ipc_list(model_ipc(scope), NULL) };
     all->strict = all->config->options.strict_rfc || model_strict(scope);
-    g_autofree Program **programs = model_programs(scope, all->config->processes, &all->count);
-    all->sockets = g_new0(ProcessSocket, all->count);
-    for (uint32_t i = 0; i < all->count; i++) {
-        all->sockets[i] = (ProcessSocket){ .all = all, .program = programs[i] };
-        build_socket(scope, &all->sockets[i]);
-    }
-    model_outlet(scope, section->name, &(Outlet){ all, outlet_open, outlet_put });
-    model_inlet(scope, section->name,
-                &(Inlet){ all, subscribes(all->config), inlet_open, inlet_take, inlet_settle, inlet_close });
+    g_autoptr(GPtrArray) programs = model_programs(scope, all->config->processes);
+    for (guint i = 0; i < programs->len; i++) build_socket(scope, all, programs->pdata[i]);
+    model_outlet(scope, section->name, &(Outlet){ .object = all, .open = outlet_open, .put = outlet_put });
+    model_inlet(scope, section->name, &(Inlet){ .object = all, .copies = subscribes(all->config), .open = inlet_open,
+                                                .take = inlet_take, .settle = inlet_settle, .close = inlet_close });
     return all;
 }
 
@@ -233,11 +223,10 @@ static void relay(Process *self, void *argument)
 static void *build_proxy(const ModelSection *section, ModelScope *scope)
 {
     const ZmqProxyConfig *config = section->config;
-    Proxy *proxy = g_new0(Proxy, 1);
-    uint32_t count;
-    g_autofree Program **programs = model_programs(scope, config->processes, &count);
+    Proxy *proxy = model_new0(scope, Proxy);
+    g_autoptr(GPtrArray) programs = model_programs(scope, config->processes);
     *proxy = (Proxy){ model_built(scope, "zmq", config->front), model_built(scope, "zmq", config->back) };
-    for (uint32_t i = 0; i < count; i++) program_thread(programs[i], section->name, relay, proxy);
+    for (guint i = 0; i < programs->len; i++) program_thread(programs->pdata[i], section->name, relay, proxy);
     return proxy;
 }
 
@@ -275,13 +264,13 @@ static void report(void *built, ModelScope *scope)
 static const ModelKind zmq = {
     .variant = { .name = "zmq", .summary = "a ZeroMQ socket in each of the given processes",
                  .params = zmq_params, .config_size = sizeof(ZmqConfig), .check = zmq_check_keys },
-    .check = zmq_check, .build = build_sockets, .report = report, .clear = clear_sockets,
+    .check = zmq_check, .build = build_sockets, .report = report,
 };
 
 static const ModelKind proxy = {
     .variant = { .name = "proxy", .summary = "a ZeroMQ proxy: forwards messages between two sockets in both directions",
                  .params = zmq_proxy_params, .config_size = sizeof(ZmqProxyConfig) },
-    .check = zmq_check_proxy, .build = build_proxy, .clear = g_free,
+    .check = zmq_check_proxy, .build = build_proxy,
 };
 
 static const Variant *const sections[] = { &zmq.variant, &proxy.variant, NULL };

@@ -66,7 +66,8 @@ const Param zmq_params[] = {
 const Param zmq_proxy_params[] = {
     { "process", PARAM_TEXT, offsetof(ZmqProxyConfig, processes), NULL, 0, 0,
       "processes that each run such a proxy", NULL },
-    { "front", PARAM_TEXT, offsetof(ZmqProxyConfig, front), NULL, 0, 0, "[zmq] socket at the front of the proxy", NULL },
+    { "front", PARAM_TEXT, offsetof(ZmqProxyConfig, front), NULL, 0, 0,
+      "[zmq] socket at the front of the proxy", NULL },
     { "back", PARAM_TEXT, offsetof(ZmqProxyConfig, back), NULL, 0, 0,
       "[zmq] socket at the back of the proxy; messages are forwarded in both directions", NULL },
     PARAM_END

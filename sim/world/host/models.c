@@ -261,9 +261,7 @@ void models_free(World *world)
 {
     Models *state = world->models;
     if (!state) return;
-    ipc_free(world->ipc);                           /* ipc_free() still uses the objects that are freed below */
-    for (uint32_t i = 0; i < state->built->len; i++)
-        if (kind_at(world, i)->clear) kind_at(world, i)->clear(state->built->pdata[i]);
+    ipc_free(world->ipc);
     g_ptr_array_unref(state->built);
     g_array_unref(state->controls);
     g_hash_table_unref(state->outlets);
