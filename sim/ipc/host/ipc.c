@@ -32,8 +32,7 @@ struct Ipc {
     GArray *adopted;            /* objects passed to ipc_adopt(); elements: Adopted */
     GPtrArray *accounts;        /* elements: Account * */
     Random *randoms;            /* one per host */
-    void (*settle)(void *data);
-    void *settle_data;
+    LibraryState processes;     /* the library of process.c, if the run uses it */
     IpcWatch watch;
     void *watch_data;
     PacketWatch packet_watch;
@@ -121,19 +120,14 @@ void *ipc_library(Ipc *ipc, const Library *library)
     state = ipc_new0(ipc, char, library->size + 1);
     ipc->libraries = g_renew(LibraryState, ipc->libraries, ipc->library_count + 1);
     ipc->libraries[ipc->library_count++] = (LibraryState){ library, state };
+    if (library->settle) ipc->processes = (LibraryState){ library, state };
     if (library->start) library->start(ipc, state);
     return state;
 }
 
-void ipc_on_settle(Ipc *ipc, void (*settle)(void *data), void *data)
-{
-    ipc->settle = settle;
-    ipc->settle_data = data;
-}
-
 void ipc_settle(Ipc *ipc)
 {
-    if (ipc->settle) ipc->settle(ipc->settle_data);
+    if (ipc->processes.library) ipc->processes.library->settle(ipc->processes.state);
 }
 
 SimTime ipc_now(const Ipc *ipc) { return *ipc->fabric.now; }

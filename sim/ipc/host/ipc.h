@@ -92,6 +92,7 @@ struct Library {
     /* Handles a packet that was lost, and takes ownership of packet->content.  The library must not retransmit at once:
      * a real sender notices the loss only when its timer expires. */
     void (*lost)(void *state, Packet *packet);
+    void (*settle)(void *state);                    /* only for process.c: runs the ready processes after each event */
     void (*host_down)(void *state, NodeId host);    /* (optional) called when a host goes down */
     void (*host_up)(void *state, NodeId host);      /* (optional) called when a host comes up again */
     void (*finish)(void *state);                    /* (optional) counts undelivered messages at the end of a run */
@@ -110,9 +111,6 @@ void *ipc_library(Ipc *ipc, const Library *library);
 
 /* Sends a copy of *packet.  It is lost if the receiver is down or unreachable. */
 void ipc_send(Ipc *ipc, const Packet *packet);
-
-/* Registers the function that runs ready processes after each event.  Used by process.c. */
-void ipc_on_settle(Ipc *ipc, void (*settle)(void *data), void *data);
 
 /* ---- message accounting ---- */
 

@@ -114,7 +114,6 @@ static void start(Ipc *ipc, void *state)
     all->slab = coroutine_slab_new();
     all->list = g_ptr_array_new_with_free_func(process_free);
     all->by_name = g_hash_table_new(g_str_hash, g_str_equal);
-    ipc_on_settle(ipc, settle, all);
 }
 
 /* Empties the resource lists of all processes at the end of the run.  Afterwards, other libraries can free the
@@ -183,13 +182,14 @@ static void unblock(Process *process)
     ipc_cancel(process->all->ipc, &process->timer);
 }
 
-static void timed_out(void *subject)
+static void wake(Process *process, int woken_by)
 {
-    Process *process = subject;
-    process->woken_by = WOKEN_BY_TIMEOUT;
+    process->woken_by = woken_by;
     unblock(process);
     ready_add(process);
 }
+
+static void timed_out(void *process) { wake(process, WOKEN_BY_TIMEOUT); }
 
 int process_wait_any(Process *self, WaitList *const *lists, unsigned count, SimTime until)
 {
@@ -218,9 +218,7 @@ Process *wait_list_wake(WaitList *list)
 {
     if (!list->head) return NULL;
     Process *process = list->head->data;
-    process->woken_by = (int)((Waiter *)list->head - process->waiters);
-    unblock(process);
-    ready_add(process);
+    wake(process, (int)((Waiter *)list->head - process->waiters));
     return process;
 }
 
@@ -307,6 +305,6 @@ void process_disowns(Resource *resource)
 }
 
 static const Library processes_library = {
-    .name = "process", .size = sizeof(Processes), .start = start,
+    .name = "process", .size = sizeof(Processes), .start = start, .settle = settle,
     .host_down = host_down, .detach = detach, .stop = stop,
 };
