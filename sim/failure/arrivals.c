@@ -26,8 +26,8 @@ static const Param params[] = {
     { "pattern", PARAM_CHOICE, FIELD(pattern), "poisson", 0, 0,
       "time between two arrivals; poisson: random (exponential); staged: constant", "poisson|staged" },
     { "begin", PARAM_CHOICE, FIELD(begin), "stationary", 0, 0,
-      "how many nodes are up at the start; stationary: as many as in the long run; up: all; down: "
-      "none", "stationary|up|down" },
+      "how many nodes are up at the start; stationary: as many as in steady state; up: all; down: none",
+      "stationary|up|down" },
     { "graceful", PARAM_SHARE, FIELD(graceful), "0", 0, 0,
       "share of departures that are graceful; the others are crashes", NULL },
     { "at", PARAM_DURATION, FIELD(at), "0 s", 0, 0, "start of the arrivals", NULL },
@@ -58,7 +58,7 @@ static gint by_end(gconstpointer a, gconstpointer b, gpointer unused)
     return x->node < y->node ? -1 : x->node > y->node;
 }
 
-/* Draws a number from a Poisson distribution: the number of random exponential intervals that fit into `mean`. */
+/* Draws from a Poisson distribution: counts how many exponential intervals with mean 1 fit into the length `mean`. */
 static uint32_t poisson(Random *random, double mean)
 {
     uint32_t count = 0;
@@ -105,7 +105,6 @@ static SimTime session_draw(Arrivals *all)
     return failure_draw(&all->config->session, all->random, &all->sessions);
 }
 
-/* Begins the session of a node that joins and stays until `end`. */
 static void session_begin(Arrivals *all, NodeId node, SimTime end)
 {
     all->last[node] = (Session){ end, node, true, random_unit(all->random) < all->config->graceful };

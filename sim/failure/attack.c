@@ -27,7 +27,7 @@ static const Param params[] = {
       "degree|betweenness|root" },
     { "adaptive", PARAM_BOOL, FIELD(adaptive), "no", 0, 0, "recompute the degrees after each crash", NULL },
     { "budget", PARAM_SHARE, FIELD(budget), "", 0, 0,
-      "share of the nodes that crash; nodes excluded by `spare` are not counted", NULL },
+      "share of the nodes that crash; nodes excluded by `spare` do not count", NULL },
     { "count", PARAM_COUNT, FIELD(count), "", 0, 4e9, "number of nodes that crash", NULL },
     { "at", PARAM_DURATION, FIELD(at), "0 s", 0, 0, "time of the first crash", NULL },
     { "every", PARAM_DURATION, FIELD(every), "0 s", 0, 0, "time between two crashes", NULL },
@@ -55,7 +55,7 @@ static int by_importance(const void *a, const void *b)
     return x->order < y->order ? -1 : x->order > y->order;
 }
 
-/* Adds the number of descendants of each node in one tree to its importance.  Starts at the leaves. */
+/* For each node, adds its number of descendants in one tree to importance[node]. */
 static void descendants_add(const FailureScope *scope, uint32_t tree, double *importance)
 {
     g_autofree NodeId *parents = failure_tree(scope, tree);

@@ -31,7 +31,8 @@ static const Param params[] = {
       "session time: time until a node that is up leaves", NULL },
     { "downtime", PARAM_DURATION_LAW, FIELD(downtime), "", 0, 0, "time until a node that is down rejoins", NULL },
     { "begin", PARAM_CHOICE, FIELD(begin), "stationary", 0, 0,
-      "initial state: steady state, all up, or all down", "stationary|up|down" },
+      "how many nodes are up at the start; stationary: as many as in steady state; up: all; down: none",
+      "stationary|up|down" },
     { "trace", PARAM_FILE, FIELD(path), "", 0, 0, "file of recorded sessions, instead of session and downtime", NULL },
     { "format", PARAM_CHOICE, FIELD(format), "guess", 0, 0, "format of the trace", TRACE_FORMATS },
     { "origin", PARAM_DURATION, FIELD(origin), "0 s", 0, 0,
@@ -56,7 +57,7 @@ static const Param params[] = {
 static const char *const distribution_keys[] = { "session", "downtime", "begin", NULL };
 static const char *const trace_keys[] = { "format", "origin", "window", "speed", "mapping", NULL };
 
-/* Shortest allowed mean time between two changes of a node, if the trace is replayed in a loop.  Without this limit, a
+/* Lower limit for the mean time between two state changes of a node in the replay of a trace.  Without this limit, a
  * high value of the key `speed` would need too much time and memory. */
 #define LEAST_INTERVAL SIM_MS
 
@@ -108,7 +109,7 @@ static void check(void *data, const Keys *keys)
                    keys_value(keys, "origin"));
     else if ((double)trace_interval(config->trace) / config->speed < LEAST_INTERVAL)
         keys_fault(keys, "speed",
-                   "at this speed, each node changes more than 1000 times per second on average; use %g or less",
+                   "at this speed, a node leaves or joins over 1000 times per second on average; use %g or less",
                    floor((double)trace_interval(config->trace) / LEAST_INTERVAL * 1000) / 1000);
 }
 
@@ -231,7 +232,7 @@ static double up(const void *data, double nodes)
 const Failure failure_churn = {
     .variant = {
         .name = "churn",
-        .summary = "nodes leave and rejoin, by session-time distributions or a trace",
+        .summary = "nodes leave and rejoin, at random times or as recorded in a trace",
         .source = "D. R. Cox, Renewal Theory, 1962; D. Stutzbach, R. Rejaie, IMC 2006 (churn in peer-to-peer networks)",
         .params = params, .config_size = sizeof(Config), .check = check, .clear = clear,
     },

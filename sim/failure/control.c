@@ -9,7 +9,7 @@ typedef struct {
 } Config;
 
 #define TARGET { "target", PARAM_TEXT, FIELD(target), NULL, 0, 0, \
-    "NAME of the affected section; if it makes several objects, NAME[2] selects one", NULL }
+    "name of the affected section; if the section creates several processes, an index selects one: client[2]", NULL }
 
 static const Param span_params[] = {
     TARGET,

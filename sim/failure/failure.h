@@ -10,7 +10,7 @@
 #include "core/variant.h"
 #include "graph/topology.h"
 
-#define FAILURE_HOST "host"                         /* `target` is one node, such as n3, or a process on it */
+#define FAILURE_HOST "host"                         /* `target` names a node, such as n3, or a process */
 #define FAILURE_LINK "link"                         /* `target` is one or more links, such as 0-5 */
 
 typedef struct FailureScope FailureScope;           /* one failure section of the scenario, in one run */
@@ -24,15 +24,14 @@ typedef struct {
     /* Plans the failures of one run.  It may plan a later failure before an earlier one. */
     void (*plan)(const void *config, FailureScope *scope);
 
-    /* (optional) Estimates the share of the nodes that are up after the failure.  If nodes crash and restart again and
-     * again, this is the average over time. */
+    /* (optional) Estimates the share of the nodes that are up after the failure, as an average over time. */
     double (*up)(const void *config, double nodes);
 } Failure;
 
 /* ---- functions that plan() may call; times are in ns since the start of the run ---- */
 uint32_t failure_node_count(const FailureScope *scope);
 SimTime  failure_end(const FailureScope *scope);    /* end of the run */
-Random  *failure_random(FailureScope *scope);       /* random numbers for this section */
+Random  *failure_random(FailureScope *scope);       /* random number generator of this [failure] section */
 const Topology *failure_overlay(const FailureScope *scope);
 
 /* Returns the nodes that `nodes` selects, in ascending order, and sets *count to their number.  Free the result. */
@@ -41,12 +40,11 @@ NodeId  *failure_nodes(FailureScope *scope, const Nodes *nodes, uint32_t *count)
 /* Returns all sources of publications, in ascending order.  Do not free the result. */
 const NodeId *failure_sources(const FailureScope *scope, uint32_t *count);
 
-/* Like failure_nodes(), but returns all nodes if `nodes` is not set (NODES_ABSENT).  If `spare` is true, leaves out the
- * sources of publications. */
+/* Like failure_nodes(), but returns all nodes if `nodes` is not set.  `spare` excludes the sources of publications. */
 NodeId  *failure_candidates(FailureScope *scope, const Nodes *nodes, bool spare, uint32_t *count);
 
-/* Returns the parent of each node in tree number `tree` of the overlay.  If the overlay has no trees, uses its
- * breadth-first tree from the first source.  Returns NULL if the overlay has no graph.  Free the result. */
+/* Returns the parent of each node in tree number `tree` of the overlay; free the result.  For an overlay without trees,
+ * returns a breadth-first tree whose root is the first source.  For a complete overlay, returns NULL. */
 NodeId  *failure_tree(const FailureScope *scope, uint32_t tree);
 
 /* Returns the one-way latency from a to b, ns. */
@@ -56,8 +54,7 @@ SimTime  failure_latency(const FailureScope *scope, NodeId a, NodeId b);
  * Returns false if the position is unknown. */
 bool     failure_position(const FailureScope *scope, NodeId node, double *x, double *y);
 
-/* Returns the location name of a node: from the overlay file, or else from the network.  Returns NULL if it
- * has none. */
+/* Returns the name of the location of a node, from the overlay file or else from the network; NULL if unknown. */
 const char *failure_place(const FailureScope *scope, NodeId node);
 
 /* The node is down from `at` until `until` (SIM_NEVER: permanently).  If several failures affect a
@@ -73,12 +70,11 @@ void     failure_node_leave(FailureScope *scope, NodeId node, SimTime at, SimTim
 /* The node is down from the start of the run until `until`. */
 void     failure_node_absent(FailureScope *scope, NodeId node, SimTime until);
 
-/* Ends a failure of the node at time `at`, before the planned end of this failure. */
+/* Restarts a node that is down at time `at`, even if its failure was planned to last longer. */
 void     failure_node_up(FailureScope *scope, NodeId node, SimTime at);
 
-/* Returns the nodes that `target` names: one node, such as n3, or the nodes on which the processes of a
- * section [process NAME] run.  NAME[2] names only one of these processes.  Each node occurs once.  Free the
- * result. */
+/* Returns the nodes that `target` refers to, each node once; free the result.  `target` is a node (n3), all processes
+ * of a section [process client] (client), or one of these processes (client[2]). */
 NodeId  *failure_hosts(FailureScope *scope, const char *target, uint32_t *count);
 
 /* Messages between a and b are dropped from `at` until `until`, in both directions.  If several
@@ -99,12 +95,12 @@ typedef enum { ENDS_ANY, ENDS_FROM, ENDS_TO } FailureEnds;
 
 /* Temporary effects on messages.  An effect that is 0 or NULL is not applied. */
 typedef struct {
-    const char *kind;               /* name in the table of events: "slow", "mute", … */
+    const char *kind;               /* name of the failure in the results, such as "slow" or "mute" */
     const NodeId *nodes;            /* affected nodes; this array is copied; NULL: all nodes */
     uint32_t count;
     FailureEnds ends;
     bool between;                   /* if true, only messages between two affected nodes are disturbed */
-    bool forwarded_only;            /* if true, only publications that the sender forwards are disturbed */
+    bool forwarded_only;            /* if true, only forwarded publications are disturbed */
     double withheld;                /* probability that the sender does not send a message */
     double factor;                  /* multiplies the latency; applied twice if sender and receiver are affected */
     const Distribution *delay;      /* additional latency, ns; must stay valid during the run */
@@ -121,9 +117,9 @@ void     failure_spam(FailureScope *scope, NodeId node, double interval, uint32_
  * "broker-stop", …), `target` is the name of the section, and `value` is an argument or NULL. */
 void     failure_control(FailureScope *scope, const char *kind, const char *target, const char *value, SimTime at);
 
-/* Reports two metrics: failure_<section>_<what> is the value that resulted from the random draws, and
- * failure_<section>_<what>_asked is the value in the scenario (NaN: none).  `what` ends with the unit, as in
- * "session_mean_ms". */
+/* Adds the metric failure_NAME_WHAT for the section [failure NAME].  Its value is `realised`: what really happened in
+ * the run.  Unless `asked` is NaN, also adds failure_NAME_WHAT_asked: the value that the scenario specifies.  `what`
+ * ends with the unit, as in "session_mean_ms". */
 void     failure_note(FailureScope *scope, const char *what, double realised, double asked);
 
 /* Durations that a failure has drawn: their number, and their sum in ns. */
@@ -161,21 +157,19 @@ typedef struct {
     { "at", PARAM_DURATION, offsetof(Config, at), "0 s", 0, 0, "start of the failure", NULL }, \
     { "until", PARAM_DURATION, offsetof(Config, until), "off", 0, 0, "end of the failure; off: permanent", NULL }
 
-/* The values of the keys in FAILURE_COMMON.  The configuration of a failure with these keys must begin with this
- * struct. */
+/* The values of the keys in FAILURE_COMMON.  This struct must be the first member of the configuration. */
 typedef struct { FailureSelection selection; SimTime at, until; } FailureCommon;
 
 #define FAILURE_COMMON FAILURE_SELECTION(FailureCommon, selection), FAILURE_SPAN(FailureCommon)
 
-/* Disturbs messages of the selected nodes.  Reports the number of these nodes with failure_note(), under the name
- * `metric`. */
+/* Disturbs the messages of the selected nodes.  `metric` names the metric that counts these nodes. */
 void failure_disturb_selected(FailureScope *scope, const FailureCommon *common, const Disturbance *what,
                               const char *metric);
 
 void failure_common_check(void *common, const Keys *keys);     /* reports an error if no key selects nodes */
 
-/* Checks that the section has exactly one of the keys in `alternatives` (separated by blanks).  `missing` is the error
- * message if it has none; NULL: having none is allowed.  Returns true if the section has any of the keys. */
+/* Reports an error if the section has more than one of the keys in `alternatives` (separated by blanks).  If it has
+ * none of them, reports the error `missing`, unless this is NULL.  Returns true if the section has any of the keys. */
 bool failure_check_one(const Keys *keys, const char *alternatives, const char *missing);
 
 /* Reports an error if `until` is given (>= 0) and not later than `at`. */
@@ -187,11 +181,10 @@ bool failure_host_read(const char *text, NodeId *node);
 /* Reads a link between two different nodes, written as 0-5.  Returns false if the text has another form. */
 bool failure_link_read(const char *text, NodeId *a, NodeId *b);
 
-/* Draws the affected nodes; free the result.  With the same seed, a larger selection contains all nodes of a smaller
- * one. */
+/* Draws the affected nodes; free the result.  With the same seed, a larger selection includes every smaller one. */
 NodeId *failure_select(FailureScope *scope, const FailureSelection *selection, uint32_t *count);
 
-/* Applies `fraction` or `count` to `nodes`: moves the chosen nodes to the start, and returns their number. */
+/* Draws as many of the `nodes` as the selection specifies, moves them to the front, and returns their number. */
 uint32_t failure_choose(FailureScope *scope, const FailureSelection *selection, NodeId *nodes, uint32_t count);
 
 /* Returns `until`, or SIM_NEVER if the key `until` is not given. */

@@ -56,8 +56,7 @@ static void check_link(void *data, const Keys *keys)
     failure_check_span(keys, config->at, config->until);
 }
 
-/* Plans that the processes of a host start again at time `at`.  Processes with the key `restart` are not affected; they
- * have their own restart time. */
+/* Restarts the processes of a host at time `at`, except those that have their own key `restart`. */
 static void processes_start(FailureScope *scope, NodeId node, SimTime at)
 {
     g_autofree char *name = g_strdup_printf("n%u", node);
@@ -108,7 +107,7 @@ static void plan_loss(const void *data, FailureScope *scope)
 
 const Failure failure_host_crash = {
     .variant = {
-        .name = "host-crash", .summary = "a host crashes; its peers receive neither close nor reset",
+        .name = "host-crash", .summary = "a host crashes; its peers are not notified that the connections have ended",
         .source = SOURCE, .params = host_params, .config_size = sizeof(Config), .check = check_host,
     },
     .target = FAILURE_HOST, .plan = plan_crash,

@@ -29,7 +29,7 @@ static const Param params[] = {
     { "nodes", PARAM_NODES, FIELD(nodes), "", 0, 0, "make two parts, and put these nodes into one of them", NULL },
     FAILURE_SPAN(Config),
     { "trace", PARAM_FILE, FIELD(path), "", 0, 0,
-      "OverSim trace file with the partitions; time 0 of the trace is `at`", NULL },
+      "OverSim trace file with the partitions; its replay starts at the time `at`", NULL },
     { "speed", PARAM_NUMBER, FIELD(speed), "1", 1e-9, 1e12, "seconds of the trace per second of the run", NULL },
     PARAM_END
 };
@@ -91,8 +91,7 @@ static double links_between(const Topology *overlay, const uint32_t *part)
     return (double)between / graph->first[graph->nodes];
 }
 
-/* Plans the partitions that the trace contains.  Each of them drops the messages from one part to another part, but not
- * those in the opposite direction. */
+/* Plans the partitions of the trace.  Each of them drops the messages between two parts in only one direction. */
 static void follow(const Config *config, FailureScope *scope, const uint32_t *part)
 {
     TraceWindow window = { 0, -1, config->speed, config->at, failure_end(scope) };

@@ -25,11 +25,10 @@ static const Param params[] = {
     { "distance", PARAM_NUMBER, FIELD(distance), "", 0, 0,
       "radius of the region around `x` and `y`, in the same unit as these coordinates", NULL },
     { "below", PARAM_COUNT, FIELD(below), "", 0, 0,
-      "this node fails with all its descendants; if the overlay is not a tree, its breadth-first tree from the first "
-      "source is used",
-      NULL },
+      "node that fails together with all its descendants; if the overlay is not a tree, a breadth-first search from "
+      "the first source determines the descendants", NULL },
     { "place", PARAM_TEXT, FIELD(place), "", 0, 0,
-      "location name of the affected nodes, from the overlay file or the network; `*` at the end matches any text",
+      "name of the location that fails, as in the overlay file or the network; `*` at the end matches any text",
       NULL },
     { "effect", PARAM_CHOICE, FIELD(effect), "crash", 0, 0,
       "crash: the nodes are down; isolate: they are up, but cannot reach other nodes", "crash|isolate" },
@@ -118,7 +117,7 @@ static void plan(const void *data, FailureScope *scope)
 const Failure failure_region = {
     .variant = {
         .name = "region",
-        .summary = "all nodes in a region fail: near a node or point, in a subtree, or with one location name",
+        .summary = "all nodes in a region fail: near a node or point, in a subtree, or at a named location",
         .source = "geographically correlated failures; S. Neumayer et al., INFOCOM 2009",
         .params = params, .config_size = sizeof(Config), .check = check,
     },

@@ -13,7 +13,7 @@ typedef struct {
 
 static const Param params[] = {
     { "factor", PARAM_NUMBER, FIELD(factor), "", 0.001, 1e9,
-      "multiplies the latency of each message; twice if both the sender and the receiver are slow", NULL },
+      "multiplies the latency of each message; applied twice if sender and receiver are both slow", NULL },
     { "delay", PARAM_DURATION_LAW, FIELD(delay), "off", 0, 0,
       "added to the latency of each message that a slow node receives", NULL },
     { "profile", PARAM_FILE, FIELD(path), "", 0, 0,

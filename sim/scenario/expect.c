@@ -29,7 +29,7 @@ static void check_metric(const Keys *keys, const Expect *given)
                   given->metric);
 }
 
-/* Returns the communication model of a section; NULL if it has none, or if its name is not `name`. */
+/* Returns the communication model of the section if the section has this name; otherwise NULL. */
 static const Model *model_named(const Section *section, const char *name)
 {
     return section->type && g_strcmp0(section->name, name) == 0 ? section->type->model : NULL;
@@ -55,8 +55,7 @@ static void resolve_link(Expect *given)
     given->metric = whole;
 }
 
-/* If `of` is the name of an object, such as a queue, appends this name to the name of the metric: METRIC[OBJECT].  Then
- * clears `of`. */
+/* If the key `of` names an object such as a queue, moves this name into the name of the metric: METRIC[OBJECT]. */
 static void resolve_object(const Text *file, Expect *given)
 {
     if (!given->of || !given->metric || !is_object(file, given->of)) return;

@@ -59,7 +59,7 @@ void fits_nodes(Making *making)
         return;
     }
     if (implied && given != PARAM_NO_COUNT && given != implied)
-        keys_fault(keys, "nodes", "%u conflicts with the other keys, which make %u nodes; remove 'nodes'", given,
+        keys_fault(keys, "nodes", "%u conflicts with the other keys, which result in %u nodes; remove 'nodes'", given,
                    implied);
     scenario->nodes = implied ? implied : given;
     if (group && implied) {
@@ -144,7 +144,7 @@ void fits_members(Making *making)
     }
 }
 
-/* Builds the network once to check that the links in the overlay's file have the column for the latency. */
+/* Checks that the overlay file contains the latencies of its links.  The check builds the network, and is slow. */
 static void check_link_column(const Making *making, const Keys *keys)
 {
     const Part *overlay = &making->scenario->overlay, *latency = &making->scenario->latency;

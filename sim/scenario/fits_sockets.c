@@ -8,8 +8,7 @@ static void refuse(const Making *making, const Keys *keys, const char *key, cons
                   "run-on = sockets does not support %s; remove '%s' or use run-on = simulator", what, key);
 }
 
-/* Reports an error if the section sets this key to another value than `allowed`.  If `allowed` is NULL, no value is
- * allowed. */
+/* Reports an error if the key has a value other than `allowed`; NULL: the key must not be set. */
 static void refuse_key(const Making *making, const Keys *keys, const char *key, const char *allowed, const char *what)
 {
     const char *value = keys ? keys_value(keys, key) : NULL;

@@ -3,7 +3,7 @@
 
 #include "scenario/merge.h"
 
-/* Adds the length of a text and then the text.  So different lists of texts give different checksums. */
+/* Adds a text with its length in front, so that "ab", "c" and "a", "bc" give different checksums. */
 static void add(GChecksum *sum, const char *text)
 {
     g_autofree char *length = g_strdup_printf("%zu:", strlen(text));
@@ -40,8 +40,7 @@ char *settings_hash(const Plan *plan, const GPtrArray *settings)
         const GPtrArray *sections = ((const Text *)settings->pdata[i])->sections;
         if (i % plan->point_count == 0) add(sum, plan->variants[i / plan->point_count]);
         add(sum, plan->points[i % plan->point_count].json);
-        /* Add the sections in the order of section_kinds().  Sections of the same kind stay in the order of the
-         * file. */
+        /* Sort the sections by their kind; sections of the same kind keep the order of the file. */
         for (const SectionKind *type = section_kinds(); type->name; type++)
             for (guint s = 0; s < sections->len; s++)
                 if (((const Section *)sections->pdata[s])->type == type) add_section(sum, sections->pdata[s]);

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Reads the key `latency` of [network].  Its value is a network with arguments, such as matrix(FILE), or a
- * distribution. */
+/* Reads the key `latency` of [network]: a network with arguments, such as matrix(FILE), or a distribution. */
 #include <string.h>
 
 #include "core/suggest.h"

@@ -98,7 +98,7 @@ static void read_axis(Layers *layers, const Entry *entry, bool zipped, Faults *f
     }
 }
 
-/* Checks that all zipped keys have the same number of values, and that `zip` names only keys of the sweep. */
+/* Checks the key `zip`: the keys that it lists must be in [sweep], and must have equal numbers of values. */
 static void check_zip(Layers *layers, const Section *section, const Entry *zip, char *const *keys, Faults *faults)
 {
     const Axis *first = NULL;

@@ -6,9 +6,9 @@
 
 Parts *parts_new(Faults *faults);       /* `faults` must stay valid until the last call of part_fill() */
 
-/* Says where part_fill() finds the values: in the keys of a section, or in the arguments of a single key.  For example,
- * for latency = matrix(FILE, ms), `call` is "latency" and `inner` is "FILE, ms".  For a whole section, `call` is
- * NULL. */
+/* The place where part_fill() finds the values.  Usually these are all keys of a section, and `call` is NULL.  But the
+ * values can also be the arguments of one key: for latency = matrix(FILE, ms), `call` is "latency" and `inner` is
+ * "FILE, ms". */
 typedef struct {
     const Variant *variant;
     const SectionKind *kind;
@@ -20,7 +20,7 @@ typedef struct {
  * is equal at several points of the sweep, these points share one configuration.  So a large file is read only once. */
 void part_fill(Part *part, Parts *parts, const PartSource *source);
 
-/* Returns true only for the first call with these two pointers, so that callers can avoid repeating a slow check. */
+/* Returns true if this pair of configurations is passed for the first time.  Use it to run a slow check only once. */
 bool parts_first(Parts *parts, const void *one, const void *other);
 
 /* The data that is needed while a Scenario is created and checked. */
@@ -39,8 +39,8 @@ Scenario *scenario_make(const Text *setting, Parts *parts, Faults *faults, const
 /* Returns the keys of [section] or [section name]; NULL if the scenario has no such section. */
 const Keys *making_keys(const Making *making, const char *section, const char *name);
 
-/* Searches the section for the keys in variant->params, and returns the one that is last in the file; NULL if there is
- * none.  If `accepts` is not NULL, ignores keys for which it returns false. */
+/* Returns the key of `variant` that the section sets last in the file; NULL if the section sets none.  If `accepts` is
+ * not NULL, only the keys that this function accepts are considered. */
 const char *making_last_key(const Keys *keys, const Variant *variant, bool (*accepts)(const Param *));
 void making_name_nodes(Making *making);
 void making_latency(Making *making);
@@ -56,10 +56,9 @@ void fits_models(Making *making);
 void fits_sockets(const Making *making);
 void fits_target(const Making *making, const Part *failure);    /* checks the key `target` of a failure */
 
-/* Reads a section [expect NAME], and checks that its variants and sweep points are in `plan`.  Free the result with
- * expect_free(). */
+/* Reads a section [expect NAME], and checks that its variants and sweep points are in `plan`. */
 Expect *expect_read(const Section *section, const Text *file, const Plan *plan, Faults *faults);
 void expect_free(Expect *expect);
 
-/* Checks a section [plot NAME].  `banyan plot` reads these sections again from the results. */
+/* Only checks a section [plot NAME]; `banyan plot` later reads it from the copy of the scenario in the results. */
 void plot_check(const Section *section, const Plan *plan, Faults *faults);

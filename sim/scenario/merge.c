@@ -24,8 +24,7 @@ Vocabulary section_vocabulary(const Section *section)
     return words;
 }
 
-/* If `layer` changed the kind of a section, removes the keys of earlier layers that the new kind
- * does not have. */
+/* If `layer` changed the kind of a section, removes the keys of earlier layers that the new kind does not have. */
 static void prune(Section *section, Layer layer)
 {
     const Entry *kind = section_entry(section, "kind"), *mesh = section_entry(section, "mesh");
@@ -52,8 +51,7 @@ static void merge_section(Text *setting, const Section *from)
     }
 }
 
-/* Reports unknown keys, but ignores keys from layers before `first`.  If a key has underscores in place of hyphens,
- * also corrects the key. */
+/* Reports unknown keys from the layer `first` and later layers.  Corrects keys that have "_" in place of "-". */
 static void check_keys(const Section *section, Layer first, Faults *faults)
 {
     Vocabulary words = section_vocabulary(section);
@@ -79,8 +77,7 @@ Text *setting_merge(const Text *const layers[LAYERS], Faults *faults)
     return setting;
 }
 
-/* Reports an unknown kind in the file.  The check after merging would miss this error if all variants set another
- * kind. */
+/* Reports an unknown kind.  This check is needed before merging, because every variant may replace the wrong kind. */
 static void check_kind(const Section *section, const char *key, Faults *faults)
 {
     const Entry *entry = section_entry(section, key);

@@ -5,10 +5,10 @@
 
 #include "core/suggest.h"
 
-/* Metrics that the result store adds to each run. */
+/* Metrics of the speed of the simulator itself. */
 static const MetricName run_metrics[] = {
     { "wall_s", "s", "time of the event loop", BETTER_LOWER, 0,
-      "seconds of the event loop of a run; differs from machine to machine" },
+      "real time that the event loop of a run takes; differs from machine to machine" },
     { "events_per_s", "events/s", "events per second", BETTER_HIGHER, 0,
       "events divided by wall_s; differs from machine to machine" },
     METRIC_END

@@ -7,8 +7,8 @@
  * models only if `with_models` is true, and no metrics of failures.  Free the array. */
 GPtrArray *metrics_declared(bool with_models);
 
-/* Returns the names of the protocols that measure this metric themselves, separated by commas; NULL if there are
- * none.  Free it. */
+/* Returns the names of the protocols that declare this metric, separated by commas; NULL if there are none.  Free
+ * it. */
 char *metric_protocols(const char *name);
 
 /* The message counters of a communication model: how many messages were delivered, dropped and so on.  The model puts
@@ -19,8 +19,7 @@ extern const MetricName accounting_metrics[];
  * rpc_executions[print] or delivery_ratio[group.NAME], and all names that start with failure_. */
 const MetricName *metric_find(const char *name);
 
-/* Finds a metric in the tables of the communication models; NULL if there is none.  Does not find the counters in
- * accounting_metrics. */
+/* Finds a metric that a communication model declares, but not a message counter such as zmq_dropped; NULL if none. */
 const MetricName *metric_of_model(const char *name);
 
 /* Finds a metric of a communication model.  This can also be a message counter, or the metric of a single section, such

@@ -70,8 +70,8 @@ void model_check_node(ModelCheck *check, const char *key, NodeId node)
         model_fault(check, key, "unknown node %u; use 0 to %u", node, nodes - 1);
 }
 
-/* Checks that the scenario has the object `target`, such as a queue.  Some communication models have their own rules
- * for the names of objects, and check `target` in their function refer(). */
+/* Checks that the scenario has the object `target`, such as a queue.  If the communication model has its own rules for
+ * the names of objects, the model does this check. */
 static void check_object(ModelCheck *check, const char *section, const char *target)
 {
     const Variant *variant;
@@ -88,8 +88,7 @@ static void check_host(ModelCheck *check, const char *target)
     else check_object(check, "process", target);
 }
 
-/* Checks that the nodes of each link exist.  Ignores texts that are not links, because an earlier check has reported
- * them. */
+/* Checks that the nodes of each link exist.  Syntax errors were already reported. */
 static void check_links(ModelCheck *check, const char *key)
 {
     g_auto(GStrv) list = parse_list(keys_value(check->keys, key));
@@ -110,8 +109,7 @@ void fits_target(const Making *making, const Part *part)
     else check_object(&check, kind, target);
 }
 
-/* Reports an error if the key `route` has the value "overlay", but the overlay cannot route packets.  All static
- * overlays and some live overlays can route packets. */
+/* Reports an error if a section has route = overlay, but the overlay cannot route packets. */
 static void check_route(ModelCheck *check, const ModelSection *section, const Variant *variant)
 {
     const Param *route = params_find(variant->params, "route");

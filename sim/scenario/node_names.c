@@ -13,13 +13,13 @@ static void name_keys(const Names *names, const Section *section)
         const char *key = keys_name(keys, i);
         const Param *param = vocabulary_find(&words, key);
         bool nodes = param && (param->type == PARAM_NODES || param->type == PARAM_MEMBERS);
-        /* In the keys `links` and `target`, a name can also be the name of a process or a host. */
+        /* In the keys `links` and `target`, an unknown name is not an error here, because it can name a process. */
         bool place = param && param->type == PARAM_TEXT && (strcmp(key, "links") == 0 || strcmp(key, "target") == 0);
         if (!nodes && !place) continue;
         g_autoptr(GError) error = NULL;
         g_autofree char *numbers = names_replace(names, keys_value(keys, key), &error);
         if (!numbers && nodes) keys_fault(keys, key, "%s", error->message);
-        /* If a name is unknown, set the key to "0", which is always valid.  So this key causes no second error. */
+        /* After an unknown name, use the valid value "0" to avoid a second error for the same key. */
         if (numbers || nodes) keys_replace(keys, key, numbers ? numbers : "0");
     }
 }

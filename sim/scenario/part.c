@@ -4,8 +4,8 @@
 #include "scenario/make.h"
 
 struct Parts {
-    GHashTable *made;           /* maps the text from identity() to a Part, whose `config` is NULL after an error */
-    GHashTable *pairs;          /* the pairs of addresses that parts_first() was called with, as texts */
+    GHashTable *made;           /* cache: maps the result of identity() to a Part; its config is NULL after an error */
+    GHashTable *pairs;          /* set of the arguments of earlier calls of parts_first() */
     Faults *faults;
 };
 
@@ -49,8 +49,8 @@ static void identify_keys(GString *id, const Param *params, const Keys *keys)
     }
 }
 
-/* Returns the key of a section in the table `made`: a text with its kind, its values and their line numbers.  The line
- * numbers keep two equal sections apart, so that errors are reported for both. */
+/* Returns a text that identifies a section in the cache: its kind, its values and their line numbers.  Because of the
+ * line numbers, two equal sections are both checked, and each gets its own error messages. */
 static char *identity(const PartSource *source)
 {
     GString *id = g_string_new(source->inner);

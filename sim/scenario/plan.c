@@ -15,8 +15,7 @@ typedef struct {
     Faults *faults;
     Text *text;
     Layers *layers;
-    GPtrArray *settings;        /* array of Text *, one for each element of plan->scenarios: its sections, merged from
-                                 * the file, the variant, the sweep point and the command line */
+    GPtrArray *settings;        /* array of Text *: the merged sections of each scenario of the plan */
 } Reading;
 
 /* True if this key of the sweep changes together with an earlier key (see `zip` in [sweep]).  Such a key adds no
@@ -85,8 +84,7 @@ static void refuse_equal_values(const Reading *reading, uint32_t axis, const Par
     }
 }
 
-/* Reports points that occur twice.  A single zipped key may repeat a value, but each combination of the values of all
- * zipped keys must be different. */
+/* Reports sweep points that occur twice.  They can occur because the keys listed in `zip` may repeat a value. */
 static void refuse_equal_points(const Reading *reading, uint32_t axis)
 {
     const Plan *plan = reading->plan;
@@ -142,8 +140,7 @@ static void read_requests(const Reading *reading)
     }
 }
 
-/* An overlay or a network can have a note for the user about its input file.  Adds this note to the plan, unless the
- * plan already has it. */
+/* Adds the note of an overlay or network about its input file to the plan, unless the plan already has this note. */
 static void take_note(Plan *plan, const char *(*notes)(const void *config), const void *config)
 {
     const char *note = notes && config ? notes(config) : NULL;
@@ -163,8 +160,7 @@ static void take_settings(Plan *plan)
     plan->precision_metric = g_strdup(settings->precision_metric);
 }
 
-/* Collects the notes about all input files.  Call this only if no scenario has an error, because a scenario with errors
- * may have no overlay or no network. */
+/* Collects the notes about all input files.  All scenarios must be free of errors. */
 static void take_notes(Plan *plan)
 {
     for (uint32_t i = 0; plan->scenarios[i]; i++) {

@@ -9,7 +9,7 @@
 typedef struct {
     char *key;                  /* the varied key, for example "failure.crashes.fraction" */
     char **values;              /* its values, as texts from the scenario; the last element is NULL */
-    bool zipped;                /* true if the key changes its value together with all other zipped keys */
+    bool zipped;                /* true if `zip` in [sweep] lists the key; such keys change their values together */
     int line;
 } Axis;
 
@@ -28,8 +28,7 @@ typedef struct {
     char *against;              /* variant whose value is subtracted before the check; NULL: none */
     char *where_text, *value_text;      /* texts of the keys `where` and `value` in the scenario */
     char **where;               /* conditions "key=value" that select sweep points; NULL: check all points */
-    /* How to combine the replications.  0: mean of their values.  1: the metric is a quotient; divide the sum of all
-     * numerators by the sum of all denominators. */
+    /* How to combine the replications. 0: mean of their values; 1: sum of numerators / sum of denominators. */
     int pooled;
     int op;                     /* a value of ExpectOp */
     double value;               /* number to compare with; for EXPECT_WITHIN: lower limit */

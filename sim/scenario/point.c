@@ -37,7 +37,7 @@ char *point_value(const Param *param, const char *text)
     return g_string_free(out, FALSE);
 }
 
-/* Returns the last word of axis i's key, or the whole key if another axis has the same last word. */
+/* Shortens a swept key such as overlay.degree to "degree", unless another swept key ends with the same word. */
 static const char *short_name(const Axis *axes, uint32_t count, uint32_t i)
 {
     const char *name = strrchr(axes[i].key, '.') + 1;

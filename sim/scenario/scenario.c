@@ -87,8 +87,8 @@ static void fill_scenario(Making *making)
                   settings->replications, settings->replications_max);
 }
 
-/* A scenario can come from other people, so `trace` must be a file in the results directory, and must not replace
- * the results. */
+/* Checks that the trace is a file in the results directory, so that an untrusted scenario cannot overwrite other files
+ * or the results. */
 static void fill_record(Making *making)
 {
     Record *record = &making->scenario->record;
@@ -227,8 +227,7 @@ static void fill(Making *making)
         demand(making, "protocol", "a kind");
         return;
     }
-    /* A scenario without publications needs no [protocol].  But every run needs a protocol, so use unicast; it will
-     * have nothing to send. */
+    /* Every run needs a protocol.  If there are no publications and no [protocol], use unicast, which stays idle. */
     scenario->protocol.name = g_strdup("none");
     part_fill(&scenario->protocol, making->parts, &(PartSource){
         .variant = category_find(category_of("protocol"), "unicast", NULL), .kind = section_kind("protocol"),

@@ -9,7 +9,7 @@
 
 /* One section of the scenario file, with its configuration. */
 typedef struct {
-    char *name;                 /* NAME in [section NAME]; "overlay" in [overlay] */
+    char *name;                 /* name of the section; for a section without a name, its kind, such as "overlay" */
     const Variant *variant;     /* the kind that the section selects; NULL if the section is missing */
     void *config;               /* values of the keys; its size is variant->config_size bytes */
 } Part;
@@ -43,7 +43,7 @@ typedef struct {
     bool strict_rfc;            /* true: [zmq] sections follow the ZeroMQ RFCs where libzmq behaves differently */
     int run_on;                 /* a value of RunOn */
     int transport;              /* a value of TransportKind; only for runs on sockets */
-    uint32_t agents;            /* number of processes that share the nodes; only for runs on sockets */
+    uint32_t agents;            /* number of processes that run the nodes; only for runs on sockets */
 } Settings;
 
 #define WARMUP_AUTO ((SimTime)-2)
@@ -56,9 +56,9 @@ typedef enum { RECORD_FIRST, RECORD_ALL, RECORD_NONE } RecordDeliveries;
 typedef enum { RECORD_SMALL, RECORD_ALWAYS, RECORD_NEVER } RecordWhen;
 
 typedef struct {
-    int stretch, stress;        /* values of RecordWhen */
+    int stretch, stress;        /* when to measure these two metrics; values of RecordWhen */
     int deliveries;             /* a value of RecordDeliveries */
-    int sequence;               /* a value of RecordWhen */
+    int sequence;               /* when to store packets for sequence charts; a value of RecordWhen */
     bool series;
     char *trace;                /* file in the results directory with one line per event; NULL: off */
 } Record;
@@ -98,8 +98,8 @@ void scenario_free(Scenario *scenario);
 static inline const Network  *scenario_network(const Scenario *s)  { return (const Network *)s->latency.variant; }
 static inline const Overlay  *scenario_overlay(const Scenario *s)  { return (const Overlay *)s->overlay.variant; }
 
-/* Returns the protocol that the run uses.  Usually this is the protocol that the scenario names.  But a protocol can
- * have a function work() that selects another implementation, depending on the keys. */
+/* Returns the protocol that the run uses.  Usually this is the protocol that the scenario names, but some protocols
+ * select another implementation, depending on their keys. */
 static inline const Protocol *scenario_protocol(const Scenario *s)
 {
     const Protocol *named = (const Protocol *)s->protocol.variant;

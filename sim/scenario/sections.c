@@ -16,12 +16,12 @@ const Param settings_params[] = {
     { "first-replication", PARAM_COUNT, offsetof(Settings, first_replication), "0", 0, 1000000000,
       "number of the first replication; use it to divide an experiment between machines", NULL },
     { "precision", PARAM_SHARE, offsetof(Settings, precision), "off", 1e-5, 0.5,
-      "add replications until every 95 % confidence interval of `precision-metric` is at most ± this value; for "
-      "metrics that are not in %, the value is a share of the mean", NULL },
+      "add replications until the 95 % confidence interval of `precision-metric` is at most ± this value; if the "
+      "metric is not a percentage, this value is relative to the mean", NULL },
     { "precision-metric", PARAM_TEXT, offsetof(Settings, precision_metric), "delivery_ratio", 0, 0,
-      "metric for `precision`", NULL },
+      "metric whose confidence interval must meet `precision`", NULL },
     { "replications-max", PARAM_COUNT, offsetof(Settings, replications_max), "1000", 1, 1000000000,
-      "upper limit of replications with `precision`", NULL },
+      "if `precision` is set: maximum number of replications", NULL },
     { "duration", PARAM_DURATION, offsetof(Settings, duration), "", 1, LONGEST_TIME,
       "length of the run; default: until `drain` after the last publication", NULL },
     { "drain", PARAM_DURATION, offsetof(Settings, drain), "10 s", 0, LONGEST_TIME,
@@ -38,7 +38,7 @@ const Param settings_params[] = {
       "if `run-on` is sockets: send each message as a UDP datagram, or use one TCP connection per pair of nodes",
       "udp|tcp" },
     { "agents", PARAM_COUNT, offsetof(Settings, agents), "2", 1, 64,
-      "if `run-on` is sockets: number of processes that share the nodes", NULL },
+      "if `run-on` is sockets: number of processes that run the nodes", NULL },
     { "strict-rfc", PARAM_BOOL, offsetof(Settings, strict_rfc), "no", 0, 0,
       "yes: [zmq] sections discard the unread messages of a closed connection, as the ZeroMQ specification requires; "
       "no: they deliver these messages, as libzmq does", NULL },
@@ -88,7 +88,7 @@ const Param protocol_params[] = {
       "if `over` is zeromq: maximum number of queued messages on each side; further messages are dropped; 0: unlimited",
       NULL },
     { "over-deadline", PARAM_DURATION, offsetof(ProtocolSettings, deadline), "10 s", 1, LONGEST_TIME,
-      "if `over` is rpc: time until a message is given up", NULL },
+      "if `over` is rpc: time after which the sender stops trying to send a message", NULL },
     { "over-retry", PARAM_DURATION, offsetof(ProtocolSettings, retry), "1 s", 1, LONGEST_TIME,
       "if `over` is rpc: time between two attempts to send a message", NULL },
     { "over-persistent", PARAM_BOOL, offsetof(ProtocolSettings, persistent), "yes", 0, 0,
@@ -117,7 +117,7 @@ const Param expect_params[] = {
       "numerators divided by the sum of all denominators", "mean|pooled" },
     { "op", PARAM_CHOICE, offsetof(Expect, op), NULL, 0, 0, "comparison", "eq|ne|lt|le|gt|ge|within" },
     { "value", PARAM_TEXT, offsetof(Expect, value_text), "", 0, 0,
-      "number to compare with; if `op` is within: LOW .. HIGH; if `against` is set, the default is 0", NULL },
+      "number to compare with; for op = within, a range such as 10 .. 20; with `against`, the default is 0", NULL },
     PARAM_END
 };
 
@@ -137,11 +137,11 @@ static const SectionKind own_kinds[] = {
     { "workload", "which nodes publish, and when", true, true, NULL, &workload_kind, NULL },
     { "failure", "faults to inject, and when", true, true, NULL, &failure_kind, NULL },
     { "record", "data to store in addition to the metrics", false, true, record_params, NULL, NULL },
-    { "variant", "a named alternative; section.key = value overrides the scenario", true, false, NULL, NULL, NULL },
+    { "variant", "a version of the scenario; section.key = value overrides a key", true, false, NULL, NULL, NULL },
     { "sweep",
-      "run the scenario with all combinations of the values of some keys; write section.key = 1, 2, 4 or 0 .. 8 "
-      "step 2 or 1 .. 8 factor 2; zip = yes: all keys change together; zip = KEY, KEY: only these keys change "
-      "together", false, false, NULL, NULL, NULL },
+      "run the scenario with all combinations of the values of some keys; give each section.key a list (1, 2, 4) or "
+      "a range (0 .. 8 step 2; 1 .. 8 factor 2); zip = yes: all keys change together; zip = KEY, KEY: only these keys "
+      "change together", false, false, NULL, NULL, NULL },
     { "plot", "a figure of the results", true, false, plot_params, NULL, NULL },
     { "expect", "a condition that the results must meet", true, false, expect_params, NULL, NULL },
 };

@@ -32,12 +32,12 @@ extern const Param group_params[];      /* keys of [group NAME], stored in Group
 extern const Param plot_params[];       /* keys of [plot NAME] */
 extern const Param expect_params[];     /* keys of [expect NAME], stored in Expect */
 
-/* Describes which keys a section can have.  These depend on the type of the section, such as [overlay], and on the
- * values of its keys `kind` and `mesh`.  If such a value is NULL, the keys for all possible values are allowed. */
+/* Determines which keys a section can have: they depend on the type of the section, such as [overlay], and on its keys
+ * `kind` and `mesh`.  If `variant` or `mesh` is NULL, the keys of all kinds are allowed. */
 typedef struct {
     const SectionKind *kind;
-    const Variant *variant;     /* value of the key `kind` */
-    const Variant *mesh;        /* value of the key `mesh`, which only some overlays have */
+    const Variant *variant;     /* the kind that the key `kind` selects */
+    const Variant *mesh;        /* the overlay that the key `mesh` selects; only some overlays have this key */
 } Vocabulary;
 
 const Param *vocabulary_find(const Vocabulary *words, const char *key);
@@ -46,8 +46,7 @@ char *vocabulary_fault(const Vocabulary *words, const char *key);
 /* Replaces underscores in `key` by hyphens.  Returns the result if it is a known key, else NULL. */
 const char *vocabulary_hyphens(const Vocabulary *words, const char *key);
 
-/* True if this key of [scenario] belongs to the whole experiment, so that variants and the sweep
- * cannot set it. */
+/* True if this key of [scenario] applies to the whole experiment, so that variants and the sweep cannot set it. */
 bool settings_are_common(const char *key);
 
 /* False for keys of [scenario] that do not change a run, such as `replications`. */

@@ -43,8 +43,8 @@ static char *number_text(long double value, int places, const char *unit)
     return g_strconcat(digits, *unit ? " " : "", unit, NULL);
 }
 
-/* Converts three numbers to the smallest of their units, or to bytes if kB and KiB are mixed.  Returns false if a unit
- * does not belong to `kind`. */
+/* Converts the start, end and step of a range to the smallest of their units, or to bytes if kB and KiB are mixed.
+ * Returns false if one of the units does not measure the quantity `kind`. */
 static bool convert(Number of[3], Unit kind)
 {
     double factors[3], least = INFINITY;        /* sizes of the units in base units, for example 1000 for kB */

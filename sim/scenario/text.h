@@ -29,7 +29,7 @@ typedef struct {
 
 typedef struct {
     GPtrArray *sections;        /* array of Section *, in the order of the file; no title is repeated */
-    GStringChunk *strings;      /* memory of the texts */
+    GStringChunk *strings;      /* owns all strings of the sections */
 } Text;
 
 /* Parses a scenario file.  Reports errors and returns the lines without errors; NULL if the bytes are not UTF-8. */

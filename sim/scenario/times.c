@@ -8,8 +8,7 @@ static bool is_timing(const Param *param)
            param->type == PARAM_RATE || param->type == PARAM_DURATION || param->type == PARAM_DURATION_LAW;
 }
 
-/* Returns the key at which an error about the times of a workload is reported: its last key that influences these
- * times, or else the key `kind`. */
+/* Returns the key to name in an error about the times of a workload: its last key that affects times, else `kind`. */
 static const char *timing_key(const Keys *keys, const Part *workload)
 {
     const char *key = making_last_key(keys, workload->variant, is_timing);
@@ -72,6 +71,6 @@ void fits_times(Making *making)
     scenario->end = end_of(making, &latest);
     if (!scenario->workloads->len && scenario->settings.duration < 0 && !(keys && keys_given(keys, "duration")))
         faults_add(making->faults, keys ? keys_line(keys, "duration") : 1, "scenario", "duration",
-                   "'duration' is missing; a scenario without publications needs it, so add the length of the run");
+                   "'duration' is missing; add the length of the run, because this scenario has no publications");
     check_warmup(making, latest);
 }

@@ -10,15 +10,15 @@ typedef struct WorkloadScope WorkloadScope;         /* one workload section of t
 typedef struct {
     Variant variant;
 
-    /* (optional) Returns the time of the last publication, ns; -1 if it is random.  If the key `duration` is
-     * set, a later time is an error.  Otherwise, the run ends soon after the last publication. */
+    /* (optional) Returns the time of the last publication in ns; -1 if this time is random.  The scenario checks that
+     * this time is within its `duration`.  Without a `duration`, the run ends soon after this time. */
     SimTime (*last)(const void *config);
 
     /* Plans all publications of one run. */
     void (*plan)(const void *config, WorkloadScope *scope);
 } Workload;
 
-Random  *workload_random(WorkloadScope *scope);     /* random numbers for this section */
+Random  *workload_random(WorkloadScope *scope);     /* random number generator of this [workload] section */
 
 /* Returns the nodes that `nodes` selects, in ascending order, and sets *count to their number.  Free the result. */
 NodeId  *workload_nodes(WorkloadScope *scope, const Nodes *nodes, uint32_t *count);
@@ -27,9 +27,8 @@ NodeId  *workload_nodes(WorkloadScope *scope, const Nodes *nodes, uint32_t *coun
  * are at most 65,535 packets.  If both members are 0, the publication is sent as one message. */
 typedef struct { uint32_t packets, needed; } Code;
 
-/* Plans that `source` publishes `size` bytes to `group` (NULL: all nodes) at time `at`, ns.  If `source` is
- * NODE_NONE, a random node that is up at this time publishes.  A publication after the end of the run is not
- * sent, only counted. */
+/* Plans that `source` publishes `size` bytes to `group` (NULL: all nodes) at time `at` (ns).  If `source` is NODE_NONE,
+ * the publisher is a random node that is up.  Publications after the end of the run are only counted. */
 void     workload_publication(WorkloadScope *scope, SimTime at, NodeId source, uint64_t size, const char *group,
                               Code code);
 

@@ -188,7 +188,8 @@ banyan: topology: '=' missing in 'x'; write key = value
 banyan: topology: nodes: key is repeated" ring node=3 x nodes=3 nodes=4
 refuses "a missing number of nodes" "banyan: topology: nodes: 'nodes' is missing; add the number of nodes" ring
 refuses "a number of nodes that conflicts with other keys" \
-    "banyan: topology: nodes: 10 conflicts with the other keys, which make 12 nodes; remove 'nodes'" grid width=3 height=4 nodes=10
+    "banyan: topology: nodes: 10 conflicts with the other keys, which result in 12 nodes; remove 'nodes'" \
+    grid width=3 height=4 nodes=10
 refuses "more trees than the arity allows" "\
 banyan: topology: arity: 3 trees with 2 children per node need more inner nodes than exist; use at most 2 trees" \
     multi-tree nodes=9 trees=3 arity=2

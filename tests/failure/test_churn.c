@@ -142,7 +142,7 @@ static void errors_in_the_scenario(void)
     assert_fault(over, "origin: '2 s' is after the end of the trace");
     g_autofree char *endless = given_file("endless.trace", "0 0\n0.5 1\nLOOPAFTER 0.5\n", -1);
     g_autofree char *fast = g_strdup_printf("kind = churn\ntrace = %s\nspeed = 1e9", endless);
-    assert_fault(fast, "speed: at this speed, each node changes more than 1000 times per second on average; "
+    assert_fault(fast, "speed: at this speed, a node leaves or joins over 1000 times per second on average; "
                        "use 500 or less");
     assert_fault("kind = churn", "session times missing");
     assert_fault("kind = churn\nsession = 1 s", "'downtime' missing");

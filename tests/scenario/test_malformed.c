@@ -140,7 +140,7 @@ static const Row rows[] = {
     { WHOLE "[failure f]\nkind = crash\nfraction = 1 %\ncount = 1\n", "14: [failure f] count: ",
       "conflicts with 'fraction'", 1 },
     { NETWORK "[overlay]\nkind = hypercube\nnodes = 9\ndimension = 3\n" FLOOD NEWS, "5: [overlay] nodes: ",
-      "9 conflicts with the other keys, which make 8 nodes", 1 },
+      "9 conflicts with the other keys, which result in 8 nodes", 1 },
     { NETWORK "[overlay]\nkind = random-regular\nnodes = 15\ndegree = 3\n" FLOOD NEWS, "6: [overlay] degree: ",
       "must be even", 1 },
     { NETWORK "[overlay]\nkind = random-regular\nnodes = 4\ndegree = 4\n" FLOOD NEWS, "6: [overlay] degree: ",
@@ -178,7 +178,7 @@ static const Row rows[] = {
     { WHOLE "[variant a]\nfailure.f.recover_after = 3 s\nfailure.f.kind = crash\nfailure.f.count = 1\n",
       "12: [variant a] failure.f.recover_after: ", "did you mean 'recover-after'?", 1 },
     { WHOLE "[variant a]\noverlay.kind = hypercube\noverlay.dimension = 3\n", "5: [overlay] nodes: ",
-      "15 conflicts with the other keys, which make 8 nodes", 1 },
+      "15 conflicts with the other keys, which result in 8 nodes", 1 },
 
     /* the sweep */
     { WHOLE "[sweep]\n", "11: [sweep] ", "no keys", 1 },

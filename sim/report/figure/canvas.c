@@ -12,7 +12,7 @@
 
 typedef enum { NOTHING, LINES, SHAPES, DISCS, TEXTS } Kind;
 
-/* Lines, shapes, discs or texts that look the same, as SVG elements and as rows for gnuplot. */
+/* A group of elements with the same kind and look.  It is stored twice: as SVG, and as rows of data for gnuplot. */
 typedef struct {
     Kind kind;
     CanvasLook look;
@@ -155,8 +155,8 @@ static void append_svg(GString *out, const Layer *layer)
     else g_string_append_printf(out, " d=\"%s\"/>\n", layer->svg->str);
 }
 
-/* Converts the colour "#rrggbb" for gnuplot: "0x40rrggbb" is the same colour, but a quarter transparent.  The result
- * begins with "0x" and not with "#", because "#" has a special meaning in TeX. */
+/* Converts the colour "#rrggbb" to the form "0xttrrggbb" of gnuplot, where tt is the transparency.  The result must not
+ * begin with "#", because "#" has a special meaning in TeX. */
 static char *with_opacity(const char *colour, double opacity)
 {
     if (!colour) return g_strdup("none");
@@ -164,8 +164,8 @@ static char *with_opacity(const char *colour, double opacity)
     return g_strdup_printf("0x%02x%s", transparency, colour + 1);
 }
 
-/* Describes a layer for plots/canvas.gp: "lines STROKE FILL WIDTH DASHED", or "texts COLOUR SIZE BOLD ANCHOR" with the
- * size in pt. */
+/* Describes a layer for plots/canvas.gp.  For texts, the fields are: kind, colour, size in pt, bold, anchor.  For all
+ * other layers: kind, line colour, fill colour, line width, dashed. */
 static char *describe(const Layer *layer, double zoom)
 {
     static const char *const kinds[] = { "none", "lines", "shapes", "discs", "texts" };

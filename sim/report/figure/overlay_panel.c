@@ -53,8 +53,7 @@ static void add_source(const OverlayPanel *panel, double x, double y, double r)
     canvas_shape(panel->canvas, (double[]){ x, y - r, x + r, y, x, y + r, x - r, y }, 4);
 }
 
-/* Writes how many nodes are in each state.  Next to each number is the mark of this state, so the line is also the
- * legend. */
+/* Draws the legend: for each state of a node, its symbol and the number of nodes in this state. */
 static void add_counts(const OverlayPanel *panel)
 {
     static const struct { PictureState state; const char *words; const char *colour; } rows[] = {
@@ -77,7 +76,7 @@ static void add_counts(const OverlayPanel *panel)
     canvas_text(panel->canvas, x + 11, panel->top - 12.7, &(CanvasFont){ .size = SMALL, .colour = INK }, "source");
 }
 
-/* Draws the legend of the shades, which replaces the line that add_counts() writes. */
+/* Draws a legend that shows the range of values for each shade of colour. */
 static void add_shades(const OverlayPanel *panel)
 {
     double x = panel->left;
@@ -200,8 +199,8 @@ static void add_nodes(const OverlayPanel *panel)
 
 /* ---- colours by value ---- */
 
-/* Sets the value of each node that its colour shows: its number of neighbors, or its latency.  Chooses the bounds of
- * the shades so that each shade has about the same number of nodes. */
+/* If the colours of the nodes show their degree or latency, computes these values.  Divides the values into ranges with
+ * about equal numbers of nodes, one range for each shade. */
 static void set_values(OverlayPanel *panel)
 {
     const Picture *picture = panel->picture;

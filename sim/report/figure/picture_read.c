@@ -50,10 +50,10 @@ static void read_links(const Reader *reader)
     }
 }
 
-/* Selects a typical publication: the one that reached the median number of nodes.  If publications were made while a
- * node was down, a link was cut or the network was partitioned, selects only among these.  Ignores publications before
- * the end of the warm-up, because their deliveries were not recorded.  If the run recorded the deliveries of only one
- * publication, selects this one. */
+/* Selects a typical publication: the one that reached the median number of nodes.  The candidates are:
+ * - only publications after the warm-up, because earlier deliveries were not recorded;
+ * - only publications during a failure, if there are any;
+ * - only the recorded publication, if the run recorded the deliveries of just one. */
 static const char typical[] =
     "WITH hits AS (SELECT workload, publication, count(*) AS reached FROM delivery WHERE run = ?1 GROUP BY 1, 2), "
     "made AS (SELECT p.workload, p.publication, published_s, source, coalesce(reached, 0) AS reached, "
@@ -151,8 +151,7 @@ static void read_failures(const Reader *reader)
     }
 }
 
-/* The value of a key of [workload NAME] in a run: from its sweep point, else from its variant, else from the scenario;
- * NULL if it is not set. */
+/* Returns the value of a key of the workload, or NULL.  The sweep point and the variant can override the scenario. */
 static char *workload_key(const Reader *reader, const char *key)
 {
     Samples *samples = reader->samples;

@@ -15,8 +15,7 @@
 #define SMALL 9.333             /* font size in px: 7 pt */
 #define LEAD 12.0               /* distance between two lines of text, px */
 
-/* Breaks `text` into lines and adds them to `lines`.  If the text does not end with ".", "?" or "!", adds a full
- * stop. */
+/* Breaks `text` into lines and adds them to `lines`.  Adds a full stop at the end if it is missing. */
 static void add(GStrvBuilder *lines, const char *text, double room, double size)
 {
     if (!*text) return;
@@ -25,8 +24,8 @@ static void add(GStrvBuilder *lines, const char *text, double room, double size)
     g_strv_builder_addv(lines, (const char **)wrapped);
 }
 
-/* Returns the lines of the caption, or no lines if the figure has no caption.  The caption consists of comments from
- * the scenario file, followed by `key`.  `room` is the maximum width of a line, and `size` is the font size. */
+/* Returns the lines of the caption, if the figure has one: comments from the scenario file, and then `key`, which
+ * explains how to read the figure.  `room` is the maximum width of a line, and `size` is the font size. */
 static char **caption_lines(Samples *samples, const PlotAsk *ask, const char *key, double room, double size)
 {
     g_autoptr(GStrvBuilder) lines = g_strv_builder_new();
@@ -73,8 +72,8 @@ static char **formats_of(const PlotOrder *order, const PlotAsk *ask, GError **er
     return g_steal_pointer(&formats);
 }
 
-/* The directory for the figures.  plots/ next to the results must not be a symbolic link, because in results from
- * another person it could point to any directory. */
+/* Returns the directory for the figures.  The default, plots/ next to the results, must not be a symbolic link: in
+ * untrusted results, such a link could point to any directory. */
 static char *directory_of(const PlotOrder *order, GError **error)
 {
     if (order->directory) return g_strdup(order->directory);

@@ -12,10 +12,10 @@
 typedef struct {
     const char *results;        /* a directory of results, or its results.db */
     const char *directory;      /* directory for the figures; NULL: plots/ next to the database */
-    const char *format;         /* "svg", "pdf", "png", "tex", or several with commas; NULL: as in [plot], else svg */
+    const char *format;         /* list of formats, such as "svg, pdf"; NULL: the formats in [plot], or else svg */
     const char *style;          /* a file that replaces plots/style.gp; NULL: the built-in style */
     bool animate;               /* draw only one figure: a film of how a publication spreads */
-    unsigned columns;           /* figure width in columns of a paper: 1 or 2; 0: chosen for each figure */
+    unsigned columns;           /* 1: as wide as one text column of a paper; 2: two columns; 0: automatic */
 } PlotOrder;
 
 /* Draws the figures and adds the path of each image to `drawn` (an array of char *).  On failure, returns false and

@@ -6,8 +6,8 @@
 
 enum {
     MOST_TOGETHER = 8,          /* greatest number of curves in one picture: the number of colours */
-    MOST_BANDS = 2,             /* if a figure over time has more curves, they have no confidence bands */
-    MOST_MARKED = 15,           /* if a curve has more points, they have no marks */
+    MOST_BANDS = 2,             /* a time series shows confidence bands only up to this number of curves */
+    MOST_MARKED = 15,           /* a curve shows symbols at its points only up to this number of points */
     NARROW = 23,                /* greatest width of a curve name if three panels are next to each other, mm */
 };
 

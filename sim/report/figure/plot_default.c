@@ -7,8 +7,8 @@
 
 enum { MOST_METRICS = 3, MOST_RANK = 100, MOST_DRAWN_NODES = 2000, MOST_SEQUENCES = 6, MOST_ROWS = 12 };
 
-/* True if a figure of the metric is useful: the mean is not the same for all variants and sweep points, and at most 10
- * % of the means are missing. */
+/* True if a figure of the metric is useful: its mean differs between variants or sweep points, and at least 90 % of the
+ * means exist. */
 static bool varies(Samples *samples, const char *metric)
 {
     g_autoptr(sqlite3_stmt) rows = query_new(
@@ -19,8 +19,7 @@ static bool varies(Samples *samples, const char *metric)
            10 * sqlite3_column_int(rows, 1) >= 9 * (int)all;
 }
 
-/* True if a metric in `chosen` already shows nearly the same as `name`: latency_p99_ms makes latency_p50_ms
- * unnecessary. */
+/* True if `chosen` already has a similar metric; for example, latency_p99_ms is similar to latency_p50_ms. */
 static bool is_redundant(const GPtrArray *chosen, const char *name)
 {
     /* Two metrics count as similar if their names begin with the same word.  This rule does not work for the metrics of
@@ -32,7 +31,7 @@ static bool is_redundant(const GPtrArray *chosen, const char *name)
     return false;
 }
 
-/* Returns the metrics that have their own figure, the most important first. */
+/* Chooses the metrics for the default figures, the most important first. */
 static GPtrArray *main_metrics(char **names, Samples *samples)
 {
     GPtrArray *chosen = g_ptr_array_new();

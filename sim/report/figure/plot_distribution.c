@@ -57,8 +57,7 @@ double plot_histogram_quantile(const PlotHistogram *histogram, double share)
 
 /* ---- curves ---- */
 
-/* Adds a cumulative curve.  It continues to the end of the axis, where its height is the share of nodes that were
- * reached. */
+/* Adds a cumulative curve.  At the end of the axis, the curve shows the share of nodes that were ever reached. */
 static void add_cumulative(PlotSheet *sheet, const char *name, const PlotHistogram *histogram, double factor,
                            double start, double end)
 {
@@ -157,8 +156,7 @@ static void set_axes(PlotSheet *sheet, const PlotAsk *ask, const PlotScale *scal
     }
 }
 
-/* Returns the end of the x axis.  The few greatest values are not shown, because they would leave too little room for
- * the others. */
+/* Returns the end of the x axis.  Except in a CCDF, the axis leaves out the few greatest values. */
 static double end_of(const GPtrArray *histograms, const PlotAsk *ask)
 {
     double end = 0;
@@ -196,7 +194,7 @@ PlotSheet *plot_distribution(Samples *samples, const PlotAsk *ask)
     }
     if (ask->form == PLOT_CDF && strcmp(ask->x, "latency") == 0)
         plot_sheet_explain(
-            sheet, "Each curve shows how many of the nodes that are up have received the message after this time.");
+            sheet, "Each curve shows which share of the nodes that are up has received the message by a given time.");
     if (!found) return query_fail(samples, SIM_ERROR_RESULT, "no run recorded the histogram '%s'", ask->x), NULL;
     set_axes(sheet, ask, &scale, start, end, extreme, where);
     return g_steal_pointer(&sheet);

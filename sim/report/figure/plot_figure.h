@@ -20,7 +20,7 @@ struct PlotAsk {
     const char *x;              /* a key of [sweep] (or two), a metric, or a histogram */
     const char *at;             /* sweep point to show; NULL or "": the one where the variants differ most */
     const char *of;             /* variant to show in a sequence chart; NULL or "": the first */
-    unsigned columns;           /* width in columns of a paper: 1 or 2; 0: chosen for each figure */
+    unsigned columns;           /* 1: as wide as one text column of a paper; 2: two columns; 0: automatic */
     SimTime from, until;        /* time span of a sequence chart; both -1: the time around the first failure */
     bool transport;             /* a sequence chart also shows packets that set up, acknowledge or close connections */
     const char *title;          /* title above the figure; NULL or "": none */

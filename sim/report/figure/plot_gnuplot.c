@@ -22,7 +22,7 @@ bool plot_gnuplot_ready(GError **error)
                      "gnuplot-nox; Fedora: dnf install gnuplot; macOS: brew install gnuplot)");
 }
 
-/* Writes the file `name` in `directory`.  If `name` is a symbolic link, replaces the link, not the file behind it. */
+/* Writes the file `name` in `directory`.  If `name` is a symbolic link, replaces the link, not its target. */
 static bool save(const char *directory, const char *name, const char *bytes, gssize length, GError **error)
 {
     g_autofree char *path = g_build_filename(directory, name, NULL);
@@ -31,8 +31,7 @@ static bool save(const char *directory, const char *name, const char *bytes, gss
     return error_set(error, SIM_ERROR_FILE, "%s", why->message);
 }
 
-/* Writes the files that gnuplot reads: the scripts for the common style, the script of the figure, its data and its
- * labels. */
+/* Writes the files that gnuplot reads: the scripts, the data and the labels. */
 static bool save_input(const PlotSheet *sheet, const char *style, const char *directory, const char *name,
                        GError **error)
 {

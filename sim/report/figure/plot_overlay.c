@@ -14,8 +14,7 @@
 #define BIG 10.67               /* font size: 8 pt */
 #define SMALL 9.33              /* font size: 7 pt */
 
-/* Writes the title above the panels, and then `where`, which describes the sweep point.  Returns the height of these
- * texts in px. */
+/* Draws the title, and below it `where`, which describes the sweep point.  Returns their total height in px. */
 static double add_common(Canvas *canvas, const PlotAsk *ask, const char *where, double width)
 {
     double y = 0;
@@ -42,8 +41,8 @@ static char *key_of(const PlotAsk *ask, const GPtrArray *pictures)
     GString *key = g_string_new("One message spreads from the source in the centre.  Coloured lines: path of the "
                                 "message; grey lines: unused links");
     g_string_append(key, cut ? "; dashed red lines: failed links." : ".");
-    if (seen[PICTURE_CUT_OFF]) g_string_append(key, "  Nodes that are cut off are up, but were not reached.");
-    if (seen[PICTURE_DOWN]) g_string_append(key, "  A bold cross: a crashed neighbor of a node that was reached.");
+    if (seen[PICTURE_CUT_OFF]) g_string_append(key, "  \"Cut off\" means that a node is up, but was not reached.");
+    if (seen[PICTURE_DOWN]) g_string_append(key, "  A bold cross marks a crashed node next to a reached node.");
     return g_string_free(key, FALSE);
 }
 

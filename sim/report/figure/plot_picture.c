@@ -82,7 +82,7 @@ static NodeId *tree_of(Picture *picture)
 /* ---- positions of the nodes ---- */
 
 /* Returns the angle of each node around the source; 1 is a full circle.  The leaves of the tree are spread evenly over
- * the circle.  A parent is in the middle of its leaves. */
+ * the circle.  Every other node gets the middle angle of the leaves below it. */
 static double *angles_of(const Picture *picture, const NodeId *order)
 {
     guint nodes = picture->nodes;
@@ -110,9 +110,8 @@ static int by_angle(const void *a, const void *b)
     return x->angle != y->angle ? compare_doubles(&x->angle, &y->angle) : compare_u32(&x->node, &y->node);
 }
 
-/* Places `count` nodes in a ring around the `inner` nodes that were placed before.  The area of a ring is proportional
- * to its number of nodes, and a wide ring has several rows.  To spread the nodes evenly, each node may move along the
- * ring by at most `most_shift` (1 is a full circle). */
+/* Places `count` nodes in a ring; `inner` is the number of nodes inside the ring.  The area of the ring is proportional
+ * to `count`.  To spread the nodes evenly, moves each along the ring by at most `most_shift` circles. */
 static void place_ring(Picture *picture, Seat *seats, guint count, guint inner, double most_shift)
 {
     double nodes = picture->nodes, r0 = sqrt(inner / nodes), r1 = sqrt((inner + count) / nodes);
@@ -135,8 +134,8 @@ void plot_picture_place(Picture *picture)
     g_autofree Seat *seats = g_new(Seat, picture->nodes);
     guint rim = 0, inner = 1;
     for (guint i = 0; i < picture->nodes; i++) rim = MAX(rim, picture->node[i].depth);
-    /* If the overlay is a tree or similar to one, place_ring() changes directions only a little, so that the nodes of a
-     * branch stay together. */
+    /* In an overlay that is nearly a tree, nodes move only a little along their ring, so that branches stay
+     * together. */
     bool is_tree = picture->links->len < 1.5 * picture->nodes;
     double twist = 0;           /* rotation of the ring; it grows, so that a chain of nodes becomes a spiral */
     for (guint ring = 1; ring <= rim; ring++) {
@@ -155,8 +154,7 @@ void plot_picture_place(Picture *picture)
 
 /* ---- a part of a large overlay ---- */
 
-/* Renumbers the nodes: number[i] is the new number of node i, or NODE_NONE to remove it.  `kept` is the number of
- * remaining nodes. */
+/* Keeps only `kept` nodes: number[i] is the new number of node i, or NODE_NONE to remove it. */
 static void keep(Picture *picture, const NodeId *number, guint kept)
 {
     for (NodeId i = 0; i < picture->nodes; i++) {

@@ -23,7 +23,7 @@ typedef struct {
     double latency;             /* ms from the publication to its first delivery; NaN if not reached */
     NodeId sender;              /* sender of the first delivery; NODE_NONE if not reached */
     double x, y;                /* position from 0 to 1, y downwards; set by plot_picture_place() */
-    /* Place of the node in a tree from the source; only plot_picture.c uses these members. */
+    /* The breadth-first tree whose root is the source; only plot_picture.c uses these members. */
     NodeId parent;
     guint depth, children;
 } PictureNode;
@@ -46,13 +46,12 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Picture, plot_picture_free)
  * Otherwise uses a typical publication, preferably one that was made during a failure. */
 Picture *plot_picture_read(Samples *samples, gint64 run, const Picture *like);
 
-/* Returns an array of Picture *, ready to be drawn: one per variant, or for up to two sweep points if there is only one
- * variant.  Sets *slices and *where like plot_slices(), but leaves out runs that recorded no overlay.  If no picture
- * remains, returns NULL and sets samples->error. */
+/* Returns an array of Picture *, ready to be drawn. plot_slices() chooses the runs and sets *slices and *where.  Runs
+ * that recorded no overlay are left out.  If no run remains, returns NULL and sets samples->error. */
 GPtrArray *plot_pictures(Samples *samples, const char *at, GArray **slices, char **where);
 
-/* Places the nodes in rings around the source.  A node that is more hops away is in a ring further out; nodes at the
- * end of a path are all in the outermost ring.  The same links and source always give the same positions. */
+/* Places the nodes in rings around the source, one ring per hop.  Leaves of the tree are in the outermost ring.  The
+ * same links and source always give the same positions. */
 void plot_picture_place(Picture *picture);
 
 /* Removes all but the `most` nodes that are nearest to the source, and the links of the removed nodes. */

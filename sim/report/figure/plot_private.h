@@ -35,13 +35,13 @@ typedef struct {
     bool is_share;              /* the axis goes from 0 to 100 % */
 } PlotScale;
 
-/* Returns the axis label and the unit for a metric, series or histogram.  The unit depends on `most`, the greatest
- * stored value: long times are shown in seconds, many bytes in MB. */
+/* Returns the axis label and the unit for a metric, series or histogram.  `most` is the greatest value to show; it
+ * determines the unit, for example ms or s. */
 PlotScale plot_scale(const char *name, double most);
 
-/* Adds an explanation of the figure to its caption: what `metric` means (unless it is NULL), and what the marks show.
- * `mean` is the name of the mark that shows a mean, such as "Line".  `interval` is the name of the mark that shows a
- * confidence interval, such as "band"; NULL: the figure has no such mark. */
+/* Adds two sentences to the caption.  The first describes `metric`, unless it is NULL.  The second is for example
+ * "Line: mean of 10 runs; band: 95 % confidence interval", where `mean` is "Line" and `interval` is "band".  `interval`
+ * is NULL if the figure shows no intervals. */
 void plot_explain(PlotSheet *sheet, const char *metric, const char *mean, const char *interval, guint runs);
 
 /* Sets the ends and ticks of the axis 'x' or 'y' so that it shows the values from `least` to `most`, in the unit of the
@@ -54,7 +54,7 @@ typedef struct {
     char *name;
     guint colour;               /* index of the colour; a variant has the same colour in every figure */
     GArray *points;             /* array of PlotCurvePoint, sorted by x; the values have the unit of the database */
-    guint runs;                 /* each point is the mean of at most this many runs */
+    guint runs;                 /* greatest number of runs that were averaged for one point */
 } PlotCurve;
 
 typedef struct { double x, value, low, high; } PlotCurvePoint;
@@ -65,9 +65,8 @@ PlotCurve *plot_curves_add(GPtrArray *curves, const char *name, guint colour);
 /* Adds a point to a curve, unless `mean` has no value. */
 void plot_curve_point(PlotCurve *curve, double x, const Estimate *mean);
 
-/* Makes the sheet of a figure with these curves, and sets its y axis for `metric`.  The gnuplot script is `script` if
- * all curves fit in one picture, else panels.gp.  `where` is added to the label of the y axis; it describes the sweep
- * point of the curves, or is "". */
+/* Makes a figure with these curves of `metric`, and sets its y axis.  Uses the gnuplot file `script`, or panels.gp if
+ * each curve needs its own panel.  `where` describes the sweep point for the label of the y axis; it may be "". */
 PlotSheet *plot_curves_sheet(const GPtrArray *curves, const char *script, const char *metric, const char *where,
                              unsigned columns);
 
@@ -99,7 +98,7 @@ typedef struct {
     const Picture *picture;     /* must already contain the positions of the nodes */
     const char *name;
     guint variant;              /* index of the variant, which determines the colour */
-    /* What the colour of a node shows: "latency" or "degree"; any other text: the variant. */
+    /* "latency" or "degree": nodes are shaded by this value.  Otherwise they have the colour of the variant. */
     const char *shaded_by;
     double left, top;           /* position of the panel, px */
     /* Side of the square in which the nodes are drawn, px.  The square begins OVERLAY_HEAD px below `top`. */
@@ -110,15 +109,15 @@ typedef struct {
     const char *colour;
     double *x, *y;              /* positions of the nodes, px */
     double dot;                 /* radius of a node, px */
-    double *values;             /* for each node, the value that its colour shows; NULL: colour of the variant */
-    double bounds[OVERLAY_SHADES];      /* for each shade, the greatest value that it shows */
+    double *values;             /* latency or degree of each node; NULL if the nodes are not shaded */
+    double bounds[OVERLAY_SHADES];      /* upper limit of the values of each shade */
     const char *unit;           /* unit of the values */
 } OverlayPanel;
 
 void overlay_panel(Canvas *canvas, const OverlayPanel *panel);
 
-/* Draws the name of each node where it covers no node and no other name, and as few links as possible.  The names stay
- * in the square that contains the nodes.  The caller must set panel->top to the top of this square. */
+/* Draws the name of each node so that it hides as little as possible.  All names stay inside the square that contains
+ * the nodes; panel->top must be the top of this square. */
 void overlay_names(const OverlayPanel *panel);
 
 /* The width of the widest name, px; 0 if no node has a name. */

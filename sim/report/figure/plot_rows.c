@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Draws figures with a row for each variant: means, differences or quartiles.  Also draws one metric against
- * another. */
+/* Draws figures with one row per variant (means, differences or quartiles), and one metric against another. */
 #include <math.h>
 #include <string.h>
 
@@ -75,8 +74,8 @@ static void add_mean(Rows *rows, const PlotScale *scale, const char *name, guint
     add_row(rows, &(Row){ name, variant, mean->value * f, low, high, NAN, NAN, false }, words);
 }
 
-/* Draws a line at the number of sent messages, so that readers can compare it with the number of received ones.  Draws
- * none if the rows have different numbers of sent messages, or if messages had several receivers. */
+/* In a figure of received messages, draws a line at the number of sent messages.  Draws no line if this number differs
+ * between the rows, or if messages had several receivers. */
 static void add_sent(const Rows *rows, const Samples *samples, const GArray *slices, const PlotScale *scale)
 {
     double first = NAN;
@@ -115,8 +114,8 @@ PlotSheet *plot_variants(Samples *samples, const PlotAsk *ask)
     return rows.sheet;
 }
 
-/* Returns the names of the metrics that measure `y` for single sections, such as consumer_taken[reader].  They are in
- * the order of the sections in the scenario; names without a section come last. */
+/* Returns the names of all metrics that are `y` with a suffix, such as consumer_taken[reader].  They are sorted like
+ * the sections that the suffixes name; other suffixes come last. */
 static GPtrArray *sections_of(Samples *samples, const char *y)
 {
     GPtrArray *found = g_ptr_array_new_with_free_func(g_free);

@@ -98,7 +98,7 @@ static void add_band(Canvas *canvas, double x, double y0, double y1)
     canvas_layer(canvas, &(CanvasLook){ .fill = "#fbe9e6" });
     canvas_shape(canvas, (double[]){ left, y0, right, y0, right, y1, left, y1 }, 4);
     canvas_layer(canvas, &(CanvasLook){ .stroke = "#eeb4aa", .width = 1.6 });
-    for (double sum = left + y0 + 7; sum < right + y1; sum += 7) {         /* x + y is constant on a diagonal */
+    for (double sum = left + y0 + 7; sum < right + y1; sum += 7) {         /* on each diagonal line, x + y = sum */
         double x0 = fmax(left, sum - y1), x1 = fmin(right, sum - y0);
         if (x1 > x0) canvas_line(canvas, x0, sum - x0, x1, sum - x1);
     }

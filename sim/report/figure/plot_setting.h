@@ -16,10 +16,9 @@ typedef struct {
  * database table `table`, unless `table` is NULL. */
 int plot_setting_find(Samples *samples, const char *at, const char *table);
 
-/* Chooses what a figure compares, and returns an array of at most `most` PlotSlice.  Usually these are the variants at
- * the sweep point that plot_setting_find() returns.  If there is only one variant and `at` is not given, they are
- * several sweep points of this variant.
- * Sets *where to a text for the figure, such as "nodes crashed: 20 %"; free it.  Returns NULL if `at` is unknown. */
+/* Chooses what a figure compares; returns an array of at most `most` PlotSlice, or NULL if `at` is unknown.  Usually
+ * there is one slice per variant, at the sweep point from plot_setting_find(). With only one variant and no `at`, there
+ * is one slice per sweep point.  Sets *where to a label such as "nodes crashed: 20 %"; free it. */
 GArray *plot_slices(Samples *samples, const char *at, const char *table, guint most, char **where);
 
 /* Starts the query `sql`, which has three parameters: the variant and the sweep point of `slice`, and `name`. */
@@ -28,8 +27,7 @@ sqlite3_stmt *plot_slice_query(Samples *samples, const PlotSlice *slice, const c
 /* Returns the index of a metric.  If no run has a value, returns -1 and sets samples->error. */
 int plot_metric(Samples *samples, const char *name);
 
-/* Returns the distinct names in the column `name` of `table` (metric, histogram or series), ascending.  Free with
- * g_strfreev(). */
+/* Returns the sorted names in the database table `table` (metric, histogram or series).  Free with g_strfreev(). */
 char **plot_names(Samples *samples, const char *table);
 
 /* Returns the id of a run of this variant at this point.  Selects the first replication that has rows in `table`, such

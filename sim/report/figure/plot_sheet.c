@@ -9,7 +9,7 @@
 #include "report/figure/font.h"
 #include "report/table.h"
 
-#define LETTERS 2.822           /* size of the letters, mm: 8 pt */
+#define LETTERS 2.822           /* font size in mm (8 pt) */
 #define GAP 2.5                 /* smallest distance between the numbers of an axis, mm */
 #define PANEL 37.0              /* width of a panel if two panels are next to each other, mm */
 #define LONGEST 38.0            /* maximum width of the name of a curve or row, mm */

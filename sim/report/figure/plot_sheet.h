@@ -11,15 +11,15 @@
 
 typedef struct {
     const char *script;         /* name of the script in plots/, such as "sweep.gp" */
-    GString *data;              /* content of NAME.tsv; the comment at the top of the script describes its columns */
-    GString *labels;            /* content of NAME.labels.tsv; plots/style.gp describes it */
-    unsigned columns;           /* width in columns of a paper: 1 or 2 */
+    GString *data;              /* content of the data file; the script describes its columns */
+    GString *labels;            /* content of the file with the labels; plots/style.gp describes its format */
+    unsigned columns;           /* 1: as wide as one text column of a paper; 2: two columns */
     GString *key;               /* how to read the figure, in sentences; a part of its caption */
     char *svg;                  /* the complete figure, if it was drawn without gnuplot; else NULL */
     double names;               /* width of the widest curve name, mm */
     double left;                /* width of the widest row name, mm */
     double right;               /* width of the widest value at the end of a row, mm */
-    bool block_empty;           /* the current block has no row yet */
+    bool block_empty;           /* true if no row was added since the last call of plot_sheet_block() */
 } PlotSheet;
 
 /* Makes an empty sheet for a figure that the gnuplot file `script` draws.  `columns` is the width of the figure in
@@ -49,9 +49,8 @@ void plot_sheet_mark(PlotSheet *sheet, const char *key, const char *text, double
 /* Sets the ends of the axis 'x' or 'y'.  `step` is the distance of its ticks; 0 makes the axis logarithmic. */
 void plot_sheet_axis(PlotSheet *sheet, char axis, double low, double high, double step);
 
-/* Sets the ends of the x axis, and the distance of its ticks so that their numbers do not touch.  If `whole` is true,
- * only whole numbers have ticks.  Call this function after all curves or rows were added, because their names make the
- * axis shorter. */
+/* Sets the range of the x axis, and chooses ticks whose numbers do not overlap.  If `whole` is true, ticks are only at
+ * whole numbers.  Add all curves or rows first, because their names take space from the axis. */
 void plot_sheet_x(PlotSheet *sheet, double low, double high, bool whole);
 
 /* Sets a tick of the x axis at each value of `axis`, a key of the sweep.  Labels as many ticks as there is room for. */

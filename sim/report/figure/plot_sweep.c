@@ -8,8 +8,8 @@
 
 enum { MOST_CURVES = 16, MOST_PANELS = 4, MOST_TICKS = 10 };
 
-/* Returns a label (char *) for each sweep point, such as "neighbors per node: 8".  The labels leave out the swept keys
- * number `a` and `b`. */
+/* Returns a label (char *) for each sweep point, such as "neighbors per node: 8".  `a` and `b` are the indices of swept
+ * keys that the labels leave out. */
 static GPtrArray *labels_of(const Samples *samples, guint a, guint b)
 {
     GPtrArray *labels = g_ptr_array_new_with_free_func(g_free);
@@ -17,7 +17,7 @@ static GPtrArray *labels_of(const Samples *samples, guint a, guint b)
     return labels;
 }
 
-/* Adds the curve of a variant.  The curve consists of the sweep points p for which labels[p] is equal to `label`. */
+/* Adds a curve of a variant.  It connects the sweep points that have `label` as their element of `labels`. */
 static void add_curve(GPtrArray *curves, const Samples *samples, guint metric, guint variant, const SweepKey *axis,
                       const GPtrArray *labels, const char *label)
 {

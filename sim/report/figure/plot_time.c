@@ -8,7 +8,7 @@
 
 enum {
     MOST_SLICES = 12,
-    /* If the failures of a [failure] section begin at more different times than this, the figure does not mark them. */
+    /* The figure marks a [failure] section only if its failures have at most this many start times. */
     MOST_BEGINNINGS = 12,
 };
 
@@ -48,8 +48,7 @@ static double add_curve(GPtrArray *curves, Samples *samples, const PlotSlice *sl
 
 /* ---- failures ---- */
 
-/* Texts for failures, such as "200 nodes crash".  For any other kind of failure, the figure shows the name of the
- * kind. */
+/* Labels for failures, such as "200 nodes crash".  Other failures are labelled with the name of their kind. */
 static const struct { const char *kind, *one, *many; } words[] = {
     { "down", "a node crashes", "nodes crash" }, { "leave", "a node leaves", "nodes leave" },
     { "cut", "a link is cut", "links cut" },     { "part", "network partitioned", NULL },
@@ -75,8 +74,11 @@ static const char spans[] =
     "FILTER (WHERE kind NOT IN ends), count(DISTINCT time_s) FILTER (WHERE kind NOT IN ends) "
     "FROM event WHERE run = ? AND kind <> 'absent' GROUP BY failure ORDER BY 1";
 
-/* The time axis: its width in mm, its last time in s, and the position in mm where the last label above it ends. */
-typedef struct { double width, last, taken; } TimeAxis;
+typedef struct {
+    double width;               /* length of the axis, mm */
+    double last;                /* time at the end of the axis, s */
+    double taken;               /* position at which the previous label ends, mm */
+} TimeAxis;
 
 static void add_failure(PlotSheet *sheet, sqlite3_stmt *row, TimeAxis *axis)
 {
