@@ -18,7 +18,8 @@ typedef struct FailureScope FailureScope;           /* one failure section of th
 typedef struct {
     Variant variant;            /* name, keys and description; the caller checks that all nodes in the keys exist */
 
-    /* (optional) What the key `target` names: FAILURE_HOST, FAILURE_LINK, or a kind of section such as "broker". */
+    /* (optional) What the key `target` names: FAILURE_HOST, FAILURE_LINK, or a kind of section such as "broker".  If
+     * this is set, the caller checks that the objects in the keys `target`, `links` and `below` exist. */
     const char *target;
 
     /* Plans the failures of one run.  It may plan a later failure before an earlier one. */

@@ -24,7 +24,7 @@ static const Param params[] = {
     { "y", PARAM_NUMBER, FIELD(y), "", 0, 0, "y coordinate (or latitude) of the center of the region", NULL },
     { "distance", PARAM_NUMBER, FIELD(distance), "", 0, 0,
       "radius of the region around `x` and `y`, in the same unit as these coordinates", NULL },
-    { "below", PARAM_COUNT, FIELD(below), "", 0, 0,
+    { "below", PARAM_COUNT, FIELD(below), "", 0, 4e9,
       "node that fails together with all its descendants; if the overlay is not a tree, a breadth-first search from "
       "the first source determines the descendants", NULL },
     { "place", PARAM_TEXT, FIELD(place), "", 0, 0,
@@ -121,5 +121,5 @@ const Failure failure_region = {
         .source = "geographically correlated failures; S. Neumayer et al., INFOCOM 2009",
         .params = params, .config_size = sizeof(Config), .check = check,
     },
-    .plan = plan,
+    .target = FAILURE_HOST, .plan = plan,
 };

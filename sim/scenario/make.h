@@ -54,7 +54,7 @@ void fits_times(Making *making);
 void fits_network(Making *making);
 void fits_models(Making *making);
 void fits_sockets(const Making *making);
-void fits_target(const Making *making, const Part *failure);    /* checks the key `target` of a failure */
+void fits_target(const Making *making, const Part *failure);    /* checks that the target of the failure exists */
 
 /* Reads a section [expect NAME], and checks that its variants and sweep points are in `plan`. */
 Expect *expect_read(const Section *section, const Text *file, const Plan *plan, Faults *faults);

@@ -70,22 +70,23 @@ void model_check_node(ModelCheck *check, const char *key, NodeId node)
         model_fault(check, key, "unknown node %u; use 0 to %u", node, nodes - 1);
 }
 
-/* Checks that the scenario has the object `target`, such as a queue.  If the communication model has its own rules for
- * the names of objects, the model does this check. */
-static void check_object(ModelCheck *check, const char *section, const char *target)
+/* Checks that the object that the key names exists in a section of this kind.  Some communication models have their
+ * own rules for the names of objects. */
+static void check_object(ModelCheck *check, const char *key, const char *section)
 {
+    const char *name = keys_value(check->keys, key);
     const Variant *variant;
-    if (model_of(section, &variant) && model_kind(variant)->refer)
-        (void)model_kind(variant)->refer(check, "target", target);
-    else (void)model_refer(check, "target", section, target);
+    if (model_of(section, &variant) && model_kind(variant)->refer) (void)model_kind(variant)->refer(check, key, name);
+    else (void)model_refer(check, key, section, name);
 }
 
-/* Checks a host: a node such as n3, or the host of a process. */
-static void check_host(ModelCheck *check, const char *target)
+/* Checks that the node (such as n3) or the process that the key names exists. */
+static void check_host(ModelCheck *check, const char *key)
 {
+    const char *host = keys_value(check->keys, key);
     NodeId node;
-    if (failure_host_read(target, &node)) model_check_node(check, "target", node);
-    else check_object(check, "process", target);
+    if (failure_host_read(host, &node)) model_check_node(check, key, node);
+    else check_object(check, key, "process");
 }
 
 /* Checks that the nodes of each link exist.  Syntax errors were already reported. */
@@ -101,12 +102,12 @@ void fits_target(const Making *making, const Part *part)
 {
     const char *kind = ((const Failure *)part->variant)->target;
     ModelCheck check = { making, making_keys(making, "failure", part->name) };
-    const char *target = keys_value(check.keys, "target");
     if (keys_given(check.keys, "links")) check_links(&check, "links");
-    else if (!target) return;
+    else if (keys_given(check.keys, "below")) check_host(&check, "below");
+    else if (!keys_given(check.keys, "target")) return;
     else if (strcmp(kind, FAILURE_LINK) == 0) check_links(&check, "target");
-    else if (strcmp(kind, FAILURE_HOST) == 0) check_host(&check, target);
-    else check_object(&check, kind, target);
+    else if (strcmp(kind, FAILURE_HOST) == 0) check_host(&check, "target");
+    else check_object(&check, "target", kind);
 }
 
 /* Reports an error if a section has route = overlay, but the overlay cannot route packets. */

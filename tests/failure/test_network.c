@@ -119,6 +119,7 @@ static void regions(void)
     g_assert_cmpfloat(metric_value(near, "failure_f_region_share"), <, 0.2);        /* pi 0.2^2 is 0.126 */
     assert_fault("kind = region", "no region defined");
     assert_fault("kind = region\nbelow = 1\nplace = x", "place: conflicts with 'below'");
+    assert_fault("kind = region\nbelow = 10", "below: unknown node 10; use 0 to 9");
     assert_fault("kind = region\naround = 1", "around: only used with 'radius'");
     assert_fault("kind = region\nx = 1\ny = 2", "x: only used with 'distance'");
 }
