@@ -42,7 +42,7 @@ static void check(void *data, const Keys *keys)
 {
     const Config *config = data;
     if (config->rate <= 0) keys_fault(keys, "rate", "the rate is 0, so no node joins; use more than 0 /s");
-    if (config->session.kind != LAW_ABSENT && config->begin == BEGIN_STATIONARY && !residual_exists(&config->session))
+    if (config->begin == BEGIN_STATIONARY && !residual_exists(&config->session))
         keys_fault(keys, "session",
                    "the mean is 0 or infinite, so there is no steady state; use begin = down, or another distribution");
     failure_check_span(keys, config->at, config->until);
@@ -100,11 +100,6 @@ static NodeId pool_take(Arrivals *all)
     return node;
 }
 
-static SimTime session_draw(Arrivals *all)
-{
-    return failure_draw(&all->config->session, all->random, &all->sessions);
-}
-
 static void session_begin(Arrivals *all, NodeId node, SimTime end)
 {
     all->last[node] = (Session){ end, node, true, random_unit(all->random) < all->config->graceful };
@@ -120,18 +115,19 @@ static void down_until(const Arrivals *all, NodeId node, SimTime at)
         (last.graceful ? failure_node_leave : failure_node_down)(all->scope, node, last.end, at);
 }
 
-/* Begins the sessions of the nodes that are up at the start, and returns their number. */
-static uint32_t begin(Arrivals *all)
+/* Begins the sessions of the nodes that are up at the start, and returns their number.  `mean` is the mean number of
+ * nodes that are up in steady state. */
+static uint32_t begin(Arrivals *all, double mean)
 {
     const Config *config = all->config;
-    double mean = config->rate * distribution_mean(&config->session) / 1e9;
     uint32_t most = all->down->len, first = config->begin == BEGIN_UP ? most : 0;
     if (config->begin == BEGIN_STATIONARY)
         first = config->pattern == PATTERN_POISSON ? MIN(most, poisson(all->random, mean))
                                                    : (uint32_t)MIN(most, mean + 0.5);
     for (uint32_t i = 0; i < first; i++) {
         NodeId node = pool_take(all);
-        SimTime rest = config->begin == BEGIN_UP ? session_draw(all) : residual_time(&config->session, all->random);
+        SimTime rest = config->begin == BEGIN_UP ? failure_draw(&config->session, all->random, &all->sessions)
+                                                 : residual_time(&config->session, all->random);
         session_begin(all, node, failure_later(config->at, rest));
     }
     return first;
@@ -152,19 +148,9 @@ static void plan_arrivals(Arrivals *all)
         }
         all->joined++;
         down_until(all, node, (SimTime)time);
-        session_begin(all, node, failure_later((SimTime)time, session_draw(all)));
+        SimTime length = failure_draw(&config->session, all->random, &all->sessions);
+        session_begin(all, node, failure_later((SimTime)time, length));
     }
-}
-
-static void note(Arrivals *all, uint32_t first)
-{
-    const Config *config = all->config;
-    double seconds = (double)(all->until - config->at) / 1e9, mean = distribution_mean(&config->session);
-    if (seconds > 0)
-        failure_note(all->scope, "arrivals_per_s", (all->joined + all->rejected) / seconds, config->rate);
-    failure_note(all->scope, "refused", all->rejected, NAN);
-    failure_note(all->scope, "up_at_begin", first, config->begin == BEGIN_STATIONARY ? config->rate * mean / 1e9 : NAN);
-    failure_note_mean(all->scope, "session_mean_ms", &all->sessions, &config->session);
 }
 
 static void plan(const void *data, FailureScope *scope)
@@ -177,10 +163,15 @@ static void plan(const void *data, FailureScope *scope)
                      .until = MIN(failure_until(config->until), failure_end(scope)),
                      .down = g_array_new(FALSE, FALSE, sizeof(NodeId)), .leaving = g_sequence_new(NULL) };
     g_array_append_vals(all.down, nodes, count);
-    uint32_t first = begin(&all);
+    double mean_up = config->rate * distribution_mean(&config->session) / 1e9;
+    uint32_t first = begin(&all, mean_up);
     plan_arrivals(&all);
     for (uint32_t i = 0; i < count; i++) down_until(&all, nodes[i], SIM_NEVER);
-    note(&all, first);
+    double seconds = (double)(all.until - config->at) / 1e9;
+    if (seconds > 0) failure_note(scope, "arrivals_per_s", (all.joined + all.rejected) / seconds, config->rate);
+    failure_note(scope, "refused", all.rejected, NAN);
+    failure_note(scope, "up_at_begin", first, config->begin == BEGIN_STATIONARY ? mean_up : NAN);
+    failure_note_mean(scope, "session_mean_ms", &all.sessions, &config->session);
     g_array_unref(all.down);
     g_sequence_free(all.leaving);
 }

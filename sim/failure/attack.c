@@ -88,23 +88,18 @@ static void importance_compute(const Config *config, FailureScope *scope, double
 
 /* Moves the targets that crash to the start of the list, in the order of their crashes.  After each crash, the
  * neighbors of the crashed node have one link less. */
-static void sort_adaptive(const Graph *graph, Target *targets, uint32_t count, uint32_t take)
+static void sort_adaptive(const Graph *graph, double *degree, Target *targets, uint32_t count, uint32_t take)
 {
-    g_autofree uint32_t *index = g_new(uint32_t, graph->nodes + 1);
-    for (NodeId v = 0; v < graph->nodes; v++) index[v] = UINT32_MAX;
-    for (uint32_t i = 0; i < count; i++) index[targets[i].node] = i;
-    for (uint32_t f = 0; f < take; f++) {
-        uint32_t best = f;
-        for (uint32_t i = f; i < count; i++)
+    for (uint32_t done = 0; done < take; done++) {
+        uint32_t best = done;
+        for (uint32_t i = done; i < count; i++) {
+            targets[i].importance = degree[targets[i].node];
             if (by_importance(&targets[i], &targets[best]) < 0) best = i;
-        Target next = targets[best];
-        targets[best] = targets[f];
-        targets[f] = next;
-        index[targets[best].node] = best, index[next.node] = f;
-        for (uint32_t i = graph->first[next.node]; i < graph->first[next.node + 1]; i++) {
-            uint32_t neighbor = index[graph->links[i].to];
-            if (neighbor != UINT32_MAX && neighbor > f) targets[neighbor].importance--;
         }
+        Target next = targets[best];
+        targets[best] = targets[done];
+        targets[done] = next;
+        for (uint32_t i = graph->first[next.node]; i < graph->first[next.node + 1]; i++) degree[graph->links[i].to]--;
     }
 }
 
@@ -121,7 +116,7 @@ static void plan(const void *data, FailureScope *scope)
     for (uint32_t i = 0; i < count; i++) targets[i] = (Target){ importance[nodes[i]], i, nodes[i] };
     uint32_t take = config->count != PARAM_NO_COUNT ? MIN(config->count, count)
                                                     : (uint32_t)floor(config->budget * count + 0.5);
-    if (config->adaptive && graph) sort_adaptive(graph, targets, count, take);
+    if (config->adaptive && graph) sort_adaptive(graph, importance, targets, count, take);
     else qsort(targets, count, sizeof *targets, by_importance);
     SimTime at = config->at;
     for (uint32_t i = 0; i < take; i++) {

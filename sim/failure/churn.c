@@ -5,8 +5,6 @@
  *
  * In steady state, a node is up at the start with probability E[session] / (E[session] + E[downtime]).  Its first
  * session or downtime began before the start, so only the rest of it is planned (core/residual.h). */
-#include <math.h>
-
 #include "core/residual.h"
 #include "dataset/trace.h"
 #include "failure/failure.h"
@@ -151,18 +149,15 @@ static void node_plan(Churn *churn, NodeId node)
     }
 }
 
-/* Chooses a machine of the trace for each node, or UINT32_MAX for none.  Uses a machine twice only if there are more
- * nodes than machines. */
+/* Chooses a machine of the trace for each node.  Uses a machine twice only if there are more nodes than machines. */
 static uint32_t *machines_draw(Churn *churn, uint32_t count)
 {
     uint32_t machines = churn->config->trace->nodes;
-    bool drawn = churn->config->mapping == MAPPING_SAMPLE;
     Random *random = failure_random(churn->scope);
     uint32_t *machine = g_new(uint32_t, MAX(count, machines));
     for (uint32_t i = 0; i < machines; i++) machine[i] = i;
-    if (drawn) random_shuffle(random, machine, machines);
-    for (uint32_t i = machines; i < count; i++)
-        machine[i] = drawn ? (uint32_t)random_below(random, machines) : UINT32_MAX;
+    if (churn->config->mapping == MAPPING_SAMPLE) random_shuffle(random, machine, machines);
+    for (uint32_t i = machines; i < count; i++) machine[i] = (uint32_t)random_below(random, machines);
     return machine;
 }
 
@@ -188,13 +183,9 @@ static void follow(Churn *churn, NodeId node, uint32_t machine)
 static void plan_trace(Churn *churn, const NodeId *nodes, uint32_t count)
 {
     const Trace *trace = churn->config->trace;
-    g_autofree uint32_t *machine = machines_draw(churn, count);
-    uint32_t affected = 0;
-    for (uint32_t i = 0; i < count; i++) {
-        if (machine[i] == UINT32_MAX) continue;
-        follow(churn, nodes[i], machine[i]);
-        affected++;
-    }
+    uint32_t affected = churn->config->mapping == MAPPING_SAMPLE ? count : MIN(count, trace->nodes);
+    g_autofree uint32_t *machine = machines_draw(churn, affected);
+    for (uint32_t i = 0; i < affected; i++) follow(churn, nodes[i], machine[i]);
     failure_note(churn->scope, "trace_nodes", MIN(affected, trace->nodes), trace->nodes);
     failure_note(churn->scope, "trace_departures", churn->downs.count, NAN);
     if (affected) failure_note(churn->scope, "up_at_begin", churn->up_at_begin / affected, NAN);

@@ -42,41 +42,33 @@ static void check(void *data, const Keys *keys)
 typedef struct {
     const Config *config;
     FailureScope *scope;
-    double end;
-    double independent;                 /* number of planned crashes outside shocks */
+    double end;                         /* time of the last possible crash, ns */
     double common;                      /* number of planned crashes in shocks */
     double shocks;                      /* number of planned shocks */
     double largest;                     /* number of crashes in the largest shock */
 } Planner;
 
-/* Returns the time of the next event after `time` in a Poisson process with mean interval `gap`, ns. */
-static double next(Planner *planner, double time, double gap)
+/* Advances *time to the next event of a Poisson process with mean interval `gap` (ns).  Returns false if this event is
+ * after the end of the failure. */
+static bool next_event(Planner *planner, double *time, double gap)
 {
-    return time - gap * log(random_open(failure_random(planner->scope)));
+    *time -= gap * log(random_open(failure_random(planner->scope)));
+    return *time <= planner->end;
 }
 
-static void independent_failures(Planner *planner, NodeId node)
+static void plan_shocks(Planner *planner, const NodeId *nodes, uint32_t count)
 {
     const Config *config = planner->config;
-    double gap = (double)config->interval / (1 - config->common);
-    for (double time = next(planner, (double)config->at, gap); time <= planner->end; time = next(planner, time, gap)) {
-        failure_crash_node(planner->scope, node, (SimTime)time, &config->downtime);
-        planner->independent++;
-    }
-}
-
-static void shocks(Planner *planner, const NodeId *nodes, uint32_t count)
-{
-    const Config *config = planner->config;
-    double gap = (double)config->interval * config->hit / config->common;
-    for (double time = next(planner, (double)config->at, gap); time <= planner->end; time = next(planner, time, gap)) {
+    double time = (double)config->at, gap = (double)config->interval * config->hit / config->common;
+    while (next_event(planner, &time, gap)) {
         double crashed = 0;
         for (uint32_t i = 0; i < count; i++) {
             if (random_unit(failure_random(planner->scope)) >= config->hit) continue;
             failure_crash_node(planner->scope, nodes[i], (SimTime)time, &config->downtime);
             crashed++;
         }
-        planner->shocks++, planner->common += crashed;
+        planner->shocks++;
+        planner->common += crashed;
         planner->largest = fmax(planner->largest, crashed);
     }
 }
@@ -88,13 +80,16 @@ static void plan(const void *data, FailureScope *scope)
     g_autofree NodeId *nodes = failure_candidates(scope, &(Nodes){ 0 }, config->spare == 1, &count);
     Planner planner = { .config = config, .scope = scope,
                         .end = (double)MIN(failure_until(config->until), failure_end(scope)) };
-    for (uint32_t i = 0; config->common < 1 && i < count; i++) independent_failures(&planner, nodes[i]);
+    double independent = 0, gap = (double)config->interval / (1 - config->common);
+    for (uint32_t i = 0; config->common < 1 && i < count; i++)
+        for (double time = (double)config->at; next_event(&planner, &time, gap); independent++)
+            failure_crash_node(scope, nodes[i], (SimTime)time, &config->downtime);
     uint64_t groups = MIN(config->groups, count);
     for (uint64_t g = 0; config->common > 0 && g < groups; g++) {
         uint32_t from = (uint32_t)(count * g / groups), to = (uint32_t)(count * (g + 1) / groups);
-        shocks(&planner, nodes + from, to - from);
+        plan_shocks(&planner, nodes + from, to - from);
     }
-    double failures = planner.independent + planner.common, node_time = (planner.end - (double)config->at) * count;
+    double failures = independent + planner.common, node_time = (planner.end - (double)config->at) * count;
     if (failures > 0) failure_note(scope, "interval_ms", node_time / failures / 1e6, (double)config->interval / 1e6);
     if (failures > 0) failure_note(scope, "common", planner.common / failures, config->common);
     failure_note(scope, "shocks", planner.shocks, NAN);

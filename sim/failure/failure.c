@@ -45,7 +45,8 @@ bool failure_link_read(const char *text, NodeId *a, NodeId *b)
 SimTime failure_draw(const Distribution *law, Random *random, Durations *drawn)
 {
     SimTime length = distribution_time(law, random);
-    drawn->count++, drawn->sum += (double)length;
+    drawn->count++;
+    drawn->sum += (double)length;
     return length;
 }
 

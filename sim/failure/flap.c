@@ -22,15 +22,13 @@ static void check(void *data, const Keys *keys)
 {
     const Config *config = data;
     failure_check_span(keys, config->at, config->until);
-    if (config->up.kind == LAW_ABSENT || config->down.kind == LAW_ABSENT) return;
     if (!residual_exists(&config->up)) keys_fault(keys, "up", "the mean is 0 or infinite; use another distribution");
     if (!residual_exists(&config->down))
         keys_fault(keys, "down", "the mean is 0 or infinite; use another distribution");
 }
 
 /* Plans the failures of one link.  At the start, the link is down with the same probability as at any later time. */
-static void flap(const Config *config, FailureScope *scope, const Link *link, NodeId from, Durations *ups,
-                 Durations *downs)
+static void flap(const Config *config, FailureScope *scope, NodeId a, NodeId b, Durations *ups, Durations *downs)
 {
     Random *random = failure_random(scope);
     double on = distribution_mean(&config->up), off = distribution_mean(&config->down);
@@ -38,12 +36,10 @@ static void flap(const Config *config, FailureScope *scope, const Link *link, No
     bool up = random_unit(random) < on / (on + off);
     SimTime lasts = residual_time(up ? &config->up : &config->down, random);
     while (time <= end) {
-        SimTime next = failure_later(time, lasts);
-        if (!up) failure_link_down(scope, from, link->to, time, next);
-        time = next;
+        if (!up) failure_link_down(scope, a, b, time, failure_later(time, lasts));
+        time = failure_later(time, lasts);
         up = !up;
-        if (time > end) return;
-        lasts = up ? failure_draw(&config->up, random, ups) : failure_draw(&config->down, random, downs);
+        if (time <= end) lasts = failure_draw(up ? &config->up : &config->down, random, up ? ups : downs);
     }
 }
 
@@ -59,7 +55,7 @@ static void plan(const void *data, FailureScope *scope)
             if (graph->links[i].to < v) continue;
             if (random_below(failure_random(scope), left--) >= wanted) continue;
             wanted--;
-            flap(config, scope, &graph->links[i], v, &ups, &downs);
+            flap(config, scope, v, graph->links[i].to, &ups, &downs);
         }
     failure_note(scope, "links", (double)taken, NAN);
     failure_note_mean(scope, "up_mean_ms", &ups, &config->up);

@@ -51,7 +51,7 @@ static void check_link(void *data, const Keys *keys)
 {
     const Config *config = data;
     NodeId a, b;
-    if (config->target && !failure_link_read(config->target, &a, &b))
+    if (!failure_link_read(config->target, &a, &b))
         keys_fault(keys, "target", "'%s' is not a link; write two different nodes, for example 0-5", config->target);
     failure_check_span(keys, config->at, config->until);
 }

@@ -33,22 +33,6 @@ static void check(void *data, const Keys *keys)
     if (!*list) keys_fault(keys, "links", "the list is empty; write links, for example 0-5, 3-4");
 }
 
-/* With the key `probability`, each link fails independently.  With the key `fraction`, an exact number of random links
- * fails: `wanted` of the `left` links that were not considered yet (selection sampling). */
-typedef struct { const Config *config; FailureScope *scope; uint64_t left, wanted, taken; } Picker;
-
-static void consider(Picker *picker, NodeId a, NodeId b)
-{
-    Random *random = failure_random(picker->scope);
-    bool take = isnan(picker->config->fraction) ? random_unit(random) < picker->config->probability
-                                                : random_below(random, picker->left) < picker->wanted;
-    picker->left--;
-    if (!take) return;
-    if (picker->wanted) picker->wanted--;
-    picker->taken++;
-    failure_link_down(picker->scope, a, b, picker->config->at, failure_until(picker->config->until));
-}
-
 static void cut_listed(const Config *config, FailureScope *scope)
 {
     g_auto(GStrv) list = parse_list(config->links);
@@ -58,24 +42,32 @@ static void cut_listed(const Config *config, FailureScope *scope)
             failure_link_down(scope, a, b, config->at, failure_until(config->until));
 }
 
+/* With the key `probability`, each link fails independently.  With the key `fraction`, selection sampling draws an
+ * exact number of links. */
+static void cut_random(const Config *config, FailureScope *scope)
+{
+    const Graph *graph = failure_overlay(scope)->graph;         /* NULL: every pair of nodes is a link */
+    Random *random = failure_random(scope);
+    bool exact = !isnan(config->fraction);
+    double share = exact ? config->fraction : config->probability;
+    uint64_t nodes = failure_node_count(scope), links = graph ? graph_links(graph) : nodes * (nodes - 1) / 2;
+    uint64_t wanted = (uint64_t)floor(share * (double)links + 0.5), left = links, cut = 0;
+    for (NodeId v = 0; v < nodes; v++)
+        for (uint32_t i = 0; i < (graph ? graph_degree(graph, v) : v); i++) {
+            NodeId other = graph ? graph->links[graph->first[v] + i].to : i;
+            if (graph && other <= v) continue;                  /* the graph stores each link at both of its nodes */
+            bool fails = exact ? random_below(random, left--) < wanted - cut : random_unit(random) < share;
+            if (fails) failure_link_down(scope, MIN(v, other), MAX(v, other), config->at, failure_until(config->until));
+            cut += fails;
+        }
+    if (links) failure_note(scope, "cut_share", (double)cut / (double)links, share);
+}
+
 static void plan(const void *data, FailureScope *scope)
 {
     const Config *config = data;
-    if (config->links) {
-        cut_listed(config, scope);
-        return;
-    }
-    const Graph *graph = failure_overlay(scope)->graph;         /* NULL: every pair of nodes is a link */
-    uint64_t nodes = failure_node_count(scope), links = graph ? graph_links(graph) : nodes * (nodes - 1) / 2;
-    Picker picker = { config, scope, links, 0, 0 };
-    if (!isnan(config->fraction)) picker.wanted = (uint64_t)floor(config->fraction * (double)links + 0.5);
-    for (NodeId v = 0; !graph && v < nodes; v++)
-        for (NodeId lower = 0; lower < v; lower++) consider(&picker, lower, v);
-    for (NodeId v = 0; graph && v < nodes; v++)
-        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++)
-            if (graph->links[i].to > v) consider(&picker, v, graph->links[i].to);
-    double share = isnan(config->fraction) ? config->probability : config->fraction;
-    if (links) failure_note(scope, "cut_share", (double)picker.taken / (double)links, share);
+    if (config->links) cut_listed(config, scope);
+    else cut_random(config, scope);
 }
 
 const Failure failure_link_cut = {

@@ -44,13 +44,12 @@ static void check(void *data, const Keys *keys)
     if (!failure_check_one(keys, "around x below place", NULL))
         keys_fault(keys, NULL,
                    "no region defined; set 'around' and 'radius', or 'x', 'y' and 'distance', or 'below', or 'place'");
-    for (size_t i = 0; i < G_N_ELEMENTS(pairs); i++) {
-        bool first = keys_given(keys, pairs[i][0]), second = keys_given(keys, pairs[i][1]);
-        if (first && !second)
-            keys_fault(keys, pairs[i][0], "only used with '%s'; set '%s' too", pairs[i][1], pairs[i][1]);
-        if (second && !first)
-            keys_fault(keys, pairs[i][1], "only used with '%s'; set '%s' too", pairs[i][0], pairs[i][0]);
-    }
+    for (size_t i = 0; i < G_N_ELEMENTS(pairs); i++)
+        for (int k = 0; k < 2; k++) {
+            const char *key = pairs[i][k], *other = pairs[i][1 - k];
+            if (keys_given(keys, key) && !keys_given(keys, other))
+                keys_fault(keys, key, "only used with '%s'; set '%s' too", other, other);
+        }
     failure_check_span(keys, config->at, config->until);
 }
 
