@@ -115,7 +115,7 @@ static void print_effort(const Plan *plan, const Effort *effort)
     g_autofree char *time = time_text(effort->seconds / MIN(cores, runs * plan->replications));
     bool same = effort->least_nodes == effort->most_nodes;
     g_print("  nodes         %s%s%s\n", least, same ? "" : " to ", same ? "" : most);
-    const char *partly = plan->objects->len ? ", without the communication models" : "";
+    const char *partly = plan->has_models ? ", without the communication models" : "";
     if (effort->messages > 0 || !*partly) g_print("  messages      about %s per run%s\n", messages, partly);
     else g_print("  messages      not estimated, because only communication models send messages\n");
     g_print("  memory        about %s MB for the largest run%s; one run per core at a time\n", memory, partly);

@@ -79,11 +79,11 @@ static void resolve_object(const Text *file, Expect *given)
     g_clear_pointer(&given->of, g_free);
 }
 
-static void check_variant(const Keys *keys, const Expect *given, const Text *file, const Plan *plan)
+static void check_variant(const Keys *keys, const Expect *given, const Plan *plan)
 {
     const char *of = given->of;
     if (!of || g_strv_contains((const char *const *)plan->variants, of)) return;
-    if (is_object(file, of)) {
+    if (is_object(plan->layers->file, of)) {
         if (given->metric && metric_find(given->metric))
             keys_fault(keys, "of", "'%s' has no metric '%s'; see 'banyan list metrics'", of, given->metric);
         return;
@@ -194,7 +194,7 @@ static void read_bounds(const Keys *keys, Expect *given)
     if (!read) keys_fault(keys, "value", "%s", error->message);
 }
 
-Expect *expect_read(const Section *section, const Text *file, const Plan *plan, Faults *faults)
+Expect *expect_read(const Section *section, const Plan *plan, Faults *faults)
 {
     Keys *keys = section_keys(section, faults, ".");
     Expect *expect = g_new0(Expect, 1);
@@ -202,9 +202,9 @@ Expect *expect_read(const Section *section, const Text *file, const Plan *plan, 
     expect->name = g_strdup(section->name);
     expect->line = section->line;
     resolve_link(expect);
-    resolve_object(file, expect);
+    resolve_object(plan->layers->file, expect);
     check_metric(keys, expect);
-    check_variant(keys, expect, file, plan);
+    check_variant(keys, expect, plan);
     check_against(keys, expect, plan);
     expect->where = conditions(keys, expect->where_text, plan);
     read_bounds(keys, expect);

@@ -82,10 +82,9 @@ static void check_group_name(const Making *making, const Keys *keys, const char 
     for (guint i = 0; i < making->scenario->groups->len; i++) {
         const Group *group = making->scenario->groups->pdata[i];
         if (strcmp(group->name, name) == 0) return;
-        g_ptr_array_add(names, group->name);
+        g_ptr_array_add(names, (gpointer)group->name);
     }
-    g_autofree char *hint = names->len ? suggest_from(name, names)
-                                           : g_strdup_printf("; add a section [group %s]", name);
+    g_autofree char *hint = names->len ? suggest_from(name, names) : g_strdup_printf("; add a section [group %s]", name);
     keys_fault(keys, key, "unknown group '%s'%s", name, hint);
 }
 

@@ -47,7 +47,7 @@ void fits_sockets(const Making *making)
     if (scenario->settings.warmup) refuse(making, making_keys(making, "scenario", NULL), "warmup", "a warm-up");
     for (guint i = 0; i < scenario->workloads->len; i++) check_workload(making, scenario->workloads->pdata[i]);
     if (!scenario->models->len) return;
-    const Part *model = &((const ModelPart *)scenario->models->pdata[0])->part;
+    const Part *model = scenario->models->pdata[0];
     keys_fault(making_keys(making, model->variant->name, model->name), NULL,
                "run-on = sockets does not support communication models; remove this section or use run-on = simulator");
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <string.h>
 
-#include "scenario/merge.h"
+#include "scenario/layers.h"
 
 /* Adds a text with its length in front, so that "ab", "c" and "a", "bc" give different checksums. */
 static void add(GChecksum *sum, const char *text)

@@ -40,8 +40,7 @@ void making_latency(Making *making)
         keys_fault(keys, "latency", "unknown network or distribution '%s'%s", name, hint);
         return;
     }
-    Part *part = &making->scenario->latency;
-    part->name = g_strdup("network");
-    part_fill(part, making->parts, &(PartSource){
+    making->scenario->latency.name = "network";
+    part_fill(&making->scenario->latency, making->parts, &(PartSource){
         .variant = variant, .kind = section_kind("network"), .keys = keys, .call = "latency", .inner = inner });
 }

@@ -2,14 +2,58 @@
 #include <string.h>
 
 #include "core/error.h"
-#include "core/units.h"
-#include "scenario/merge.h"
+#include "scenario/layers.h"
 #include "scenario/sweep.h"
 
-static Entry *only_entry(const GPtrArray *sections, guint i)
+/* ---- the file ---- */
+
+/* Reports unknown keys from the layer `first` and later layers.  Corrects keys that have "_" in place of "-". */
+static void check_keys(const Section *section, Layer first, Faults *faults)
 {
-    return &g_array_index(((const Section *)sections->pdata[i])->entries, Entry, 0);
+    Vocabulary words = section_vocabulary(section);
+    for (guint i = 0; i < section->entries->len; i++) {
+        Entry *entry = &g_array_index(section->entries, Entry, i);
+        if (entry->layer < first || vocabulary_find(&words, entry->key)) continue;
+        g_autofree char *fault = vocabulary_fault(&words, entry->key);
+        faults_add(faults, entry->line, section->title, entry->key, "%s", fault);
+        const char *right = vocabulary_hyphens(&words, entry->key);
+        if (right) entry->key = right;
+    }
 }
+
+/* Reports an unknown kind.  This check is needed before merging, because every variant may replace the wrong kind. */
+static void check_kind(const Section *section, const char *key, Faults *faults)
+{
+    const Entry *entry = section_entry(section, key);
+    g_autoptr(GError) error = NULL;
+    if (entry && *entry->value && !category_find(category_of(section->kind), entry->value, &error))
+        faults_add(faults, entry->line, section->title, key, "%s", error->message);
+}
+
+static void check_file(const Text *file, Faults *faults)
+{
+    for (guint i = 0; i < file->sections->len; i++) {
+        const Section *section = file->sections->pdata[i];
+        const SectionKind *type = section->type;
+        g_autofree char *hint = type ? NULL : section_hint(section->kind, false);
+        if (!type) {
+            faults_add(faults, section->line, section->title, NULL, "unknown section%s", hint);
+            continue;
+        }
+        if (type->named && !section->name)
+            faults_add(faults, section->line, section->title, NULL, "name missing; write [%s NAME]", type->name);
+        if (!type->named && section->name)
+            faults_add(faults, section->line, section->title, NULL, "this section cannot have a name; write [%s]",
+                       type->name);
+        if (type->kind) check_kind(section, "kind", faults);
+        if (strcmp(type->name, "overlay") == 0) check_kind(section, "mesh", faults);
+        if (type->params || type->kind) check_keys(section, LAYER_FILE, faults);
+    }
+}
+
+/* ---- variants, the sweep and --set ---- */
+
+static Entry *first_entry(const Section *section) { return &g_array_index(section->entries, Entry, 0); }
 
 /* If the key of `entry` cannot be set in this place (such as [sweep] or --set), returns an error message; else NULL.
  * Free the message. */
@@ -32,14 +76,14 @@ static char *misplaced(const Section *section, const Entry *entry)
     return vocabulary_find(&any, entry->key) ? NULL : vocabulary_fault(&any, entry->key);
 }
 
-/* Reads an entry such as `overlay.degree = 4`, and adds it to `to` as a section with one entry.  If the entry is
- * invalid, reports an error in the section `title` (NULL: no section) and returns false. */
-static bool add_entry(Text *to, Layer layer, const Entry *entry, const char *title, Faults *faults)
+/* Reads an entry such as `overlay.degree = 4`, and adds it to `to` as a section with one entry.  Returns this section.
+ * If the entry is invalid, reports an error in the section `title` (NULL: no section) and returns NULL. */
+static Section *add_entry(Text *to, Layer layer, const Entry *entry, const char *title, Faults *faults)
 {
     const char *first = strchr(entry->key, '.'), *last = strrchr(entry->key, '.');
     if (!first || first == entry->key || !last[1]) {
         faults_add(faults, entry->line, title, entry->key, "section missing; write section.key or section.NAME.key");
-        return false;
+        return NULL;
     }
     g_autofree char *kind = g_strndup(entry->key, (size_t)(first - entry->key));
     g_autofree char *name = last > first ? g_strndup(first + 1, (size_t)(last - first - 1)) : NULL;
@@ -48,16 +92,17 @@ static bool add_entry(Text *to, Layer layer, const Entry *entry, const char *tit
                   g_string_chunk_insert_const(to->strings, entry->value), entry->line, layer };
     g_autofree char *wrong = misplaced(&section, &set);
     if (wrong) faults_add(faults, entry->line, title, entry->key, "%s", wrong);
-    if (wrong || !*entry->value) return false;
-    g_array_append_val(text_add(to, &section)->entries, set);
-    return true;
+    if (wrong || !*entry->value) return NULL;
+    Section *added = text_add(to, &section);
+    g_array_append_val(added->entries, set);
+    return added;
 }
 
-static void read_variants(Layers *layers, const Text *text, Faults *faults)
+static void read_variants(Layers *layers, Faults *faults)
 {
     g_autoptr(GStrvBuilder) names = g_strv_builder_new();
-    for (guint i = 0; i < text->sections->len; i++) {
-        const Section *section = text->sections->pdata[i];
+    for (guint i = 0; i < layers->file->sections->len; i++) {
+        const Section *section = layers->file->sections->pdata[i];
         if (strcmp(section->kind, "variant") != 0 || !section->name) continue;
         Text *variant = text_new();
         for (guint k = 0; k < section->entries->len; k++)
@@ -73,38 +118,39 @@ static void read_variants(Layers *layers, const Text *text, Faults *faults)
 }
 
 /* True if a range such as `0 .. 50` has no step, but the key needs one.  Keys for nodes or texts need no step. */
-static bool lacks_step(const Section *swept, const char *key, char *const *values)
+static bool lacks_step(const Section *swept, char *const *values)
 {
-    Vocabulary any = { .kind = swept->type };
-    const Param *param = vocabulary_find(&any, key);
-    bool nodes = param->type == PARAM_NODES || param->type == PARAM_MEMBERS || param->type == PARAM_TEXT ||
-                 param->type == PARAM_FILE;
+    ParamType type = vocabulary_find(&(Vocabulary){ .kind = swept->type }, first_entry(swept)->key)->type;
+    bool nodes = type == PARAM_NODES || type == PARAM_MEMBERS || type == PARAM_TEXT || type == PARAM_FILE;
     return !nodes && !values[1] && strstr(values[0], "..");
 }
 
 static void read_axis(Layers *layers, const Entry *entry, bool zipped, Faults *faults)
 {
     GPtrArray *swept = layers->swept->sections;
+    const Section *section = add_entry(layers->swept, LAYER_SWEEP, entry, "sweep", faults);
+    if (!section) return;
     g_autoptr(GError) error = NULL;
-    if (!add_entry(layers->swept, LAYER_SWEEP, entry, "sweep", faults)) return;
     g_auto(GStrv) values = sweep_values(entry->value, zipped, &error);
-    if (values && lacks_step(swept->pdata[swept->len - 1], only_entry(swept, swept->len - 1)->key, values))
+    if (values && lacks_step(section, values))
         error_set(&error, SIM_ERROR_SYNTAX, "step missing in '%s'; write for example '2 .. 10 step 2'", values[0]);
     if (error) {
         faults_add(faults, entry->line, "sweep", entry->key, "%s", error->message);
-        g_ptr_array_set_size(swept, (gint)swept->len - 1);
-    } else {
-        layers->axes[swept->len - 1] = (Axis){ g_strdup(entry->key), g_steal_pointer(&values), zipped, entry->line };
+        g_ptr_array_remove_index(swept, swept->len - 1);
+        return;
     }
+    layers->axes[swept->len - 1] = (Axis){ .key = g_strdup(entry->key), .values = g_steal_pointer(&values),
+                                           .zipped = zipped, .line = entry->line };
 }
 
 /* Checks the key `zip`: the keys that it lists must be in [sweep], and must have equal numbers of values. */
 static void check_zip(Layers *layers, const Section *section, const Entry *zip, char *const *keys, Faults *faults)
 {
     const Axis *first = NULL;
-    for (const Axis *axis = layers->axes; axis->key; axis++) {
+    for (Axis *axis = layers->axes; axis->key; axis++) {
         if (!axis->zipped) continue;
         if (!first) first = axis;
+        axis->follows = axis != first;
         guint count = g_strv_length(axis->values), expected = g_strv_length(first->values);
         layers->zip_mismatch |= count != expected;
         if (count != expected)
@@ -118,9 +164,9 @@ static void check_zip(Layers *layers, const Section *section, const Entry *zip, 
                        "'%s' is not a key of this section; use yes, or keys of [sweep]", keys[i]);
 }
 
-static void read_sweep(Layers *layers, const Text *text, Faults *faults)
+static void read_sweep(Layers *layers, Faults *faults)
 {
-    const Section *section = setting_section(text, section_kind("sweep"), NULL);
+    const Section *section = text_section(layers->file, section_kind("sweep"), NULL);
     layers->axes = g_new0(Axis, section ? section->entries->len + 1 : 1);
     if (!section) return;
     const Entry *zip = section_entry(section, "zip");
@@ -136,21 +182,6 @@ static void read_sweep(Layers *layers, const Text *text, Faults *faults)
     check_zip(layers, section, zip, zipped, faults);
 }
 
-/* Checks the option --set that was just read.  If [sweep] varies the same key, reports an error and removes the
- * option. */
-static void refuse_swept(Layers *layers, const char *path, Faults *faults)
-{
-    GPtrArray *sets = layers->sets->sections, *swept = layers->swept->sections;
-    const Section *set = sets->pdata[sets->len - 1];
-    for (guint i = 0; i < swept->len; i++) {
-        const Section *other = swept->pdata[i];
-        if (strcmp(set->title, other->title) != 0 || !section_entry(set, only_entry(swept, i)->key)) continue;
-        faults_add(faults, 0, NULL, path, "conflicts with [sweep] in line %d; remove one of them", other->line);
-        g_ptr_array_set_size(sets, (gint)sets->len - 1);
-        return;
-    }
-}
-
 static void read_set(Layers *layers, const char *text, Faults *faults)
 {
     const char *equals = strchr(text, '=');
@@ -161,18 +192,25 @@ static void read_set(Layers *layers, const char *text, Faults *faults)
     g_autofree char *path = g_strstrip(g_strndup(text, (size_t)(equals - text)));
     g_autofree char *value = g_strstrip(g_strdup(equals + 1));
     if (!*value) faults_add(faults, 0, NULL, path, "value missing");
-    if (add_entry(layers->sets, LAYER_SET, &(Entry){ path, value, 0, LAYER_SET }, NULL, faults))
-        refuse_swept(layers, path, faults);
+    Entry entry = { .key = path, .value = value };
+    Section *section = add_entry(layers->sets, LAYER_SET, &entry, NULL, faults);
+    for (const Axis *axis = layers->axes; section && axis->key; axis++) {
+        if (strcmp(axis->key, path) != 0) continue;
+        faults_add(faults, 0, NULL, path, "conflicts with [sweep] in line %d; remove one of them", axis->line);
+        g_ptr_array_remove(layers->sets->sections, g_steal_pointer(&section));
+    }
 }
 
-Layers *layers_read(const Text *text, const char *const *overrides, Faults *faults)
+Layers *layers_read(Text *file, const char *const *overrides, Faults *faults)
 {
     Layers *layers = g_new0(Layers, 1);
+    layers->file = file;
     layers->of_variants = g_ptr_array_new_with_free_func((GDestroyNotify)text_free);
     layers->swept = text_new();
     layers->sets = text_new();
-    read_variants(layers, text, faults);
-    read_sweep(layers, text, faults);
+    check_file(file, faults);
+    read_variants(layers, faults);
+    read_sweep(layers, faults);
     for (guint i = 0; overrides && overrides[i]; i++) {
         if (g_utf8_validate(overrides[i], -1, NULL)) read_set(layers, overrides[i], faults);
         else faults_add(faults, 0, NULL, NULL, "not UTF-8 text");
@@ -182,15 +220,59 @@ Layers *layers_read(const Text *text, const char *const *overrides, Faults *faul
 
 void layers_free(Layers *layers)
 {
+    for (Axis *axis = layers->axes; axis->key; axis++) {
+        g_free(axis->key);
+        g_strfreev(axis->values);
+    }
+    g_free(layers->axes);
+    g_strfreev(layers->variants);
     g_ptr_array_unref(layers->of_variants);
+    text_free(layers->file);
     text_free(layers->swept);
     text_free(layers->sets);
     g_free(layers);
 }
 
-Text *layers_merge(const Layers *layers, const Text *text, uint32_t variant, char *const *values, Faults *faults)
+/* ---- merging ---- */
+
+/* If `layer` changed the kind of a section, removes the keys of earlier layers that the new kind does not have. */
+static void prune(Section *section, Layer layer)
 {
-    for (guint i = 0; i < layers->swept->sections->len; i++) only_entry(layers->swept->sections, i)->value = values[i];
-    const Text *const all[LAYERS] = { text, layers->of_variants->pdata[variant], layers->swept, layers->sets };
-    return setting_merge(all, faults);
+    const Entry *kind = section_entry(section, "kind"), *mesh = section_entry(section, "mesh");
+    bool changed = (kind && kind->layer == layer) || (mesh && mesh->layer == layer);
+    if (!section->type->kind || !changed) return;
+    Vocabulary words = section_vocabulary(section);
+    for (guint i = words.variant ? section->entries->len : 0; i-- > 0;) {
+        const Entry *entry = &g_array_index(section->entries, Entry, i);
+        if (entry->layer < layer && !vocabulary_find(&words, entry->key)) g_array_remove_index(section->entries, i);
+    }
+}
+
+static void merge_section(Text *setting, const Section *from)
+{
+    const SectionKind *type = from->type;
+    if (!type || !type->affects_runs || type->named != (from->name != NULL)) return;
+    Section *to = text_section(setting, type, from->name);
+    if (!to) to = text_add(setting, from);
+    for (guint i = 0; i < from->entries->len; i++) {
+        const Entry *entry = &g_array_index(from->entries, Entry, i);
+        Entry *old = section_entry(to, entry->key);
+        if (old) *old = *entry;
+        else g_array_append_val(to->entries, *entry);
+    }
+}
+
+Text *layers_merge(const Layers *layers, uint32_t variant, char *const *values, Faults *faults)
+{
+    const GPtrArray *swept = layers->swept->sections;
+    for (guint i = 0; i < swept->len; i++) first_entry(swept->pdata[i])->value = values[i];
+    const Text *const all[LAYERS] = { layers->file, layers->of_variants->pdata[variant], layers->swept, layers->sets };
+    Text *setting = text_new();
+    for (Layer layer = LAYER_FILE; layer < LAYERS; layer++) {
+        const GPtrArray *sections = all[layer]->sections;
+        for (guint i = 0; i < sections->len; i++) merge_section(setting, sections->pdata[i]);
+        for (guint i = 0; i < setting->sections->len && layer; i++) prune(setting->sections->pdata[i], layer);
+    }
+    for (guint i = 0; i < setting->sections->len; i++) check_keys(setting->sections->pdata[i], LAYER_VARIANT, faults);
+    return setting;
 }

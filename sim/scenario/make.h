@@ -2,7 +2,7 @@
 /* Creates a Scenario from the merged sections of one variant at one point of the sweep. */
 #pragma once
 #include "core/names.h"
-#include "scenario/merge.h"
+#include "scenario/layers.h"
 
 Parts *parts_new(Faults *faults);       /* `faults` must stay valid until the last call of part_fill() */
 
@@ -57,7 +57,7 @@ void fits_sockets(const Making *making);
 void fits_target(const Making *making, const Part *failure);    /* checks that the target of the failure exists */
 
 /* Reads a section [expect NAME], and checks that its variants and sweep points are in `plan`. */
-Expect *expect_read(const Section *section, const Text *file, const Plan *plan, Faults *faults);
+Expect *expect_read(const Section *section, const Plan *plan, Faults *faults);
 void expect_free(Expect *expect);
 
 /* Only checks a section [plot NAME]; `banyan plot` later reads it from the copy of the scenario in the results. */

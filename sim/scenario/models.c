@@ -46,14 +46,14 @@ bool model_refer_any(ModelCheck *check, const char *key, const char *const *sect
     const GPtrArray *parts = check->making->scenario->models;
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     for (guint i = 0; i < parts->len; i++) {
-        const ModelPart *part = parts->pdata[i];
-        if (!g_strv_contains(sections, part->part.variant->name)) continue;
-        if (strcmp(part->part.name, name) == 0) return true;
-        g_ptr_array_add(names, part->part.name);
+        const Part *part = parts->pdata[i];
+        if (!g_strv_contains(sections, part->variant->name)) continue;
+        if (strcmp(part->name, name) == 0) return true;
+        g_ptr_array_add(names, (gpointer)part->name);
     }
     g_autofree char *kinds = g_strjoinv("] or [", (char **)sections);
     g_autofree char *hint = names->len ? suggest_from(name, names)
-                                           : g_strdup_printf("; add a section [%s %s]", sections[0], name);
+                                       : g_strdup_printf("; add a section [%s %s]", sections[0], name);
     model_fault(check, key, "unknown [%s] '%s'%s", kinds, name, hint);
     return false;
 }

@@ -10,33 +10,15 @@
 
 enum { MOST_SETTINGS = 100000 };
 
-typedef struct {
-    Plan *plan;
-    Faults *faults;
-    Text *text;
-    Layers *layers;
-    GPtrArray *settings;        /* array of Text *: the merged sections of each scenario of the plan */
-} Reading;
-
-/* True if this key of the sweep changes together with an earlier key (see `zip` in [sweep]).  Such a key adds no
- * combinations. */
-static bool is_follower(const Plan *plan, uint32_t axis)
-{
-    bool zipped = false;
-    for (uint32_t i = 0; i < axis; i++) zipped |= plan->axes[i].zipped;
-    return zipped && plan->axes[axis].zipped;
-}
-
 /* Returns the number of points of the sweep.  If there are too many, reports an error and returns 0. */
-static uint32_t grid_size(const Reading *reading)
+static uint32_t grid_size(const Plan *plan, Faults *faults)
 {
-    uint64_t size = 1, variants = reading->plan->variant_count;
-    for (uint32_t i = 0; i < reading->plan->axis_count; i++) {
-        if (is_follower(reading->plan, i)) continue;
-        size *= g_strv_length(reading->plan->axes[i].values);
-        if (size * variants <= MOST_SETTINGS) continue;
-        faults_add(reading->faults, reading->plan->axes[i].line, "sweep", reading->plan->axes[i].key,
-                   "more than %d combinations; use fewer values", MOST_SETTINGS);
+    uint64_t size = 1;
+    for (const Axis *axis = plan->axes; axis->key; axis++) {
+        if (!axis->follows) size *= g_strv_length(axis->values);
+        if (size * plan->variant_count <= MOST_SETTINGS) continue;
+        faults_add(faults, axis->line, "sweep", axis->key, "more than %d combinations; use fewer values",
+                   MOST_SETTINGS);
         return 0;
     }
     return (uint32_t)size;
@@ -47,7 +29,7 @@ static void set_values(const Plan *plan, Point *point, uint32_t index)
 {
     point->values = g_new0(char *, plan->axis_count + 1);
     for (uint32_t i = plan->axis_count; i-- > 0;) {
-        if (is_follower(plan, i)) continue;
+        if (plan->axes[i].follows) continue;
         uint32_t length = g_strv_length(plan->axes[i].values);
         point->values[i] = plan->axes[i].values[index % length];
         for (uint32_t k = i + 1; plan->axes[i].zipped && k < plan->axis_count; k++)
@@ -57,12 +39,12 @@ static void set_values(const Plan *plan, Point *point, uint32_t index)
 }
 
 /* Returns the description of a swept key, from the first variant that has this key; NULL if none has it. */
-static const Param *axis_param(const Reading *reading, uint32_t axis)
+static const Param *axis_param(const Plan *plan, const GPtrArray *settings, uint32_t axis)
 {
-    const Section *swept = reading->layers->swept->sections->pdata[axis];
-    for (uint32_t v = 0; v < reading->plan->variant_count; v++) {
-        const Text *setting = reading->settings->pdata[v * reading->plan->point_count];
-        Vocabulary words = section_vocabulary(setting_section(setting, swept->type, swept->name));
+    const Section *swept = plan->layers->swept->sections->pdata[axis];
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        const Text *setting = settings->pdata[v * plan->point_count];
+        Vocabulary words = section_vocabulary(text_section(setting, swept->type, swept->name));
         const Param *param = vocabulary_find(&words, g_array_index(swept->entries, Entry, 0).key);
         if (param) return param;
     }
@@ -70,73 +52,67 @@ static const Param *axis_param(const Reading *reading, uint32_t axis)
 }
 
 /* Reports two texts for the same value, such as "20 %" and "0.2".  They would give two points with equal results. */
-static void refuse_equal_values(const Reading *reading, uint32_t axis, const Param *param)
+static void refuse_equal_values(const Axis *axis, const Param *param, Faults *faults)
 {
-    const Axis *a = &reading->plan->axes[axis];
     g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    for (guint i = 0; a->values[i]; i++) {
-        char *value = point_value(param, a->values[i]);
+    for (guint i = 0; axis->values[i]; i++) {
+        char *value = point_value(param, axis->values[i]);
         const char *first = g_hash_table_lookup(seen, value);
         if (first)
-            faults_add(reading->faults, a->line, "sweep", a->key, "'%s' and '%s' are the same value; remove one", first,
-                       a->values[i]);
-        g_hash_table_replace(seen, value, a->values[i]);
+            faults_add(faults, axis->line, "sweep", axis->key, "'%s' and '%s' are the same value; remove one", first,
+                       axis->values[i]);
+        g_hash_table_replace(seen, value, axis->values[i]);
     }
 }
 
 /* Reports sweep points that occur twice.  They can occur because the keys listed in `zip` may repeat a value. */
-static void refuse_equal_points(const Reading *reading, uint32_t axis)
+static void refuse_equal_points(const Plan *plan, Faults *faults)
 {
-    const Plan *plan = reading->plan;
+    const Axis *axis = plan->axes;
+    while (axis->key && !axis->follows) axis++;
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
-    for (uint32_t p = 0; p < plan->point_count; p++)
+    for (uint32_t p = 0; axis->key && p < plan->point_count; p++)
         if (!g_hash_table_add(seen, plan->points[p].json))
-            faults_add(reading->faults, plan->axes[axis].line, "sweep", plan->axes[axis].key,
-                       "the combination %s is repeated; remove one", plan->points[p].label);
+            faults_add(faults, axis->line, "sweep", axis->key, "the combination %s is repeated; remove one",
+                       plan->points[p].label);
 }
 
-static void describe_points(const Reading *reading)
+static void describe_points(Plan *plan, const GPtrArray *settings, Faults *faults)
 {
-    Plan *plan = reading->plan;
     g_autofree const Param **params = g_new0(const Param *, plan->axis_count + 1);
     for (uint32_t i = 0; i < plan->axis_count; i++) {
-        params[i] = axis_param(reading, i);
-        if (!plan->axes[i].zipped) refuse_equal_values(reading, i, params[i]);
+        params[i] = axis_param(plan, settings, i);
+        if (!plan->axes[i].zipped) refuse_equal_values(&plan->axes[i], params[i], faults);
     }
     for (uint32_t p = 0; p < plan->point_count; p++)
         point_describe(&plan->points[p], plan->axes, plan->axis_count, params);
-    uint32_t follower = 0;
-    while (follower < plan->axis_count && !is_follower(plan, follower)) follower++;
-    if (follower < plan->axis_count) refuse_equal_points(reading, follower);
+    refuse_equal_points(plan, faults);
 }
 
-static void make_scenarios(Reading *reading)
+/* Makes each scenario of the plan, and adds its merged sections (Text *) to `settings`. */
+static void make_scenarios(Plan *plan, GPtrArray *settings, const char *directory, Faults *faults)
 {
-    Plan *plan = reading->plan;
-    g_autofree char *directory = g_path_get_dirname(plan->path);
-    plan->parts = parts_new(reading->faults);
+    plan->parts = parts_new(faults);
     uint32_t count = plan->variant_count * plan->point_count;
     plan->scenarios = g_new0(Scenario *, count + 1);
     for (uint32_t i = 0; i < count; i++) {
         const Point *point = &plan->points[i % plan->point_count];
-        Text *setting = layers_merge(reading->layers, reading->text, i / plan->point_count, point->values,
-                                     reading->faults);
-        g_ptr_array_add(reading->settings, setting);
-        plan->scenarios[i] = scenario_make(setting, plan->parts, reading->faults, directory);
+        Text *setting = layers_merge(plan->layers, i / plan->point_count, point->values, faults);
+        g_ptr_array_add(settings, setting);
+        plan->scenarios[i] = scenario_make(setting, plan->parts, faults, directory);
         plan->stores_deliveries |= plan->scenarios[i]->record.deliveries != RECORD_NONE;
     }
 }
 
-static void read_requests(const Reading *reading)
+static void read_requests(Plan *plan, Faults *faults)
 {
-    Plan *plan = reading->plan;
-    for (guint i = 0; i < reading->text->sections->len; i++) {
-        const Section *section = reading->text->sections->pdata[i];
+    const Text *file = plan->layers->file;
+    for (guint i = 0; i < file->sections->len; i++) {
+        const Section *section = file->sections->pdata[i];
         if (!section->name || !section->type) continue;
-        if (section->type->model) g_ptr_array_add(plan->objects, g_strdup(section->name));
-        if (strcmp(section->kind, "expect") == 0)
-            g_ptr_array_add(plan->expects, expect_read(section, reading->text, plan, reading->faults));
-        if (strcmp(section->kind, "plot") == 0) plot_check(section, plan, reading->faults);
+        if (section->type->model) plan->has_models = true;
+        if (strcmp(section->kind, "expect") == 0) g_ptr_array_add(plan->expects, expect_read(section, plan, faults));
+        if (strcmp(section->kind, "plot") == 0) plot_check(section, plan, faults);
     }
 }
 
@@ -160,7 +136,6 @@ static void take_settings(Plan *plan)
     plan->precision_metric = g_strdup(settings->precision_metric);
 }
 
-/* Collects the notes about all input files.  All scenarios must be free of errors. */
 static void take_notes(Plan *plan)
 {
     for (uint32_t i = 0; plan->scenarios[i]; i++) {
@@ -172,34 +147,33 @@ static void take_notes(Plan *plan)
     }
 }
 
-static void read_all(Reading *reading, const char *const *overrides)
+static void make_points(Plan *plan, Faults *faults)
 {
-    Plan *plan = reading->plan;
-    base_check(reading->text, reading->faults);
-    reading->layers = layers_read(reading->text, overrides, reading->faults);
-    plan->variants = reading->layers->variants;
-    plan->variant_count = g_strv_length(plan->variants);
-    plan->axes = reading->layers->axes;
-    plan->axis_count = reading->layers->swept->sections->len;
-    read_requests(reading);
-    plan->point_count = reading->layers->zip_mismatch ? 0 : grid_size(reading);
+    plan->point_count = plan->layers->zip_mismatch ? 0 : grid_size(plan, faults);
     if (!plan->point_count) return;
     plan->points = g_new0(Point, plan->point_count);
     for (uint32_t i = 0; i < plan->point_count; i++) set_values(plan, &plan->points[i], i);
-    make_scenarios(reading);
-    describe_points(reading);
-    take_settings(plan);
-    if (faults_count(reading->faults) == 0) take_notes(plan);
+    g_autoptr(GPtrArray) settings = g_ptr_array_new_with_free_func((GDestroyNotify)text_free);
+    g_autofree char *directory = g_path_get_dirname(plan->path);
+    inputs_begin();
+    make_scenarios(plan, settings, directory, faults);
+    plan->inputs = inputs_end(directory);
+    describe_points(plan, settings, faults);
+    plan->hash = settings_hash(plan, settings);
 }
 
-static Plan *plan_new(const char *path)
+static Plan *plan_new(const char *path, Layers *layers)
 {
     Plan *plan = g_new0(Plan, 1);
     plan->path = g_canonicalize_filename(path, NULL);
     plan->stem = g_path_get_basename(plan->path);
     char *dot = strrchr(plan->stem, '.');
     if (dot && dot > plan->stem) *dot = '\0';
-    plan->objects = g_ptr_array_new_with_free_func(g_free);
+    plan->layers = layers;
+    plan->variants = layers->variants;
+    plan->variant_count = g_strv_length(plan->variants);
+    plan->axes = layers->axes;
+    plan->axis_count = layers->swept->sections->len;
     plan->expects = g_ptr_array_new_with_free_func((GDestroyNotify)expect_free);
     plan->notes = g_ptr_array_new_with_free_func(g_free);
     return plan;
@@ -215,23 +189,20 @@ Plan *plan_read(const char *path, const char *const *overrides, GError **error)
 
 Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *const *overrides, GError **error)
 {
-    g_autoptr(Plan) plan = plan_new(path);
-    Reading reading = { .plan = plan, .faults = faults_new(path),
-                        .settings = g_ptr_array_new_with_free_func((GDestroyNotify)text_free) };
-    reading.text = text_parse(bytes, length, reading.faults);
+    Faults *faults = faults_new(path);
+    Text *file = text_parse(bytes, length, faults);
+    g_autoptr(Plan) plan = file ? plan_new(path, layers_read(file, overrides, faults)) : NULL;
+    if (plan) {
+        read_requests(plan, faults);
+        make_points(plan, faults);
+    }
+    g_autofree char *errors = faults_count(faults) ? faults_text(faults) : NULL;
+    faults_free(faults);
+    if (errors) return error_set(error, SIM_ERROR_SCENARIO, "%s", errors), NULL;
     plan->text = g_strndup(bytes, length);
-    inputs_begin();
-    if (reading.text) read_all(&reading, overrides);
-    g_autofree char *directory = g_path_get_dirname(plan->path);
-    plan->inputs = inputs_end(directory);
-    if (plan->point_count) plan->hash = settings_hash(plan, reading.settings);
-    g_autofree char *faults = faults_count(reading.faults) ? faults_text(reading.faults) : NULL;
-    g_ptr_array_unref(reading.settings);
-    if (reading.layers) layers_free(reading.layers);
-    text_free(reading.text);
-    faults_free(reading.faults);
-    if (!faults) return g_steal_pointer(&plan);
-    return error_set(error, SIM_ERROR_SCENARIO, "%s", faults), NULL;
+    take_settings(plan);
+    take_notes(plan);
+    return g_steal_pointer(&plan);
 }
 
 void plan_free(Plan *plan)
@@ -239,20 +210,14 @@ void plan_free(Plan *plan)
     if (!plan) return;
     for (uint32_t i = 0; plan->scenarios && plan->scenarios[i]; i++) scenario_free(plan->scenarios[i]);
     parts_free(plan->parts);
-    for (uint32_t i = 0; plan->points && i < plan->point_count; i++) {
+    for (uint32_t i = 0; i < plan->point_count; i++) {
         g_free(plan->points[i].values);
         g_free(plan->points[i].json);
         g_free(plan->points[i].label);
     }
     g_free(plan->scenarios);
     g_free(plan->points);
-    for (uint32_t i = 0; i < plan->axis_count; i++) {
-        g_free(plan->axes[i].key);
-        g_strfreev(plan->axes[i].values);
-    }
-    g_free(plan->axes);
-    g_strfreev(plan->variants);
-    g_ptr_array_unref(plan->objects);
+    layers_free(plan->layers);
     g_ptr_array_unref(plan->expects);
     g_ptr_array_unref(plan->notes);
     g_free(plan->path);

@@ -10,6 +10,7 @@ typedef struct {
     char *key;                  /* the varied key, for example "failure.crashes.fraction" */
     char **values;              /* its values, as texts from the scenario; the last element is NULL */
     bool zipped;                /* true if `zip` in [sweep] lists the key; such keys change their values together */
+    bool follows;               /* true for all keys in `zip` except the first; such a key adds no combinations */
     int line;
 } Axis;
 
@@ -36,6 +37,8 @@ typedef struct {
     int line;
 } Expect;
 
+typedef struct Layers Layers;
+
 typedef struct {
     char *path;                 /* absolute path of the file */
     char *stem;                 /* name of the file without .ini, for example "tree-vs-mesh" */
@@ -57,8 +60,9 @@ typedef struct {
     Point *points;
     uint32_t point_count;
     Scenario **scenarios;       /* one for each variant and point; the index is variant * point_count + point */
+    Layers *layers;             /* the parsed file and --set; owns `variants`, `axes` and the names of sections */
     Parts *parts;               /* owns the `config` of every Part in `scenarios` */
-    GPtrArray *objects;         /* array of char *: names of all sections of communication models */
+    bool has_models;            /* true if the file has a section of a communication model */
     GPtrArray *expects;         /* array of Expect * */
     GPtrArray *notes;           /* array of char *: notes for the user about input files, such as ignored data */
 } Plan;

@@ -7,24 +7,14 @@
 #include "scenario/make.h"
 #include "scenario/metrics.h"
 
-/* Frees a Part or a ModelPart, which starts with a Part. */
-static void part_free(gpointer data)
+static void group_free(gpointer group)
 {
-    g_free(((Part *)data)->name);
-    g_free(data);
-}
-
-static void group_free(gpointer data)
-{
-    Group *group = data;
     params_clear(group_params, group);
-    g_free(group->name);
     g_free(group);
 }
 
 void scenario_free(Scenario *scenario)
 {
-    if (!scenario) return;
     params_clear(settings_params, &scenario->settings);
     params_clear(record_params, &scenario->record);
     params_clear(network_params, &scenario->network);
@@ -37,10 +27,6 @@ void scenario_free(Scenario *scenario)
     g_free(scenario->network.links);
     params_clear(overlay_params, &scenario->overlay_settings);
     params_clear(protocol_params, &scenario->protocol_settings);
-    g_free(scenario->latency.name);
-    g_free(scenario->overlay.name);
-    g_free(scenario->mesh.name);
-    g_free(scenario->protocol.name);
     g_ptr_array_unref(scenario->groups);
     g_ptr_array_unref(scenario->workloads);
     g_ptr_array_unref(scenario->models);
@@ -50,7 +36,7 @@ void scenario_free(Scenario *scenario)
 
 const Keys *making_keys(const Making *making, const char *section, const char *name)
 {
-    const Section *found = setting_section(making->setting, section_kind(section), name);
+    const Section *found = text_section(making->setting, section_kind(section), name);
     return found ? found->keys : NULL;
 }
 
@@ -106,7 +92,7 @@ static void fill_kind(Making *making, Part *part, const Section *section, const 
     const char *kind = strcmp(key, "mesh") == 0 ? making->scenario->overlay_settings.mesh
                                                 : keys_value(section->keys, key);
     g_autoptr(GError) error = NULL;
-    part->name = g_strdup(section->name ? section->name : section->kind);
+    part->name = section->name ? section->name : section->kind;
     if (kind && !*kind) return;             /* the value is empty; text_parse() has reported this */
     const Variant *variant = category_find(category, kind ? kind : "", &error);
     PartSource source = { .variant = variant, .kind = section->type, .keys = section->keys };
@@ -135,7 +121,7 @@ static void fill_overlay(Making *making, const Section *section)
 static void fill_group(Making *making, const Section *section)
 {
     Group *group = g_new0(Group, 1);
-    group->name = g_strdup(section->name);
+    group->name = section->name;
     params_fill(group_params, section->keys, group);
     if (strcmp(section->name, "all") == 0)
         keys_fault(section->keys, NULL, "'all' is reserved for the set of all nodes; use another name");
@@ -168,21 +154,13 @@ static void fill_link(Making *making, const Section *section)
     network->links[network->link_count++] = link;
 }
 
-static void fill_model(Making *making, const Section *section)
-{
-    ModelPart *made = g_new0(ModelPart, 1);
-    const Variant *variant;
-    made->model = model_of(section->kind, &variant);
-    made->part.name = g_strdup(section->name);
-    part_fill(&made->part, making->parts,
-              &(PartSource){ .variant = variant, .kind = section->type, .keys = section->keys });
-    g_ptr_array_add(making->scenario->models, made);
-}
-
 static void add_part(Making *making, GPtrArray *parts, const Section *section)
 {
     Part *part = g_new0(Part, 1);
-    fill_kind(making, part, section, "kind");
+    PartSource source = { .kind = section->type, .keys = section->keys };
+    part->name = section->name;
+    if (model_of(section->kind, &source.variant)) part_fill(part, making->parts, &source);
+    else fill_kind(making, part, section, "kind");
     g_ptr_array_add(parts, part);
 }
 
@@ -192,7 +170,7 @@ static void fill_section(Making *making, const Section *section)
     if (strcmp(section->kind, "protocol") == 0) fill_kind(making, &scenario->protocol, section, "kind");
     if (strcmp(section->kind, "group") == 0) fill_group(making, section);
     if (strcmp(section->kind, "link") == 0) fill_link(making, section);
-    if (section->type->model) fill_model(making, section);
+    if (section->type->model) add_part(making, scenario->models, section);
     if (strcmp(section->kind, "workload") == 0) add_part(making, scenario->workloads, section);
     if (strcmp(section->kind, "failure") == 0) add_part(making, scenario->failures, section);
 }
@@ -207,7 +185,7 @@ static void fill(Making *making)
 {
     Scenario *scenario = making->scenario;
     const GPtrArray *sections = making->setting->sections;
-    const Section *overlay = setting_section(making->setting, section_kind("overlay"), NULL);
+    const Section *overlay = text_section(making->setting, section_kind("overlay"), NULL);
     demand(making, "network", "latency = 50 ms");
     demand(making, "overlay", "a kind");
     fill_scenario(making);
@@ -228,7 +206,7 @@ static void fill(Making *making)
         return;
     }
     /* Every run needs a protocol.  If there are no publications and no [protocol], use unicast, which stays idle. */
-    scenario->protocol.name = g_strdup("none");
+    scenario->protocol.name = "none";
     part_fill(&scenario->protocol, making->parts, &(PartSource){
         .variant = category_find(category_of("protocol"), "unicast", NULL), .kind = section_kind("protocol"),
         .keys = making->none });
@@ -241,9 +219,9 @@ Scenario *scenario_make(const Text *setting, Parts *parts, Faults *faults, const
     const GPtrArray *sections = setting->sections;
     Scenario *scenario = making.scenario = g_new0(Scenario, 1);
     scenario->groups = g_ptr_array_new_with_free_func(group_free);
-    scenario->workloads = g_ptr_array_new_with_free_func(part_free);
-    scenario->models = g_ptr_array_new_with_free_func(part_free);
-    scenario->failures = g_ptr_array_new_with_free_func(part_free);
+    scenario->workloads = g_ptr_array_new_with_free_func(g_free);
+    scenario->models = g_ptr_array_new_with_free_func(g_free);
+    scenario->failures = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < sections->len; i++) {
         Section *section = sections->pdata[i];
         section->keys = section_keys(section, faults, directory);

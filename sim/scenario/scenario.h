@@ -9,7 +9,7 @@
 
 /* One section of the scenario file, with its configuration. */
 typedef struct {
-    char *name;                 /* name of the section; for a section without a name, its kind, such as "overlay" */
+    const char *name;           /* name of the section; for a section without a name, its kind, such as "overlay" */
     const Variant *variant;     /* the kind that the section selects; NULL if the section is missing */
     void *config;               /* values of the keys; its size is variant->config_size bytes */
 } Part;
@@ -18,15 +18,10 @@ typedef struct Parts Parts;     /* owns the `config` of every Part in a plan (ma
 void parts_free(Parts *parts);
 
 typedef struct {
-    char *name;
+    const char *name;
     Nodes members;
     int overlay;                /* a value of GroupOverlay */
 } Group;
-
-typedef struct {
-    Part part;
-    const Model *model;
-} ModelPart;
 
 typedef enum { GROUP_ALL_FORWARD, GROUP_MEMBERS_ONLY } GroupOverlay;
 
@@ -85,14 +80,14 @@ typedef struct {
     Part protocol;              /* protocol.variant points to a Protocol */
     GPtrArray *groups;          /* array of Group *, in the order of the file */
     GPtrArray *workloads;       /* array of Part *; each Part.variant points to a Workload */
-    GPtrArray *models;          /* array of ModelPart *, in the order in which a run builds them */
+    GPtrArray *models;          /* array of Part *: the sections of communication models, in the order of building */
     GPtrArray *failures;        /* array of Part *; each Part.variant points to a Failure */
 
     uint32_t nodes;
     SimTime end;                /* end of the run; -1 if it depends on random times */
 } Scenario;
 
-/* Frees the scenario, but not the configurations of its parts, which belong to the plan. */
+/* Frees the scenario, but not the names and configurations of its sections, which belong to the plan. */
 void scenario_free(Scenario *scenario);
 
 static inline const Network  *scenario_network(const Scenario *s)  { return (const Network *)s->latency.variant; }

@@ -59,6 +59,27 @@ Entry *section_entry(const Section *section, const char *key)
     return NULL;
 }
 
+Section *text_section(const Text *text, const SectionKind *type, const char *name)
+{
+    for (guint i = 0; i < text->sections->len; i++) {
+        Section *section = text->sections->pdata[i];
+        if (section->type == type && g_strcmp0(section->name, name) == 0) return section;
+    }
+    return NULL;
+}
+
+Vocabulary section_vocabulary(const Section *section)
+{
+    Vocabulary words = { .kind = section->type };
+    if (!section->type->kind) return words;
+    const Category *category = category_of(section->type->name);
+    const Entry *kind = section_entry(section, "kind"), *mesh = section_entry(section, "mesh");
+    const Param *mesh_key = params_find(section->type->params, "mesh");
+    if (kind) words.variant = category_find(category, kind->value, NULL);
+    if (mesh || mesh_key) words.mesh = category_find(category, mesh ? mesh->value : mesh_key->fallback, NULL);
+    return words;
+}
+
 Keys *section_keys(const Section *section, Faults *faults, const char *directory)
 {
     Keys *keys = keys_new(faults, section->title, section->line, directory);

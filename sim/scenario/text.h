@@ -43,7 +43,9 @@ Section text_describe(Text *text, const char *kind, const char *name, int line);
 
 /* Adds a copy of `section` to `text`, but without its entries.  Returns the copy. */
 Section *text_add(Text *text, const Section *section);
+Section *text_section(const Text *text, const SectionKind *type, const char *name);
 Entry *section_entry(const Section *section, const char *key);
+Vocabulary section_vocabulary(const Section *section);
 
 /* Converts the entries of a section to the form that params_fill() reads.  Relative paths start at `directory`.  Free
  * the result with keys_free(). */

@@ -37,9 +37,9 @@ static void a_process_can_run_on_a_named_node(void)
     g_autofree char *text = g_strdup_printf("[scenario]\nduration = 1 s\n" NETWORK "[overlay]\nkind = file\n"
                                             "path = %s/topologies/baltic.json\n[process p]\nnode = Vilnius\n", here);
     g_autoptr(Plan) plan = given_good(text);
-    const ModelPart *process = plan->scenarios[0]->models->pdata[0];
-    const Param *node = params_find(process->part.variant->params, "node");
-    g_assert_cmpuint(nodes_largest((const Nodes *)((const char *)process->part.config + node->offset)), ==, 7);
+    const Part *process = plan->scenarios[0]->models->pdata[0];
+    const Param *node = params_find(process->variant->params, "node");
+    g_assert_cmpuint(nodes_largest((const Nodes *)((const char *)process->config + node->offset)), ==, 7);
 }
 
 static void the_largest_component_has_its_own_numbers(void)

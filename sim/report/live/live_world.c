@@ -354,7 +354,7 @@ LiveWorld *live_world_open(const char *path, GError **error)
     g_autoptr(Plan) plan = path ? plan_read(path, NULL, error)
                                 : plan_parse(tree_and_mesh, strlen(tree_and_mesh), "live.ini", NULL, error);
     if (!plan) return NULL;
-    bool has_models = plan->objects->len > 0 && !plan->scenarios[0]->workloads->len;
+    bool has_models = plan->has_models && !plan->scenarios[0]->workloads->len;
     Faults *faults = faults_new(plan->path);
     LiveWorld *world = g_new0(LiveWorld, 1);
     *world = (LiveWorld){ .text = text_parse(plan->text, strlen(plan->text), faults),

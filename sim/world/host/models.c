@@ -29,13 +29,13 @@ struct ModelScope {
     Random random;
 };
 
-static const ModelPart *part_at(const World *world, uint32_t i) { return world->scenario->models->pdata[i]; }
+static const Part *part_at(const World *world, uint32_t i) { return world->scenario->models->pdata[i]; }
 
-static const ModelKind *kind_at(const World *world, uint32_t i) { return model_kind(part_at(world, i)->part.variant); }
+static const ModelKind *kind_at(const World *world, uint32_t i) { return model_kind(part_at(world, i)->variant); }
 
-static ModelSection section_of(const ModelPart *part)
+static ModelSection section_of(const Part *part)
 {
-    return (ModelSection){ part->part.variant->name, part->part.name, part->part.config };
+    return (ModelSection){ part->variant->name, part->name, part->config };
 }
 
 static Random stream_of(const World *world, const ModelSection *section)
@@ -94,7 +94,7 @@ void *model_built(const ModelScope *scope, const char *section, const char *name
     const World *world = scope->world;
     const GPtrArray *built = world->models->built;
     for (uint32_t i = 0; i < built->len; i++) {
-        const Part *part = &part_at(world, i)->part;
+        const Part *part = part_at(world, i);
         if (strcmp(part->variant->name, section) == 0 && strcmp(part->name, name) == 0) return built->pdata[i];
     }
     return NULL;
