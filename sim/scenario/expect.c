@@ -120,44 +120,34 @@ static const char *axis_value(const Axis *axis, const char *text)
     return NULL;
 }
 
-/* Reads one condition `key=value` of `where`.  Returns the condition with the value as written in [sweep].  If the
- * condition is invalid, reports an error and returns NULL. */
-static char *condition(const Keys *keys, const char *text, const Plan *plan)
+/* Checks one condition `key=value` of `where`, and adds it to `out` with the value as written in [sweep]. */
+static void add_condition(GStrvBuilder *out, const Keys *keys, const char *text, const Plan *plan)
 {
-    const char *equals = strchr(text, '=');
-    if (!equals) {
+    g_auto(GStrv) sides = g_strsplit(text, "=", 2);
+    if (g_strv_length(sides) != 2) {
         keys_fault(keys, "where", "'=' missing in '%s'; write key=value", text);
-        return NULL;
+        return;
     }
-    g_autofree char *key = g_strstrip(g_strndup(text, (size_t)(equals - text)));
-    g_autofree char *value = g_strstrip(g_strdup(equals + 1));
+    const char *key = g_strstrip(sides[0]), *value = g_strstrip(sides[1]);
     g_autoptr(GPtrArray) names = g_ptr_array_new();
-    const Axis *axis = NULL;
-    for (uint32_t i = 0; i < plan->axis_count && !axis; i++) {
-        if (strcmp(plan->axes[i].key, key) == 0) axis = &plan->axes[i];
-        g_ptr_array_add(names, plan->axes[i].key);
-    }
-    if (!axis) {
+    const Axis *axis = plan->axes;
+    for (; axis->key && strcmp(axis->key, key) != 0; axis++) g_ptr_array_add(names, axis->key);
+    if (!axis->key) {
         g_autofree char *hint = suggest_from(key, names);
         keys_fault(keys, "where", "'%s' is not a key of [sweep]%s", key, names->len ? hint : "; remove 'where'");
-        return NULL;
+        return;
     }
     const char *found = axis_value(axis, value);
-    if (found) return g_strdup_printf("%s=%s", key, found);
-    g_autofree char *list = g_strjoinv(", ", axis->values);
-    keys_fault(keys, "where", "[sweep] %s has no value '%s'; use one of: %s", key, value, list);
-    return NULL;
+    g_autofree char *list = g_strjoinv(", ", axis->values), *condition = g_strconcat(key, "=", found, NULL);
+    if (found) g_strv_builder_add(out, condition);
+    else keys_fault(keys, "where", "[sweep] %s has no value '%s'; use one of: %s", key, value, list);
 }
 
 static char **conditions(const Keys *keys, const char *text, const Plan *plan)
 {
-    if (!text) return NULL;
     g_auto(GStrv) items = parse_list(text);
     g_autoptr(GStrvBuilder) out = g_strv_builder_new();
-    for (guint i = 0; items[i]; i++) {
-        g_autofree char *one = condition(keys, items[i], plan);
-        if (one) g_strv_builder_add(out, one);
-    }
+    for (guint i = 0; items[i]; i++) add_condition(out, keys, items[i], plan);
     return g_strv_builder_end(out);
 }
 
@@ -167,9 +157,9 @@ static bool read_value(const char *text, const MetricName *metric, double *out, 
     SimTime time;
     if (parse_number(text, out, NULL)) return true;
     if (metric && is_ratio(metric) && parse_quantity(text, UNIT_SHARE, out, NULL)) return true;
-    if (metric && strcmp(metric->unit, "ms") == 0 && parse_duration(text, &time, NULL))
-        return *out = (double)time / SIM_MS, true;
-    return parse_number(text, out, error);
+    bool is_time = metric && strcmp(metric->unit, "ms") == 0 && parse_duration(text, &time, NULL);
+    if (is_time) *out = (double)time / SIM_MS;
+    return is_time || parse_number(text, out, error);
 }
 
 static bool read_range(const char *text, const MetricName *metric, Expect *out, GError **error)
@@ -206,7 +196,7 @@ Expect *expect_read(const Section *section, const Plan *plan, Faults *faults)
     check_metric(keys, expect);
     check_variant(keys, expect, plan);
     check_against(keys, expect, plan);
-    expect->where = conditions(keys, expect->where_text, plan);
+    if (expect->where_text) expect->where = conditions(keys, expect->where_text, plan);
     read_bounds(keys, expect);
     keys_free(keys);
     return expect;

@@ -34,15 +34,11 @@ static const Group *overlay_group(const Scenario *scenario)
 
 static uint32_t members_count(const Nodes *members, uint32_t nodes)
 {
-    uint32_t count;
-    switch (members->kind) {
-    case NODES_COUNT: case NODES_RANDOM: return members->count;
-    case NODES_SHARE: return (uint32_t)floor(members->share * nodes + 0.5);
-    case NODES_LISTED:
-        g_free(nodes_resolve(members, nodes, NULL, 0, NULL, &count));
-        return count;
-    default: return nodes;
-    }
+    if (members->kind == NODES_COUNT || members->kind == NODES_RANDOM) return members->count;
+    if (members->kind == NODES_SHARE) return (uint32_t)floor(members->share * nodes + 0.5);
+    uint32_t count = nodes;
+    if (members->kind == NODES_LISTED) g_free(nodes_resolve(members, nodes, NULL, 0, NULL, &count));
+    return count;
 }
 
 void fits_nodes(Making *making)
@@ -84,7 +80,8 @@ static void check_group_name(const Making *making, const Keys *keys, const char 
         if (strcmp(group->name, name) == 0) return;
         g_ptr_array_add(names, (gpointer)group->name);
     }
-    g_autofree char *hint = names->len ? suggest_from(name, names) : g_strdup_printf("; add a section [group %s]", name);
+    g_autofree char *hint = names->len ? suggest_from(name, names)
+                                       : g_strdup_printf("; add a section [group %s]", name);
     keys_fault(keys, key, "unknown group '%s'%s", name, hint);
 }
 

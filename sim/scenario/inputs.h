@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Lists the files that a scenario reads, with a hash of their content, to detect changes later. */
 #pragma once
-#include <stdbool.h>
 
 /* Starts a list of all files that file_read() reads from now on. */
 void inputs_begin(void);

@@ -139,14 +139,15 @@ const MetricName *metric_check(const Keys *keys, const char *key, const char *na
     const MetricName *found = metric_find(name);
     if (found) return found;
     g_autoptr(GPtrArray) names = g_ptr_array_new(), declared = metrics_declared(true);
+    const char *longer = NULL;          /* a metric whose name starts with the word `name` */
     for (guint i = 0; i < declared->len; i++) {
         const char *known = ((const MetricName *)declared->pdata[i])->name;
-        if (*name && g_str_has_prefix(known, name) && known[strlen(name)] == '_')
-            return keys_fault(keys, key, "unknown metric '%s'; did you mean '%s'?", name, known), NULL;
+        if (!longer && *name && g_str_has_prefix(known, name) && known[strlen(name)] == '_') longer = known;
         g_ptr_array_add(names, (gpointer)known);
     }
-    g_autofree char *hint = suggest_from(name, names);
-    return keys_fault(keys, key, "unknown metric '%s'%s", name, hint), NULL;
+    g_autofree char *hint = longer ? g_strdup_printf("; did you mean '%s'?", longer) : suggest_from(name, names);
+    keys_fault(keys, key, "unknown metric '%s'%s", name, hint);
+    return NULL;
 }
 
 char *metric_expand(const Model *model, const char *name)

@@ -83,7 +83,7 @@ static bool range_values(const GMatchInfo *match, GPtrArray *out, GError **error
         if (!number_parse(parts[i], &of[i], error)) return false;
     long double step = of[2].value;
     if (by_factor && *of[2].unit) return error_set(error, SIM_ERROR_SYNTAX, "unit after the factor; remove it");
-    if (by_factor) of[2] = of[0];
+    if (by_factor) of[2] = of[0];                       /* the factor must not be converted to another unit */
     if (!same_unit(of, error)) return false;
     long double from = of[0].value, to = of[1].value;
     if (!by_factor) step = of[2].value;

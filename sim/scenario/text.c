@@ -204,11 +204,10 @@ static bool is_utf8(const char *bytes, gsize length, Faults *faults)
 
 Text *text_parse(const char *bytes, gsize length, Faults *faults)
 {
-    static const char mark[] = "\xEF\xBB\xBF";
+    static const char byte_order_mark[] = "\xEF\xBB\xBF";
     if (!is_utf8(bytes, length, faults)) return NULL;
-    if (length >= 3 && memcmp(bytes, mark, 3) == 0) bytes += 3, length -= 3;
     g_autofree char *copy = g_strndup(bytes, length);
-    g_auto(GStrv) lines = g_strsplit(copy, "\n", -1);
+    g_auto(GStrv) lines = g_strsplit(g_str_has_prefix(copy, byte_order_mark) ? copy + 3 : copy, "\n", -1);
     g_autoptr(Text) lost = text_new();
     Text *text = text_new();
     Reader reader = { .faults = faults, .text = text, .lost = lost };
