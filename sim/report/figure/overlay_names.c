@@ -4,6 +4,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "core/compare.h"
 #include "report/figure/font.h"
 
 #define SIZE 8.0                /* font size in px (6 pt) */
@@ -89,8 +90,7 @@ typedef struct { NodeId node; guint neighbors; } Crowd;
 static int most_crowded_first(const void *a, const void *b)
 {
     const Crowd *x = a, *y = b;
-    if (x->neighbors != y->neighbors) return x->neighbors < y->neighbors ? 1 : -1;
-    return (x->node > y->node) - (x->node < y->node);
+    return x->neighbors != y->neighbors ? compare_u32(&y->neighbors, &x->neighbors) : compare_u32(&x->node, &y->node);
 }
 
 /* Returns the order in which the names are placed.  Nodes with many nodes around them are first, because they have the

@@ -161,10 +161,10 @@ static void add_discs(const OverlayPanel *panel, PictureState state, const Canva
 static bool *neighbors_of_reached(const Picture *picture)
 {
     bool *is_neighbor = g_new0(bool, picture->nodes);
-    for (guint i = 0; i < 2 * picture->links->len; i++) {
-        const PictureLink *link = &g_array_index(picture->links, PictureLink, i / 2);
-        NodeId to = i % 2 ? link->a : link->b, from = i % 2 ? link->b : link->a;
-        if (from == picture->source || picture->node[from].state == PICTURE_REACHED) is_neighbor[to] = true;
+    for (guint i = 0; i < picture->links->len; i++) {
+        const PictureLink *link = &g_array_index(picture->links, PictureLink, i);
+        is_neighbor[link->a] |= link->b == picture->source || picture->node[link->b].state == PICTURE_REACHED;
+        is_neighbor[link->b] |= link->a == picture->source || picture->node[link->a].state == PICTURE_REACHED;
     }
     return is_neighbor;
 }
@@ -217,9 +217,8 @@ static void set_values(OverlayPanel *panel)
     for (guint i = 0; i < picture->nodes; i++)
         if (picture->node[i].state == PICTURE_REACHED) g_array_append_val(sorted, panel->values[i]);
     g_array_sort(sorted, compare_doubles);
-    for (guint i = 0; i < SHADES; i++)
-        panel->bounds[i] = sorted->len
-                           ? g_array_index(sorted, double, ((i + 1) * sorted->len + SHADES - 1) / SHADES - 1) : 0;
+    for (guint i = 0; i < SHADES && sorted->len; i++)
+        panel->bounds[i] = g_array_index(sorted, double, ((i + 1) * sorted->len + SHADES - 1) / SHADES - 1);
 }
 
 void overlay_panel(Canvas *canvas, const OverlayPanel *wanted)

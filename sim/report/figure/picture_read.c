@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/compare.h"
 #include "report/figure/plot_picture.h"
 
 enum {
@@ -70,19 +71,17 @@ static const char typical[] =
 /* Chooses the publication that the picture shows.  Uses the publication of the picture `like` if this run has it. */
 static void choose_publication(Reader *reader, const Picture *like)
 {
-    static const char same[] = "SELECT workload, publication, published_s, source FROM publication "
-                               "WHERE run = ? AND workload IS ? AND publication = ?";
-    Picture *picture = reader->picture;
-    for (int i = like && like->number >= 0 ? 0 : 1; i < 2 && picture->number < 0; i++) {
-        g_autoptr(sqlite3_stmt) row = i ? query_new(reader->samples, typical, "i", reader->run)
-                                      : query_new(reader->samples, same, "isi", reader->run, like->workload,
-                                                  like->number);
-        if (!query_next(reader->samples, row)) continue;
-        picture->workload = query_copy(row, 0);
-        picture->number = sqlite3_column_int64(row, 1);
-        reader->published = reader->last = sqlite3_column_double(row, 2);
-        (void)query_index(row, 3, picture->nodes, &picture->source);
-    }
+    Samples *samples = reader->samples;
+    g_autoptr(sqlite3_stmt) same = query_new(
+        samples, "SELECT workload, publication, published_s, source FROM publication WHERE run = ? AND workload IS ? "
+        "AND publication = ?", "isi", reader->run, like ? like->workload : NULL, like ? like->number : -1);
+    g_autoptr(sqlite3_stmt) any = query_new(samples, typical, "i", reader->run);
+    sqlite3_stmt *row = query_next(samples, same) ? same : query_next(samples, any) ? any : NULL;
+    if (!row) return;
+    reader->picture->workload = query_copy(row, 0);
+    reader->picture->number = sqlite3_column_int64(row, 1);
+    reader->published = reader->last = sqlite3_column_double(row, 2);
+    (void)query_index(row, 3, reader->picture->nodes, &reader->picture->source);
 }
 
 static void read_deliveries(Reader *reader)
@@ -103,7 +102,7 @@ static void read_deliveries(Reader *reader)
 static int by_ends(const void *x, const void *y)
 {
     const PictureLink *a = x, *b = y;
-    return a->a != b->a ? (a->a > b->a) - (a->a < b->a) : (a->b > b->b) - (a->b < b->b);
+    return a->a != b->a ? compare_u32(&a->a, &b->a) : compare_u32(&a->b, &b->b);
 }
 
 /* Applies one event to the number of failures of a node or link: +1 if a failure begins, -1 if a failure ends. */
@@ -145,9 +144,9 @@ static void read_failures(const Reader *reader)
     }
     for (guint i = 0; i < picture->nodes; i++) {
         PictureNode *node = &picture->node[i];
-        node->state = node->failures ? node->absent ? PICTURE_ASIDE : PICTURE_DOWN :
-                      i == picture->source ? PICTURE_SOURCE :
-                      isnan(node->latency) ? PICTURE_CUT_OFF : PICTURE_REACHED;
+        if (node->failures) node->state = node->absent ? PICTURE_ASIDE : PICTURE_DOWN;
+        else if (i == picture->source) node->state = PICTURE_SOURCE;
+        else node->state = isnan(node->latency) ? PICTURE_CUT_OFF : PICTURE_REACHED;
     }
 }
 

@@ -95,7 +95,7 @@ static PlotSheet *sheet_for(const char *format, Samples *samples, PlotAsk *ask, 
     }
     if (sheet->svg) return g_steal_pointer(&sheet);     /* this drawing already contains title and caption */
     double room = sheet->columns == 2 ? 172 : 82;       /* width of the text, mm */
-    g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", room, 2.822, false);
+    g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", room, PLOT_FONT, false);
     g_auto(GStrv) caption = caption_lines(samples, ask, sheet->key->str, room, 2.469);
     for (guint i = 0; title[i]; i++) plot_sheet_text(sheet, "title", title[i]);
     for (guint i = 0; caption[i]; i++) plot_sheet_text(sheet, "caption", caption[i]);

@@ -18,8 +18,7 @@ static bool taken(const GPtrArray *requests, const char *name)
 static const char *file_name(const GPtrArray *requests, const char *name)
 {
     g_autofree char *base = g_strdup(*name ? name : "plot");
-    for (char *c = base; *c; c++)
-        if (!g_ascii_isalnum(*c) && *c != '_') *c = '-';
+    g_strcanon(base, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_", '-');
     if (*base == '-') *base = '_';
     g_autofree char *unique = g_strdup(base);
     for (guint i = 2; taken(requests, unique); i++) {
@@ -85,9 +84,9 @@ static char **possible(const Samples *samples, char **names)
 }
 
 /* Chooses how to draw a distribution, such as cdf(latency). */
-static bool choose_distribution(PlotAsk *ask, Samples *samples, const char *section)
+static bool choose_distribution(PlotAsk *ask, Samples *samples, const char *section, const char *function,
+                                const char *inner)
 {
-    g_autofree char *inner = NULL, *function = parse_call(ask->x, &inner);
     g_auto(GStrv) names = plot_names(samples, "histogram");
     for (guint i = 0; i < G_N_ELEMENTS(forms); i++) {
         if (strcmp(function, forms[i]) != 0) continue;
@@ -105,7 +104,7 @@ static bool choose_distribution(PlotAsk *ask, Samples *samples, const char *sect
 static bool choose_maker(PlotAsk *ask, Samples *samples, const char *section)
 {
     g_autofree char *inner = NULL, *function = parse_call(ask->x, &inner);
-    if (function) return choose_distribution(ask, samples, section);
+    if (function) return choose_distribution(ask, samples, section, function, inner);
     g_auto(GStrv) measured = plot_names(samples, "metric");
     const char *table = "metric";
     for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++)

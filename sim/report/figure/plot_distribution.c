@@ -156,24 +156,17 @@ static void set_axes(PlotSheet *sheet, const PlotAsk *ask, const PlotScale *scal
     }
 }
 
-/* Returns the end of the x axis.  Except in a CCDF, the axis leaves out the few greatest values. */
-static double end_of(const GPtrArray *histograms, const PlotAsk *ask)
-{
-    double end = 0;
-    for (guint i = 0; i < histograms->len; i++)
-        end = fmax(end, plot_histogram_quantile(histograms->pdata[i], ask->form == PLOT_CCDF ? 1 : TAIL));
-    return end;
-}
-
 PlotSheet *plot_distribution(Samples *samples, const PlotAsk *ask)
 {
     g_autofree char *where = NULL;
     g_autoptr(GArray) slices = plot_slices(samples, ask->at, NULL, MOST_SLICES, &where);
     g_autoptr(GPtrArray) histograms = g_ptr_array_new_with_free_func((GDestroyNotify)plot_histogram_free);
     if (!slices) return NULL;
-    for (guint i = 0; i < slices->len; i++)
+    double last = 0, extreme = ask->form == PLOT_HISTOGRAM ? 0 : 100;
+    for (guint i = 0; i < slices->len; i++) {
         g_ptr_array_add(histograms, plot_histogram_read(samples, &g_array_index(slices, PlotSlice, i), ask->x));
-    double last = end_of(histograms, ask), extreme = ask->form == PLOT_HISTOGRAM ? 0 : 100;
+        last = fmax(last, plot_histogram_quantile(histograms->pdata[i], ask->form == PLOT_CCDF ? 1 : TAIL));
+    }
     PlotScale scale = plot_scale(ask->x, last);
     double end = fmax(last * scale.scale.factor, 1e-9) * 1.05;
     double start = start_of(histograms, ask, scale.scale.factor, end);

@@ -15,7 +15,7 @@
 #define SMALL 9.33              /* font size: 7 pt */
 
 /* Draws the title, and below it `where`, which describes the sweep point.  Returns their total height in px. */
-static double add_common(Canvas *canvas, const PlotAsk *ask, const char *where, double width)
+static double add_title(Canvas *canvas, const PlotAsk *ask, const char *where, double width)
 {
     double y = 0;
     g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", width, BIG, false);
@@ -56,7 +56,7 @@ PlotSheet *plot_overlay(Samples *samples, const PlotAsk *ask)
     guint across = pictures->len == 4 ? 2 : MIN(pictures->len, 3);
     double width = (!wide ? 85 : across < 3 ? 135 : 175) * CANVAS_MM, side = (width - GAP * (across - 1)) / across;
     g_autoptr(Canvas) canvas = canvas_new(width);
-    double top = add_common(canvas, ask, where, width);
+    double top = add_title(canvas, ask, where, width);
     for (guint i = 0; i < pictures->len; i++) {
         const PlotSlice *slice = &g_array_index(slices, PlotSlice, i);
         OverlayPanel panel = { .picture = pictures->pdata[i], .name = slice->name, .shaded_by = ask->y, .side = side,

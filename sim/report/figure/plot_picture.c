@@ -154,9 +154,13 @@ void plot_picture_place(Picture *picture)
 
 /* ---- a part of a large overlay ---- */
 
-/* Keeps only `kept` nodes: number[i] is the new number of node i, or NODE_NONE to remove it. */
-static void keep(Picture *picture, const NodeId *number, guint kept)
+void plot_picture_sample(Picture *picture, guint most)
 {
+    if (picture->nodes <= most) return;
+    g_autofree NodeId *order = tree_of(picture);
+    g_autofree NodeId *number = g_new(NodeId, picture->nodes);        /* new number of each node; NODE_NONE: removed */
+    qsort(order, most, sizeof *order, compare_u32);
+    for (guint i = 0; i < picture->nodes; i++) number[order[i]] = i < most ? i : NODE_NONE;
     for (NodeId i = 0; i < picture->nodes; i++) {
         PictureNode *node = &picture->node[i];
         if (node->sender != NODE_NONE) node->sender = number[node->sender];
@@ -166,21 +170,11 @@ static void keep(Picture *picture, const NodeId *number, guint kept)
     guint links = 0;
     for (guint i = 0; i < picture->links->len; i++) {
         PictureLink link = g_array_index(picture->links, PictureLink, i);
-        link.a = number[link.a], link.b = number[link.b];
+        link.a = number[link.a];
+        link.b = number[link.b];
         if (link.a != NODE_NONE && link.b != NODE_NONE) g_array_index(picture->links, PictureLink, links++) = link;
     }
     g_array_set_size(picture->links, links);
     if (picture->source != NODE_NONE) picture->source = number[picture->source];
-    picture->nodes = kept;
-}
-
-void plot_picture_sample(Picture *picture, guint most)
-{
-    if (picture->nodes <= most) return;
-    g_autofree NodeId *order = tree_of(picture), *number = g_new(NodeId, picture->nodes);
-    for (NodeId i = 0; i < picture->nodes; i++) number[i] = NODE_NONE;
-    for (guint i = 0; i < most; i++) number[order[i]] = 0;
-    for (NodeId i = 0, next = 0; i < picture->nodes; i++)
-        if (number[i] != NODE_NONE) number[i] = next++;
-    keep(picture, number, most);
+    picture->nodes = most;
 }

@@ -121,12 +121,6 @@ static void clear_slice(gpointer slice)
     g_free(((PlotSlice *)slice)->name);
 }
 
-static void add_slice(GArray *slices, guint variant, guint point, char *name)
-{
-    PlotSlice slice = { variant, point, name };
-    g_array_append_val(slices, slice);
-}
-
 /* Chooses at most `most` points, spread evenly over the sweep, and adds them to `slices`.  Use this function if there
  * is only one variant.  Returns a text that lists the swept keys, such as "by neighbors, nodes crashed". */
 static char *add_points(GArray *slices, Samples *samples, const char *table, guint most)
@@ -141,7 +135,8 @@ static char *add_points(GArray *slices, Samples *samples, const char *table, gui
         GString *name = g_string_new("");
         for (guint key = 0; key < samples->keys->len; key++)
             g_string_append_printf(name, "%s%s", key ? ", " : "", sweep_value(samples, p, key)->mark);
-        add_slice(slices, 0, p, g_string_free(name, FALSE));
+        PlotSlice slice = { .variant = 0, .point = p, .name = g_string_free(name, FALSE) };
+        g_array_append_val(slices, slice);
     }
     GString *keys = g_string_new("by ");
     for (guint key = 0; key < samples->keys->len; key++)
@@ -161,8 +156,10 @@ GArray *plot_slices(Samples *samples, const char *at, const char *table, guint m
         return slices;
     }
     bool named = variants > 1 || strcmp(samples_variant(samples, 0), "default") != 0;
-    for (guint v = 0; v < MIN(variants, most); v++)
-        add_slice(slices, v, (guint)point, g_strdup(named ? samples_variant(samples, v) : ""));
+    for (guint v = 0; v < MIN(variants, most); v++) {
+        PlotSlice slice = { v, (guint)point, g_strdup(named ? samples_variant(samples, v) : "") };
+        g_array_append_val(slices, slice);
+    }
     *where = sweep_label(samples, (guint)point, G_MAXUINT, G_MAXUINT);
     return slices;
 }

@@ -9,7 +9,6 @@
 #include "report/figure/font.h"
 #include "report/table.h"
 
-#define LETTERS 2.822           /* font size in mm (8 pt) */
 #define GAP 2.5                 /* smallest distance between the numbers of an axis, mm */
 #define PANEL 37.0              /* width of a panel if two panels are next to each other, mm */
 #define LONGEST 38.0            /* maximum width of the name of a curve or row, mm */
@@ -91,8 +90,8 @@ void plot_sheet_mark(PlotSheet *sheet, const char *key, const char *text, double
     bool is_name = strcmp(key, "curve") == 0 || strcmp(key, "ytick") == 0;
     bool is_panel = strcmp(sheet->script, "panels.gp") == 0;
     g_autofree char *clean = font_printable(text);
-    g_autofree char *shown = font_shorten(clean, !is_name ? 1000 : is_panel ? PANEL : LONGEST * sheet->columns, LETTERS,
-                                          false);
+    double room = !is_name ? 1000 : is_panel ? PANEL : LONGEST * sheet->columns;
+    g_autofree char *shown = font_shorten(clean, room, PLOT_FONT, false);
     g_autofree char *tex = table_escape(shown, TABLE_LATEX);
     g_string_append_printf(sheet->labels, "%s\t", key);
     plot_sheet_append(sheet->labels, shown);
@@ -101,7 +100,7 @@ void plot_sheet_mark(PlotSheet *sheet, const char *key, const char *text, double
     g_string_append_c(sheet->labels, '\t');
     append_number(sheet->labels, at);
     g_string_append_c(sheet->labels, '\t');
-    double width = round(100 * font_width(shown, LETTERS, false)) / 100;
+    double width = round(100 * font_width(shown, PLOT_FONT, false)) / 100;
     append_number(sheet->labels, width);
     g_string_append_c(sheet->labels, '\n');
     if (strcmp(key, "curve") == 0) sheet->names = fmax(sheet->names, width);
@@ -143,7 +142,7 @@ void plot_sheet_axis(PlotSheet *sheet, char axis, double low, double high, doubl
 static double number_width(double number)
 {
     char text[G_ASCII_DTOSTR_BUF_SIZE];
-    return font_width(g_ascii_formatd(text, sizeof text, "%.6g", number), LETTERS, false);
+    return font_width(g_ascii_formatd(text, sizeof text, "%.6g", number), PLOT_FONT, false);
 }
 
 void plot_sheet_x(PlotSheet *sheet, double low, double high, bool whole)
@@ -168,7 +167,7 @@ void plot_sheet_x_ticks(PlotSheet *sheet, const SweepKey *axis)
         if (axis->logarithmic) share = log(at / first) / log(last / first);
         else if (last > first) share = (at - first) / (last - first);
         g_autofree char *text = sweep_tick(axis, &axis->values[i]);
-        double middle = share * x_room(sheet), half = font_width(text, LETTERS, false) / 2;
+        double middle = share * x_room(sheet), half = font_width(text, PLOT_FONT, false) / 2;
         bool fits = middle - half >= end + GAP / 2 || !i;
         plot_sheet_mark(sheet, "xtick", fits ? text : "", at);
         if (fits) end = middle + half;

@@ -9,6 +9,8 @@
 
 #include "report/sweep.h"
 
+#define PLOT_FONT 2.822         /* font size of labels in mm (8 pt) */
+
 typedef struct {
     const char *script;         /* name of the script in plots/, such as "sweep.gp" */
     GString *data;              /* content of the data file; the script describes its columns */

@@ -41,8 +41,7 @@ static void set_x(PlotSheet *sheet, const SweepKey *axis)
     plot_sheet_text(sheet, "xlabel", axis->label);
     if (axis->logarithmic) plot_sheet_axis(sheet, 'x', first / pow(last / first, 0.02), last, 0);
     else plot_sheet_x(sheet, first - room, last > first ? last + (axis->numeric ? 0 : room) : first + 1, false);
-    if (axis->count > MOST_TICKS && !axis->logarithmic) return;
-    plot_sheet_x_ticks(sheet, axis);
+    if (axis->count <= MOST_TICKS || axis->logarithmic) plot_sheet_x_ticks(sheet, axis);
 }
 
 PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
@@ -123,9 +122,9 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
     plot_sheet_number(sheet, "cmin", scale->is_share ? 0 : least * scale->scale.factor);
     plot_sheet_number(sheet, "cmax", scale->is_share ? 100 : most * scale->scale.factor);
     if (!ask->columns && panels * heat.x->count > 12) sheet->columns = 2;
-    double room = (sheet->columns == 2 ? 170 : 80) - font_width(heat.y->label, 2.822, false);
+    double room = (sheet->columns == 2 ? 170 : 80) - font_width(heat.y->label, PLOT_FONT, false);
     g_autofree char *marks = g_strconcat("in the cells: ", scale->title, NULL);
-    plot_sheet_text(sheet, "marks", font_width(marks, 2.822, false) < room ? marks : scale->title);
+    plot_sheet_text(sheet, "marks", font_width(marks, PLOT_FONT, false) < room ? marks : scale->title);
     plot_sheet_number(sheet, "height", CLAMP(20.0 + 7 * heat.y->count + (panels > 1 ? 4 : 0), 34, 68));
     plot_explain(sheet, ask->y, "Cell", NULL, samples->replications);
     return sheet;

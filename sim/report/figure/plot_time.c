@@ -91,19 +91,11 @@ static void add_failure(PlotSheet *sheet, sqlite3_stmt *row, TimeAxis *axis)
     plot_sheet_number(sheet, "from", from);
     plot_sheet_number(sheet, "until", until);
     g_autofree char *text = words_of(query_text(row, 3), sqlite3_column_int(row, 4));
-    double width = font_width(text, 2.822, false), middle = (from + until) / 2 / axis->last * axis->width;
+    double width = font_width(text, PLOT_FONT, false), middle = (from + until) / 2 / axis->last * axis->width;
     middle = CLAMP(middle, width / 2, axis->width - width / 2 + 8);
     if (middle - width / 2 < axis->taken + 2) return;                   /* no room for the text */
     axis->taken = middle + width / 2;
     plot_sheet_mark(sheet, "mark", text, middle / axis->width * axis->last);
-}
-
-static void add_failures(PlotSheet *sheet, Samples *samples, const PlotSlice *slice, double last)
-{
-    gint64 run = plot_recorded_run(samples, slice->variant, slice->point, "event");
-    g_autoptr(sqlite3_stmt) rows = query_new(samples, spans, "i", run);
-    TimeAxis axis = { 60, last, -10 };
-    while (query_next(samples, rows)) add_failure(sheet, rows, &axis);
 }
 
 PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
@@ -122,6 +114,10 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
     plot_sheet_x(sheet, 0, last, false);
     if (reached) plot_sheet_explain(sheet,
         "A message that arrives late also counts; it is shown at the time when it was sent.");
-    add_failures(sheet, samples, &g_array_index(slices, PlotSlice, 0), last);
+    const PlotSlice *first = &g_array_index(slices, PlotSlice, 0);
+    gint64 run = plot_recorded_run(samples, first->variant, first->point, "event");
+    g_autoptr(sqlite3_stmt) rows = query_new(samples, spans, "i", run);
+    TimeAxis axis = { .width = 60, .last = last, .taken = -10 };
+    while (query_next(samples, rows)) add_failure(sheet, rows, &axis);
     return sheet;
 }
