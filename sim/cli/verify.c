@@ -11,7 +11,7 @@
 #include "report/measure.h"
 #include "report/table.h"
 #include "report/comparison.h"
-#include "scenario/text.h"
+#include "scenario/ini.h"
 #include "world/real/remote.h"
 
 #define MEASURED "-measured"
@@ -38,7 +38,7 @@ static char *with_measured_variants(const char *bytes, gsize length, const char 
 {
     GString *added = g_string_new("\n");
     Faults *faults = faults_new(path);
-    g_autoptr(Text) text = text_parse(bytes, length, faults);
+    g_autoptr(Ini) text = ini_parse(bytes, length, faults);
     bool any = false, own = false;
     for (guint i = 0; text && i < text->sections->len; i++) {
         const Section *section = text->sections->pdata[i];

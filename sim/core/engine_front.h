@@ -9,9 +9,9 @@ typedef struct {
     uint32_t epoch;             /* if the slot is free: 1 + index of the next free slot */
     uint32_t tag;
     uint32_t generation;        /* counts the starts and ends of timers; odd while a timer is pending */
-} Slot;
+} TimerSlot;
 
-static inline bool timer_is_pending(const Slot *slot) { return slot->generation & 1; }
+static inline bool timer_is_pending(const TimerSlot *slot) { return slot->generation & 1; }
 
 /* The part of Engine that inline functions use.  It is the first member of Engine, so both have the same address. */
 typedef struct {
@@ -23,7 +23,7 @@ typedef struct {
     uint32_t to;                /* node that receives the last returned event */
     SimTime start;              /* start time of the current bucket */
     SimTime now;
-    Slot *timers;
+    TimerSlot *timers;
 } EngineFront;
 
 /* A faster version of engine_next().  The time `end` must not decrease from one call to the next. */
@@ -50,7 +50,7 @@ static inline const Pending *engine_ahead(const Engine *engine, uint32_t ahead)
 static inline bool engine_bucket_begins(const Engine *engine) { return ((const EngineFront *)engine)->next == 1; }
 
 /* Returns the array of all timers.  A timer event has the index of its timer in the field `word`. */
-static inline const Slot *engine_timer_slots(const Engine *engine)
+static inline const TimerSlot *engine_timer_slots(const Engine *engine)
 {
     return ((const EngineFront *)engine)->timers;
 }

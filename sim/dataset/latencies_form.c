@@ -10,16 +10,16 @@ enum { SAMPLE = 4 };
 /* The start of a file: `count` lines with data.  The whole file has `lines` lines with data. */
 typedef struct {
     Text text;                      /* a copy of the first lines */
-    Table table;
+    Csv table;
     GPtrArray *rows[SAMPLE];        /* the fields of each line */
     guint count, lines;
 } Sample;
 
-bool latency_value(const Table *table, const char *field, double *out)
+bool latency_value(const Csv *table, const char *field, double *out)
 {
     static const char *const words[] = { "", "-", "NA", "nan", "NaN", "NAN", "null", "None", NULL };
     *out = NAN;
-    if (!g_strv_contains(words, field) && !table_is_number(table, field, out)) return false;
+    if (!g_strv_contains(words, field) && !csv_is_number(table, field, out)) return false;
     if (*out <= 0) *out = NAN;
     return true;
 }
@@ -36,15 +36,15 @@ static void take_sample(Sample *sample, const Text *text)
         if (sample->lines++ < SAMPLE) end = p + strcspn(p, "\n");
     }
     sample->text.next = sample->text.data = g_strndup(text->next ? text->next : "", (gsize)(end - text->next));
-    table_start(&sample->table, &sample->text);
-    while (sample->count < SAMPLE && table_next(&sample->table, NULL) && sample->table.fields->len)
+    csv_start(&sample->table, &sample->text);
+    while (sample->count < SAMPLE && csv_next(&sample->table, NULL) && sample->table.fields->len)
         sample->rows[sample->count++] = g_ptr_array_copy(sample->table.fields, NULL, NULL);
 }
 
 static void clear_sample(Sample *sample)
 {
     for (guint i = 0; i < sample->count; i++) g_ptr_array_unref(sample->rows[i]);
-    table_clear(&sample->table);
+    csv_clear(&sample->table);
     g_free(sample->text.data);
 }
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Sample, clear_sample)
@@ -56,7 +56,7 @@ static bool has_values(const Sample *sample, guint row, guint from)
     guint numbers = 0;
     for (guint i = from; i < sample->rows[row]->len; i++) {
         if (!latency_value(&sample->table, field(sample, row, i), &value)) return false;
-        numbers += table_is_number(&sample->table, field(sample, row, i), &value);
+        numbers += csv_is_number(&sample->table, field(sample, row, i), &value);
     }
     return numbers > 0;
 }
@@ -93,7 +93,7 @@ static bool has_row_labels(const Sample *sample)
     if ((!corner && titles->len + 1 != row->len) || titles->len < 2u + corner || !has_values(sample, 1, 1))
         return false;
     if (strcmp(field(sample, 1, 0), field(sample, 0, corner)) != 0) return false;
-    if (!table_is_number(&sample->table, field(sample, 0, corner), &value)) return true;
+    if (!csv_is_number(&sample->table, field(sample, 0, corner), &value)) return true;
     /* The first line has numbers, which can be labels or latencies.  They are labels only if they count up from 0 or
      * 1. */
     for (guint i = corner; i < titles->len; i++, before = label)
@@ -115,8 +115,8 @@ static LatencyForm judge(const Sample *sample, const Text *text, const LatencyFi
     if (file->form != FORM_PAIRS && has_row_labels(sample)) return FORM_LABELLED;
     /* A first line such as "paris rome 5" is a pair with its value; it does not contain column names. */
     if (file->form != FORM_MATRIX && width == 3 && *field(sample, 0, 0) &&
-        table_is_number(&sample->table, field(sample, 0, 2), &value) &&
-        !table_is_number(&sample->table, field(sample, 0, 1), &value)) return FORM_LIST;
+        csv_is_number(&sample->table, field(sample, 0, 2), &value) &&
+        !csv_is_number(&sample->table, field(sample, 0, 1), &value)) return FORM_LIST;
     if (file->form == FORM_PAIRS) return titles ? FORM_TABLE : FORM_LIST;
     if (titles && sample->lines == width - 1 && has_values(sample, 0, 1)) return FORM_ROW_LABELS;
     bool square = sample->lines == width + titles && sample->count > titles && has_values(sample, titles, 0);

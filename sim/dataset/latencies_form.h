@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Common parts of the readers of latencies.  Used only in dataset/. */
 #pragma once
-#include "core/table.h"
+#include "core/csv.h"
 #include "dataset/latencies.h"
 
 typedef enum {
@@ -19,4 +19,4 @@ LatencyForm latency_form(const Text *text, const LatencyFile *file, GError **err
 
 /* Parses a value and sets *out.  Sets *out to NaN for an empty field, "NA", "-", 0 and negative numbers.  False if
  * the field is not a number. */
-bool latency_value(const Table *table, const char *field, double *out);
+bool latency_value(const Csv *table, const char *field, double *out);

@@ -10,7 +10,7 @@
 typedef struct {
     const LatencyFile *file;
     Text *text;
-    Table table;
+    Csv table;
     GError **error;
     /* The pairs that were read so far; only for FORM_LIST and FORM_TABLE. */
     GHashTable *ids;            /* maps the name of a place to (its number + 1); the keys are stored in `names` */
@@ -24,7 +24,7 @@ typedef struct { double value; uint32_t from, to; } Sample;         /* `value` i
 /* Reports a syntax error in the current line, and returns false.  The arguments are those of printf(). */
 #define fault(reader, ...) text_fault((reader)->text, SIM_ERROR_SYNTAX, (reader)->error, __VA_ARGS__)
 
-static const char *field(const Reader *reader, guint i) { return table_field(&reader->table, i); }
+static const char *field(const Reader *reader, guint i) { return csv_field(&reader->table, i); }
 
 /* Reads the value in column `i` of the current line; NaN if there is none. */
 static bool read_value(Reader *reader, guint i, double *out)
@@ -32,10 +32,10 @@ static bool read_value(Reader *reader, guint i, double *out)
     if (!latency_value(&reader->table, field(reader, i), out))
         return fault(reader, "value '%s' in column %u is not a finite number; write NaN if there is no value",
                      field(reader, i), i + 1);
-    return isnan(*out) || table_number(&reader->table, field(reader, i), "value", out, reader->error);
+    return isnan(*out) || csv_number(&reader->table, field(reader, i), "value", out, reader->error);
 }
 
-static bool next(Reader *reader) { return table_next(&reader->table, reader->error); }
+static bool next(Reader *reader) { return csv_next(&reader->table, reader->error); }
 
 /* Reads the rows of a matrix, starting with the current line.  `from` is 1 if each row starts with a label, else 0.
  * Appends these labels to `labels`, unless it is NULL. */
@@ -48,7 +48,7 @@ static Latencies *read_rows(Reader *reader, guint columns, guint from, GPtrArray
                           "%u values in the first line; use a matrix with 2 to %u columns", columns,
                           LATENCIES_MOST_ROWS), NULL;
     for (const GPtrArray *fields = reader->table.fields; fields->len; rows++) {
-        if (!table_check_width(&reader->table, columns + from, reader->error)) return NULL;
+        if (!csv_check_width(&reader->table, columns + from, reader->error)) return NULL;
         if (rows == columns) return fault(reader, "more lines than the %u columns; use a square matrix", columns), NULL;
         if (labels) g_ptr_array_add(labels, g_strdup(field(reader, 0)));
         for (guint i = from; i < columns + from; i++) {
@@ -233,7 +233,7 @@ static Latencies *read_list(Reader *reader, bool titles)
     if (width < 3 && !titles)
         return fault(reader, "%u column%s; write 'from to value'", width, width == 1 ? "" : "s"), NULL;
     while (reader->table.fields->len)
-        if (!table_check_width(&reader->table, width, reader->error) || !add_pair(reader, columns) || !next(reader))
+        if (!csv_check_width(&reader->table, width, reader->error) || !add_pair(reader, columns) || !next(reader))
             return NULL;
     return join_pairs(reader);
 }
@@ -291,11 +291,11 @@ Latencies *latencies_read(Text *text, const LatencyFile *file, GError **error)
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GArray) samples = g_array_new(FALSE, FALSE, sizeof(Sample));
     Reader reader = { .file = file, .text = text, .error = error, .ids = ids, .names = names, .samples = samples };
-    table_start(&reader.table, text);
+    csv_start(&reader.table, text);
     Latencies *l = pairs ? read_pairs(&reader)
                  : form == FORM_LIST || form == FORM_TABLE ? read_list(&reader, form == FORM_TABLE)
                  : read_matrix(&reader, form);
-    table_clear(&reader.table);
+    csv_clear(&reader.table);
     return l;
 }
 

@@ -3,7 +3,7 @@
  * names are optional.  A time without a unit is in seconds. */
 #include <string.h>
 
-#include "core/table.h"
+#include "core/csv.h"
 #include "dataset/trace_reader.h"
 
 /* If all times of a trace are above this limit (3 years), they are UNIX times, which count from 1970. */
@@ -38,11 +38,11 @@ static bool is_one_of(const char *title, const char *names)
 }
 
 /* Finds the columns by their names; false if the line has no such names. */
-static bool read_titles(const Table *table, Columns *columns)
+static bool read_titles(const Csv *table, Columns *columns)
 {
     guint found = 0;
     for (guint i = 0; i < table->fields->len; i++) {
-        const char *title = table_field(table, i);
+        const char *title = csv_field(table, i);
         bool ms = is_one_of(title, "time_ms|timestamp_ms|time (ms)|ms");
         if (ms || is_one_of(title, "time|timestamp|t|time_s|time (s)|seconds|date")) {
             columns->time = i, columns->unit = ms ? 1e6 : 1e9, found |= 1;
@@ -58,15 +58,15 @@ static bool read_titles(const Table *table, Columns *columns)
 bool trace_list_is(const char *start)
 {
     g_auto(Text) text = { .data = g_strndup(start, strcspn(start, "\n")) };
-    g_auto(Table) table = { 0 };
+    g_auto(Csv) table = { 0 };
     Columns columns;
     bool up;
     double number;
     text.next = text.data;
-    table_start(&table, &text);
-    if (!table_next(&table, NULL) || table.fields->len < 3) return false;
+    csv_start(&table, &text);
+    if (!csv_next(&table, NULL) || table.fields->len < 3) return false;
     if (read_titles(&table, &columns)) return true;
-    const char *event = table_field(&table, 2);
+    const char *event = csv_field(&table, 2);
     if (table.fields->len != 3 || strcmp(event, "JOIN") == 0 || strcmp(event, "LEAVE") == 0) return false;
     return is_event(event, &up) && (table.separator != ' ' || !text_is_number(event, &number));
 }
@@ -82,38 +82,38 @@ static bool read_date(const char *field, SimTime *time)
     return true;
 }
 
-static bool read_time(TraceDraft *draft, const Table *table, const Columns *columns, SimTime *time)
+static bool read_time(TraceDraft *draft, const Csv *table, const Columns *columns, SimTime *time)
 {
-    const char *field = table_field(table, columns->time);
+    const char *field = csv_field(table, columns->time);
     double number;
     if (parse_duration(field, time, NULL) || read_date(field, time)) return true;
-    g_autofree char *point = table_is_number(table, field, &number) ? format_number(number) : g_strdup(field);
+    g_autofree char *point = csv_is_number(table, field, &number) ? format_number(number) : g_strdup(field);
     return trace_time(draft, point, columns->unit, time);
 }
 
-static bool read_event(TraceDraft *draft, const Table *table, const Columns *columns)
+static bool read_event(TraceDraft *draft, const Csv *table, const Columns *columns)
 {
     SimTime time;
     bool up;
     if (table->fields->len <= MAX(columns->time, MAX(columns->node, columns->event)))
         return trace_fault(draft, SIM_ERROR_SYNTAX, "%u columns; write 'time,node,event'", table->fields->len);
-    const char *event = table_field(table, columns->event);
+    const char *event = csv_field(table, columns->event);
     if (!is_event(event, &up))
         return trace_fault(draft, SIM_ERROR_UNKNOWN, "unknown event '%s'; use join and leave, or up and down", event);
     if (!read_time(draft, table, columns, &time)) return false;
-    trace_change(draft, time, trace_node(draft, table_field(table, columns->node), !up), up);
+    trace_change(draft, time, trace_node(draft, csv_field(table, columns->node), !up), up);
     trace_line(draft, time, time);
     return true;
 }
 
 bool trace_read_list(TraceDraft *draft)
 {
-    g_auto(Table) table = { 0 };
+    g_auto(Csv) table = { 0 };
     Columns columns = { 0, 1, 2, 1e9 };
-    table_start(&table, draft->text);
-    bool ok = table_next(&table, draft->error);
-    if (ok && table.fields->len && read_titles(&table, &columns)) ok = table_next(&table, draft->error);
-    while (ok && table.fields->len) ok = read_event(draft, &table, &columns) && table_next(&table, draft->error);
+    csv_start(&table, draft->text);
+    bool ok = csv_next(&table, draft->error);
+    if (ok && table.fields->len && read_titles(&table, &columns)) ok = csv_next(&table, draft->error);
+    while (ok && table.fields->len) ok = read_event(draft, &table, &columns) && csv_next(&table, draft->error);
     if (draft->trace->first < UNIX_TIME) draft->trace->first = 0;
     return ok;
 }

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "scenario/text.h"
+#include "scenario/ini.h"
 
 enum { MOST_LINES = 40 };
 
@@ -12,7 +12,7 @@ static GPtrArray *settings_of(const char *scenario, const char *set)
 {
     GPtrArray *found = g_ptr_array_new_with_free_func(g_free);
     Faults *ignored = faults_new("");
-    g_autoptr(Text) text = text_parse(scenario, strlen(scenario), ignored);
+    g_autoptr(Ini) text = ini_parse(scenario, strlen(scenario), ignored);
     faults_free(ignored);
     for (guint i = 0; text && i < text->sections->len; i++) {
         const Section *section = text->sections->pdata[i];

@@ -36,7 +36,7 @@ static const Model *model_named(const Section *section, const char *name)
 }
 
 /* True if `of` names an object of a communication model, such as "client", "client[2]" or "orders@hq". */
-static bool is_object(const Text *file, const char *of)
+static bool is_object(const Ini *file, const char *of)
 {
     g_autofree char *name = g_strndup(of, strcspn(of, "["));
     bool found = strchr(of, '@') != NULL;
@@ -56,7 +56,7 @@ static void resolve_link(Expect *given)
 }
 
 /* If the key `of` names an object such as a queue, moves this name into the name of the metric: METRIC[OBJECT]. */
-static void resolve_object(const Text *file, Expect *given)
+static void resolve_object(const Ini *file, Expect *given)
 {
     if (!given->of || !given->metric || !is_object(file, given->of)) return;
     /* A name such as "orders@hq" refers to the section [mq-queue hq.orders]. */

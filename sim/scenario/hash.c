@@ -37,7 +37,7 @@ char *settings_hash(const Plan *plan, const GPtrArray *settings)
 {
     g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
     for (guint i = 0; i < settings->len; i++) {
-        const GPtrArray *sections = ((const Text *)settings->pdata[i])->sections;
+        const GPtrArray *sections = ((const Ini *)settings->pdata[i])->sections;
         if (i % plan->point_count == 0) add(sum, plan->variants[i / plan->point_count]);
         add(sum, plan->points[i % plan->point_count].json);
         /* Sort the sections by their kind; sections of the same kind keep the order of the file. */

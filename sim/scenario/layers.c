@@ -30,7 +30,7 @@ static void check_kind(const Section *section, const char *key, Faults *faults)
         faults_add(faults, entry->line, section->title, key, "%s", error->message);
 }
 
-static void check_file(const Text *file, Faults *faults)
+static void check_file(const Ini *file, Faults *faults)
 {
     for (guint i = 0; i < file->sections->len; i++) {
         const Section *section = file->sections->pdata[i];
@@ -78,7 +78,7 @@ static char *misplaced(const Section *section, const Entry *entry)
 
 /* Reads an entry such as `overlay.degree = 4`, and adds it to `to` as a section with one entry.  Returns this section.
  * If the entry is invalid, reports an error in the section `title` (NULL: no section) and returns NULL. */
-static Section *add_entry(Text *to, Layer layer, const Entry *entry, const char *title, Faults *faults)
+static Section *add_entry(Ini *to, Layer layer, const Entry *entry, const char *title, Faults *faults)
 {
     const char *first = strchr(entry->key, '.'), *last = strrchr(entry->key, '.');
     if (!first || first == entry->key || !last[1]) {
@@ -87,13 +87,13 @@ static Section *add_entry(Text *to, Layer layer, const Entry *entry, const char 
     }
     g_autofree char *kind = g_strndup(entry->key, (size_t)(first - entry->key));
     g_autofree char *name = last > first ? g_strndup(first + 1, (size_t)(last - first - 1)) : NULL;
-    Section section = text_describe(to, kind, name, entry->line);
+    Section section = ini_describe(to, kind, name, entry->line);
     Entry set = { g_string_chunk_insert_const(to->strings, last + 1),
                   g_string_chunk_insert_const(to->strings, entry->value), entry->line, layer };
     g_autofree char *wrong = misplaced(&section, &set);
     if (wrong) faults_add(faults, entry->line, title, entry->key, "%s", wrong);
     if (wrong || !*entry->value) return NULL;
-    Section *added = text_add(to, &section);
+    Section *added = ini_add(to, &section);
     g_array_append_val(added->entries, set);
     return added;
 }
@@ -104,7 +104,7 @@ static void read_variants(Layers *layers, Faults *faults)
     for (guint i = 0; i < layers->file->sections->len; i++) {
         const Section *section = layers->file->sections->pdata[i];
         if (strcmp(section->kind, "variant") != 0 || !section->name) continue;
-        Text *variant = text_new();
+        Ini *variant = ini_new();
         for (guint k = 0; k < section->entries->len; k++)
             add_entry(variant, LAYER_VARIANT, &g_array_index(section->entries, Entry, k), section->title, faults);
         g_strv_builder_add(names, section->name);
@@ -112,7 +112,7 @@ static void read_variants(Layers *layers, Faults *faults)
     }
     if (!layers->of_variants->len) {
         g_strv_builder_add(names, "default");
-        g_ptr_array_add(layers->of_variants, text_new());
+        g_ptr_array_add(layers->of_variants, ini_new());
     }
     layers->variants = g_strv_builder_end(names);
 }
@@ -166,7 +166,7 @@ static void check_zip(Layers *layers, const Section *section, const Entry *zip, 
 
 static void read_sweep(Layers *layers, Faults *faults)
 {
-    const Section *section = text_section(layers->file, section_kind("sweep"), NULL);
+    const Section *section = ini_section(layers->file, section_kind("sweep"), NULL);
     layers->axes = g_new0(Axis, section ? section->entries->len + 1 : 1);
     if (!section) return;
     const Entry *zip = section_entry(section, "zip");
@@ -201,13 +201,13 @@ static void read_set(Layers *layers, const char *text, Faults *faults)
     }
 }
 
-Layers *layers_read(Text *file, const char *const *overrides, Faults *faults)
+Layers *layers_read(Ini *file, const char *const *overrides, Faults *faults)
 {
     Layers *layers = g_new0(Layers, 1);
     layers->file = file;
-    layers->of_variants = g_ptr_array_new_with_free_func((GDestroyNotify)text_free);
-    layers->swept = text_new();
-    layers->sets = text_new();
+    layers->of_variants = g_ptr_array_new_with_free_func((GDestroyNotify)ini_free);
+    layers->swept = ini_new();
+    layers->sets = ini_new();
     check_file(file, faults);
     read_variants(layers, faults);
     read_sweep(layers, faults);
@@ -227,9 +227,9 @@ void layers_free(Layers *layers)
     g_free(layers->axes);
     g_strfreev(layers->variants);
     g_ptr_array_unref(layers->of_variants);
-    text_free(layers->file);
-    text_free(layers->swept);
-    text_free(layers->sets);
+    ini_free(layers->file);
+    ini_free(layers->swept);
+    ini_free(layers->sets);
     g_free(layers);
 }
 
@@ -248,12 +248,12 @@ static void prune(Section *section, Layer layer)
     }
 }
 
-static void merge_section(Text *setting, const Section *from)
+static void merge_section(Ini *setting, const Section *from)
 {
     const SectionKind *type = from->type;
     if (!type || !type->affects_runs || type->named != (from->name != NULL)) return;
-    Section *to = text_section(setting, type, from->name);
-    if (!to) to = text_add(setting, from);
+    Section *to = ini_section(setting, type, from->name);
+    if (!to) to = ini_add(setting, from);
     for (guint i = 0; i < from->entries->len; i++) {
         const Entry *entry = &g_array_index(from->entries, Entry, i);
         Entry *old = section_entry(to, entry->key);
@@ -262,12 +262,12 @@ static void merge_section(Text *setting, const Section *from)
     }
 }
 
-Text *layers_merge(const Layers *layers, uint32_t variant, char *const *values, Faults *faults)
+Ini *layers_merge(const Layers *layers, uint32_t variant, char *const *values, Faults *faults)
 {
     const GPtrArray *swept = layers->swept->sections;
     for (guint i = 0; i < swept->len; i++) first_entry(swept->pdata[i])->value = values[i];
-    const Text *const all[LAYERS] = { layers->file, layers->of_variants->pdata[variant], layers->swept, layers->sets };
-    Text *setting = text_new();
+    const Ini *const all[LAYERS] = { layers->file, layers->of_variants->pdata[variant], layers->swept, layers->sets };
+    Ini *setting = ini_new();
     for (Layer layer = LAYER_FILE; layer < LAYERS; layer++) {
         const GPtrArray *sections = all[layer]->sections;
         for (guint i = 0; i < sections->len; i++) merge_section(setting, sections->pdata[i]);

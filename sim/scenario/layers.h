@@ -5,26 +5,26 @@
  * If a layer sets the `kind` of a section (or the `mesh` of an overlay), the section loses all keys from earlier layers
  * that the new kind does not have. */
 #pragma once
-#include "scenario/text.h"
+#include "scenario/ini.h"
 
 struct Layers {
-    Text *file;
+    Ini *file;
     char **variants;            /* names, ended by NULL; {"default"} if the file has none */
-    GPtrArray *of_variants;     /* array of Text *: the keys that each variant sets */
-    Text *swept;                /* one section for each key of [sweep]; each section contains only this key */
+    GPtrArray *of_variants;     /* array of Ini *: the keys that each variant sets */
+    Ini *swept;                /* one section for each key of [sweep]; each section contains only this key */
     Axis *axes;                 /* the keys of [sweep], ended by a NULL key */
     bool zip_mismatch;          /* true if keys that change together (`zip`) have different numbers of values */
-    Text *sets;                 /* one section for each option --set; each section contains only its key */
+    Ini *sets;                 /* one section for each option --set; each section contains only its key */
 };
 
 /* Checks the parsed scenario `file` and takes ownership of it.  Reads its variants and its sweep, and the options --set
  * in `overrides`.  Reports errors, and leaves out the entries with errors. */
-Layers *layers_read(Text *file, const char *const *overrides, Faults *faults);
+Layers *layers_read(Ini *file, const char *const *overrides, Faults *faults);
 void layers_free(Layers *layers);
 
 /* Returns the merged sections of one variant at one point of the sweep, and reports unknown keys in them.  `values`
  * contains one value for each key of [sweep].  The strings in the result belong to the layers. */
-Text *layers_merge(const Layers *layers, uint32_t variant, char *const *values, Faults *faults);
+Ini *layers_merge(const Layers *layers, uint32_t variant, char *const *values, Faults *faults);
 
 /* Returns the SHA-256, in hexadecimal, of the merged settings of all variants and points, and of all input
  * files (plan->inputs).  It does not depend on comments, spaces, the order of keys, the title,

@@ -25,7 +25,7 @@ bool parts_first(Parts *parts, const void *one, const void *other);
 
 /* The data that is needed while a Scenario is created and checked. */
 typedef struct {
-    const Text *setting;
+    const Ini *setting;
     Parts *parts;
     Faults *faults;
     Keys *none;                 /* an empty set of keys, for absent sections */
@@ -34,7 +34,7 @@ typedef struct {
 } Making;
 
 /* Fills and checks a scenario.  Never returns NULL, but the scenario is only usable if no error was reported. */
-Scenario *scenario_make(const Text *setting, Parts *parts, Faults *faults, const char *directory);
+Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const char *directory);
 
 /* Returns the keys of [section] or [section name]; NULL if the scenario has no such section. */
 const Keys *making_keys(const Making *making, const char *section, const char *name);

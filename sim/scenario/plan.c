@@ -43,8 +43,8 @@ static const Param *axis_param(const Plan *plan, const GPtrArray *settings, uint
 {
     const Section *swept = plan->layers->swept->sections->pdata[axis];
     for (uint32_t v = 0; v < plan->variant_count; v++) {
-        const Text *setting = settings->pdata[v * plan->point_count];
-        Vocabulary words = section_vocabulary(text_section(setting, swept->type, swept->name));
+        const Ini *setting = settings->pdata[v * plan->point_count];
+        Vocabulary words = section_vocabulary(ini_section(setting, swept->type, swept->name));
         const Param *param = vocabulary_find(&words, g_array_index(swept->entries, Entry, 0).key);
         if (param) return param;
     }
@@ -89,7 +89,7 @@ static void describe_points(Plan *plan, const GPtrArray *settings, Faults *fault
     refuse_equal_points(plan, faults);
 }
 
-/* Makes each scenario of the plan, and adds its merged sections (Text *) to `settings`. */
+/* Makes each scenario of the plan, and adds its merged sections (Ini *) to `settings`. */
 static void make_scenarios(Plan *plan, GPtrArray *settings, const char *directory, Faults *faults)
 {
     plan->parts = parts_new(faults);
@@ -97,7 +97,7 @@ static void make_scenarios(Plan *plan, GPtrArray *settings, const char *director
     plan->scenarios = g_new0(Scenario *, count + 1);
     for (uint32_t i = 0; i < count; i++) {
         const Point *point = &plan->points[i % plan->point_count];
-        Text *setting = layers_merge(plan->layers, i / plan->point_count, point->values, faults);
+        Ini *setting = layers_merge(plan->layers, i / plan->point_count, point->values, faults);
         g_ptr_array_add(settings, setting);
         plan->scenarios[i] = scenario_make(setting, plan->parts, faults, directory);
         plan->stores_deliveries |= plan->scenarios[i]->record.deliveries != RECORD_NONE;
@@ -106,7 +106,7 @@ static void make_scenarios(Plan *plan, GPtrArray *settings, const char *director
 
 static void read_requests(Plan *plan, Faults *faults)
 {
-    const Text *file = plan->layers->file;
+    const Ini *file = plan->layers->file;
     for (guint i = 0; i < file->sections->len; i++) {
         const Section *section = file->sections->pdata[i];
         if (!section->name || !section->type) continue;
@@ -153,7 +153,7 @@ static void make_points(Plan *plan, Faults *faults)
     if (!plan->point_count) return;
     plan->points = g_new0(Point, plan->point_count);
     for (uint32_t i = 0; i < plan->point_count; i++) set_values(plan, &plan->points[i], i);
-    g_autoptr(GPtrArray) settings = g_ptr_array_new_with_free_func((GDestroyNotify)text_free);
+    g_autoptr(GPtrArray) settings = g_ptr_array_new_with_free_func((GDestroyNotify)ini_free);
     g_autofree char *directory = g_path_get_dirname(plan->path);
     inputs_begin();
     make_scenarios(plan, settings, directory, faults);
@@ -190,7 +190,7 @@ Plan *plan_read(const char *path, const char *const *overrides, GError **error)
 Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *const *overrides, GError **error)
 {
     Faults *faults = faults_new(path);
-    Text *file = text_parse(bytes, length, faults);
+    Ini *file = ini_parse(bytes, length, faults);
     g_autoptr(Plan) plan = file ? plan_new(path, layers_read(file, overrides, faults)) : NULL;
     if (plan) {
         read_requests(plan, faults);

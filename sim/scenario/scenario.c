@@ -36,7 +36,7 @@ void scenario_free(Scenario *scenario)
 
 const Keys *making_keys(const Making *making, const char *section, const char *name)
 {
-    const Section *found = text_section(making->setting, section_kind(section), name);
+    const Section *found = ini_section(making->setting, section_kind(section), name);
     return found ? found->keys : NULL;
 }
 
@@ -93,7 +93,7 @@ static void fill_kind(Making *making, Part *part, const Section *section, const 
                                                 : keys_value(section->keys, key);
     g_autoptr(GError) error = NULL;
     part->name = section->name ? section->name : section->kind;
-    if (kind && !*kind) return;             /* the value is empty; text_parse() has reported this */
+    if (kind && !*kind) return;             /* the value is empty; ini_parse() has reported this */
     const Variant *variant = category_find(category, kind ? kind : "", &error);
     PartSource source = { .variant = variant, .kind = section->type, .keys = section->keys };
     if (variant) part_fill(part, making->parts, &source);
@@ -185,7 +185,7 @@ static void fill(Making *making)
 {
     Scenario *scenario = making->scenario;
     const GPtrArray *sections = making->setting->sections;
-    const Section *overlay = text_section(making->setting, section_kind("overlay"), NULL);
+    const Section *overlay = ini_section(making->setting, section_kind("overlay"), NULL);
     demand(making, "network", "latency = 50 ms");
     demand(making, "overlay", "a kind");
     fill_scenario(making);
@@ -212,7 +212,7 @@ static void fill(Making *making)
         .keys = making->none });
 }
 
-Scenario *scenario_make(const Text *setting, Parts *parts, Faults *faults, const char *directory)
+Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const char *directory)
 {
     Making making = { .setting = setting, .parts = parts, .faults = faults,
                       .none = keys_new(faults, "", 1, directory) };

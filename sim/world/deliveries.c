@@ -15,19 +15,19 @@
 
 Deliveries *deliveries_part(const World *world, const PublicationState *publication)
 {
-    Deliveries **cell = &world->parts->cells[publication->workload * world->group_count + publication->public.group];
+    Deliveries **cell = &world->subtotals->cells[publication->workload * world->group_count + publication->public.group];
     if (!*cell) *cell = own_lines_new(sizeof **cell);
     return *cell;
 }
 
 void deliveries_prepare(World *world)
 {
-    Parts *parts = world->parts = g_new0(Parts, 1);
-    parts->workloads = world->scenario->workloads->len + world->protocol->publishes;
-    parts->cells = g_new0(Deliveries *, (size_t)parts->workloads * world->group_count + 1);
+    Subtotals *subtotals = world->subtotals = g_new0(Subtotals, 1);
+    subtotals->workloads = world->scenario->workloads->len + world->protocol->publishes;
+    subtotals->cells = g_new0(Deliveries *, (size_t)subtotals->workloads * world->group_count + 1);
     for (uint32_t i = 0; i < world->publication_count; i++)
         world->publications[i].part = deliveries_part(world, &world->publications[i]);
-    if (world->class_of) parts->classes = g_new0(Deliveries, world->scenario->network.class_count);
+    if (world->class_of) subtotals->classes = g_new0(Deliveries, world->scenario->network.class_count);
 }
 
 static void clear(Deliveries *part)
@@ -39,22 +39,22 @@ static void clear(Deliveries *part)
 
 void deliveries_free(World *world)
 {
-    Parts *parts = world->parts;
-    if (!parts) return;
-    for (size_t i = 0; i < (size_t)parts->workloads * world->group_count; i++) {
-        if (parts->cells[i]) clear(parts->cells[i]);
-        free(parts->cells[i]);
+    Subtotals *subtotals = world->subtotals;
+    if (!subtotals) return;
+    for (size_t i = 0; i < (size_t)subtotals->workloads * world->group_count; i++) {
+        if (subtotals->cells[i]) clear(subtotals->cells[i]);
+        free(subtotals->cells[i]);
     }
-    for (uint32_t c = 0; parts->classes && c < world->scenario->network.class_count; c++) clear(&parts->classes[c]);
+    for (uint32_t c = 0; subtotals->classes && c < world->scenario->network.class_count; c++) clear(&subtotals->classes[c]);
     clear(&world->seen.all);
-    g_free(parts->cells);
-    g_free(parts->classes);
-    g_free(parts);
+    g_free(subtotals->cells);
+    g_free(subtotals->classes);
+    g_free(subtotals);
 }
 
 void class_count_sent(World *world, NodeId from, const Message *message, int copies, uint64_t bytes)
 {
-    Deliveries *class = &world->parts->classes[world->class_of[from]];
+    Deliveries *class = &world->subtotals->classes[world->class_of[from]];
     uint32_t payload = message->flags & MESSAGE_PAYLOAD;
     if (world->now >= world->warmup) class->sent[payload] += copies, class->bytes[payload] += bytes;
     if (payload && message->publication != PUBLICATION_NONE && world->publications[message->publication].counted)
@@ -63,7 +63,7 @@ void class_count_sent(World *world, NodeId from, const Message *message, int cop
 
 void class_count_arrived(World *world, NodeId to, const PublicationState *publication, bool duplicate)
 {
-    Deliveries *class = &world->parts->classes[world->class_of[to]];
+    Deliveries *class = &world->subtotals->classes[world->class_of[to]];
     class->arrived += publication->counted;
     class->duplicates += publication->counted && duplicate;
 }
@@ -103,7 +103,7 @@ static ALWAYS_INLINE void delivery_add(World *world, Deliveries *part, const Pub
 
 static void class_add(World *world, const Publication *publication, const Delivery *delivery)
 {
-    Deliveries *class = &world->parts->classes[world->class_of[delivery->node]];
+    Deliveries *class = &world->subtotals->classes[world->class_of[delivery->node]];
     delivery_add(world, class, publication, delivery);
     if (delivery->stayed) histogram_add(&class->latency, (uint64_t)delivery->latency);
 }
@@ -115,7 +115,7 @@ static void count_late(World *world, PublicationState *publication, NodeId node)
     SimTime published = publication->public.published;
     if (!up_during(world, node, published, published + world->scenario->settings.deadline)) return;
     publication->late_stayed++;
-    if (world->class_of && publication->counted) world->parts->classes[world->class_of[node]].delivered_stayed--;
+    if (world->class_of && publication->counted) world->subtotals->classes[world->class_of[node]].delivered_stayed--;
 }
 
 static void count(World *world, PublicationState *publication, NodeId node, const Message *message)
@@ -188,7 +188,7 @@ static void members_count(World *world, const PublicationState *publication, uin
         *stayed += stays;
         *reached += stays && had;
         if (!world->class_of) continue;
-        Deliveries *class = &world->parts->classes[world->class_of[node]];
+        Deliveries *class = &world->subtotals->classes[world->class_of[node]];
         class->members++;
         class->expected += up_at(world, node, published);
         class->expected_stayed += stays;
@@ -254,11 +254,11 @@ static void add(Deliveries *to, const Deliveries *from)
 
 void deliveries_add(World *world, const World *shard)
 {
-    const Parts *parts = world->parts;
-    for (size_t i = 0; i < (size_t)parts->workloads * world->group_count; i++)
-        if (parts->cells[i]) add(parts->cells[i], shard->parts->cells[i]);
-    for (uint32_t c = 0; parts->classes && c < world->scenario->network.class_count; c++)
-        add(&parts->classes[c], &shard->parts->classes[c]);
+    const Subtotals *subtotals = world->subtotals;
+    for (size_t i = 0; i < (size_t)subtotals->workloads * world->group_count; i++)
+        if (subtotals->cells[i]) add(subtotals->cells[i], shard->subtotals->cells[i]);
+    for (uint32_t c = 0; subtotals->classes && c < world->scenario->network.class_count; c++)
+        add(&subtotals->classes[c], &shard->subtotals->classes[c]);
 }
 
 void traffic_add(Traffic *sum, const Traffic *more)
@@ -279,7 +279,7 @@ static void costs_add(Deliveries *part, const Traffic *traffic)
 
 void deliveries_end(World *world)
 {
-    const Parts *parts = world->parts;
+    const Subtotals *subtotals = world->subtotals;
     Deliveries *all = &world->seen.all;
     for (guint i = 0; i < world->publishing->due->len; i++) {
         PublicationState *publication = publication_due(world, i);
@@ -287,12 +287,12 @@ void deliveries_end(World *world)
             traffic_add(&publication->traffic, &world->publications[publication->first + p].traffic);
         if (publication->counted) costs_add(publication->part, &publication->traffic);
     }
-    for (size_t i = 0; i < (size_t)parts->workloads * world->group_count; i++)
-        if (parts->cells[i]) add(all, parts->cells[i]);
-    for (uint32_t c = 0; parts->classes && c < world->scenario->network.class_count; c++) {
-        parts->classes[c].of_class = true;
-        parts->classes[c].publications = all->publications;
-        parts->classes[c].skipped = all->skipped;
+    for (size_t i = 0; i < (size_t)subtotals->workloads * world->group_count; i++)
+        if (subtotals->cells[i]) add(all, subtotals->cells[i]);
+    for (uint32_t c = 0; subtotals->classes && c < world->scenario->network.class_count; c++) {
+        subtotals->classes[c].of_class = true;
+        subtotals->classes[c].publications = all->publications;
+        subtotals->classes[c].skipped = all->skipped;
     }
     /* The totals of the run also include messages that belong to no publication. */
     memcpy(all->sent, world->seen.counters.sent, sizeof all->sent);
@@ -318,18 +318,18 @@ static void part_report(World *world, Deliveries *const *cells, uint32_t count, 
 
 void deliveries_report(World *world)
 {
-    const Parts *parts = world->parts;
+    const Subtotals *subtotals = world->subtotals;
     uint32_t groups = world->group_count;
     for (uint32_t g = 1; g < groups; g++)
-        part_report(world, &parts->cells[g], parts->workloads, groups, "group", world->groups[g].name);
-    for (uint32_t w = 0; w < parts->workloads; w++) {
+        part_report(world, &subtotals->cells[g], subtotals->workloads, groups, "group", world->groups[g].name);
+    for (uint32_t w = 0; w < subtotals->workloads; w++) {
         bool planned = w < world->scenario->workloads->len;
         const Part *section = planned ? world->scenario->workloads->pdata[w] : &world->scenario->protocol;
         const char *name = planned ? section->name : section->variant->name;
-        part_report(world, &parts->cells[w * groups], groups, 1, planned ? "workload" : "protocol", name);
+        part_report(world, &subtotals->cells[w * groups], groups, 1, planned ? "workload" : "protocol", name);
     }
-    for (uint32_t c = 0; parts->classes && c < world->scenario->network.class_count; c++) {
-        Deliveries *class = &parts->classes[c];
+    for (uint32_t c = 0; subtotals->classes && c < world->scenario->network.class_count; c++) {
+        Deliveries *class = &subtotals->classes[c];
         part_report(world, &class, 1, 1, "class", world->scenario->network.class_list[c].name);
     }
 }

@@ -3,11 +3,11 @@
 #pragma once
 #include "world/publications.h"
 
-typedef struct Parts {
+typedef struct Subtotals {
     Deliveries **cells;         /* counts for each pair of workload and group; NULL for a pair without publications */
     uint32_t workloads;         /* number of workloads in the scenario, plus 1 if the protocol creates publications */
     Deliveries *classes;        /* counts for each class of nodes; NULL if the network has no classes */
-} Parts;
+} Subtotals;
 
 void deliveries_prepare(World *world);                      /* call after access_prepare(), which sets the classes */
 void deliveries_free(World *world);

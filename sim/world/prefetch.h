@@ -97,7 +97,7 @@ static inline void content_fetch(const Prefetch *prefetch, const Pending *event)
 {
     const World *world = prefetch->world;
     uintptr_t body = (uintptr_t)world->bodies.list + event->word * sizeof(Body);
-    uintptr_t timer = (uintptr_t)engine_timer_slots(world->engine) + event->word * sizeof(Slot);
+    uintptr_t timer = (uintptr_t)engine_timer_slots(world->engine) + event->word * sizeof(TimerSlot);
     uintptr_t is_timer = -(uintptr_t)(pending_class(event) == EVENT_TIMER);     /* all bits 1 for a timer, else 0 */
     line_fetch((const void *)((timer & is_timer) | (body & ~is_timer)));
     line_fetch((const void *)((body + sizeof(Body) - 1) & ~is_timer));
@@ -107,7 +107,7 @@ static inline void content_fetch(const Prefetch *prefetch, const Pending *event)
 static inline FetchPlan timer_plan(const Prefetch *prefetch, const Pending *event)
 {
     const World *world = prefetch->world;
-    const Slot *timer = &engine_timer_slots(world->engine)[event->word];
+    const TimerSlot *timer = &engine_timer_slots(world->engine)[event->word];
     uint32_t owner = timer->tag >> TIMER_OWNER_SHIFT;
     if (world->incarnations) line_fetch(&world->incarnations[event->to]);
     if (owner > TIMER_OVERLAY || !timer_is_pending(timer)) return (FetchPlan){ 0 };

@@ -141,7 +141,7 @@ struct World {
     struct Publications *publishing;
     struct Recorder *recorder;
     struct Choice *choice;              /* selects the publication that figures show; only for DELIVERIES_LAST */
-    struct Parts *parts;
+    struct Subtotals *subtotals;
     uint64_t *protocol_counters;        /* values of the metrics in protocol->counters; NULL: there are none */
     double *protocol_values;            /* each metric in protocol->values, summed over the nodes that are up */
     struct Stretches *stretches;        /* data to measure the latency stretch (stress.h); NULL: not measured */

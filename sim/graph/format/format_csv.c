@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Tables of links, as written by pandas, Excel, Gephi and R: two columns for the ends of a
  * link, further columns for its attributes. */
-#include "core/table.h"
+#include "core/csv.h"
 #include "graph/format/draft.h"
 
 typedef struct {
-    Table table;
+    Csv table;
     Draft *draft;
     GPtrArray *cells;               /* array of char *: all fields of all links */
     GPtrArray *titles;              /* array of char *: the name of each column */
@@ -57,11 +57,11 @@ static bool is_header(const Reader *reader)
 {
     double value;
     for (guint i = 0; i < reader->table.fields->len; i++)
-        if (table_is_number(&reader->table, table_field(&reader->table, i), &value)) return false;
+        if (csv_is_number(&reader->table, csv_field(&reader->table, i), &value)) return false;
     /* Look for known titles.  A single letter such as "a" does not count, because it can also be the name of a node. */
     for (guint i = 0; i < reader->table.fields->len; i++)
         for (size_t e = 0; e < G_N_ELEMENTS(ends); e++)
-            if (ends[e].from[1] && g_ascii_strcasecmp(table_field(&reader->table, i), ends[e].from) == 0) return true;
+            if (ends[e].from[1] && g_ascii_strcasecmp(csv_field(&reader->table, i), ends[e].from) == 0) return true;
     return reader->table.fields->len > 2;       /* three or more fields without any number are column names */
 }
 
@@ -69,20 +69,20 @@ static bool read_rows(Reader *reader)
 {
     static const char *const defaults[] = { "source", "target", "weight" };
     const GPtrArray *fields = reader->table.fields;
-    if (!table_next(&reader->table, reader->draft->error)) return false;
+    if (!csv_next(&reader->table, reader->draft->error)) return false;
     if (fields->len < 2) return draft_fault(reader->draft, "1 column; write at least 'source,target'");
     bool header = is_header(reader);
     for (guint i = 0; i < fields->len; i++) {
         const char *name = header ? fields->pdata[i] : i < G_N_ELEMENTS(defaults) ? defaults[i] : NULL;
         g_ptr_array_add(reader->titles, name ? g_strdup(name) : g_strdup_printf("column%u", i + 1));
     }
-    if (header && !table_next(&reader->table, reader->draft->error)) return false;
+    if (header && !csv_next(&reader->table, reader->draft->error)) return false;
     /* The program R writes no title above the row names, so the first line has one field less than the others. */
     if (fields->len == reader->titles->len + 1) g_ptr_array_insert(reader->titles, 0, g_strdup(""));
     while (fields->len) {
-        if (!table_check_width(&reader->table, reader->titles->len, reader->draft->error)) return false;
+        if (!csv_check_width(&reader->table, reader->titles->len, reader->draft->error)) return false;
         for (guint i = 0; i < fields->len; i++) g_ptr_array_add(reader->cells, fields->pdata[i]);
-        if (!table_next(&reader->table, reader->draft->error)) return false;
+        if (!csv_next(&reader->table, reader->draft->error)) return false;
     }
     return true;
 }
@@ -95,7 +95,7 @@ static bool check_ends(const Reader *reader)
         const char *field = reader->cells->pdata[end ? reader->to : reader->from];
         uint64_t id;
         double value;
-        if (!table_is_number(&reader->table, field, &value) || parse_count(field, &id, NULL)) continue;
+        if (!csv_is_number(&reader->table, field, &value) || parse_count(field, &id, NULL)) continue;
         return draft_fault(reader->draft, "'%s' in column %u is not a node id; rename the two columns with the nodes "
                            "of a link to source and target", field, (end ? reader->to : reader->from) + 1);
     }
@@ -120,8 +120,8 @@ static bool set_value(Reader *reader, guint column, char *field)
     const char *name = title(reader, column);
     double value;
     if (!*field || !*name) return true;
-    if (table_is_number(&reader->table, field, &value)) {
-        if (!table_number(&reader->table, field, name, &value, reader->draft->error)) return false;
+    if (csv_is_number(&reader->table, field, &value)) {
+        if (!csv_number(&reader->table, field, name, &value, reader->draft->error)) return false;
         g_strdelimit(field, ",", '.');
     }
     draft_text(reader->draft, false, name, field);
@@ -153,9 +153,9 @@ bool format_csv(Draft *draft)
 {
     g_autoptr(GPtrArray) cells = g_ptr_array_new(), titles = g_ptr_array_new_with_free_func(g_free);
     Reader reader = { .draft = draft, .cells = cells, .titles = titles };
-    table_start(&reader.table, draft->text);
+    csv_start(&reader.table, draft->text);
     bool ok = read_rows(&reader) && find_ends(&reader) && check_ends(&reader) && add_links(&reader);
     if (ok && reader.table.commas) draft_note(draft, "numbers have decimal commas");
-    table_clear(&reader.table);
+    csv_clear(&reader.table);
     return ok;
 }

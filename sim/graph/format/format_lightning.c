@@ -6,13 +6,13 @@
  * Source: M. Conoscenti, A. Vetrò, J. C. De Martin, "CLoTH: a Lightning Network simulator", SoftwareX 15, 2021. */
 #include <string.h>
 
-#include "core/table.h"
+#include "core/csv.h"
 #include "graph/format/draft.h"
 
 /* Reads the first line and sets places[i] to the position of the column titles[i]. */
-static bool find_titles(const Draft *draft, Table *table, const char *const *titles, guint *places)
+static bool find_titles(const Draft *draft, Csv *table, const char *const *titles, guint *places)
 {
-    if (!table_next(table, draft->error)) return false;
+    if (!csv_next(table, draft->error)) return false;
     for (unsigned t = 0; titles[t]; t++)
         if (!g_ptr_array_find_with_equal_func(table->fields, titles[t], g_str_equal, &places[t]))
             return draft_fault(draft, "column '%s' missing in the first line", titles[t]);
@@ -22,15 +22,15 @@ static bool find_titles(const Draft *draft, Table *table, const char *const *tit
 static bool read_nodes(Draft *draft)
 {
     static const char *const titles[] = { "id", NULL };
-    g_auto(Table) table = { 0 };
+    g_auto(Csv) table = { 0 };
     guint place;
     uint64_t id;
-    table_start(&table, draft->text);
+    csv_start(&table, draft->text);
     if (!find_titles(draft, &table, titles, &place)) return false;
-    for (guint width = table.fields->len; table_next(&table, draft->error); ) {
+    for (guint width = table.fields->len; csv_next(&table, draft->error); ) {
         if (!table.fields->len) return true;
-        if (!table_check_width(&table, width, draft->error) ||
-            !draft_read_id(draft, table_field(&table, place), &id) || !draft_node(draft, id)) return false;
+        if (!csv_check_width(&table, width, draft->error) ||
+            !draft_read_id(draft, csv_field(&table, place), &id) || !draft_node(draft, id)) return false;
     }
     return false;
 }
@@ -63,18 +63,18 @@ static bool read_channels(Draft *draft, GArray *pairs)
 {
     static const char *const titles[] = { "node1_id", "node2_id", "capacity", NULL };
     DraftColumn *capacities = draft_column(draft, "capacity");
-    g_auto(Table) table = { 0 };
+    g_auto(Csv) table = { 0 };
     guint places[3];
     IdPair pair;
     double capacity;
-    table_start(&table, draft->text);
+    csv_start(&table, draft->text);
     if (!find_titles(draft, &table, titles, places)) return false;
-    for (guint width = table.fields->len; table_next(&table, draft->error); ) {
+    for (guint width = table.fields->len; csv_next(&table, draft->error); ) {
         if (!table.fields->len) return true;
-        if (!table_check_width(&table, width, draft->error) ||
-            !draft_read_id(draft, table_field(&table, places[0]), &pair.a) ||
-            !draft_read_id(draft, table_field(&table, places[1]), &pair.b) ||
-            !draft_read_number(draft, table_field(&table, places[2]), "capacity", &capacity)) return false;
+        if (!csv_check_width(&table, width, draft->error) ||
+            !draft_read_id(draft, csv_field(&table, places[0]), &pair.a) ||
+            !draft_read_id(draft, csv_field(&table, places[1]), &pair.b) ||
+            !draft_read_number(draft, csv_field(&table, places[2]), "capacity", &capacity)) return false;
         if (pairs) g_array_append_val(pairs, pair);
         else if (!draft_id_link(draft, pair.a, pair.b)) return false;
         draft_value(capacities, capacity);

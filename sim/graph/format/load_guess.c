@@ -2,7 +2,7 @@
 /* Detection of the format of a file from its name and its first lines. */
 #include <string.h>
 
-#include "core/table.h"
+#include "core/csv.h"
 #include "dataset/latencies.h"
 #include "graph/format/load.h"
 
@@ -162,8 +162,8 @@ static unsigned fits_content(Text *text, unsigned name)
     unsigned fits = fits_opening(text->data);
     if (fits || *text->data == '<') return fits;
     Text copy = *text;
-    g_auto(Table) table = { 0 };
-    table_start(&table, &copy);
+    g_auto(Csv) table = { 0 };
+    csv_start(&table, &copy);
     bool matrix = latencies_is_matrix(text), blanks = table.separator == ' ' || table.separator == '\t';
     Shape shape = shape_of(text);
     bool commas = table.separator == ',' && (shape.weights || (shape.attributes && shape.first == 2));

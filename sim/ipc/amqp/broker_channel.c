@@ -119,7 +119,7 @@ static int get(BrokerChannel *channel, const AmqpFrame *frame)
     int code = check_access(channel, queue);
     if (code) return code;
     broker_queue_used(queue);
-    Entry *entry = broker_queue_head(queue);
+    Queued *entry = broker_queue_head(queue);
     AmqpFrame answer = { .method = entry ? FRAME_GET_OK : FRAME_GET_EMPTY, .serial = frame->serial };
     if (entry) broker_channel_hand_out(channel, entry, NULL, frame->flags & FRAME_AUTO_ACK, answer);
     else broker_channel_send(channel, answer);

@@ -59,7 +59,7 @@ void broker_confirm_flush(Broker *broker)
 
 /* ---- stable storage ---- */
 
-static void written(Entry *entry)
+static void written(Queued *entry)
 {
     entry->stored = true;
     entry->write = NULL;
@@ -81,7 +81,7 @@ static void writes_due(void *subject)
     broker_settle(broker);
 }
 
-void broker_store_write(Broker *broker, Entry *entry)
+void broker_store_write(Broker *broker, Queued *entry)
 {
     if (!broker->set.store_latency) {
         written(entry);

@@ -56,7 +56,7 @@ void broker_channel_refresh(BrokerChannel *channel)
 /* ---- delivering ---- */
 
 /* Returns the unacknowledged message with this delivery tag, or NULL. */
-static Entry *unacked(const BrokerChannel *channel, uint64_t tag)
+static Queued *unacked(const BrokerChannel *channel, uint64_t tag)
 {
     return g_hash_table_lookup(channel->unacked, GSIZE_TO_POINTER(tag));
 }
@@ -74,7 +74,7 @@ static void ack_overdue(void *subject)
 }
 
 /* Records the newest delivery of the channel, which the client must acknowledge. */
-static void remember(BrokerChannel *channel, Entry *entry, Consumer *consumer)
+static void remember(BrokerChannel *channel, Queued *entry, Consumer *consumer)
 {
     Broker *broker = channel->broker;
     g_hash_table_insert(channel->unacked, GSIZE_TO_POINTER(channel->last), entry);
@@ -88,7 +88,7 @@ static void remember(BrokerChannel *channel, Entry *entry, Consumer *consumer)
         channel->ack_timer = ipc_after(broker->ipc, broker->host, broker->set.ack_timeout, ack_overdue, channel);
 }
 
-void broker_channel_hand_out(BrokerChannel *channel, Entry *entry, Consumer *consumer, bool auto_ack, AmqpFrame frame)
+void broker_channel_hand_out(BrokerChannel *channel, Queued *entry, Consumer *consumer, bool auto_ack, AmqpFrame frame)
 {
     broker_tell(entry->queue, "amqp.deliver", entry->content, NULL);
     broker_queue_take(entry);
@@ -111,7 +111,7 @@ void broker_queue_pump(BrokerQueue *queue)
     if (!queue->broker->up || queue->deleted) return;
     Consumer *consumer;
     while (queue->ready && (consumer = next_consumer(queue))) {
-        Entry *entry = broker_queue_head(queue);
+        Queued *entry = broker_queue_head(queue);
         if (!entry) break;
         BrokerChannel *channel = consumer->channel;
         AmqpFrame frame = { .method = channel->session ? FRAME_LINK_TRANSFER : FRAME_DELIVER,
@@ -128,7 +128,7 @@ void broker_queue_pump(BrokerQueue *queue)
 /* ---- acknowledging ---- */
 
 /* Removes an unacknowledged message from the channel. */
-static void forget(BrokerChannel *channel, uint64_t tag, const Entry *entry)
+static void forget(BrokerChannel *channel, uint64_t tag, const Queued *entry)
 {
     g_hash_table_remove(channel->unacked, GSIZE_TO_POINTER(tag));
     while (channel->first <= channel->last && !unacked(channel, channel->first)) channel->first++;
@@ -145,7 +145,7 @@ static void settle_all(BrokerChannel *channel, uint64_t first, uint64_t last, bo
     BrokerQueue *queue = NULL;
     g_autoptr(GPtrArray) others = NULL;             /* the queues of earlier tags, if there is more than one queue */
     for (uint64_t tag = first; tag <= last; tag++) {
-        Entry *entry = unacked(channel, tag);
+        Queued *entry = unacked(channel, tag);
         if (!entry) continue;
         if (queue && queue != entry->queue) {
             if (!others) others = g_ptr_array_new();
@@ -172,7 +172,7 @@ static void requeue_of(BrokerChannel *channel, const Consumer *consumer, uint64_
 {
     g_autoptr(GPtrArray) queues = g_ptr_array_new();
     for (uint64_t tag = last; tag >= first && tag > 0; tag--) {
-        Entry *entry = unacked(channel, tag);
+        Queued *entry = unacked(channel, tag);
         if (!entry || entry->consumer != consumer) continue;
         BrokerQueue *queue = entry->queue;
         forget(channel, tag, entry);
@@ -238,7 +238,7 @@ void broker_consumer_end(Consumer *consumer)
     BrokerChannel *channel = consumer->channel;
     able_remove(consumer);
     for (uint64_t tag = channel->first; tag <= channel->last; tag++) {
-        Entry *entry = unacked(channel, tag);
+        Queued *entry = unacked(channel, tag);
         if (entry && entry->consumer == consumer) entry->consumer = NULL;
     }
     g_ptr_array_remove(queue->consumers, consumer);

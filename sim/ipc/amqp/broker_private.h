@@ -8,7 +8,7 @@
 #include "ipc/amqp/broker.h"
 
 typedef struct BrokerQueue BrokerQueue;
-typedef struct Entry Entry;
+typedef struct Queued Queued;
 typedef struct Consumer Consumer;
 typedef struct BrokerChannel BrokerChannel;         /* a channel of AMQP 0-9-1, or a session of AMQP 1.0 */
 typedef struct BrokerConnection BrokerConnection;
@@ -27,13 +27,13 @@ typedef struct Confirm {
 /* A disk write in progress. */
 typedef struct Write {
     STAILQ_ENTRY(Write) next;
-    Entry *entry;                       /* NULL: the message was removed before the write finished */
+    Queued *entry;                       /* NULL: the message was removed before the write finished */
     SimTime due;
 } Write;
 
 /* A message in one queue. */
-struct Entry {
-    TAILQ_ENTRY(Entry) place;           /* links the messages in Level.entries */
+struct Queued {
+    TAILQ_ENTRY(Queued) place;           /* links the messages in Level.entries */
     AmqpContent *content;
     BrokerQueue *queue;
     Confirm *confirm;                   /* confirm that waits for the disk write; NULL: none */
@@ -48,11 +48,11 @@ struct Entry {
     SimTime delivered;
 };
 
-TAILQ_HEAD(EntryList, Entry);
+TAILQ_HEAD(QueuedList, Queued);
 /* The waiting messages of one priority, oldest first. */
 typedef struct {
-    struct EntryList entries;
-    Entry *last_requeued;               /* the search for the position of a requeued message starts here */
+    struct QueuedList entries;
+    Queued *last_requeued;               /* the search for the position of a requeued message starts here */
 } Level;
 
 TAILQ_HEAD(ConsumerList, Consumer);
@@ -93,7 +93,7 @@ struct BrokerChannel {
     BrokerConnection *connection;
     unsigned number;
     bool closing, confirms, transacted;
-    GHashTable *unacked;                /* key: delivery tag, value: Entry * */
+    GHashTable *unacked;                /* key: delivery tag, value: Queued * */
     uint64_t first;                     /* oldest unacknowledged delivery tag; `last` + 1 if there is none */
     uint64_t last;                      /* newest delivery tag */
     uint32_t prefetch;                  /* maximum number of unacknowledged messages of each new consumer */
@@ -156,12 +156,12 @@ void broker_queue_free(void *queue);
 void broker_queue_used(BrokerQueue *queue);    /* restarts the timeout for unused queues (`expires`) */
 /* Returns false if the queue is full and has rejected the message. */
 bool broker_queue_put(BrokerQueue *queue, AmqpContent *content, Confirm *confirm);
-Entry *broker_queue_head(BrokerQueue *queue);  /* next message that has not expired; NULL: none */
-void broker_queue_take(Entry *entry);          /* removes a ready message from its queue */
-void broker_queue_put_back(Entry *entry);      /* returns a message to its old position */
+Queued *broker_queue_head(BrokerQueue *queue);  /* next message that has not expired; NULL: none */
+void broker_queue_take(Queued *entry);          /* removes a ready message from its queue */
+void broker_queue_put_back(Queued *entry);      /* returns a message to its old position */
 void broker_queue_trim(BrokerQueue *queue);    /* removes expired messages and those above the length limit */
-void broker_entry_end(Entry *entry);           /* frees an entry that was already removed from its queue */
-void broker_entry_dies(Entry *entry, AmqpDeathReason reason);  /* dead-letters or drops the message */
+void broker_entry_end(Queued *entry);           /* frees an entry that was already removed from its queue */
+void broker_entry_dies(Queued *entry, AmqpDeathReason reason);  /* dead-letters or drops the message */
 void broker_queue_recover(BrokerQueue *queue, bool crashed);   /* removes messages that are not in stable storage */
 
 /* ---- broker_consumer.c ---- */
@@ -171,7 +171,7 @@ void broker_consumer_end(Consumer *consumer);  /* frees the consumer; its delive
 void broker_consumer_refresh(Consumer *consumer);           /* lets the consumer take turns again if it can receive */
 void broker_channel_refresh(BrokerChannel *channel);      /* resumes deliveries to the consumers of the channel */
 /* Removes a message from its queue and sends it in `frame`.  `consumer` is NULL if basic.get requested the message. */
-void broker_channel_hand_out(BrokerChannel *channel, Entry *entry, Consumer *consumer, bool auto_ack, AmqpFrame frame);
+void broker_channel_hand_out(BrokerChannel *channel, Queued *entry, Consumer *consumer, bool auto_ack, AmqpFrame frame);
 /* Handles an acknowledgement or a rejection.  Returns 0, or a reply code if the delivery tag is unknown. */
 int broker_channel_settle(BrokerChannel *channel, const AmqpFrame *frame);
 /* Requeues the unacknowledged messages with the delivery tags `first` to `last`, then delivers messages. */
@@ -186,7 +186,7 @@ Confirm *broker_confirm_new(BrokerChannel *channel);
  * confirm. */
 void broker_confirm_part(Confirm *confirm);
 void broker_confirm_channel_closed(BrokerChannel *channel);
-void broker_store_write(Broker *broker, Entry *entry);
+void broker_store_write(Broker *broker, Queued *entry);
 void broker_store_end(Broker *broker, bool done);      /* if `done` is set, completes all writes, else discards them */
 void broker_confirm_flush(Broker *broker);
 

@@ -4,12 +4,12 @@
 
 /* ---- messages of one priority ---- */
 
-static Entry *previous_of(Entry *entry) { return TAILQ_PREV(entry, EntryList, place); }
+static Queued *previous_of(Queued *entry) { return TAILQ_PREV(entry, QueuedList, place); }
 
 /* Inserts a requeued message at its old position.  The search starts at the message that was requeued last. */
-static void level_insert(Level *level, Entry *entry)
+static void level_insert(Level *level, Queued *entry)
 {
-    Entry *after = level->last_requeued ? level->last_requeued : TAILQ_FIRST(&level->entries), *next;
+    Queued *after = level->last_requeued ? level->last_requeued : TAILQ_FIRST(&level->entries), *next;
     while (after && after->position > entry->position) after = previous_of(after);
     while (after && (next = TAILQ_NEXT(after, place)) && next->position < entry->position) after = next;
     if (after) TAILQ_INSERT_AFTER(&level->entries, after, entry, place);
@@ -17,24 +17,24 @@ static void level_insert(Level *level, Entry *entry)
     level->last_requeued = entry;
 }
 
-static Level *level_of(const Entry *entry) { return &entry->queue->levels[entry->level]; }
+static Level *level_of(const Queued *entry) { return &entry->queue->levels[entry->level]; }
 
 /* Returns the first message of the highest priority. */
-static Entry *first_of(const BrokerQueue *queue)
+static Queued *first_of(const BrokerQueue *queue)
 {
     for (unsigned i = queue->set.max_priority + 1; i-- > 0;)
         if (!TAILQ_EMPTY(&queue->levels[i].entries)) return TAILQ_FIRST(&queue->levels[i].entries);
     return NULL;
 }
 
-static void count_in(BrokerQueue *queue, const Entry *entry)
+static void count_in(BrokerQueue *queue, const Queued *entry)
 {
     queue->ready++;
     queue->bytes += entry->content->message->size;
     if (queue->ready > queue->deepest) queue->deepest = queue->ready;
 }
 
-void broker_queue_take(Entry *entry)
+void broker_queue_take(Queued *entry)
 {
     BrokerQueue *queue = entry->queue;
     Level *level = level_of(entry);
@@ -47,21 +47,21 @@ void broker_queue_take(Entry *entry)
 
 /* ---- removing messages ---- */
 
-void broker_entry_end(Entry *entry)
+void broker_entry_end(Queued *entry)
 {
     if (entry->write) entry->write->entry = NULL;
     if (entry->confirm) broker_confirm_part(entry->confirm);
     amqp_content_drop(entry->content);
-    g_slice_free(Entry, entry);
+    g_slice_free(Queued, entry);
 }
 
-static void entry_drop(Entry *entry, IpcDrop reason)
+static void entry_drop(Queued *entry, IpcDrop reason)
 {
     broker_count_drop(entry->queue, entry->content, reason);
     broker_entry_end(entry);
 }
 
-void broker_entry_dies(Entry *entry, AmqpDeathReason reason)
+void broker_entry_dies(Queued *entry, AmqpDeathReason reason)
 {
     static const IpcDrop drops[] = { [AMQP_REJECTED] = IPC_DROP_REJECTED, [AMQP_EXPIRED] = IPC_DROP_EXPIRED,
                                      [AMQP_MAXLEN] = IPC_DROP_MAXLEN };
@@ -81,14 +81,14 @@ void broker_entry_dies(Entry *entry, AmqpDeathReason reason)
 static void expire_heads(BrokerQueue *queue, bool including_now)
 {
     SimTime now = broker_now(queue->broker);
-    for (Entry *e; (e = first_of(queue)) && e->expires >= 0;) {
+    for (Queued *e; (e = first_of(queue)) && e->expires >= 0;) {
         if (including_now ? e->expires > now : e->expires >= now) return;
         broker_queue_take(e);
         broker_entry_dies(e, AMQP_EXPIRED);
     }
 }
 
-Entry *broker_queue_head(BrokerQueue *queue)
+Queued *broker_queue_head(BrokerQueue *queue)
 {
     expire_heads(queue, false);
     return first_of(queue);
@@ -99,7 +99,7 @@ static void due(void *subject);
 /* Sets the timer to the time when the first message expires. */
 static void watch_head(BrokerQueue *queue)
 {
-    const Entry *head = first_of(queue);
+    const Queued *head = first_of(queue);
     SimTime soonest = head ? head->expires : -1;
     if (queue->ttl_timer && queue->ttl_due == soonest) return;
     ipc_cancel(queue->broker->ipc, &queue->ttl_timer);
@@ -120,7 +120,7 @@ void broker_queue_trim(BrokerQueue *queue)
 {
     expire_heads(queue, true);
     while (queue->set.overflow == AMQP_DROP_HEAD && queue->ready && over(queue, 0, 0)) {
-        Entry *head = first_of(queue);
+        Queued *head = first_of(queue);
         broker_queue_take(head);
         broker_entry_dies(head, AMQP_MAXLEN);
     }
@@ -154,8 +154,8 @@ bool broker_queue_put(BrokerQueue *queue, AmqpContent *content, Confirm *confirm
         else broker_count_drop(queue, content, IPC_DROP_MAXLEN);
         return false;
     }
-    Entry *entry = g_slice_new(Entry);
-    *entry = (Entry){ .content = amqp_content_hold(content), .queue = queue, .position = queue->next_position++,
+    Queued *entry = g_slice_new(Queued);
+    *entry = (Queued){ .content = amqp_content_hold(content), .queue = queue, .position = queue->next_position++,
                       .level = (uint8_t)MIN(message->priority, queue->set.max_priority),
                       .expires = expiry(queue, content) };
     if (message->persistent && queue->set.durable) {
@@ -169,7 +169,7 @@ bool broker_queue_put(BrokerQueue *queue, AmqpContent *content, Confirm *confirm
     return true;
 }
 
-void broker_queue_put_back(Entry *entry)
+void broker_queue_put_back(Queued *entry)
 {
     BrokerQueue *queue = entry->queue;
     entry->redelivered = true;
@@ -255,7 +255,7 @@ void broker_queue_delete(BrokerQueue *queue)
     queue->deleted = true;
     amqp_router_remove(broker->router, &queue->end);
     g_ptr_array_remove(broker->queues, queue);
-    for (Entry *e; (e = first_of(queue));) {
+    for (Queued *e; (e = first_of(queue));) {
         broker_queue_take(e);
         entry_drop(e, IPC_DROP_DELETED);
     }
@@ -266,7 +266,7 @@ void broker_queue_delete(BrokerQueue *queue)
 void broker_queue_free(void *data)
 {
     BrokerQueue *queue = data;
-    for (Entry *e; (e = first_of(queue));) {
+    for (Queued *e; (e = first_of(queue));) {
         broker_queue_take(e);
         broker_entry_end(e);
     }
@@ -280,7 +280,7 @@ void broker_queue_free(void *data)
 void broker_queue_recover(BrokerQueue *queue, bool crashed)
 {
     for (unsigned i = 0; i <= queue->set.max_priority; i++) {
-        for (Entry *e = TAILQ_FIRST(&queue->levels[i].entries), *next; e; e = next) {
+        for (Queued *e = TAILQ_FIRST(&queue->levels[i].entries), *next; e; e = next) {
             next = TAILQ_NEXT(e, place);
             if (e->stored) {
                 e->redelivered = e->redelivered || (crashed && queue->broker->set.flag_all_after_crash);

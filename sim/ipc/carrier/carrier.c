@@ -16,7 +16,7 @@ Carrier *carrier_new(Ipc *ipc, const CarrierSettings *settings, const CarrierUse
     Carrier *carrier = ipc_library(ipc, &carrier_library);
     *carrier = (Carrier){ .ipc = ipc, .settings = *settings, .user = *user, .model = model };
     carrier->ends = ipc_new0(ipc, CarrierEnd, ipc_hosts(ipc));
-    carrier->transfers = pool_new(ipc);
+    carrier->transfers = slots_new(ipc);
     for (NodeId v = 0; v < ipc_hosts(ipc); v++) {
         CarrierEnd *end = &carrier->ends[v];
         g_autofree char *name = g_strdup_printf("carrier-%u", v);
@@ -38,7 +38,7 @@ static const Library carrier_library = {
 
 void carrier_send(Carrier *carrier, NodeId from, NodeId to, uint32_t number, uint32_t size)
 {
-    Transfer *transfer = pool_take(&carrier->transfers, sizeof *transfer);
+    Transfer *transfer = slots_take(&carrier->transfers, sizeof *transfer);
     *transfer = (Transfer){ .item = transfer->item, .carrier = carrier, .from = from, .to = to, .number = number,
                             .size = size };
     carrier->in_transit++;
@@ -55,9 +55,9 @@ void carrier_send(Carrier *carrier, NodeId from, NodeId to, uint32_t number, uin
 static void transfer_end(Carrier *carrier, uint64_t id,
                          void (*report)(void *user, NodeId from, NodeId to, uint32_t number))
 {
-    Transfer *transfer = pool_find(&carrier->transfers, id);
+    Transfer *transfer = slots_find(&carrier->transfers, id);
     if (!transfer) return;
-    pool_release(&carrier->transfers, &transfer->item);
+    slots_release(&carrier->transfers, &transfer->item);
     carrier->in_transit--;
     report(carrier->user.user, transfer->from, transfer->to, transfer->number);
 }

@@ -2,13 +2,13 @@
 /* Internal declarations for carrier*.c. */
 #pragma once
 #include "ipc/carrier/carrier.h"
-#include "ipc/host/pool.h"
+#include "ipc/host/slots.h"
 #include "ipc/host/process.h"
 
 enum { CARRIER_PORT = 4000 };
 
 /* A message in transit. */
-typedef struct { PoolItem item; Carrier *carrier; NodeId from, to; uint32_t number, size; } Transfer;
+typedef struct { Slot item; Carrier *carrier; NodeId from, to; uint32_t number, size; } Transfer;
 
 /* The endpoint on one host.  Its process receives the messages, and owns the sockets, channels or queues. */
 typedef struct {
@@ -37,7 +37,7 @@ struct Carrier {
     CarrierUser user;
     const CarrierModel *model;
     CarrierEnd *ends;           /* one per host */
-    Pool transfers;
+    Slots transfers;
     uint32_t in_transit;        /* number of transfers in use */
 };
 

@@ -5,10 +5,10 @@
 #include <sys/queue.h>
 
 #include "ipc/host/errors.h"
-#include "ipc/host/pool.h"
+#include "ipc/host/slots.h"
 
 typedef struct Timer {
-    PoolItem item;
+    Slot item;
     LIST_ENTRY(Timer) others;   /* links the pending timers of a host */
     IpcCall call;
     void *subject;
@@ -17,15 +17,15 @@ typedef struct Timer {
 
 LIST_HEAD(Timers, Timer);
 
-/* A packet in flight.  Its index in the pool is the number of the packet. */
-typedef struct { PoolItem item; Ipc *ipc; Packet packet; } Flight;
+/* A packet in flight.  Its index in the list of slots is the number of the packet. */
+typedef struct { Slot item; Ipc *ipc; Packet packet; } Flight;
 
 typedef struct { const Library *library; void *state; } LibraryState;
 typedef struct { void *object; GDestroyNotify destroy; } Adopted;
 
 struct Ipc {
     Fabric fabric;
-    Pool timers, flights;
+    Slots timers, flights;
     struct Timers *host_timers; /* for each host: list of its pending timers */
     LibraryState *libraries;    /* in order of first use */
     unsigned library_count;
@@ -59,8 +59,8 @@ Ipc *ipc_new(const Fabric *fabric)
     ipc->fabric = *fabric;
     ipc->adopted = g_array_new(FALSE, FALSE, sizeof(Adopted));
     g_array_set_clear_func(ipc->adopted, adopted_free);
-    ipc->timers = pool_new(ipc);
-    ipc->flights = pool_new(ipc);
+    ipc->timers = slots_new(ipc);
+    ipc->flights = slots_new(ipc);
     ipc->host_timers = ipc_new0(ipc, struct Timers, fabric->hosts);
     ipc->accounts = ipc_list(ipc, g_free);
     return ipc;
@@ -92,7 +92,7 @@ static Packet flight_end(Flight *flight, PacketFate fate)
     Packet packet = flight->packet;
     g_assert(flight->item.used);
     if (G_UNLIKELY(ipc->packet_watch)) ipc->packet_watch(ipc->packet_data, &packet, (uint32_t)flight->item.id, fate);
-    pool_release(&ipc->flights, &flight->item);
+    slots_release(&ipc->flights, &flight->item);
     return packet;
 }
 
@@ -147,13 +147,13 @@ Random *ipc_random(Ipc *ipc, NodeId host)
 static void timer_end(Ipc *ipc, Timer *timer)
 {
     LIST_REMOVE(timer, others);
-    pool_release(&ipc->timers, &timer->item);
+    slots_release(&ipc->timers, &timer->item);
 }
 
 IpcTimer ipc_after(Ipc *ipc, NodeId host, SimTime delay, IpcCall call, void *subject)
 {
     g_assert(delay >= 0 && call && host < ipc->fabric.hosts);
-    Timer *timer = pool_take(&ipc->timers, sizeof *timer);
+    Timer *timer = slots_take(&ipc->timers, sizeof *timer);
     timer->call = call;
     timer->subject = subject;
     timer->handle = ipc->fabric.timer(ipc->fabric.user, host, delay, (uint32_t)timer->item.id);
@@ -164,7 +164,7 @@ IpcTimer ipc_after(Ipc *ipc, NodeId host, SimTime delay, IpcCall call, void *sub
 void ipc_cancel(Ipc *ipc, IpcTimer *id)
 {
     if (!*id) return;
-    Timer *timer = pool_find(&ipc->timers, *id - 1);
+    Timer *timer = slots_find(&ipc->timers, *id - 1);
     *id = 0;
     if (!timer) return;                                 /* the timer has fired, or its host has crashed */
     ipc->fabric.cancel(ipc->fabric.user, timer->handle);
@@ -196,7 +196,7 @@ static void lose(Flight *flight)
 
 void ipc_send(Ipc *ipc, const Packet *packet)
 {
-    Flight *flight = pool_take(&ipc->flights, sizeof *flight);
+    Flight *flight = slots_take(&ipc->flights, sizeof *flight);
     uint32_t number = (uint32_t)flight->item.id;
     flight->ipc = ipc;
     flight->packet = *packet;

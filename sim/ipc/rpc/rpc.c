@@ -54,7 +54,7 @@ static void rpc_open(Ipc *ipc, void *state)
     rpc->all_servers = g_ptr_array_new_with_free_func(server_free);
     rpc->totals = ipc_list(ipc, g_free);
     rpc->channels = ipc_list(ipc, NULL);
-    rpc->futures = pool_new(ipc);
+    rpc->futures = slots_new(ipc);
     rpc->log = g_array_new(FALSE, FALSE, sizeof(Logged));
     rpc->next_port = 1u << 16;
 }

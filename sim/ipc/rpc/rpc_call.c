@@ -19,7 +19,7 @@ static void tell(const RpcFuture *future, const char *event, uint64_t number, co
 
 static RpcFuture *call_new(RpcChannel *channel, const RpcRequest *request)
 {
-    RpcFuture *future = pool_take(&channel->rpc->futures, sizeof *future);
+    RpcFuture *future = slots_take(&channel->rpc->futures, sizeof *future);
     *future = (RpcFuture){ .item = future->item, .rpc = channel->rpc, .channel = channel, .request = *request,
                            .link.data = future };
     channel->totals->account->published++;
@@ -33,7 +33,7 @@ static void future_free(RpcFuture *future)
     ipc_message_drop(future->reply);
     ipc_message_drop(future->request.request);
     future->reply = future->request.request = NULL;
-    pool_release(&future->rpc->futures, &future->item);
+    slots_release(&future->rpc->futures, &future->item);
 }
 
 /* Stops the timers of the call, and removes the call from its channel. */
@@ -228,7 +228,7 @@ static void reply_arrive(Rpc *rpc, NodeId host, RpcFuture *future, RpcPdu *pdu)
 
 void channel_receive(Rpc *rpc, NodeId host, RpcPdu *pdu)
 {
-    RpcFuture *future = pool_find(&rpc->futures, pdu->call);
+    RpcFuture *future = slots_find(&rpc->futures, pdu->call);
     if (future && !future->channel) future = NULL;      /* the call has ended, but its caller has not resumed yet */
     switch (pdu->kind) {
     case PDU_REPLY: reply_arrive(rpc, host, future, pdu); break;

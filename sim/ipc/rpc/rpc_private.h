@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Internal declarations for rpc*.c. */
 #pragma once
-#include "ipc/host/pool.h"
+#include "ipc/host/slots.h"
 #include "ipc/rpc/rpc.h"
 
 typedef struct Rpc Rpc;                     /* state of the library in a run */
@@ -38,7 +38,7 @@ struct Rpc {
     GPtrArray *all_servers;     /* including servers that have ended */
     GPtrArray *totals;          /* statistics of all servers and channels; elements: Totals * */
     GPtrArray *channels;        /* open channels; elements: RpcChannel * */
-    Pool futures;               /* all calls of all clients; elements: RpcFuture */
+    Slots futures;               /* all calls of all clients; elements: RpcFuture */
     GArray *log;                /* for ORPHANS_EXTERMINATED: calls that were pending when their clients crashed */
     uint32_t next_port;
 };
@@ -72,7 +72,7 @@ struct RpcChannel {
 
 /* A call, from its start until the client has received the result. */
 typedef struct {
-    PoolItem item;              /* item.id is the id of the call */
+    Slot item;              /* item.id is the id of the call */
     Rpc *rpc;
     RpcChannel *channel;        /* NULL if the call has ended, or if this struct is unused */
     RpcRequest request;

@@ -10,7 +10,7 @@ const StreamOptions stream_defaults = { .syn_retries = 6 };
 
 Segment *segment_new(Streams *all)
 {
-    Segment *segment = pool_take(&all->segments, sizeof *segment);
+    Segment *segment = slots_take(&all->segments, sizeof *segment);
     *segment = (Segment){ .item = segment->item, .echo = -1 };
     return segment;
 }
@@ -19,7 +19,7 @@ void segment_free(Segment *segment, Streams *all)
 {
     if (segment->content && segment->release) segment->release(segment->content);
     segment->content = NULL;
-    pool_release(&all->segments, &segment->item);
+    slots_release(&all->segments, &segment->item);
 }
 
 static void segments_free(Segments *list, Streams *all)
@@ -186,7 +186,7 @@ static void start(Ipc *ipc, void *state)
     Streams *all = state;
     all->ipc = ipc;
     all->ends = ipc_list(ipc, g_free);
-    all->segments = pool_new(ipc);
+    all->segments = slots_new(ipc);
     STAILQ_INIT(&all->unused);
     all->hosts = ipc_new0(ipc, StreamHost, ipc_hosts(ipc));
 }
@@ -241,7 +241,7 @@ static void stop(void *state)
     Streams *all = state;
     for (uint32_t host = 0; host < ipc_hosts(all->ipc); host++) host_down(all, host);
     for (guint i = 0; i < all->segments.items->len; i++)
-        if (((PoolItem *)all->segments.items->pdata[i])->used) segment_free(all->segments.items->pdata[i], all);
+        if (((Slot *)all->segments.items->pdata[i])->used) segment_free(all->segments.items->pdata[i], all);
 }
 
 static void label(void *state, const Packet *packet, GString *words)

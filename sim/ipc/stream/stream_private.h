@@ -3,13 +3,13 @@
 #pragma once
 #include <sys/queue.h>
 
-#include "ipc/host/pool.h"
+#include "ipc/host/slots.h"
 #include "ipc/stream/stream.h"
 
 /* A packet of a connection.  It contains a record, a part of a record, a FIN, or only control information. */
 typedef struct Segment Segment;
 struct Segment {
-    PoolItem item;
+    Slot item;
     Segment *next;
     uint64_t seq;               /* sequence number of the first byte; a connection starts with 0 */
     uint32_t size;              /* bytes in this packet */
@@ -111,7 +111,7 @@ struct Streams {
     Ipc *ipc;
     GPtrArray *ends;            /* all connections, also unused ones; elements: Connection * */
     STAILQ_HEAD(, Connection) unused;       /* unused connections; the one that ended first is reused first */
-    Pool segments;
+    Slots segments;
     StreamHost *hosts;
 };
 

@@ -45,7 +45,7 @@ bool live_choice_is_offered(const char *section, const char *key, const char *va
            (strcmp(key, "latency") == 0 && g_strv_contains(latencies, value));
 }
 
-GArray *live_choice_set(Text *text, const GArray *entries, const char *section, const char *key, const char *value)
+GArray *live_choice_set(Ini *text, const GArray *entries, const char *section, const char *key, const char *value)
 {
     GArray *made = g_array_new(FALSE, FALSE, sizeof(Entry));
     const Variant *kind = strcmp(key, "kind") == 0 ? kind_of(section, value) : NULL;

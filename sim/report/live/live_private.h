@@ -5,7 +5,7 @@
 #include "report/json.h"
 #include "report/live/live_world.h"
 #include "scenario/plan.h"
-#include "scenario/text.h"
+#include "scenario/ini.h"
 #include "world/world.h"
 
 /* Time of a failure that begins before the publication, in ms relative to the publication. */
@@ -19,7 +19,7 @@ typedef struct {
 } LiveFailure;
 
 struct LiveWorld {
-    Text *text;                 /* the scenario, without the sections and keys that the page sets itself */
+    Ini *text;                 /* the scenario, without the sections and keys that the page sets itself */
     char *path, *title;
     uint32_t nodes;
     /* True if the scenario has communication models and no publications.  All members below are unused in this case. */
@@ -38,7 +38,7 @@ struct LiveWorld {
 bool live_choice_is_offered(const char *section, const char *key, const char *value);
 /* Returns a copy of `entries` in which `key` has the new value.  If `key` is "kind", `entries` must belong to a
  * [variant] section, and the function sets "overlay.kind" or "protocol.kind". */
-GArray *live_choice_set(Text *text, const GArray *entries, const char *section, const char *key, const char *value);
+GArray *live_choice_set(Ini *text, const GArray *entries, const char *section, const char *key, const char *value);
 void live_choices_write(JsonBuilder *json);     /* writes a JSON object with everything that viewers can choose */
 
 /* ---- answers in JSON (live_answer.c); free them ---- */
@@ -54,8 +54,8 @@ char *live_answer_dots(const GPtrArray *results, double share);
 #define LIVE_TEXT_HEAD "# Saved from the live page of Banyan.\n"
 
 /* Removes the sections and keys that the live page does not use, such as [sweep], or that it sets itself. */
-void live_text_reduce(Text *text, bool has_models);
-void live_text_add(Text *text, GArray *entries, const char *key, const char *value);    /* adds a key to a section */
+void live_text_reduce(Ini *text, bool has_models);
+void live_text_add(Ini *text, GArray *entries, const char *key, const char *value);    /* adds a key to a section */
 /* Writes a section of the scenario, including the additional lines in `more`. */
 void live_text_write(GString *out, const Section *section, const char *more);
 

@@ -40,8 +40,8 @@ bool live_talk_fail(LiveWorld *world, const char *kind, const char *target, doub
     if (!plain || number > MOST_FAILURES)
         return error_set(error, SIM_ERROR_UNKNOWN, "cannot add this failure; choose a process, host or link");
     g_autofree char *name = g_strdup_printf("live-%u", number), *time = g_strdup_printf("%.0f ms", at);
-    const Section described = text_describe(world->text, "failure", name, 0);
-    GArray *entries = text_add(world->text, &described)->entries;
+    const Section described = ini_describe(world->text, "failure", name, 0);
+    GArray *entries = ini_add(world->text, &described)->entries;
     live_text_add(world->text, entries, "kind", kind);
     live_text_add(world->text, entries, "target", target);
     live_text_add(world->text, entries, "at", time);

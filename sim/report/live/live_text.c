@@ -23,7 +23,7 @@ static bool is_unused_key(const char *key, bool has_models)
     return g_strv_contains(always, key) || (!has_models && g_strv_contains(with_publications, key));
 }
 
-void live_text_reduce(Text *text, bool has_models)
+void live_text_reduce(Ini *text, bool has_models)
 {
     for (guint i = text->sections->len; i-- > 0;) {
         const Section *section = text->sections->pdata[i];
@@ -38,7 +38,7 @@ void live_text_reduce(Text *text, bool has_models)
     }
 }
 
-void live_text_add(Text *text, GArray *entries, const char *key, const char *value)
+void live_text_add(Ini *text, GArray *entries, const char *key, const char *value)
 {
     Entry entry = { .key = g_string_chunk_insert_const(text->strings, key),
                     .value = g_string_chunk_insert_const(text->strings, value) };

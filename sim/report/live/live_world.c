@@ -252,7 +252,7 @@ static bool do_save(const Request *request)
 
 /* Returns a section, or NULL if it does not exist.  If the scenario has no variants, asking for [variant default]
  * creates this section. */
-static Section *section_of(Text *text, const char *kind, const char *name)
+static Section *section_of(Ini *text, const char *kind, const char *name)
 {
     bool any = false;
     for (guint i = 0; i < text->sections->len; i++) {
@@ -261,8 +261,8 @@ static Section *section_of(Text *text, const char *kind, const char *name)
         if (g_strcmp0(section->name, name) == 0) return section;
         any = true;
     }
-    const Section added = text_describe(text, kind, name, 0);
-    return !any && g_strcmp0(name, "default") == 0 ? text_add(text, &added) : NULL;
+    const Section added = ini_describe(text, kind, name, 0);
+    return !any && g_strcmp0(name, "default") == 0 ? ini_add(text, &added) : NULL;
 }
 
 /* Sets a key, for example {"variant":"tree","section":"protocol","key":"kind","value":"gossip"}.  If
@@ -357,7 +357,7 @@ LiveWorld *live_world_open(const char *path, GError **error)
     bool has_models = plan->has_models && !plan->scenarios[0]->workloads->len;
     Faults *faults = faults_new(plan->path);
     LiveWorld *world = g_new0(LiveWorld, 1);
-    *world = (LiveWorld){ .text = text_parse(plan->text, strlen(plan->text), faults),
+    *world = (LiveWorld){ .text = ini_parse(plan->text, strlen(plan->text), faults),
                           .path = g_strdup(has_models ? plan->path : path ? path : "live.ini"),
                           .title = g_strdup(plan->title),
                           .nodes = plan->scenarios[0]->nodes,
@@ -375,7 +375,7 @@ LiveWorld *live_world_open(const char *path, GError **error)
 void live_world_free(LiveWorld *world)
 {
     if (!world) return;
-    text_free(world->text);
+    ini_free(world->text);
     g_array_unref(world->failures);
     g_free(world->order);
     g_free(world->title);

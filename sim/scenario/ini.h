@@ -30,20 +30,20 @@ typedef struct {
 typedef struct {
     GPtrArray *sections;        /* array of Section *, in the order of the file; no title is repeated */
     GStringChunk *strings;      /* owns all strings of the sections */
-} Text;
+} Ini;
 
 /* Parses a scenario file.  Reports errors and returns the lines without errors; NULL if the bytes are not UTF-8. */
-Text *text_parse(const char *bytes, gsize length, Faults *faults);
-Text *text_new(void);
-void text_free(Text *text);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC(Text, text_free)
+Ini *ini_parse(const char *bytes, gsize length, Faults *faults);
+Ini *ini_new(void);
+void ini_free(Ini *text);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Ini, ini_free)
 
-/* Creates a section without entries, for text_add().  Its strings are stored in `text`. */
-Section text_describe(Text *text, const char *kind, const char *name, int line);
+/* Creates a section without entries, for ini_add().  Its strings are stored in `text`. */
+Section ini_describe(Ini *text, const char *kind, const char *name, int line);
 
 /* Adds a copy of `section` to `text`, but without its entries.  Returns the copy. */
-Section *text_add(Text *text, const Section *section);
-Section *text_section(const Text *text, const SectionKind *type, const char *name);
+Section *ini_add(Ini *text, const Section *section);
+Section *ini_section(const Ini *text, const SectionKind *type, const char *name);
 Entry *section_entry(const Section *section, const char *key);
 Vocabulary section_vocabulary(const Section *section);
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "core/table.h"
+#include "core/csv.h"
 
 #include <string.h>
 
@@ -38,10 +38,10 @@ static char find_separator(const char *line)
     return !*found || (*found == ',' && has_decimal_commas(line, end)) ? ' ' : *found;
 }
 
-void table_start(Table *table, Text *text)
+void csv_start(Csv *table, Text *text)
 {
     Text ahead = *text;
-    *table = (Table){ .text = text, .separator = ',', .fields = g_ptr_array_new() };
+    *table = (Csv){ .text = text, .separator = ',', .fields = g_ptr_array_new() };
     char *line = find_line(&ahead, ',');
     /* A file for Excel can begin with a line such as "sep=;", which sets the separator of the columns. */
     if (line && g_ascii_strncasecmp(line, "sep=", 4) == 0 && line[4]) {
@@ -53,14 +53,14 @@ void table_start(Table *table, Text *text)
     }
 }
 
-void table_clear(Table *table)
+void csv_clear(Csv *table)
 {
     g_ptr_array_unref(table->fields);
 }
 
 /* Returns the quoted field at *at without its quotes, and sets *at to the text after it.  Returns NULL and sets
  * *error if the closing quote is missing. */
-static char *take_quoted(Table *table, char **at, GError **error)
+static char *take_quoted(Csv *table, char **at, GError **error)
 {
     char *field = *at + 1, *out = field, *in = field;
     for (unsigned line = table->text->line; *in != '"' || in[1] == '"'; *out++ = *in++) {
@@ -77,13 +77,13 @@ static char *take_quoted(Table *table, char **at, GError **error)
 }
 
 /* The end of the field at `p`: a separator, the end of the line or of the text. */
-static char *find_end(const Table *table, char *p)
+static char *find_end(const Csv *table, char *p)
 {
     const char stops[] = { '\n', table->separator, table->separator == ' ' ? '\t' : '\0', '\0' };
     return p + strcspn(p, stops);
 }
 
-bool table_next(Table *table, GError **error)
+bool csv_next(Csv *table, GError **error)
 {
     Text *text = table->text;
     g_ptr_array_set_size(table->fields, 0);
@@ -109,7 +109,7 @@ bool table_next(Table *table, GError **error)
     return true;
 }
 
-bool table_check_width(const Table *table, guint width, GError **error)
+bool csv_check_width(const Csv *table, guint width, GError **error)
 {
     guint count = table->fields->len;
     return count == width ||
@@ -118,7 +118,7 @@ bool table_check_width(const Table *table, guint width, GError **error)
                       count == 1 ? "" : "s", width);
 }
 
-bool table_is_number(const Table *table, const char *field, double *out)
+bool csv_is_number(const Csv *table, const char *field, double *out)
 {
     char point[64];
     const char *comma = strchr(field, ',');
@@ -130,10 +130,10 @@ bool table_is_number(const Table *table, const char *field, double *out)
     return text_is_number(point, out);
 }
 
-bool table_number(Table *table, const char *field, const char *what, double *out, GError **error)
+bool csv_number(Csv *table, const char *field, const char *what, double *out, GError **error)
 {
     unsigned *seen = strchr(field, ',') ? &table->commas : strchr(field, '.') ? &table->points : NULL;
-    if (!table_is_number(table, field, out))
+    if (!csv_is_number(table, field, out))
         return text_fault(table->text, SIM_ERROR_SYNTAX, error, "%s '%s' is not a finite number", what, field);
     if (seen && !*seen) *seen = table->text->line;
     if (!table->commas || !table->points) return true;

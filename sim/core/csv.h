@@ -9,32 +9,32 @@
 #pragma once
 #include "core/text.h"
 
-/* A text with rows and columns, which is read row by row.  table_clear() frees `fields`, but not `text`. */
+/* A text with rows and columns, which is read row by row.  csv_clear() frees `fields`, but not `text`. */
 typedef struct {
     Text *text;
     char separator;             /* character between two fields; ' ' means any number of blanks and TABs */
     GPtrArray *fields;          /* fields of the current line; valid until the text is freed */
     unsigned points,            /* line of the first number with a decimal point; 0: none yet */
              commas;            /* line of the first number with a decimal comma; 0: none yet */
-} Table;
+} Csv;
 
 /* Starts to read a table at the current position of the text. */
-void table_start(Table *table, Text *text);
-void table_clear(Table *table);
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Table, table_clear)
+void csv_start(Csv *table, Text *text);
+void csv_clear(Csv *table);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Csv, csv_clear)
 
 /* Reads the fields of the next line.  After the last line, `fields` is empty.  Returns false and sets *error if a
  * closing quote is missing. */
-bool table_next(Table *table, GError **error);
+bool csv_next(Csv *table, GError **error);
 
 /* Checks that the current line has `width` fields.  Pass the number of fields of the first line as `width`. */
-bool table_check_width(const Table *table, guint width, GError **error);
+bool csv_check_width(const Csv *table, guint width, GError **error);
 
-static inline const char *table_field(const Table *table, guint i) { return table->fields->pdata[i]; }
+static inline const char *csv_field(const Csv *table, guint i) { return table->fields->pdata[i]; }
 
 /* True if the field is a finite number, also with a decimal comma. */
-bool table_is_number(const Table *table, const char *field, double *out);
+bool csv_is_number(const Csv *table, const char *field, double *out);
 
 /* Parses a field as a number.  Returns false and sets *error if it is not a number, or if the table mixes decimal
  * points and decimal commas.  `what` describes the field in the error message. */
-bool table_number(Table *table, const char *field, const char *what, double *out, GError **error);
+bool csv_number(Csv *table, const char *field, const char *what, double *out, GError **error);

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "scenario/text.h"
+#include "scenario/ini.h"
 
 #include <string.h>
 
 typedef struct {
     Faults *faults;
-    Text *text;
-    Text *lost;                 /* sections with an invalid title; their keys are checked, but not used */
+    Ini *text;
+    Ini *lost;                 /* sections with an invalid title; their keys are checked, but not used */
     Section *section;           /* the current section; NULL before the first */
     int line;
 } Reader;
@@ -17,15 +17,15 @@ static void section_free(gpointer data)
     g_free(data);
 }
 
-Text *text_new(void)
+Ini *ini_new(void)
 {
-    Text *text = g_new0(Text, 1);
+    Ini *text = g_new0(Ini, 1);
     text->sections = g_ptr_array_new_with_free_func(section_free);
     text->strings = g_string_chunk_new(1024);
     return text;
 }
 
-void text_free(Text *text)
+void ini_free(Ini *text)
 {
     if (!text) return;
     g_ptr_array_unref(text->sections);
@@ -33,7 +33,7 @@ void text_free(Text *text)
     g_free(text);
 }
 
-Section text_describe(Text *text, const char *kind, const char *name, int line)
+Section ini_describe(Ini *text, const char *kind, const char *name, int line)
 {
     g_autofree char *title = name ? g_strdup_printf("%s %s", kind, name) : NULL;
     const char *word = g_string_chunk_insert_const(text->strings, kind);
@@ -42,7 +42,7 @@ Section text_describe(Text *text, const char *kind, const char *name, int line)
                       .title = title ? g_string_chunk_insert_const(text->strings, title) : word };
 }
 
-Section *text_add(Text *text, const Section *section)
+Section *ini_add(Ini *text, const Section *section)
 {
     Section *added = g_memdup2(section, sizeof *section);
     added->entries = g_array_new(FALSE, FALSE, sizeof(Entry));
@@ -59,7 +59,7 @@ Entry *section_entry(const Section *section, const char *key)
     return NULL;
 }
 
-Section *text_section(const Text *text, const SectionKind *type, const char *name)
+Section *ini_section(const Ini *text, const SectionKind *type, const char *name)
 {
     for (guint i = 0; i < text->sections->len; i++) {
         Section *section = text->sections->pdata[i];
@@ -103,7 +103,7 @@ static const char *title_fault(char *const *words, guint count)
 static void open_section(Reader *reader, const char *line)
 {
     const char *close = strchr(line, ']');
-    reader->section = text_add(reader->lost, &(Section){ .line = reader->line });
+    reader->section = ini_add(reader->lost, &(Section){ .line = reader->line });
     if (!close) {
         faults_add(reader->faults, reader->line, NULL, NULL, "']' missing in '%s'", line);
         return;
@@ -123,7 +123,7 @@ static void open_section(Reader *reader, const char *line)
         faults_add(reader->faults, reader->line, *inside ? inside : NULL, NULL, "%s", wrong);
         return;
     }
-    Section section = text_describe(reader->text, words[0], words[1], reader->line);
+    Section section = ini_describe(reader->text, words[0], words[1], reader->line);
     for (guint i = 0; i < reader->text->sections->len; i++) {
         const Section *first = reader->text->sections->pdata[i];
         if (strcmp(first->title, section.title) != 0) continue;
@@ -131,7 +131,7 @@ static void open_section(Reader *reader, const char *line)
                    "section is repeated; move its keys to the section in line %d", first->line);
         return;
     }
-    reader->section = text_add(reader->text, &section);
+    reader->section = ini_add(reader->text, &section);
 }
 
 static void cut_comment(const Reader *reader, const char *key, char *value)
@@ -202,14 +202,14 @@ static bool is_utf8(const char *bytes, gsize length, Faults *faults)
     return false;
 }
 
-Text *text_parse(const char *bytes, gsize length, Faults *faults)
+Ini *ini_parse(const char *bytes, gsize length, Faults *faults)
 {
     static const char byte_order_mark[] = "\xEF\xBB\xBF";
     if (!is_utf8(bytes, length, faults)) return NULL;
     g_autofree char *copy = g_strndup(bytes, length);
     g_auto(GStrv) lines = g_strsplit(g_str_has_prefix(copy, byte_order_mark) ? copy + 3 : copy, "\n", -1);
-    g_autoptr(Text) lost = text_new();
-    Text *text = text_new();
+    g_autoptr(Ini) lost = ini_new();
+    Ini *text = ini_new();
     Reader reader = { .faults = faults, .text = text, .lost = lost };
     for (guint i = 0; lines[i]; i++) {
         size_t end = strlen(lines[i]);

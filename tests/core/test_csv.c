@@ -3,7 +3,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "core/table.h"
+#include "core/csv.h"
 
 static Text text_of(const char *data)
 {
@@ -16,14 +16,14 @@ static Text text_of(const char *data)
 static char *all_fields(const char *data, GError **error)
 {
     Text text = text_of(data);
-    Table table;
+    Csv table;
     GString *out = g_string_new(NULL);
-    table_start(&table, &text);
+    csv_start(&table, &text);
     bool ok;
-    while ((ok = table_next(&table, error)) && table.fields->len)
+    while ((ok = csv_next(&table, error)) && table.fields->len)
         for (guint i = 0; i < table.fields->len; i++)
-            g_string_append_printf(out, "%s%s", table_field(&table, i), i + 1 < table.fields->len ? "|" : "\n");
-    table_clear(&table);
+            g_string_append_printf(out, "%s%s", csv_field(&table, i), i + 1 < table.fields->len ? "|" : "\n");
+    csv_clear(&table);
     text_clear(&text);
     return g_string_free(out, !ok);
 }
@@ -59,13 +59,13 @@ static void numbers_can_have_a_decimal_comma(void)
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         Text text = text_of(rows[i].data);
-        Table table;
+        Csv table;
         double value = NAN;
-        table_start(&table, &text);
-        g_assert_true(table_next(&table, NULL));
-        g_assert_true(table_is_number(&table, table_field(&table, 0), &value) == (rows[i].value == rows[i].value));
+        csv_start(&table, &text);
+        g_assert_true(csv_next(&table, NULL));
+        g_assert_true(csv_is_number(&table, csv_field(&table, 0), &value) == (rows[i].value == rows[i].value));
         if (rows[i].value == rows[i].value) g_assert_cmpfloat(value, ==, rows[i].value);
-        table_clear(&table);
+        csv_clear(&table);
         text_clear(&text);
     }
 }
@@ -73,23 +73,23 @@ static void numbers_can_have_a_decimal_comma(void)
 static void decimal_points_and_commas_are_not_mixed(void)
 {
     Text text = text_of("1,5;2\n3;4.5\n");
-    Table table;
+    Csv table;
     double value;
     g_autoptr(GError) error = NULL;
-    table_start(&table, &text);
-    g_assert_true(table_next(&table, NULL) && table_number(&table, table_field(&table, 0), "delay", &value, NULL));
-    g_assert_true(table_next(&table, NULL) && table_number(&table, table_field(&table, 0), "delay", &value, NULL));
-    g_assert_false(table_number(&table, table_field(&table, 1), "delay", &value, &error));
+    csv_start(&table, &text);
+    g_assert_true(csv_next(&table, NULL) && csv_number(&table, csv_field(&table, 0), "delay", &value, NULL));
+    g_assert_true(csv_next(&table, NULL) && csv_number(&table, csv_field(&table, 0), "delay", &value, NULL));
+    g_assert_false(csv_number(&table, csv_field(&table, 1), "delay", &value, &error));
     g_assert_cmpstr(error->message, ==, "x.csv:2: this number has a decimal point, but line 1 has a decimal comma; "
                     "use the same character in the whole file");
-    table_clear(&table);
+    csv_clear(&table);
     text_clear(&text);
 }
 
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
-#define CASE(name) g_test_add_func("/table/" #name, name)
+#define CASE(name) g_test_add_func("/csv/" #name, name)
     CASE(fields_are_split_like_in_other_programs);
     CASE(numbers_can_have_a_decimal_comma);
     CASE(decimal_points_and_commas_are_not_mixed);
