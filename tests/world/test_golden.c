@@ -92,6 +92,13 @@ static const Golden goldens[] = {
     { "pastry-splitstream", WITH_CHURN("pastry", "splitstream") },
     { "pastry-scribe", WITH_CHURN("pastry\ndigit-bits = 1", "scribe") },
     { "kademlia-broadcast", WITH_CHURN("kademlia", "bucket-broadcast") },
+    { "narada-reverse-path", WITH_CHURN("narada\nimprove = 10 s\nrefresh = 15 s\ntimeout = 20 s", "reverse-path") },
+    { "scamp-rumour-push", WITH_CHURN("scamp\nc = 1\nlease = 60 s", "rumour") },
+    { "rumour-pull", WITH_CHURN("random-regular\ndegree = 6", "rumour\nmode = pull\nstop = coin\nsynchronous = yes") },
+    { "mesh-pull", WITH_CHURN("hyparview", "mesh-pull\nannounce = both\nschedule = rarest-first\nbacklog = 5 s") },
+    { "tree-mesh", WITH_CHURN("kary-tree\narity = 3", "tree-mesh\nmesh-degree = 3\nwindow = 8\nbacklog = 5 s") },
+    { "chord-virtual", WITH_CHURN("chord\nvirtual = 3\nsuccessors = 4", "lookup") },
+    { "swim", WITH_CHURN("hyparview\ndetector = swim", "flood") },
 };
 
 static void line_add(GPtrArray *lines, const char *format, ...) G_GNUC_PRINTF(2, 3);
