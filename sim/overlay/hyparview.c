@@ -85,6 +85,11 @@ static bool is_neighbor(const Node *self, NodeId node)
     return found;
 }
 
+static NodeId random_neighbor(Node *self)
+{
+    return overlay_neighbor(self, (uint32_t)random_below(overlay_random(self), overlay_degree(self)));
+}
+
 /* Returns a random neighbor other than a and b; NODE_NONE if there is none. */
 static NodeId other_neighbor(Node *self, NodeId a, NodeId b)
 {
@@ -157,7 +162,7 @@ static void active_add(Node *self, NodeId node)
     State *state = overlay_state(self);
     if (is_neighbor(self, node)) return;
     if (overlay_degree(self) >= config->active) {
-        NodeId dropped = other_neighbor(self, NODE_NONE, NODE_NONE);
+        NodeId dropped = random_neighbor(self);
         send(self, dropped, DISCONNECT, 0);
         overlay_neighbor_remove(self, dropped);
         passive_add(self, dropped, NULL, 0);
@@ -298,7 +303,7 @@ static void shuffle(Node *self)
     for (uint32_t i = 0; i < active; i++) list[count++] = overlay_neighbor(self, picks[i]);
     state->sent_count = passive_sample(self, config->kp, state->sent);
     for (uint32_t i = 0; i < state->sent_count; i++) list[count++] = state->sent[i];
-    send_list(self, other_neighbor(self, NODE_NONE, NODE_NONE), SHUFFLE, config->shuffle_ttl, list, count);
+    send_list(self, random_neighbor(self), SHUFFLE, config->shuffle_ttl, list, count);
 }
 
 static void receive_shuffle(Node *self, NodeId from, const Message *message)

@@ -83,24 +83,26 @@ static void lazy_grow(State *state, uint32_t degree)
     state->lazy = more;
 }
 
-/* Returns the index of a neighbor.  If the node is not a neighbor, returns the index that it would have. */
-static uint32_t index_of(const Node *self, NodeId node)
+/* Returns true if `node` is a neighbor, and sets *index to its index.  If it is not a neighbor, sets *index to the
+ * index that it would have. */
+static bool neighbor_find(const Node *self, NodeId node, uint32_t *index)
 {
     uint32_t low = 0, high = node_degree(self);
     while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        NodeId at = node_neighbor(self, middle);
-        if (at == node) return middle;
-        if (at < node) low = middle + 1;
-        else high = middle;
+        *index = low + (high - low) / 2;
+        NodeId found = node_neighbor(self, *index);
+        if (found == node) return true;
+        if (found < node) low = *index + 1;
+        else high = *index;
     }
-    return low;
+    *index = low;
+    return false;
 }
 
 static void turn(Node *self, NodeId node, bool lazy)
 {
-    uint32_t i = index_of(self, node);
-    if (i < node_degree(self) && node_neighbor(self, i) == node) set_lazy(node_state(self), i, lazy);
+    uint32_t i;
+    if (neighbor_find(self, node, &i)) set_lazy(node_state(self), i, lazy);
 }
 
 /* Makes a link eager (GRAFT) or lazy (PRUNE), and tells the neighbor to do the same.  A GRAFT also requests
@@ -294,7 +296,8 @@ static void start(Node *self) { lazy_grow(node_state(self), node_degree(self)); 
 static void neighbor_up(Node *self, NodeId other)
 {
     State *state = node_state(self);
-    uint32_t at = index_of(self, other), degree = node_degree(self);
+    uint32_t at, degree = node_degree(self);
+    neighbor_find(self, other, &at);
     lazy_grow(state, degree);
     for (uint32_t i = degree - 1; i > at; i--) set_lazy(state, i, is_lazy(state, i - 1));
     set_lazy(state, at, false);
@@ -303,7 +306,8 @@ static void neighbor_up(Node *self, NodeId other)
 static void neighbor_down(Node *self, NodeId other)
 {
     State *state = node_state(self);
-    uint32_t at = index_of(self, other), degree = node_degree(self);
+    uint32_t at, degree = node_degree(self);
+    neighbor_find(self, other, &at);
     for (uint32_t i = at; i < degree; i++) set_lazy(state, i, is_lazy(state, i + 1));
     set_lazy(state, degree, false);
     state->degree = degree;
