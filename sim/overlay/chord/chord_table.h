@@ -22,6 +22,7 @@ typedef struct {
     /* Nodes that failed recently.  They are not added to the table again, even if they are in the lists of other
      * nodes. */
     NodeId failed[CHORD_FAILED];
+    Spot owner;                 /* the virtual node that this table belongs to */
     Spot predecessor;
     Spot notifier;              /* position that claims to be the new predecessor, while the old one is probed */
     Spot contact;               /* position of the node through which this node joins the overlay */
@@ -33,36 +34,39 @@ typedef struct {
 
 typedef struct {
     ChordTable first;
-    ChordTable *others;         /* tables of the other positions; owned; NULL if there is only one position */
-    uint32_t at;                /* which of this node's positions on the ring is selected, from 0 */
+    ChordTable *others;         /* tables of the other virtual nodes; owned; NULL if there is only one */
 } ChordNode;
 
-uint32_t chord_each(const Node *self);          /* number of positions that each node has on the ring */
-Spot chord_spot(Node *self);                    /* position on the ring for which this node acts at the moment */
-uint64_t chord_own(Node *self);                 /* identifier of the position chord_spot() */
-ChordTable *chord_table(Node *self);            /* routing table of the position chord_spot() */
+/* Returns the number of virtual nodes per node. */
+static inline uint32_t chord_each(const Node *self) { return ((const Identifiers *)overlay_shared(self))->each; }
 
-/* Returns the distance on the ring from the selected position forward to another one. */
-uint64_t chord_ahead(Node *self, Spot spot);
+/* Returns the table of this node's virtual node number `which`, counted from 0. */
+static inline ChordTable *chord_table(Node *self, uint32_t which)
+{
+    ChordNode *node = overlay_state(self);
+    return which ? &node->others[which - 1] : &node->first;
+}
 
-/* True if the node at this position failed recently. */
-bool chord_is_failed(Node *self, Spot spot);
+/* Returns the distance on the ring from the owner of the table forward to another virtual node. */
+static inline uint64_t chord_ahead(const Node *self, const ChordTable *table, Spot spot)
+{
+    return identifiers_of(self, spot) - identifiers_of(self, table->owner);
+}
 
-/* Returns the next hop towards a key from the selected position, or this position if it is responsible for the key. */
-Spot chord_route(Node *self, uint64_t key);
+/* Returns the next hop towards a key; the owner of the table if it is responsible for the key. */
+Spot chord_route(Node *self, const ChordTable *table, uint64_t key);
 
 /* Returns the next hop towards a key from this node.  This is the function route() in LiveOverlay. */
 NodeId chord_route_node(Node *self, uint64_t key);
 
-/* Inserts a position in a successor list, which is sorted by distance and keeps at most `capacity` positions. */
-void chord_insert(Node *self, Spot *list, uint32_t *count, uint32_t capacity, Spot spot);
+/* Inserts a virtual node in a list of successors, which is sorted by distance.  A full list loses its last entry. */
+void chord_insert(Node *self, const ChordTable *table, Spot *list, uint32_t *count, Spot spot);
 
 /* Sets the neighbors of this node to all nodes in its tables. */
 void chord_neighbors_update(Node *self);
 
-/* Fills the table of the selected position with correct entries.  `at` is the index of this position in
- * Identifiers.ring, the list of all positions. */
-void chord_ready(Node *self, uint32_t at);
+/* Fills a table as if its owner had already joined.  `at` is the index of the owner in Identifiers.ring. */
+void chord_ready(Node *self, ChordTable *table, uint32_t at);
 
 /* Removes a failed node from the table, fills gaps with known nodes, and updates the neighbors. */
-void chord_remove(Node *self, NodeId node);
+void chord_remove(Node *self, ChordTable *table, NodeId node);
