@@ -14,7 +14,7 @@ static NiceCluster on_a_line(const uint32_t *at, uint32_t count)
     for (uint32_t i = 0; i < count; i++) g_assert_true(nice_cluster_add(&cluster, 100 + i, 0));
     for (uint32_t i = 0; i < count; i++)
         for (uint32_t j = 0; j < count; j++)
-            nice_cluster_tell(&cluster, i, j, at[i] > at[j] ? at[i] - at[j] : at[j] - at[i]);
+            nice_cluster_row(&cluster, i)[j] = at[i] > at[j] ? at[i] - at[j] : at[j] - at[i];
     return cluster;
 }
 
@@ -24,7 +24,7 @@ static void a_distance_needs_one_report(void)
     g_assert_true(nice_cluster_add(&cluster, 7, 0) && nice_cluster_add(&cluster, 3, 5));
     g_assert_cmpuint(nice_cluster_distance(&cluster, 0, 1), ==, NICE_UNKNOWN);
     g_assert_cmpuint(nice_cluster_distance(&cluster, 1, 1), ==, 0);
-    nice_cluster_tell(&cluster, 1, 0, 42);
+    nice_cluster_row(&cluster, 1)[0] = 42;
     g_assert_cmpuint(nice_cluster_distance(&cluster, 0, 1), ==, 42);
     g_assert_cmpuint(nice_cluster_find(&cluster, 3), ==, 1);
     g_assert_cmpuint(nice_cluster_find(&cluster, 4), ==, 2);
@@ -97,7 +97,7 @@ static void no_other_split_has_a_smaller_radius(void)
         for (uint32_t i = 0; i < count; i++) nice_cluster_add(&cluster, i, 0);
         for (uint32_t i = 0; i < count; i++)
             for (uint32_t j = 0; j < i; j++)
-                nice_cluster_tell(&cluster, i, j, 1 + (uint32_t)random_below(&random, 1000));
+                nice_cluster_row(&cluster, i)[j] = 1 + (uint32_t)random_below(&random, 1000);
         bool away[NICE_MOST];
         uint32_t hub = (uint32_t)random_below(&random, count);
         nice_cluster_split(&cluster, hub, least, away);
@@ -114,8 +114,8 @@ static void unknown_distances_are_estimated_over_the_hub(void)
 {
     static const uint32_t at[] = { 0, 1, 2, 100, 101, 102 };
     NiceCluster cluster = on_a_line(at, 6);
-    nice_cluster_tell(&cluster, 1, 2, NICE_UNKNOWN), nice_cluster_tell(&cluster, 2, 1, NICE_UNKNOWN);
-    nice_cluster_tell(&cluster, 1, 4, NICE_UNKNOWN), nice_cluster_tell(&cluster, 4, 1, NICE_UNKNOWN);
+    nice_cluster_row(&cluster, 1)[2] = nice_cluster_row(&cluster, 2)[1] = NICE_UNKNOWN;
+    nice_cluster_row(&cluster, 1)[4] = nice_cluster_row(&cluster, 4)[1] = NICE_UNKNOWN;
     bool away[NICE_MOST];
     nice_cluster_split(&cluster, 0, 3, away);
     for (uint32_t i = 0; i < 6; i++) g_assert_cmpint(away[i], ==, i >= 3);

@@ -104,7 +104,7 @@ Message nice_pack(Node *self, NicePacked *packed, uint32_t layer, const NiceClus
     *word++ = layer, *word++ = count, *word++ = supers, *word++ = leader, *word++ = above ? above->leader : NODE_NONE;
     for (uint32_t i = 0; i < count; i++) {
         *word++ = cluster->members[i];
-        *word++ = me < count ? nice_cluster_told(cluster, me, i) : NICE_UNKNOWN;
+        *word++ = me < count ? nice_cluster_row(cluster, me)[i] : NICE_UNKNOWN;
     }
     for (uint32_t i = 0; i < supers; i++) *word++ = above->cluster.members[i];
     uint32_t size = MESSAGE_BYTES + (NODE_BYTES + DISTANCE_BYTES) * count + NODE_BYTES * supers;
@@ -121,16 +121,15 @@ void nice_send_part(Node *self, NodeId to, uint8_t kind, uint32_t layer, const N
 
 void nice_send_list(Node *self, NodeId to, uint8_t kind, uint32_t layer)
 {
-    NiceState *state = overlay_state(self);
-    nice_send_part(self, to, kind, layer, &nice_at(state, layer)->cluster, nice_at(state, layer)->leader);
+    const NiceLayer *there = nice_at(overlay_state(self), layer);
+    nice_send_part(self, to, kind, layer, &there->cluster, there->leader);
 }
 
 /* Removes silent members from the cluster on this layer, and replaces its leader if it is silent. */
 static void expire(Node *self, uint32_t layer)
 {
     const NiceConfig *config = overlay_config(self);
-    NiceState *state = overlay_state(self);
-    NiceLayer *there = nice_at(state, layer);
+    NiceLayer *there = nice_at(overlay_state(self), layer);
     NodeId gone[NICE_MOST];
     uint32_t count = 0;
     for (uint32_t i = 0; i < there->cluster.count; i++) {
@@ -174,7 +173,7 @@ static uint32_t cluster(Node *self, NodeId other)
 {
     const NiceState *state = overlay_state(self);
     for (uint32_t l = state->count; l-- > 0; )
-        if (nice_cluster_find(&nice_at(state, l)->cluster, other) < nice_at(state, l)->cluster.count) return l;
+        if (nice_cluster_has(&nice_at(state, l)->cluster, other)) return l;
     return UINT32_MAX;
 }
 
@@ -248,8 +247,9 @@ static void unreachable(Node *self, NodeId to, const Message *message)
 static void timer(Node *self, uint32_t tag)
 {
     const NiceConfig *config = overlay_config(self);
-    if (tag == NICE_TICK_SEEK) nice_seek_timer(self);
-    else {
+    if (tag == NICE_TICK_SEEK) {
+        nice_seek_timer(self);
+    } else {
         beat(self);
         overlay_after(self, config->heartbeat, NICE_TICK);
     }

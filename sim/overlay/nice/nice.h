@@ -100,7 +100,7 @@ void nice_receive_heartbeat(Node *self, NodeId from, const NiceList *list, uint6
 unsigned nice_fetch_heartbeat(const NiceState *state, const Upcoming *event);
 
 /* functions in nice_change.c */
-NiceLayer *nice_push(Node *self, NodeId leader);                /* adds a layer with only this node */
+void nice_push(Node *self, NodeId leader);      /* adds a layer with only this node */
 /* leaves all layers except the first `count`; notifies their members if `say` is true */
 void nice_truncate(Node *self, uint32_t count, bool say);
 void nice_add(Node *self, uint32_t layer, NodeId node);

@@ -5,7 +5,13 @@
 
 static uint32_t largest(const NiceConfig *config) { return 3 * config->k - 1; }
 
-NiceLayer *nice_push(Node *self, NodeId leader)
+static void leader_set(Node *self, NiceLayer *there, NodeId leader)
+{
+    there->leader = leader;
+    there->claimed = node_now(self);
+}
+
+void nice_push(Node *self, NodeId leader)
 {
     NiceState *state = overlay_state(self);
     g_assert(state->count < NICE_LAYERS);
@@ -15,13 +21,11 @@ NiceLayer *nice_push(Node *self, NodeId leader)
     nice_cluster_add(&there->cluster, node_id(self), node_now(self));
     state->changed = true;
     state->orphan = false;
-    return there;
 }
 
 static void tell_all(Node *self, uint32_t layer, uint8_t kind, NodeId other)
 {
-    NiceState *state = overlay_state(self);
-    const NiceCluster *cluster = &nice_at(state, layer)->cluster;
+    const NiceCluster *cluster = &nice_at(overlay_state(self), layer)->cluster;
     for (uint32_t i = 0; i < cluster->count; i++) nice_send(self, cluster->members[i], kind, layer, other);
 }
 
@@ -40,8 +44,7 @@ void nice_add(Node *self, uint32_t layer, NodeId node)
 {
     NiceState *state = overlay_state(self);
     NiceCluster *cluster = &nice_at(state, layer)->cluster;
-    if (nice_cluster_find(cluster, node) < cluster->count) return;
-    if (nice_cluster_add(cluster, node, node_now(self))) state->changed = true;
+    if (!nice_cluster_has(cluster, node) && nice_cluster_add(cluster, node, node_now(self))) state->changed = true;
 }
 
 static void drop(Node *self, uint32_t layer, NodeId node)
@@ -53,8 +56,7 @@ static void drop(Node *self, uint32_t layer, NodeId node)
 /* Sets the members of a cluster to the nodes in the list and this node. */
 static void take_members(Node *self, uint32_t layer, const NiceList *list)
 {
-    NiceState *state = overlay_state(self);
-    NiceCluster *cluster = &nice_at(state, layer)->cluster;
+    NiceCluster *cluster = &nice_at(overlay_state(self), layer)->cluster;
     uint8_t indices[NICE_MOST];
     bool listed[NICE_MOST + 1] = { false };     /* for each member: true if it is in the list */
     uint32_t members = cluster->count;
@@ -79,9 +81,7 @@ static void super_set(NiceState *state, const NodeId *members, uint32_t count, N
 void nice_adopt(Node *self, uint32_t layer, NodeId leader, const NiceList *list)
 {
     NiceState *state = overlay_state(self);
-    NiceLayer *there = nice_at(state, layer);
-    there->leader = leader;
-    there->claimed = node_now(self);
+    leader_set(self, nice_at(state, layer), leader);
     if (leader != node_id(self)) state->orphan = false;
     if (nice_lists(list, node_id(self))) take_members(self, layer, list);
     else nice_send(self, leader, NICE_JOIN, layer, node_id(self));    /* the leader has removed this node */
@@ -151,20 +151,17 @@ void nice_transfer(Node *self, uint32_t layer, NodeId to)
     }
     if (layer + 1 == state->count) state->super_count = 0, state->super_content = 0;
     nice_truncate(self, layer + 1, false);
-    there->leader = to;
-    there->claimed = node_now(self);
+    leader_set(self, there, to);
 }
 
 /* Replaces the member `from` by the node `by` in the cluster on this layer. */
 void nice_receive_replace(Node *self, NodeId from, uint32_t layer, NodeId by)
 {
     NiceLayer *there = nice_layer(overlay_state(self), layer);
-    if (!there || by == node_id(self) || nice_cluster_find(&there->cluster, from) == there->cluster.count) return;
+    if (!there || by == node_id(self) || !nice_cluster_has(&there->cluster, from)) return;
     drop(self, layer, from);
     nice_add(self, layer, by);
-    if (there->leader != from) return;
-    there->leader = by;
-    there->claimed = node_now(self);
+    if (there->leader == from) leader_set(self, there, by);
 }
 
 /* Processes an update of this node's cluster, for example with a new leader after a split. */
@@ -199,14 +196,10 @@ void nice_receive_update(Node *self, NodeId from, const NiceList *list)
     bool listed = nice_lists(list, node_id(self)), wanted = nice_wants(state, layer);
     bool enters = layer == state->count ? (state->count ? nice_is_top(self) : wanted)
                                         : layer + 1 == state->count && wanted;
-    if (there && there->leader != node_id(self) &&
-        (there->leader == from || nice_cluster_find(&there->cluster, from) < there->cluster.count)) {
-        follow(self, from, list);
-    } else if (listed && enters && layer < NICE_LAYERS) {
-        enter(self, list);
-    } else if (listed && (!there || nice_cluster_find(&there->cluster, from) == there->cluster.count)) {
-        nice_send(self, from, NICE_LEAVE, layer, NODE_NONE);
-    }
+    bool from_member = there && nice_cluster_has(&there->cluster, from);
+    if (there && there->leader != node_id(self) && (there->leader == from || from_member)) follow(self, from, list);
+    else if (listed && enters && layer < NICE_LAYERS) enter(self, list);
+    else if (listed && !from_member) nice_send(self, from, NICE_LEAVE, layer, NODE_NONE);
 }
 
 /* Adds a node to the cluster on this layer, or refuses it if the cluster is full. */
@@ -216,7 +209,7 @@ static void let_in(Node *self, uint32_t layer, NodeId node, bool refining)
     NiceState *state = overlay_state(self);
     NiceCluster *cluster = &nice_at(state, layer)->cluster;
     uint32_t capacity = refining ? largest(config) : layer ? NICE_MOST : MIN(3 * largest(config), NICE_MOST);
-    bool new = nice_cluster_find(cluster, node) == cluster->count;
+    bool new = !nice_cluster_has(cluster, node);
     if (new && cluster->count >= capacity) {
         nice_send(self, node, NICE_REFUSE, layer, NODE_NONE);
         return;
@@ -290,8 +283,7 @@ static void merge_into(Node *self, uint32_t layer, NodeId into)
         if (cluster->members[i] != into)
             nice_send_part(self, cluster->members[i], NICE_UPDATE, layer, cluster, into);
     nice_truncate(self, layer + 1, true);
-    nice_at(state, layer)->leader = into;
-    nice_at(state, layer)->claimed = node_now(self);
+    leader_set(self, nice_at(state, layer), into);
 }
 
 void nice_receive_merge(Node *self, NodeId from, const NiceList *list)

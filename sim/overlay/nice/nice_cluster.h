@@ -33,7 +33,8 @@ static inline NiceHeard *nice_cluster_heard(const NiceCluster *cluster)
     return (NiceHeard *)(void *)(cluster->members + cluster->capacity);
 }
 
-/* Returns the distances that member i has reported to all members, in microseconds. */
+/* Returns the distances from member i to all members, as reported by member i, in microseconds.  A distance that it has
+ * not reported is NICE_UNKNOWN. */
 static inline uint32_t *nice_cluster_row(const NiceCluster *cluster, uint32_t i)
 {
     return (uint32_t *)(void *)(nice_cluster_heard(cluster) + cluster->capacity) + i * cluster->capacity;
@@ -43,6 +44,7 @@ void nice_cluster_clear(NiceCluster *cluster);
 
 /* Returns the index of a node; `count` if it is not a member. */
 uint32_t nice_cluster_find(const NiceCluster *cluster, NodeId node);
+bool nice_cluster_has(const NiceCluster *cluster, NodeId node);
 
 /* Finds many nodes at once.  Sets indices[i] to the index of entries[i].node, or to cluster->count if this node is not
  * a member.  `count` is at most NICE_MOST, and the cluster must not be empty. */
@@ -58,16 +60,8 @@ bool nice_cluster_remove(NiceCluster *cluster, NodeId node);
  * result with nice_cluster_clear(). */
 NiceCluster nice_cluster_part(const NiceCluster *cluster, const bool part[NICE_MOST], bool side);
 
-void nice_cluster_tell(NiceCluster *cluster, uint32_t from, uint32_t to, uint32_t us);
-
 /* Stores the distances that the member with the index `from` has reported.  Ignores nodes that are not members. */
 void nice_cluster_report(NiceCluster *cluster, uint32_t from, const NiceEntry *entries, uint32_t count);
-
-/* Returns the distance from member `from` to member `to`, as reported by `from`; NICE_UNKNOWN if it reported none. */
-static inline uint32_t nice_cluster_told(const NiceCluster *cluster, uint32_t from, uint32_t to)
-{
-    return nice_cluster_row(cluster, from)[to];
-}
 
 /* Returns the distance between members i and j, reported by either of them; NICE_UNKNOWN if none did. */
 uint32_t nice_cluster_distance(const NiceCluster *cluster, uint32_t i, uint32_t j);
@@ -82,5 +76,5 @@ uint32_t nice_cluster_centre(const NiceCluster *cluster, uint32_t except);
 
 /* Splits the cluster into two halves of at least `least` members each, so that the larger radius is minimal.  `hub` is
  * the index of the leader; away[i] becomes true if member i is in the other half.  If a distance is unknown, uses the
- * path over the leader.  Takes O(count^4) time. */
+ * path over the leader.  Takes O(count^3) time. */
 void nice_cluster_split(const NiceCluster *cluster, uint32_t hub, uint32_t least, bool away[NICE_MOST]);

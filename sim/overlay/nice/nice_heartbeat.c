@@ -36,9 +36,9 @@ static void hear_member(Node *self, NiceCluster *cluster, uint32_t at)
     heard->time = node_now(self);
     if (heard->content) return;         /* an earlier heartbeat has arrived, so the distance is known */
     uint32_t me = nice_cluster_find(cluster, node_id(self));
-    if (nice_cluster_told(cluster, me, at) != NICE_UNKNOWN) return;
+    if (nice_cluster_row(cluster, me)[at] != NICE_UNKNOWN) return;
     SimTime us = overlay_measure(self, cluster->members[at]) / 1000;
-    nice_cluster_tell(cluster, me, at, (uint32_t)MIN(us, NICE_UNKNOWN / 4));
+    nice_cluster_row(cluster, me)[at] = (uint32_t)MIN(us, NICE_UNKNOWN / 4);
 }
 
 void nice_hear(Node *self, uint32_t layer, NodeId from)

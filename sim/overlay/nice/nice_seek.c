@@ -5,10 +5,11 @@
 enum { SILENT_MOST = 4, ALONE_MOST = 3, HOPS_MOST = 64 };
 static const SimTime patience = 2 * SIM_S;              /* maximum time to wait for an answer */
 
+static NiceSeek *seek_of(Node *self) { return &((NiceState *)overlay_state(self))->seek; }
+
 static void stage_set(Node *self, SeekStage stage, NodeId asked, SimTime delay)
 {
-    NiceState *state = overlay_state(self);
-    NiceSeek *seek = &state->seek;
+    NiceSeek *seek = seek_of(self);
     if (seek->timer) overlay_cancel(self, seek->timer);
     seek->timer = stage == SEEK_NONE ? 0 : overlay_after(self, delay, NICE_TICK_SEEK);
     seek->stage = stage, seek->asked = asked;
@@ -102,8 +103,7 @@ void nice_seek_failed(Node *self)
 /* Continues the search in the cluster of the nearest leader. */
 static void descend(Node *self)
 {
-    NiceState *state = overlay_state(self);
-    NiceSeek *seek = &state->seek;
+    const NiceSeek *seek = seek_of(self);
     if (seek->best == NODE_NONE) {
         nice_seek_failed(self);
     } else if (seek->level - 1 == seek->layer) {
@@ -131,8 +131,7 @@ static void move(Node *self)
 
 static void probed(Node *self)
 {
-    const NiceState *state = overlay_state(self);
-    if (state->seek.refine) move(self);
+    if (seek_of(self)->refine) move(self);
     else descend(self);
 }
 
@@ -149,8 +148,7 @@ void nice_seek_timer(Node *self)
 
 static void probe(Node *self, const NodeId *nodes, uint32_t count)
 {
-    NiceState *state = overlay_state(self);
-    NiceSeek *seek = &state->seek;
+    NiceSeek *seek = seek_of(self);
     seek->best = NODE_NONE, seek->waiting = 0, seek->serial++;
     stage_set(self, SEEK_PROBE, NODE_NONE, patience);
     for (uint32_t i = 0; i < count; i++) seek->waiting += nodes[i] != node_id(self);
@@ -161,8 +159,7 @@ static void probe(Node *self, const NodeId *nodes, uint32_t count)
 
 void nice_receive_echo(Node *self, NodeId from, uint32_t serial)
 {
-    NiceState *state = overlay_state(self);
-    NiceSeek *seek = &state->seek;
+    NiceSeek *seek = seek_of(self);
     if (seek->stage != SEEK_PROBE || seek->serial != serial) return;
     SimTime away = overlay_measure(self, from);
     bool nearer = seek->best == NODE_NONE || away < seek->best_away || (away == seek->best_away && from < seek->best);
@@ -183,9 +180,8 @@ void nice_refine(Node *self)
 
 static void probe_list(Node *self, const NiceList *list)
 {
-    NiceState *state = overlay_state(self);
     NodeId nodes[NICE_MOST];
-    state->seek.level = list->head.layer;
+    seek_of(self)->level = list->head.layer;
     for (uint32_t i = 0; i < list->head.count; i++) nodes[i] = list->entries[i].node;
     probe(self, nodes, list->head.count);
 }
@@ -234,9 +230,8 @@ void nice_receive_top(Node *self, NodeId from, const NiceList *list, bool meet)
 
 void nice_receive_list(Node *self, NodeId from, const NiceList *list)
 {
-    const NiceState *state = overlay_state(self);
-    if (state->seek.stage != SEEK_LIST || state->seek.asked != from || list->head.layer <= state->seek.layer) return;
-    probe_list(self, list);
+    const NiceSeek *seek = seek_of(self);
+    if (seek->stage == SEEK_LIST && seek->asked == from && list->head.layer > seek->layer) probe_list(self, list);
 }
 
 void nice_receive_find(Node *self, const Message *message)
