@@ -36,18 +36,6 @@ uint32_t ransub_ticket_equal(const uint32_t *a, const uint32_t *b)
     return equal;
 }
 
-static uint32_t child_count(const Node *self, const RansubRules *rules)
-{
-    return rules->tree->first[node_id(self) + 1] - rules->tree->first[node_id(self)];
-}
-
-static const NodeId *children_of(const Node *self, const RansubRules *rules)
-{
-    return &rules->tree->children[rules->tree->first[node_id(self)]];
-}
-
-static NodeId parent(const Node *self, const RansubRules *rules) { return rules->tree->parents[node_id(self)]; }
-
 /* Returns a random node of the part, but no node that is already in `found`; NULL if many attempts find none. */
 static const RansubSample *pick(Node *self, const Part *part, const RansubSample *found, uint32_t count)
 {
@@ -62,11 +50,11 @@ static const RansubSample *pick(Node *self, const Part *part, const RansubSample
 /* Draws different nodes from all `count` parts except `omitted`.  Each draw chooses a part with a probability
  * proportional to its population.  `all` is the population of the parts that are used.  Returns the number of nodes
  * drawn. */
-static uint32_t mix(Node *self, const RansubRules *rules, const Part *parts, uint32_t count, const Part *omitted,
-                    uint64_t all, RansubSample *out)
+static uint32_t mix(Node *self, const Part *parts, uint32_t count, const Part *omitted, uint64_t all, uint32_t most,
+                    RansubSample *out)
 {
     uint64_t drawn[RANSUB_MOST];
-    uint32_t found = 0, wanted = (uint32_t)MIN(rules->most, all);
+    uint32_t found = 0, wanted = (uint32_t)MIN(most, all);
     for (uint32_t d = 0; d < wanted; ) {
         uint64_t x = drawn[d] = random_below(node_random(self), all);
         uint32_t i = 0;
@@ -82,114 +70,114 @@ static uint32_t mix(Node *self, const RansubRules *rules, const Part *parts, uin
 
 /* Divides the tree into parts: the subtree of each child, this node, and `rest`, the nodes outside this node's subtree.
  * Writes the sample of this node to *own.  Free the result. */
-static Part *parts_new(Node *self, const Ransub *ransub, const RansubRules *rules, RansubSample *own, Part rest)
+static Part *parts_new(Node *self, const Ransub *ransub, RansubSample *own, Part rest)
 {
-    uint32_t children = child_count(self, rules);
+    uint32_t children = ransub->child_count;
     Part *parts = g_new0(Part, children + 2);
     own->node = node_id(self);
     ransub_ticket_clear(own->ticket);
-    rules->sketch(self, own->ticket);
+    ransub->rules->sketch(self, own->ticket);
     for (uint32_t i = 0; i < children; i++) {
         const RansubBelow *below = &ransub->below[i];
         if (below->epoch + STALE < ransub->epoch) continue;
-        parts[i] = (Part){ below->samples, below->count, below->population, 0 };
+        parts[i] = (Part){ .samples = below->samples, .count = below->count, .population = below->population };
     }
-    parts[children] = (Part){ own, 1, 1, 0 };
+    parts[children] = (Part){ .samples = own, .count = 1, .population = 1 };
     parts[children + 1] = rest;
     for (uint32_t i = 0; i <= children; i++) parts[i + 1].before = parts[i].before + parts[i].population;
     return parts;
 }
 
 /* Sends the parent or a child a sample of all parts of the tree, except parts[to], which contains the receiver. */
-static void send_sample(Node *self, const Ransub *ransub, const RansubRules *rules, const Part *parts, uint32_t to)
+static void send_sample(Node *self, const Ransub *ransub, const Part *parts, uint32_t to)
 {
     RansubSample samples[RANSUB_MOST];
-    uint32_t last = child_count(self, rules) + 1;
+    uint32_t last = ransub->child_count + 1;
     uint64_t all = parts[last].before + parts[last].population - parts[to].population;
-    uint32_t count = mix(self, rules, parts, last + 1, &parts[to], all, samples);
+    uint32_t count = mix(self, parts, last + 1, &parts[to], all, ransub->rules->most, samples);
     Message message = message_list(to == last ? RANSUB_COLLECT : RANSUB_DISTRIBUTE, all << 32 | ransub->epoch,
                                    CONTROL_BYTES + SAMPLE_BYTES * count, samples, count * sizeof *samples);
-    node_send(self, to == last ? parent(self, rules) : children_of(self, rules)[to], &message);
+    node_send(self, to == last ? ransub->parent : ransub->children[to], &message);
 }
 
 /* Sends a sample of this subtree to the parent, when all children have answered or the time is over. */
-static void collect_end(Node *self, Ransub *ransub, const RansubRules *rules)
+static void collect_end(Node *self, Ransub *ransub)
 {
-    ransub->collecting = false;
-    if (parent(self, rules) == NODE_NONE) return;
+    ransub->waiting = 0;
+    if (ransub->parent == NODE_NONE) return;
     RansubSample own;
-    g_autofree Part *parts = parts_new(self, ransub, rules, &own, (Part){ 0 });
-    send_sample(self, ransub, rules, parts, child_count(self, rules) + 1);
+    g_autofree Part *parts = parts_new(self, ransub, &own, (Part){ 0 });
+    send_sample(self, ransub, parts, ransub->child_count + 1);
 }
 
-static void epoch_begin(Node *self, Ransub *ransub, const RansubRules *rules, uint32_t epoch, Part rest)
+static void epoch_begin(Node *self, Ransub *ransub, uint32_t epoch, Part rest)
 {
-    uint32_t children = child_count(self, rules);
+    uint32_t children = ransub->child_count;
     if (!ransub->below) ransub->below = g_new0(RansubBelow, children + 1);
-    if (ransub->collecting) node_cancel(self, ransub->deadline);
+    if (ransub->waiting) node_cancel(self, ransub->deadline);
     ransub->epoch = epoch;
     ransub->waiting = 0;
     for (uint32_t i = 0; i < children; i++) ransub->waiting += !ransub->below[i].silent;
     RansubSample own;
-    g_autofree Part *parts = parts_new(self, ransub, rules, &own, rest);
-    for (uint32_t i = 0; i < children; i++) send_sample(self, ransub, rules, parts, i);
-    ransub->collecting = ransub->waiting > 0;
-    if (ransub->collecting) ransub->deadline = node_after(self, rules->epoch / 2, RANSUB_TAG_COLLECT);
-    else collect_end(self, ransub, rules);
+    g_autofree Part *parts = parts_new(self, ransub, &own, rest);
+    for (uint32_t i = 0; i < children; i++) send_sample(self, ransub, parts, i);
+    if (ransub->waiting) ransub->deadline = node_after(self, ransub->rules->epoch / 2, RANSUB_TAG_COLLECT);
+    else collect_end(self, ransub);
 }
 
-static void receive_collect(Node *self, Ransub *ransub, const RansubRules *rules, NodeId from, const Message *message)
+static void receive_collect(Node *self, Ransub *ransub, NodeId from, const Message *message)
 {
     uint32_t epoch = (uint32_t)message->word;
     if (!ransub->below) return;                 /* this node has restarted, so it does not expect the message */
-    const NodeId *children = children_of(self, rules);
-    const NodeId *child = bsearch(&from, children, child_count(self, rules), sizeof from, compare_u32);
-    RansubBelow *below = &ransub->below[child - children];
-    bool awaited = ransub->collecting && epoch == ransub->epoch && below->epoch < epoch && !below->silent;
+    const NodeId *child = bsearch(&from, ransub->children, ransub->child_count, sizeof from, compare_u32);
+    RansubBelow *below = &ransub->below[child - ransub->children];
+    bool awaited = ransub->waiting && epoch == ransub->epoch && below->epoch < epoch && !below->silent;
     g_free(below->samples);
-    *below = (RansubBelow){ g_memdup2(message->data, message->data_size),
-                            message->data_size / (uint32_t)sizeof *below->samples, (uint32_t)(message->word >> 32),
-                            epoch, false };
+    *below = (RansubBelow){ .samples = g_memdup2(message->data, message->data_size), .epoch = epoch,
+                            .count = message->data_size / sizeof *below->samples, .population = message->word >> 32 };
     if (!awaited || --ransub->waiting) return;
     node_cancel(self, ransub->deadline);
-    collect_end(self, ransub, rules);
+    collect_end(self, ransub);
 }
 
-void ransub_receive(Node *self, Ransub *ransub, const RansubRules *rules, NodeId from, const Message *message)
+void ransub_receive(Node *self, Ransub *ransub, NodeId from, const Message *message)
 {
     if (message->kind == RANSUB_COLLECT) {
-        receive_collect(self, ransub, rules, from, message);
+        receive_collect(self, ransub, from, message);
         return;
     }
     if ((uint32_t)message->word <= ransub->epoch) return;       /* this epoch has already begun, or is over */
     uint32_t count = message->data_size / (uint32_t)sizeof(RansubSample);
-    Part rest = { message->data, count, count ? (uint32_t)(message->word >> 32) : 0, 0 };
-    if (count) rules->told(self, message->data, count);
-    epoch_begin(self, ransub, rules, (uint32_t)message->word, rest);
+    Part rest = { .samples = message->data, .count = count, .population = count ? message->word >> 32 : 0 };
+    if (count) ransub->rules->told(self, message->data, count);
+    epoch_begin(self, ransub, (uint32_t)message->word, rest);
 }
 
-void ransub_timer(Node *self, Ransub *ransub, const RansubRules *rules, uint32_t tag)
+void ransub_timer(Node *self, Ransub *ransub, uint32_t tag)
 {
     if (tag == RANSUB_TAG_COLLECT) {
-        for (uint32_t i = 0; i < child_count(self, rules); i++)
+        for (uint32_t i = 0; i < ransub->child_count; i++)
             ransub->below[i].silent = ransub->below[i].epoch < ransub->epoch;
-        collect_end(self, ransub, rules);
+        collect_end(self, ransub);
         return;
     }
-    node_after(self, rules->epoch, RANSUB_TAG_EPOCH);
-    epoch_begin(self, ransub, rules, ransub->epoch + 1, (Part){ 0 });
+    node_after(self, ransub->rules->epoch, RANSUB_TAG_EPOCH);
+    epoch_begin(self, ransub, ransub->epoch + 1, (Part){ 0 });
 }
 
 void ransub_start(Node *self, Ransub *ransub, const RansubRules *rules)
 {
-    bool root = parent(self, rules) == NODE_NONE && child_count(self, rules);
-    if (!root) return;
+    const RansubTree *tree = rules->tree;
+    NodeId me = node_id(self);
+    *ransub = (Ransub){ .rules = rules, .parent = tree->parents[me], .children = &tree->children[tree->first[me]],
+                        .child_count = tree->first[me + 1] - tree->first[me] };
+    if (ransub->parent != NODE_NONE || !ransub->child_count) return;
     ransub->epoch = (uint32_t)(node_now(self) / rules->epoch);      /* epochs continue after a restart of the root */
     node_after(self, 0, RANSUB_TAG_EPOCH);
 }
 
-void ransub_stop(Node *self, Ransub *ransub, const RansubRules *rules)
+void ransub_stop(Ransub *ransub)
 {
-    for (uint32_t i = 0; ransub->below && i < child_count(self, rules); i++) g_free(ransub->below[i].samples);
+    for (uint32_t i = 0; ransub->below && i < ransub->child_count; i++) g_free(ransub->below[i].samples);
     g_free(ransub->below);
 }

@@ -48,17 +48,20 @@ typedef struct {
 
 /* State of a node. */
 typedef struct {
+    const RansubRules *rules;
+    const NodeId *children;
+    uint32_t child_count;
+    NodeId parent;
     RansubBelow *below;         /* one per child; NULL before the first epoch */
     uint64_t deadline;          /* timer that ends the collect phase */
     uint32_t epoch;             /* current epoch, from 1 */
     uint32_t waiting;           /* number of children whose COLLECT message this node still expects */
-    bool collecting;
 } Ransub;
 
-void ransub_start(Node *self, Ransub *ransub, const RansubRules *rules);
-void ransub_receive(Node *self, Ransub *ransub, const RansubRules *rules, NodeId from, const Message *message);
-void ransub_timer(Node *self, Ransub *ransub, const RansubRules *rules, uint32_t tag);
-void ransub_stop(Node *self, Ransub *ransub, const RansubRules *rules);
+void ransub_start(Node *self, Ransub *ransub, const RansubRules *rules);   /* `rules` must stay valid */
+void ransub_receive(Node *self, Ransub *ransub, NodeId from, const Message *message);
+void ransub_timer(Node *self, Ransub *ransub, uint32_t tag);
+void ransub_stop(Ransub *ransub);
 
 void ransub_ticket_clear(uint32_t *ticket);
 void ransub_ticket_add(uint32_t *ticket, uint32_t thing);           /* adds a publication */

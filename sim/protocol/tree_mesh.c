@@ -55,7 +55,8 @@ static const Param params[] = {
 typedef struct {
     RansubTree *trees;
     NodeId *sources;            /* source of each tree, ascending; NULL: the overlay defines the trees */
-    uint32_t count, nodes;
+    uint32_t count;
+    RansubRules rules;          /* RanSub uses the first tree */
 } Shared;
 
 /* useful: number of missing publications received from this peer in this epoch */
@@ -87,31 +88,6 @@ static RansubTree tree_of(const Topology *overlay, uint32_t tree, NodeId source)
     for (NodeId v = 0; v < nodes; v++)
         if (made.parents[v] != NODE_NONE) made.children[made.first[made.parents[v] + 1]++] = v;
     return made;
-}
-
-static bool prepare(const void *config, const ProtocolScope *scope, void *data, GError **error)
-{
-    const Topology *overlay = scope->overlay;
-    Shared *shared = data;
-    shared->nodes = overlay->nodes;
-    shared->count = overlay->trees ? overlay->trees : scope->source_count;
-    shared->trees = g_new0(RansubTree, shared->count + 1);
-    if (!overlay->trees) shared->sources = g_memdup2(scope->sources, scope->source_count * sizeof(NodeId));
-    for (uint32_t t = 0; t < shared->count; t++)
-        shared->trees[t] = tree_of(overlay, t, shared->sources ? shared->sources[t] : NODE_NONE);
-    return true;
-}
-
-static void release(void *data)
-{
-    Shared *shared = data;
-    for (uint32_t t = 0; t < shared->count; t++) {
-        g_free(shared->trees[t].parents);
-        g_free(shared->trees[t].children);
-        g_free(shared->trees[t].first);
-    }
-    g_free(shared->trees);
-    g_free(shared->sources);
 }
 
 static void sketch(Node *self, uint32_t *ticket)
@@ -166,13 +142,31 @@ static void told(Node *self, const RansubSample *samples, uint32_t count)
     for (uint32_t i = 0; i < state->peer_count; i++) state->peers[i].useful = 0;
 }
 
-static RansubRules rules_of(Node *self)
+static bool prepare(const void *settings, const ProtocolScope *scope, void *data, GError **error)
 {
-    const Config *config = node_config(self);
-    const Shared *shared = node_shared(self);
-    return (RansubRules){
-        .epoch = config->epoch, .most = config->subset, .tree = &shared->trees[0], .sketch = sketch, .told = told
-    };
+    const Config *config = settings;
+    const Topology *overlay = scope->overlay;
+    Shared *shared = data;
+    shared->count = overlay->trees ? overlay->trees : scope->source_count;
+    shared->trees = g_new0(RansubTree, shared->count + 1);
+    if (!overlay->trees) shared->sources = g_memdup2(scope->sources, scope->source_count * sizeof(NodeId));
+    for (uint32_t t = 0; t < shared->count; t++)
+        shared->trees[t] = tree_of(overlay, t, shared->sources ? shared->sources[t] : NODE_NONE);
+    shared->rules = (RansubRules){ .epoch = config->epoch, .most = config->subset, .tree = &shared->trees[0],
+                                   .sketch = sketch, .told = told };
+    return true;
+}
+
+static void release(void *data)
+{
+    Shared *shared = data;
+    for (uint32_t t = 0; t < shared->count; t++) {
+        g_free(shared->trees[t].parents);
+        g_free(shared->trees[t].children);
+        g_free(shared->trees[t].first);
+    }
+    g_free(shared->trees);
+    g_free(shared->sources);
 }
 
 /* Sends a publication over all links of its tree, but not to the node `except`. */
@@ -222,6 +216,7 @@ static void refresh(Node *self)
         node_send(self, state->peers[i].node, &message);
     }
     state->round++;
+    node_after(self, config->refresh, TAG_REFRESH);
 }
 
 /* Handles a REFRESH message: sends the missing publications to the node `from`, which asked for them.  Both nodes list
@@ -244,61 +239,47 @@ static void receive_refresh(Node *self, NodeId from, const Message *message)
     }
 }
 
-static void receive_recovered(Node *self, NodeId from, const Message *message)
-{
-    State *state = node_state(self);
-    if (!node_deliver(self, message)) return;
-    keep(self, message);
-    uint32_t peer = peer_find(state, from);
-    if (peer < state->peer_count) state->peers[peer].useful++;
-}
-
 static void receive(Node *self, NodeId from, const Message *message)
 {
+    State *state = node_state(self);
     if (message->kind == PUSH) {
         if (node_deliver(self, message)) keep(self, message);
         /* Forward the publication even if a peer sent it before, because the nodes below in the tree wait for it. */
         push(self, from, *message);
     } else if (message->kind == REFRESH) {
         receive_refresh(self, from, message);
-    } else if (message->kind == RECOVER) {
-        receive_recovered(self, from, message);
-    } else {
-        RansubRules rules = rules_of(self);
-        ransub_receive(self, &((State *)node_state(self))->ransub, &rules, from, message);
+    } else if (message->kind != RECOVER) {
+        ransub_receive(self, &state->ransub, from, message);
+    } else if (node_deliver(self, message)) {
+        keep(self, message);
+        uint32_t peer = peer_find(state, from);
+        if (peer < state->peer_count) state->peers[peer].useful++;
     }
 }
 
 static void timer(Node *self, uint32_t tag)
 {
-    const Config *config = node_config(self);
     State *state = node_state(self);
-    if (tag == TAG_REFRESH) {
-        refresh(self);
-        node_after(self, config->refresh, TAG_REFRESH);
-        return;
-    }
-    RansubRules rules = rules_of(self);
-    ransub_timer(self, &state->ransub, &rules, tag);
+    if (tag == TAG_REFRESH) refresh(self);
+    else ransub_timer(self, &state->ransub, tag);
 }
 
 static void start(Node *self)
 {
     const Config *config = node_config(self);
     State *state = node_state(self);
-    RansubRules rules = rules_of(self);
+    const Shared *shared = node_shared(self);
     state->wanted = node_now(self) - config->backlog;
     state->peers = g_new(Peer, config->mesh_degree + 1);
     node_after(self, (SimTime)random_below(node_random(self), (uint64_t)config->refresh), TAG_REFRESH);
-    ransub_start(self, &state->ransub, &rules);
+    ransub_start(self, &state->ransub, &shared->rules);
 }
 
 static void stop(Node *self)
 {
     State *state = node_state(self);
-    RansubRules rules = rules_of(self);
     window_stop(self, &state->window);
-    ransub_stop(self, &state->ransub, &rules);
+    ransub_stop(&state->ransub);
     g_free(state->peers);
 }
 

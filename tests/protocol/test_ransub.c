@@ -40,12 +40,12 @@ static RansubRules rules = { .epoch = SIM_S, .most = MOST, .tree = &tree, .sketc
 
 static void start(Node *self) { ransub_start(self, node_state(self), &rules); }
 static void publish(Node *self, const Message *message) { (void)self, (void)message; }
-static void timer(Node *self, uint32_t tag) { ransub_timer(self, node_state(self), &rules, tag); }
-static void stop(Node *self) { ransub_stop(self, node_state(self), &rules); }
+static void timer(Node *self, uint32_t tag) { ransub_timer(self, node_state(self), tag); }
+static void stop(Node *self) { ransub_stop(node_state(self)); }
 
 static void receive(Node *self, NodeId from, const Message *message)
 {
-    ransub_receive(self, node_state(self), &rules, from, message);
+    ransub_receive(self, node_state(self), from, message);
 }
 
 static const Protocol probe = {
