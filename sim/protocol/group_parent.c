@@ -51,9 +51,10 @@ GroupTree *group_find(const GroupTrees *trees, uint32_t topic)
     return at < trees->count ? &trees->trees[at] : NULL;
 }
 
+/* Returns a control message.  Its `word` contains the topic, and in the upper half the time tree->fresh in ms. */
 Message group_control(uint8_t kind, const GroupTree *tree)
 {
-    uint64_t word = tree->topic | (uint64_t)(tree->fresh / tick_ns) << 32;
+    uint64_t word = tree->topic | (uint64_t)(tree->fresh / SIM_MS) << 32;
     return message_list(kind, word, CONTROL_BYTES + ENTRY_BYTES, NULL, 0);
 }
 

@@ -31,28 +31,32 @@ static void leave_now(Node *self, GroupTree *tree)
     tree->former = NODE_NONE;
 }
 
-static void receive_accept(Node *self, GroupTree *tree, NodeId from, const Message *message)
+/* Records that the parent has sent a message.  If the sender is not the parent, returns false.  This node then tells
+ * the sender that it is not its child, unless the sender is the former parent. */
+static bool hear_parent(Node *self, GroupTree *tree, NodeId from, const Message *message)
 {
-    if (!tree) {
-        group_tell(self, from, LEAVE, (uint32_t)message->word);
-        return;
-    }
-    if (tree->parent != NODE_NONE && tree->parent != from) leave_later(self, tree);
-    tree->parent = from;
-    tree->root = false;
-    tree->on_route = message->kind == ACCEPT_ON_ROUTE;
-    tree->heard = node_now(self);
-    tree->fresh = MAX(tree->fresh, (SimTime)(message->word >> 32) * tick_ns);
+    bool from_parent = tree && tree->parent == from;
+    if (from_parent) tree->heard = node_now(self);
+    else if (!tree || tree->former != from) group_tell(self, from, LEAVE, (uint32_t)message->word);
+    return from_parent;
 }
 
 static void receive_heartbeat(Node *self, GroupTree *tree, NodeId from, const Message *message)
 {
-    if (!tree || tree->parent != from) {
-        if (!tree || tree->former != from) group_tell(self, from, LEAVE, (uint32_t)message->word);
-        return;
+    SimTime root_time = (SimTime)(message->word >> 32) * SIM_MS;
+    if (hear_parent(self, tree, from, message)) tree->fresh = MAX(tree->fresh, root_time);
+}
+
+/* An ACCEPT makes its sender the parent, and is also the first heartbeat of this parent. */
+static void receive_accept(Node *self, GroupTree *tree, NodeId from, const Message *message)
+{
+    if (tree) {
+        if (tree->parent != NODE_NONE && tree->parent != from) leave_later(self, tree);
+        tree->parent = from;
+        tree->root = false;
+        tree->on_route = message->kind == ACCEPT_ON_ROUTE;
     }
-    tree->heard = node_now(self);
-    tree->fresh = MAX(tree->fresh, (SimTime)(message->word >> 32) * tick_ns);
+    receive_heartbeat(self, tree, from, message);
 }
 
 /* A publication travels from its source to the root, and then down the tree.  Returns true if this node is the source
@@ -60,8 +64,7 @@ static void receive_heartbeat(Node *self, GroupTree *tree, NodeId from, const Me
 static bool own_returns(Node *self, GroupTrees *trees, uint32_t publication)
 {
     if (node_publication(self, publication)->source != node_id(self)) return false;
-    for (uint32_t i = 0; i < GROUP_OWN; i++)
-        if (trees->own[i] == publication + 1) return false;
+    if (node_find(trees->own, GROUP_OWN, publication + 1) < GROUP_OWN) return false;
     trees->own[trees->own_next++ % GROUP_OWN] = publication + 1;
     return true;
 }
@@ -77,13 +80,6 @@ static void pass_down(Node *self, GroupTrees *trees, GroupTree *tree, NodeId fro
     tree->sent = node_now(self);
 }
 
-static void receive_data(Node *self, GroupTrees *trees, GroupTree *tree, NodeId from, const Message *message)
-{
-    if (tree && tree->parent == from) tree->heard = tree->fresh = node_now(self);
-    else if (!tree || tree->former != from) group_tell(self, from, LEAVE, (uint32_t)message->word);
-    pass_down(self, trees, tree, from, message);
-}
-
 void group_publish(Node *self, const Message *publication)
 {
     const GroupConfig *config = node_config(self);
@@ -95,13 +91,6 @@ void group_publish(Node *self, const Message *publication)
     message.kind = PUBLISH;
     if (node_route(self, group_key(self, topic), &message)) return;
     pass_down(self, trees, group_find(trees, topic), NODE_NONE, &message);
-}
-
-static GroupChild *child_find(const GroupTree *tree, NodeId node)
-{
-    if (!tree) return NULL;
-    uint32_t at = list_find(tree->children, tree->count, node, node);
-    return at < tree->count ? &tree->children[at] : NULL;
 }
 
 unsigned group_fetch(const Upcoming *event)
@@ -125,12 +114,21 @@ unsigned group_fetch(const Upcoming *event)
     }
 }
 
+/* Handles a REFRESH, with which a child stays in the tree, or a LEAVE. */
+static void receive_from_child(Node *self, GroupTree *tree, NodeId from, const Message *message)
+{
+    uint32_t at = tree ? list_find(tree->children, tree->count, node, from) : 0;
+    bool is_child = tree && at < tree->count;
+    if (is_child && message->kind == LEAVE) group_child_drop(node_state(self), tree, at);
+    else if (is_child) tree->children[at].heard = node_now(self);
+    else if (message->kind == REFRESH) group_tell(self, from, GONE, (uint32_t)message->word);
+}
+
 void group_receive(Node *self, NodeId from, const Message *message)
 {
     GroupTrees *trees = node_state(self);
     uint32_t topic = (uint32_t)message->word;
     GroupTree *tree = group_find(trees, topic);
-    GroupChild *child = message->kind == REFRESH || message->kind == LEAVE ? child_find(tree, from) : NULL;
     switch (message->kind) {
     case JOIN: case IMPROVE: group_forward(self, from, message); break;
     case ATTACH: group_receive_attach(self, tree, from, topic); break;
@@ -138,12 +136,11 @@ void group_receive(Node *self, NodeId from, const Message *message)
     case REJECT: group_receive_reject(self, tree, from, message); break;
     case HEARTBEAT: receive_heartbeat(self, tree, from, message); break;
     case PUBLISH: pass_down(self, trees, tree, NODE_NONE, message); break;
-    case DATA: receive_data(self, trees, tree, from, message); break;
-    case REFRESH:
-        if (child) child->heard = node_now(self);
-        else group_tell(self, from, GONE, topic);
+    case DATA:
+        if (hear_parent(self, tree, from, message)) tree->fresh = node_now(self);
+        pass_down(self, trees, tree, from, message);
         break;
-    case LEAVE: if (child) group_child_drop(trees, tree, (uint32_t)(child - tree->children)); break;
+    case REFRESH: case LEAVE: receive_from_child(self, tree, from, message); break;
     case GONE:
         if (!tree || tree->parent != from) break;
         tree->parent = NODE_NONE;

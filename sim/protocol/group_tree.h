@@ -64,8 +64,6 @@ typedef struct {
  * to the root follows the routes of the overlay. */
 enum { JOIN, ATTACH, ACCEPT, REJECT, GONE, LEAVE, HEARTBEAT, REFRESH, PUBLISH, DATA, IMPROVE, ACCEPT_ON_ROUTE };
 
-static const SimTime tick_ns = 1000000;             /* heartbeats carry the root's time in this unit, ns */
-
 /* functions in group_parent.c */
 uint64_t group_key(const Node *self, uint32_t topic);
 GroupTree *group_likely(const GroupTrees *trees, uint32_t topic);   /* the tree that group_find() checks first */
