@@ -23,7 +23,7 @@ typedef struct {
     uint32_t *links;            /* number of tree links of each node; 0: not attached */
     uint32_t degree;
     Heap turns;                 /* nodes that may attach, ordered by round, then by node number */
-    SimTime *distance;          /* used by nearest_by_path(); all elements are SIM_NEVER between its calls */
+    NodeId *visited_for;        /* visited_for[u]: last node whose search in nearest_by_path() has visited u */
 } Tree;
 
 static bool has_free_link(const Tree *tree, NodeId v)
@@ -49,29 +49,20 @@ static NodeId nearest_neighbor(const Tree *tree, NodeId v)
 static NodeId nearest_by_path(Tree *tree, NodeId v)
 {
     const Graph *mesh = tree->mesh;
-    g_autoptr(GArray) touched = g_array_new(FALSE, FALSE, sizeof(NodeId));
-    NodeId found = NODE_NONE;
     Heap heap = { 0 };
-    HeapItem item;
-    tree->distance[v] = 0;
-    g_array_append_val(touched, v);
-    heap_push(&heap, (HeapItem){ .low = v, .node = v });
-    while (found == NODE_NONE && heap_pop(&heap, &item)) {
-        if (item.key > tree->distance[item.node]) continue;
-        if (has_free_link(tree, item.node)) found = item.node;
+    HeapItem item = { .node = v };
+    while (!has_free_link(tree, item.node)) {
+        tree->visited_for[item.node] = v;
         for (uint32_t i = mesh->first[item.node]; i < mesh->first[item.node + 1]; i++) {
             NodeId u = mesh->links[i].to;
-            SimTime way = item.key + graph_latency(mesh, i);
-            if (way >= tree->distance[u]) continue;
-            if (tree->distance[u] == SIM_NEVER) g_array_append_val(touched, u);
-            tree->distance[u] = way;
-            heap_push(&heap, (HeapItem){ .key = way, .low = u, .node = u });
+            if (tree->visited_for[u] == v) continue;
+            heap_push(&heap, (HeapItem){ .key = item.key + graph_latency(mesh, i), .low = u, .node = u });
         }
+        while (tree->visited_for[item.node] == v)
+            if (!heap_pop(&heap, &item)) g_assert_not_reached();
     }
-    for (guint i = 0; i < touched->len; i++) tree->distance[g_array_index(touched, NodeId, i)] = SIM_NEVER;
     heap_clear(&heap);
-    g_assert(found != NODE_NONE);
-    return found;
+    return item.node;
 }
 
 /* Attaches v to `parent`.  Then queues the neighbors of v that are not in the tree, because they may now attach to
@@ -106,8 +97,8 @@ static Topology *build(const void *config, const OverlayScope *scope, GError **e
     uint32_t nodes = scope->nodes;
     Tree tree = { .mesh = scope->mesh, .degree = c->degree, .parents = g_new(NodeId, nodes) };
     tree.links = big_new(nodes, sizeof *tree.links);
-    tree.distance = big_new(nodes, sizeof *tree.distance);
-    for (uint32_t v = 0; v < nodes; v++) tree.parents[v] = NODE_NONE, tree.distance[v] = SIM_NEVER;
+    tree.visited_for = big_new(nodes, sizeof *tree.visited_for);
+    for (uint32_t v = 0; v < nodes; v++) tree.parents[v] = NODE_NONE;
     SimTime round = 0;
     attach(&tree, 0, NODE_NONE, round);
     take_turns(&tree, &round);
@@ -120,7 +111,7 @@ static Topology *build(const void *config, const OverlayScope *scope, GError **e
     }
     big_free(component, nodes, sizeof *component);
     heap_clear(&tree.turns);
-    big_free(tree.distance, nodes, sizeof *tree.distance);
+    big_free(tree.visited_for, nodes, sizeof *tree.visited_for);
     big_free(tree.links, nodes, sizeof *tree.links);
     return topology_new_trees(nodes, &tree.parents, 1);
 }
