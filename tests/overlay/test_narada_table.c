@@ -162,11 +162,11 @@ static void utility_is_the_sum_of_relative_savings(void)
 {
     NaradaTable tables[NODES];
     ring(tables);
-    uint32_t length, bytes;
-    g_autofree uint32_t *costs = narada_costs(&tables[3], &length, &bytes);
-    g_assert_cmpuint(costs[0], ==, 2);
+    uint32_t bytes;
+    g_autofree NaradaCosts *costs = narada_costs(&tables[3], &bytes);
+    g_assert_cmpuint(costs->degree, ==, 2);
     g_assert_cmpuint(bytes, ==, NODES * 10);
-    double utility = narada_utility(&tables[0], 9, costs, length);
+    double utility = narada_utility(&tables[0], 9, costs);
     /* to 2, 3, 4, 5 */
     g_assert_cmpfloat_with_epsilon(utility, 1.0 / 20 + 21.0 / 30 + 21.0 / 40 + 21.0 / 50, 1e-12);
     ring_clear(tables);

@@ -303,22 +303,22 @@ static void receive_pong(Node *self, NodeId from, SimTime sent)
 
 static void receive_ask(Node *self, NodeId from)
 {
-    uint32_t length, bytes;
-    g_autofree uint32_t *costs = narada_costs(table_of(self), &length, &bytes);
-    Message message = message_list(COSTS, 0, MESSAGE_BYTES + bytes, costs, length * sizeof *costs);
+    uint32_t bytes;
+    g_autofree NaradaCosts *costs = narada_costs(table_of(self), &bytes);
+    size_t size = sizeof *costs + node_count(self) * sizeof *costs->to;
+    Message message = message_list(COSTS, 0, MESSAGE_BYTES + bytes, costs, size);
     overlay_send(self, from, &message);
 }
 
-static void receive_costs(Node *self, NodeId from, const Message *message)
+static void receive_costs(Node *self, NodeId from, const NaradaCosts *costs)
 {
     const Config *config = overlay_config(self);
     State *state = overlay_state(self);
     const NaradaTable *table = &state->table;
-    const uint32_t *words = message->data;
     if (from != state->candidate || state->distance < 0 || narada_neighbor(table, from)) return;
     state->candidate = NODE_NONE;
-    double utility = narada_utility(table, state->distance, words, message->data_size / (uint32_t)sizeof *words);
-    double least = narada_threshold(table, config->add, words[0], config->max_degree);
+    double utility = narada_utility(table, state->distance, costs);
+    double least = narada_threshold(table, config->add, costs->degree, config->max_degree);
     if (table->count < config->min_degree) least = 0;
     if (table->count < config->max_degree && utility > least) ask_for_link(self, from, TO_IMPROVE);
 }
@@ -347,7 +347,7 @@ static void receive(Node *self, NodeId from, const Message *message)
     case PING: send(self, from, PONG, message->word); break;
     case PONG: receive_pong(self, from, (SimTime)message->word); break;
     case ASK: receive_ask(self, from); break;
-    default: receive_costs(self, from, message); break;
+    default: receive_costs(self, from, message->data); break;
     }
 }
 

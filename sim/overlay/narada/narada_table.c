@@ -5,9 +5,8 @@
 /* An update contains the sender's degree, and then one Entry per member.  After each Entry follows the path to this
  * member.  The member itself is the last hop of the path. */
 typedef struct __attribute__((packed)) { uint32_t node, number, dead, hops; SimTime cost; } Entry;
-typedef struct __attribute__((packed)) { uint32_t node; SimTime cost; } Cost;
 
-enum { ENTRY_WORDS = sizeof(Entry) / sizeof(uint32_t), COST_WORDS = sizeof(Cost) / sizeof(uint32_t) };
+enum { ENTRY_WORDS = sizeof(Entry) / sizeof(uint32_t) };
 enum { ADDRESS_BYTES = 6, NUMBER_BYTES = 4, COST_BYTES = 4 };
 
 static Entry entry_at(const uint32_t *update, uint32_t position)
@@ -20,13 +19,11 @@ static Entry entry_at(const uint32_t *update, uint32_t position)
 void narada_table_init(NaradaTable *table, NodeId self, uint32_t nodes)
 {
     *table = (NaradaTable){ .self = self, .nodes = nodes, .alive = 1, .members = g_new0(NaradaMember, nodes),
-                            .costs = g_new(SimTime, nodes), .next = g_new(NodeId, nodes), .told = g_new(NodeId, nodes),
-                            .offered = g_new0(bool, nodes) };
+                            .costs = g_new(SimTime, nodes), .next = g_new(NodeId, nodes),
+                            .told = g_new(NodeId, nodes) };
     table->members[self].state = NARADA_ALIVE;
-    for (NodeId v = 0; v < nodes; v++) {
-        table->costs[v] = SIM_NEVER;
-        table->next[v] = table->told[v] = NODE_NONE;
-    }
+    for (NodeId v = 0; v < nodes; v++) table->told[v] = NODE_NONE;
+    narada_choose(table);
 }
 
 static void neighbor_clear(NaradaNeighbor *neighbor)
@@ -43,7 +40,6 @@ void narada_table_clear(NaradaTable *table)
     g_free(table->costs);
     g_free(table->next);
     g_free(table->told);
-    g_free(table->offered);
     *table = (NaradaTable){ 0 };
 }
 
@@ -134,7 +130,6 @@ void narada_keep(NaradaTable *table, NaradaNeighbor *neighbor, const uint32_t *u
 {
     g_free(neighbor->update);
     neighbor->update = g_memdup2(update, length * sizeof *update);
-    neighbor->length = length;
     if (!neighbor->positions) neighbor->positions = g_new(uint32_t, table->nodes);
     memset(neighbor->positions, 0, table->nodes * sizeof *neighbor->positions);
     neighbor->degree = update[0];
@@ -148,36 +143,36 @@ void narada_keep(NaradaTable *table, NaradaNeighbor *neighbor, const uint32_t *u
     }
 }
 
-/* Compares the routes over this neighbor with the best known routes, and stores those that are shorter. */
-static void consider(NaradaTable *table, const NaradaNeighbor *neighbor)
+/* Returns the cost of the route to `to` over this neighbor.  Returns SIM_NEVER if the neighbor has no route, or if its
+ * route leads through this node. */
+static SimTime cost_over(const NaradaTable *table, const NaradaNeighbor *neighbor, NodeId to)
 {
-    for (uint32_t at = 1; at < neighbor->length; ) {
-        Entry entry = entry_at(neighbor->update, at);
-        const uint32_t *path = neighbor->update + at + ENTRY_WORDS;
-        at += ENTRY_WORDS + entry.hops;
-        NodeId to = entry.node;
-        if (table->members[to].state != NARADA_ALIVE || to == table->self) continue;
-        if ((!entry.hops && to != neighbor->node) || node_find(path, entry.hops, table->self) < entry.hops) continue;
-        if (table->told[to] == neighbor->node) table->offered[to] = true;
-        SimTime cost = entry.cost + neighbor->latency;
-        if (cost > table->costs[to] || (cost == table->costs[to] && neighbor->node > table->next[to])) continue;
-        table->costs[to] = cost;
-        table->next[to] = neighbor->node;
-    }
+    if (!neighbor->update || neighbor->latency < 0 || !neighbor->positions[to]) return SIM_NEVER;
+    Entry entry = entry_at(neighbor->update, neighbor->positions[to]);
+    const uint32_t *path = neighbor->update + neighbor->positions[to] + ENTRY_WORDS;
+    bool usable = entry.hops ? node_find(path, entry.hops, table->self) == entry.hops : to == neighbor->node;
+    return usable ? entry.cost + neighbor->latency : SIM_NEVER;
 }
 
 bool narada_choose(NaradaTable *table)
 {
+    bool broken = false;
     for (NodeId v = 0; v < table->nodes; v++) {
         table->costs[v] = SIM_NEVER;
         table->next[v] = NODE_NONE;
-        table->offered[v] = false;
+        if (table->members[v].state != NARADA_ALIVE || v == table->self) continue;
+        bool lost = table->told[v] != NODE_NONE;        /* true if the announced next hop has no route to v */
+        for (uint32_t i = 0; i < table->count; i++) {
+            NodeId node = table->neighbors[i].node;
+            SimTime cost = cost_over(table, &table->neighbors[i], v);
+            if (cost == SIM_NEVER) continue;
+            if (node == table->told[v]) lost = false;
+            if (cost > table->costs[v] || (cost == table->costs[v] && node > table->next[v])) continue;
+            table->costs[v] = cost;
+            table->next[v] = node;
+        }
+        broken |= lost;
     }
-    for (uint32_t i = 0; i < table->count; i++)
-        if (table->neighbors[i].update && table->neighbors[i].latency >= 0) consider(table, &table->neighbors[i]);
-    bool broken = false;
-    for (NodeId v = 0; v < table->nodes; v++)
-        broken |= table->told[v] != NODE_NONE && !table->offered[v] && table->members[v].state == NARADA_ALIVE;
     return broken;
 }
 
@@ -238,30 +233,26 @@ const NaradaNeighbor *narada_least_used(const NaradaTable *table, SimTime since,
     return least;
 }
 
-double narada_utility(const NaradaTable *table, SimTime latency, const uint32_t *words, uint32_t count)
+double narada_utility(const NaradaTable *table, SimTime latency, const NaradaCosts *other)
 {
     double utility = 0;
-    for (uint32_t at = 1; at + COST_WORDS <= count; at += COST_WORDS) {
-        Cost entry;
-        memcpy(&entry, words + at, sizeof entry);
-        if (entry.node == table->self || table->members[entry.node].state != NARADA_ALIVE) continue;
-        double now = (double)table->costs[entry.node], new = (double)(entry.cost + latency);
-        if (table->costs[entry.node] == SIM_NEVER) utility += 1;
+    for (NodeId v = 0; v < table->nodes; v++) {
+        if (other->to[v] == SIM_NEVER || v == table->self || table->members[v].state != NARADA_ALIVE) continue;
+        double now = (double)table->costs[v], new = (double)(other->to[v] + latency);
+        if (table->costs[v] == SIM_NEVER) utility += 1;
         else if (new < now) utility += (now - new) / now;
     }
     return utility;
 }
 
-uint32_t *narada_costs(const NaradaTable *table, uint32_t *length, uint32_t *bytes)
+NaradaCosts *narada_costs(const NaradaTable *table, uint32_t *bytes)
 {
-    GArray *words = g_array_sized_new(FALSE, FALSE, sizeof(uint32_t), COST_WORDS * table->alive + 1);
-    g_array_append_val(words, table->count);
+    NaradaCosts *costs = g_malloc0(sizeof *costs + table->nodes * sizeof *costs->to);
+    costs->degree = table->count;
+    *bytes = 0;
     for (NodeId v = 0; v < table->nodes; v++) {
-        if (v != table->self && table->next[v] == NODE_NONE) continue;
-        Cost entry = { v, v == table->self ? 0 : table->costs[v] };
-        g_array_append_vals(words, &entry, COST_WORDS);
+        costs->to[v] = v == table->self ? 0 : table->costs[v];
+        if (costs->to[v] != SIM_NEVER) *bytes += ADDRESS_BYTES + COST_BYTES;
     }
-    *length = words->len;
-    *bytes = (words->len - 1) / COST_WORDS * (ADDRESS_BYTES + COST_BYTES);
-    return (uint32_t *)g_array_free(words, FALSE);
+    return costs;
 }

@@ -26,7 +26,6 @@ typedef struct {
     uint32_t degree;            /* number of neighbors of this neighbor, from its last update */
     uint32_t relies;            /* number of members that the neighbor reaches through this node */
     uint32_t *update;           /* last update from this neighbor, owned; NULL: none yet */
-    uint32_t length;            /* number of elements in `update` */
     uint32_t *positions;        /* positions[member]: position of the member in `update`; 0: not in it; owned */
 } NaradaNeighbor;
 
@@ -41,7 +40,6 @@ typedef struct {
     SimTime *costs;             /* cost of the route to each node, ns; SIM_NEVER: none */
     NodeId *next;               /* next hop of the route to each node */
     NodeId *told;               /* next hop to each node, as announced in the last update */
-    bool *offered;              /* offered[v]: true if the announced next hop to v still has a route to v */
     bool as_told;               /* true: forward data to the announced next hops; false: to the best known ones */
 } NaradaTable;
 
@@ -95,9 +93,14 @@ NodeId narada_next_hop(const NaradaTable *table, NodeId of, NodeId to);
  * consensus cost is the larger of these two numbers. */
 const NaradaNeighbor *narada_least_used(const NaradaTable *table, SimTime since, uint32_t *cost);
 
-/* Returns the utility of a link with this latency: the relative saving in route cost, summed over all members.  `words`
- * is the list that narada_costs() returned at the other node. */
-double narada_utility(const NaradaTable *table, SimTime latency, const uint32_t *words, uint32_t count);
+/* The degree of a node, and the cost of its route to each node; SIM_NEVER: no route. */
+typedef struct { uint32_t degree; SimTime to[]; } NaradaCosts;
+
+/* Returns the costs of this node, and sets *bytes to their size on the network.  Free the result. */
+NaradaCosts *narada_costs(const NaradaTable *table, uint32_t *bytes);
+
+/* Returns the utility of a new link to another node: the relative saving in route cost, summed over all members. */
+double narada_utility(const NaradaTable *table, SimTime latency, const NaradaCosts *other);
 
 /* Returns how useful a link must be to be added or kept: `share` of the members, or less if both nodes of the link have
  * fewer than `max_degree` neighbors.  `degree` is the number of neighbors of the other node. */
@@ -105,7 +108,3 @@ static inline double narada_threshold(const NaradaTable *table, double share, ui
 {
     return share * table->alive * MAX(table->count, degree) / max_degree;
 }
-
-/* Lists this node's degree, and then the id and the route cost of each member.  Sets *length to
- * the number of words and *bytes to the size on the network.  Free the result. */
-uint32_t *narada_costs(const NaradaTable *table, uint32_t *length, uint32_t *bytes);
