@@ -24,7 +24,9 @@ void ransub_ticket_clear(uint32_t *ticket) { memset(ticket, 0xff, RANSUB_TICKET 
 void ransub_ticket_add(uint32_t *ticket, uint32_t thing)
 {
     for (uint64_t i = 0; i < RANSUB_TICKET; i++) {
-        uint64_t mixed = random_hash((((uint64_t)thing << 8 | i) - 1) * RANDOM_STEP);
+        uint64_t mixed = ((uint64_t)thing << 8 | i) * RANDOM_STEP;
+        mixed = (mixed ^ mixed >> 30) * 0xbf58476d1ce4e5b9u;        /* SplitMix64, without its last step */
+        mixed = (mixed ^ mixed >> 27) * 0x94d049bb133111ebu;
         ticket[i] = MIN(ticket[i], (uint32_t)(mixed >> 32));
     }
 }
