@@ -279,9 +279,12 @@ static void publish(Node *self, const Message *publication)
     held_add(self, &state->cache, publication, state->beats);
     if (!topic->member) fill(self, topic);
     topic->published = node_now(self);
-    if (!config->flood_publish) forward(self, topic, NODE_NONE, publication);
-    for (uint32_t i = 0; config->flood_publish && i < node_degree(self); i++)
-        if (node_in_group(self, node_neighbor(self, i), topic->group)) node_send_neighbor(self, i, publication);
+    if (config->flood_publish) {
+        for (uint32_t i = 0; i < node_degree(self); i++)
+            if (node_in_group(self, node_neighbor(self, i), topic->group)) node_send_neighbor(self, i, publication);
+    } else {
+        forward(self, topic, NODE_NONE, publication);
+    }
 }
 
 static void receive_publication(Node *self, NodeId from, const Message *message)

@@ -185,7 +185,6 @@ static void receive(Node *self, NodeId from, const Message *message)
     case ASK_ENTRY: answer_entry(self, from, (uint32_t)(message->word >> 32), (uint32_t)message->word); break;
     case ASK_ROW: send_rows(self, from, (uint32_t)message->word, (uint32_t)message->word); break;
     case ENTRY: learn(self, (NodeId)message->word); break;
-    default: break;
     }
 }
 
