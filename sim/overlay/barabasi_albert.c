@@ -19,21 +19,20 @@ static void fits(const void *config, uint32_t nodes, const Keys *keys)
     overlay_fits_links(keys, "nodes edges", (double)nodes * c->edges);
 }
 
-/* Returns the node at link end number `end`; each link has two ends.  A node with many links has many link ends, so a
- * random link end often belongs to such a node. */
+/* Returns the node at one end of a link; link i has the ends 2i and 2i + 1.  If `end` is random, nodes with many links
+ * are returned more often. */
 static inline const NodeId *end_at(const Edges *edges, uint64_t end)
 {
     return &(end & 1 ? edges->b : edges->a)[end >> 1];
 }
 
-/* Number of joining nodes whose link ends are drawn together.  Random link ends are usually not in the CPU
- * cache, so they are prefetched before they are used. */
+/* The neighbors of this many joining nodes are drawn together, so that their memory can be prefetched. */
 enum { TOGETHER = 32 };
 
 typedef struct {
     Edges edges;
     uint32_t most;              /* links per joining node */
-    uint64_t *picks;            /* random link ends that were drawn for the next joining nodes */
+    uint64_t *picks;            /* random arguments for end_at(), drawn for the next joining nodes */
     NodeId *joined;             /* joined[v]: last joining node that linked to node v */
     Random random;
 } Growth;
@@ -50,8 +49,7 @@ static void draw(Growth *growth, uint32_t joiners)
         if (*p < known) __builtin_prefetch(&growth->joined[*end_at(&growth->edges, *p)], 1);
 }
 
-/* Links the joining node to the nodes at the drawn link ends.  If one of these nodes is already its neighbor, draws
- * another link end. */
+/* Links the joining node to the nodes that were drawn for it.  If one of them is already its neighbor, draws again. */
 static void join(Growth *growth, NodeId joiner, const uint64_t *picks)
 {
     uint64_t ends = 2 * (uint64_t)growth->edges.count;

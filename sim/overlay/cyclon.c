@@ -42,7 +42,7 @@ static const Param params[] = {
       "entries sent in each direction of a shuffle", NULL },
     { "period", PARAM_DURATION, FIELD(period), "10 s", 1, 9e18, "time between two shuffles of a node", NULL },
     { "timeout", PARAM_DURATION, FIELD(timeout), "5 s", 0, 0,
-      "time to wait for the answer to a shuffle; a later answer replaces no entries of the cache", NULL },
+      "time to wait for the answer to a shuffle; entries of a late answer only fill free slots of the cache", NULL },
     { "retry", PARAM_BOOL, FIELD(retry), "no", 0, 0,
       "after a timeout, contact the next node immediately, not in the next period", NULL },
     { "acknowledge", PARAM_BOOL, FIELD(acknowledge), "no", 0, 0,
@@ -60,14 +60,14 @@ typedef struct { NodeId node; uint32_t age; } Entry;    /* `age` is in periods *
 
 typedef struct {
     /* The memory of these three arrays directly follows this struct. */
-    NodeId *cache;              /* the nodes of the entries */
-    uint32_t *ages;             /* the ages of the entries */
+    NodeId *cache;              /* the node of each entry */
+    uint32_t *ages;             /* the age of each entry, in periods */
     NodeId *sent;               /* nodes whose entries were sent in the last shuffle */
     uint32_t count, sent_count;
     NodeId asked;               /* partner of the current shuffle */
     SimTime until;              /* latest time for the partner's answer */
     uint64_t timeout;           /* id of the timer TIMEOUT; only used with `retry` */
-    bool welcomed;              /* true if at least one random walk for this node has returned an entry */
+    bool welcomed;              /* true if another node has answered the join of this node */
 } State;
 
 static void check(void *data, const Keys *keys)

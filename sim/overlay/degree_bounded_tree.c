@@ -44,8 +44,8 @@ static NodeId nearest_neighbor(const Tree *tree, NodeId v)
     return best;
 }
 
-/* Returns the node with a free link that has the shortest path to v.  Such a node always exists: the nodes of a tree
- * have fewer than two links on average, and `degree` is at least 2. */
+/* Among the nodes of the tree that can accept another child, returns the one with the shortest path to v.  Such a node
+ * always exists, because `degree` is at least 2. */
 static NodeId nearest_by_path(Tree *tree, NodeId v)
 {
     const Graph *mesh = tree->mesh;

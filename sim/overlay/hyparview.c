@@ -36,7 +36,8 @@ static const Param params[] = {
     { "arwl", PARAM_COUNT, FIELD(arwl), "6", 0, 255,
       "hops of a joining node's random walk (active random walk length)", NULL },
     { "prwl", PARAM_COUNT, FIELD(prwl), "3", 0, 255,
-      "a joining node enters a passive view when its walk has this many hops left (passive random walk length)", NULL },
+      "remaining hops of a random walk at which the joining node is added to a passive view (passive random walk "
+      "length)", NULL },
     { "ka", PARAM_COUNT, FIELD(ka), "3", 0, 128, "number of active nodes in each shuffle message", NULL },
     { "kp", PARAM_COUNT, FIELD(kp), "4", 0, 128, "number of passive nodes in each shuffle message", NULL },
     { "shuffle-ttl", PARAM_COUNT, FIELD(shuffle_ttl), "6", 1, 255, "hops of a shuffle's random walk", NULL },
@@ -64,9 +65,8 @@ static void check(void *data, const Keys *keys)
 {
     const Config *config = data;
     if (config->prwl > config->arwl)
-        overlay_fault(keys, "arwl prwl", "a random walk has only %u hops ('arwl'), but 'prwl' is %u; use prwl <= "
-                                         "arwl", config->arwl,
-                      config->prwl);
+        overlay_fault(keys, "arwl prwl", "a random walk has only %u hops ('arwl'), but 'prwl' is %u; use prwl <= arwl",
+                      config->arwl, config->prwl);
 }
 
 /* Removes `node` from an unordered list; false if it is not in the list. */

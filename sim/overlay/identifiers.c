@@ -45,8 +45,8 @@ void identifiers_prepare(const void *data, const LiveScope *scope, void *shared)
     g_autofree Entry *entries = g_new(Entry, spots);
     for (Spot p = 0; p < spots; p++) {
         NodeId node = p / each;
-        /* Count the first identifiers of all nodes, then the second ones, and so on.  Evenly spaced identifiers of one
-         * node are then far apart on the ring. */
+        /* This numbering puts the first identifiers of all nodes before all second ones, and so on.  With `ids = even`,
+         * the identifiers of one node are then far apart on the ring. */
         uint64_t number = (uint64_t)(p % each) * scope->nodes + node;
         uint64_t even = (uint64_t)(((unsigned __int128)number << 64) / spots);
         uint64_t id = config->kind == IDS_EVEN ? even : random_hash(number ^ identifiers->salt);

@@ -25,16 +25,16 @@ typedef struct {
 /* If a joining node has no answer after this time, it tries another contact. */
 static const SimTime join_again = 2 * SIM_S;
 
-/* Number of an identifier.  With `each` identifiers per node, identifier k of node v has number v * each + k. */
+/* A node, or one of its virtual nodes.  With `each` virtual nodes per node, virtual node k of node v is v * each + k.
+ * Every virtual node has its own identifier. */
 typedef uint32_t Spot;
 
 typedef struct {
-    /* All identifiers, indexed by Spot.  NULL if each node has only one identifier and it is a hash of the node number:
-     * identifiers_of() then computes the hash. */
+    /* The identifier of each virtual node.  NULL if identifiers_of() computes it as a hash of the node number. */
     uint64_t *of;
     uint64_t salt;              /* makes the hashes depend on the seed */
     uint64_t *ids;              /* identifiers of nodes that are up from the start, ascending */
-    Spot *ring;                 /* ring[i] is the Spot of the identifier ids[i] */
+    Spot *ring;                 /* ring[i] is the (virtual) node that has the identifier ids[i] */
     uint32_t count;             /* length of `ids` and `ring` */
     uint32_t *first;            /* first[p] is the index of the first identifier whose leading bits are p or more */
     uint32_t shift;             /* `id >> shift` gives the leading bits of an identifier */

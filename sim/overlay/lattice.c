@@ -66,7 +66,7 @@ const Overlay overlay_grid = {
 const Overlay overlay_torus = {
     .variant = {
         .name = "torus",
-        .summary = "a grid whose rows and columns are closed to rings: every node has four neighbors",
+        .summary = "a grid whose rows and columns wrap around: every node has four neighbors",
         .source = "the mesh of parallel computers; no paper",
         .params = torus_params, .config_size = sizeof(Config), .check = check,
     },

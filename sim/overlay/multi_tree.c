@@ -16,8 +16,8 @@ static void check(void *config, const Keys *keys)
 {
     const Config *c = config;
     if (c->trees > c->arity)
-        overlay_fault(keys, "trees arity", "%u trees with %u children per node need more inner nodes than exist; use "
-                                           "at most %u trees",
+        overlay_fault(keys, "trees arity",
+                      "%u trees with %u children per node need more parents than there are nodes; use at most %u trees",
                       c->trees, c->arity, c->arity);
 }
 

@@ -17,10 +17,9 @@ const Param overlay_params[] = {
     { "join", PARAM_DURATION_LAW, offsetof(OverlaySettings, join), "0 s", 0, 0,
       "time at which each node joins; with a distribution, each node draws its own time", NULL },
     { "mesh", PARAM_TEXT, offsetof(OverlaySettings, mesh), "random-regular", 0, 0,
-      "for trees that are computed from another overlay: the kind of this overlay; set its keys in this section "
-      "too", NULL },
+      "kind of the graph from which a tree overlay is computed; set the keys of this graph in the same section", NULL },
     { "seed", PARAM_WHOLE, offsetof(OverlaySettings, seed), "", 0, 0,
-      "use the same overlay in every replication; absent: a new one for each", NULL },
+      "seed that gives every replication the same overlay; if not set, each replication has a new overlay", NULL },
     { "detector", PARAM_CHOICE, DETECTOR(kind), "connection", 0, 0,
       "how a live overlay detects failed neighbors: broken connections, heartbeats, or SWIM probes; with a static "
       "overlay, detections are only measured", "connection|heartbeat|swim" },
@@ -32,15 +31,15 @@ const Param overlay_params[] = {
     { "detector-timeout", PARAM_DURATION, DETECTOR(timeout), "300 ms", 1, 1e18,
       "swim: time until other nodes probe a node that has not answered; less than detector-period", NULL },
     { "detector-indirect", PARAM_COUNT, DETECTOR(indirect), "3", 0, 64,
-      "swim: number of nodes that repeat an unanswered probe; k in the paper", NULL },
+      "swim: number of other nodes that probe a node if it has not answered", NULL },
     { "detector-probe", PARAM_CHOICE, DETECTOR(probe), "round-robin", 0, 0,
       "swim: which neighbor is probed next; round-robin: each neighbor once per pass, in a new random order for each "
       "pass; random: a random neighbor each time", "round-robin|random" },
     { "detector-suspicion", PARAM_COUNT, DETECTOR(suspicion), "3", 0, 1000,
-      "swim: a suspected node has this value * ceil(ln(neighbors + 2)) periods to show that it is alive; 0: declare it "
-      "failed immediately", NULL },
+      "swim: number of periods in which a suspected node must show that it is alive, multiplied by "
+      "ceil(ln(neighbors + 2)); 0: declare it failed immediately", NULL },
     { "detector-gossip", PARAM_COUNT, DETECTOR(gossip), "3", 0, 1000,
-      "swim: a node sends each membership update this value * ceil(ln(neighbors + 2)) times; 0: never", NULL },
+      "swim: how often a node sends each membership update, multiplied by ceil(ln(neighbors + 2)); 0: never", NULL },
     { "detector-piggyback", PARAM_COUNT, DETECTOR(piggyback), "6", 1, 64,
       "swim: maximum number of membership updates per message", NULL },
     PARAM_END

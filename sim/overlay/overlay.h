@@ -51,7 +51,7 @@ typedef struct {
     double (*heap)(const void *config, double nodes);       /* (optional) estimates a node's allocated memory, bytes */
     bool connected;             /* true: links are connections, and the protocol sends its messages over them */
     bool (*connects)(const void *config);   /* (optional) computes `connected` from the configuration */
-    void (*start)(Node *self);                                  /* called when the node comes up; must start to join */
+    void (*start)(Node *self);                                  /* called when the node comes up; begins its join */
     void (*receive)(Node *self, NodeId from, const Message *message);
     void (*timer)(Node *self, uint32_t tag);                    /* (optional) called when a timer expires */
     unsigned (*fetch)(const Upcoming *event);                   /* (optional) prefetches memory for an event */
@@ -100,11 +100,11 @@ void        overlay_send_each(Node *self, const NodeId *to, uint32_t count, cons
  * declares `to` failed. */
 void        overlay_send_connected(Node *self, NodeId to, const Message *message);
 
-/* True if the protocol, not the overlay, sent the message that unreachable() received. */
+/* Returns true for a message of the protocol, and false for a message of the overlay.  For use in unreachable(). */
 bool        overlay_carried(const Message *message);
 
-/* After unreachable() has received a message, sends this message to another neighbor, `to`.  The message must belong to
- * a publication, and overlay_carried() must return true for it. */
+/* Sends a message that did not reach a failed node to another neighbor, `to`.  The message must come from
+ * unreachable(), and must be a message of the protocol about a publication. */
 void        overlay_resend(Node *self, NodeId to, const Message *message);
 
 /* Keeps a publication in memory until overlay_release(), which must be called in stop() at the latest. */
@@ -171,8 +171,8 @@ typedef struct {
     /* (optional) For trees: returns the parent of a node.  It is not called for the root, node 0. */
     NodeId (*parent)(const void *config, NodeId node, Random *random);
 
-    /* (optional) Notes for the user about data that loading skipped or added; NULL: none.
-     * The configuration owns the text. */
+    /* (optional) Returns notes for the user about data that was skipped or added when the overlay was loaded; NULL:
+     * none.  The configuration owns the text. */
     const char *(*notes)(const void *config);
 } Overlay;
 
@@ -187,4 +187,4 @@ void overlay_fault(const Keys *keys, const char *blamed, const char *format, ...
  * error. */
 void overlay_fits_links(const Keys *keys, const char *blamed, double links);
 
-extern BANYAN_EXPORT const Overlay *const banyan_overlays[];      /* defined by plug-ins */
+extern BANYAN_EXPORT const Overlay *const banyan_overlays[];      /* a plug-in lists its overlays here */

@@ -35,7 +35,7 @@ static const Param params[] = {
     { "heartbeat", PARAM_DURATION, FIELD(heartbeat), "10 s", 1, 9e17,
       "interval at which a node sends a heartbeat to all nodes in its view", NULL },
     { "lease", PARAM_DURATION, FIELD(lease), "0 s", 0, 0,
-      "time after which an entry disappears and a node subscribes again; 0 s: never", NULL },
+      "time after which a subscription expires; nodes subscribe again shortly before; 0 s: never", NULL },
     PARAM_END
 };
 
@@ -219,8 +219,8 @@ static void start(Node *self)
     overlay_after_random(self, config->heartbeat, 0);
 }
 
-/* Called when this node leaves.  Tells all nodes in state->in to remove this node from their views.  Except for the
- * last c + 1, these nodes also get a replacement: a node from the view of this node. */
+/* Tells all nodes that have this node in their view to remove it.  Most of them also get a replacement from the view of
+ * this node; only the last c + 1 get none. */
 static void leave(Node *self)
 {
     const Config *config = overlay_config(self);

@@ -44,7 +44,7 @@ static void pick(Node *self, Bucket *bucket, uint32_t redundancy, uint32_t neigh
     if (at < redundancy) bucket->picks[at] = neighbor;
 }
 
-/* Sends a publication to random neighbors in each bucket below `height`. */
+/* Sends a publication to random neighbors in each of the buckets 0 to `height` - 1. */
 static void pass_on(Node *self, const Message *publication, uint32_t height)
 {
     const Config *config = node_config(self);

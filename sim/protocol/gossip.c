@@ -190,9 +190,8 @@ static void timer(Node *self, uint32_t tag)
     node_after(self, until_next(self), 0);
 }
 
-/* Sends all publications that the request does not list.  Both nodes list publications from the oldest to the newest.
- * If the request is full (it lists `keep` publications), the requesting node has already removed older ones.  These are
- * not sent. */
+/* Answers a request with the publications that it does not list.  Both nodes order their lists from old to new.  If the
+ * request lists `keep` publications, its sender has removed older ones, so it does not get them again. */
 static void answer(Node *self, NodeId from, const Message *request)
 {
     const Config *config = node_config(self);

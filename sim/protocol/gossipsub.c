@@ -139,9 +139,9 @@ static void drop(Node *self, Topic *topic, NodeId node)
     topic->backoffs[i] = (Backoff){ node_now(self) + config->prune_backoff, node };
 }
 
-/* Returns the indexes of random neighbors that are in the group, but not in the mesh.  TO_FILL selects neighbors to
- * add to the mesh, without those that were pruned recently.  TO_TELL selects neighbors that receive an
- * announcement.  Free the result. */
+/* Chooses random neighbors that are in the group, but not in the mesh.  Returns their indices; free the result.  With
+ * TO_FILL, they are to be added to the mesh, so recently pruned nodes are skipped.  With TO_TELL, they are to receive
+ * an announcement. */
 static uint32_t *outsiders(Node *self, const Topic *topic, Purpose purpose, uint32_t *count)
 {
     const Config *config = node_config(self);

@@ -6,10 +6,10 @@ enum { CONTROL_BYTES = 20, ENTRY_BYTES = 6, KEY_BYTES = 8, LISTED_MOST = 16 };
 enum { JOINS };                                     /* index in group_counters[] */
 
 /* A node asks at most TRIES_MOST other nodes per heartbeat to be its parent.  The first TRIES_INNER attempts prefer
- * nodes that are meant to have children. */
+ * nodes for which is_inner() is true. */
 enum { TRIES_INNER = 12, TRIES_MOST = 20 };
 
-/* Number of bits that the number of a stripe needs.  A topic is one stripe of a group:
+/* Returns log2(stripes).  Each group has `stripes` trees.  The number of a tree is called its topic:
  * topic = group * stripes + stripe. */
 static int stripe_bits(const GroupConfig *config) { return __builtin_ctz(config->stripes); }
 
@@ -131,15 +131,14 @@ static void reject(Node *self, const GroupTree *tree, NodeId child)
     node_send(self, child, &message);
 }
 
-/* True if this node is meant to have children in this tree: it is the root, or its key matches the stripe. */
+/* True if this node should have children in this tree: it is the root, or is_inner() is true for it. */
 static bool is_meant_inner(Node *self, const GroupTree *tree)
 {
     return tree->root || is_inner(self, prefix_of(self, node_id(self)), tree->topic);
 }
 
-/* Chooses a child to remove if this node has too many.  Prefers trees in which this node should be a leaf, and then the
- * child whose key differs most from the key of the tree.  Returns the tree, and sets *child to the index of the child.
- * Returns NULL if this node has no children. */
+/* Chooses a child to remove.  Returns its tree (NULL if this node has no children), and sets *child to its index.
+ * Prefers trees in which this node should be a leaf, and then the child whose key differs most from the tree's key. */
 static GroupTree *least_fitting(Node *self, uint32_t *child)
 {
     GroupTrees *trees = node_state(self);
@@ -207,7 +206,7 @@ void group_receive_attach(Node *self, GroupTree *tree, NodeId from, uint32_t top
     else reject(self, tree ? tree : &(GroupTree){ .topic = topic }, from);
 }
 
-/* Chooses a random neighbor to ask as parent; the first attempts prefer inner nodes. */
+/* Chooses a random neighbor to ask as parent.  The first attempts prefer nodes for which is_inner() is true. */
 static NodeId other_parent(Node *self, const GroupTree *tree)
 {
     uint32_t degree = node_degree(self), first = degree ? (uint32_t)random_below(node_random(self), degree) : 0;

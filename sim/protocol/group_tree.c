@@ -5,7 +5,7 @@
 
 #include "protocol/measured.h"
 
-enum { TICK, TAG_LEAVE };                           /* timer tags; the topic is added to TAG_LEAVE */
+enum { TICK, TAG_LEAVE };                           /* timer tags; TAG_LEAVE + t belongs to the tree of topic t */
 enum { STALE_TIMEOUTS = 4 };
 
 static const SimTime overlap = SIM_S;               /* time for which a node has both its old and its new parent */
@@ -15,8 +15,8 @@ const MetricName group_values[] = { METRIC_FORWARDING_SHARE, METRIC_END };
 
 double group_value(Node *self, uint32_t i) { return ((const GroupTrees *)node_state(self))->children > 0; }
 
-/* Leaves the present parent after a delay.  Until then, this parent still sends publications that the new parent
- * forwarded before it accepted this node. */
+/* Leaves the present parent after a delay.  This node then also receives the publications that the new parent forwarded
+ * just before the change. */
 static void leave_later(Node *self, GroupTree *tree)
 {
     if (tree->former != NODE_NONE) group_tell(self, tree->former, LEAVE, tree->topic);
@@ -235,7 +235,7 @@ void group_check(const GroupConfig *config, const Keys *keys)
         keys_fault(keys, "timeout", "must be longer than 'heartbeat'; otherwise every parent would be declared failed");
 }
 
-/* Estimates two messages per heartbeat and tree: one from the parent and one to the parent. */
+/* Estimates the messages per node and second.  Each link of a tree carries two messages per heartbeat. */
 double group_idle(const void *data, const RunSize *run)
 {
     const GroupConfig *config = data;

@@ -38,7 +38,7 @@ typedef struct {
     NodeId former;              /* previous parent, until this node leaves it; NODE_NONE: none */
     bool wanted;                /* true if this node is a member of the group, and does not only forward */
     bool root;
-    /* true if each node from here to the root has its next hop in the overlay as parent, as far as this node knows */
+    /* true if the path from this node to the root in the tree is also the route in the overlay, as far as known */
     bool on_route;
     uint8_t tries;              /* number of attempts to find a parent in the current heartbeat interval */
     SimTime asked;              /* time of the last JOIN or IMPROVE */
@@ -56,12 +56,12 @@ typedef struct {
     GroupTree *trees;           /* owned */
     uint32_t count, capacity;
     uint32_t children;          /* number of children in all trees together */
-    /* The last publications of this node that it has received from the tree.  Each is stored as its number + 1. */
+    /* Recent publications of this node that have come back down the tree.  Each is stored as its number + 1. */
     uint32_t own[GROUP_OWN], own_next;
 } GroupTrees;
 
-/* Kinds of message.  JOIN, IMPROVE and PUBLISH are routed by key.  ACCEPT_ON_ROUTE is an ACCEPT from a node whose path
- * to the root follows the routes of the overlay. */
+/* Kinds of message.  JOIN, IMPROVE and PUBLISH are routed by key.  ACCEPT_ON_ROUTE is an ACCEPT from the root, or from
+ * a node whose flag `on_route` is set. */
 enum { JOIN, ATTACH, ACCEPT, REJECT, GONE, LEAVE, HEARTBEAT, REFRESH, PUBLISH, DATA, IMPROVE, ACCEPT_ON_ROUTE };
 
 /* functions in group_parent.c */

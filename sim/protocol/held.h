@@ -27,7 +27,7 @@ void held_keep(Node *self, Held *held, const Message *message, SimTime keep);
 /* Removes the oldest publication. */
 void held_drop(Node *self, Held *held);
 
-/* Removes publications, beginning with the oldest, until the oldest remaining one has a mark of at least `least`. */
+/* Removes the oldest publication as long as its field `mark` is below `least`. */
 void held_expire(Node *self, Held *held, int64_t least);
 
 /* Removes all publications; call it in stop(). */

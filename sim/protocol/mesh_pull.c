@@ -49,7 +49,7 @@ static const Param params[] = {
     { "availability", PARAM_COUNT, FIELD(availability), "120", 1, 1e6,
       "number of newest pieces that a node stores for others", NULL },
     { "interest", PARAM_COUNT, FIELD(interest), "", 1, 1e6,
-      "a node requests a piece only if it knows fewer newer pieces than this; default: 'availability'", NULL },
+      "a node requests only pieces that are among this many newest ones; default: 'availability'", NULL },
     { "backlog", PARAM_DURATION, FIELD(backlog), "0 s", 0, 0,
       "a joining node also requests pieces published this long before its start", NULL },
     { "override", PARAM_BOOL, FIELD(override), "yes", 0, 0,
@@ -93,7 +93,7 @@ static void send_map(Node *self, NodeId to)
     else node_send(self, to, &message);
 }
 
-/* True if a piece is too old to be requested: the number of known newer pieces has reached the key `interest`. */
+/* True if a piece is too old to be requested: this node knows at least config->interest newer pieces. */
 static bool is_too_old(Node *self, uint32_t publication)
 {
     const Config *config = node_config(self);
@@ -194,24 +194,24 @@ static void take_in(Node *self, NodeId from, const Message *message)
 static void receive_piece(Node *self, NodeId from, const Message *message)
 {
     State *state = node_state(self);
-    uint32_t due = (uint32_t)message->word;
+    uint32_t requested = (uint32_t)message->word;
     bool fresh = node_deliver(self, message);
     Want *want = wants_find(self, &state->wants, message->publication);
-    /* If the source sent another piece instead of `due`, request `due` again.  This is not necessary if the other piece
-     * was also requested from the source, because the source will answer that request with `due`. */
-    bool swapped = due != message->publication && !(want && want->asked == from);
+    /* The source can send another piece than the requested one.  This node then repeats its request, unless it has also
+     * requested the other piece from the source.  In that case, the next answer contains the missing piece. */
+    bool swapped = requested != message->publication && !(want && want->asked == from);
     if (want) wants_drop(self, &state->wants, want);
-    want = swapped ? wants_find(self, &state->wants, due) : NULL;
+    want = swapped ? wants_find(self, &state->wants, requested) : NULL;
     if (want && want->asked == from) want_ask_none(self, want);
     if (fresh) take_in(self, from, message);
     give_up(self);
-    want = swapped ? wants_find(self, &state->wants, due) : NULL;
+    want = swapped ? wants_find(self, &state->wants, requested) : NULL;
     if (want && want->asked == NODE_NONE) ask_another(self, want);
     ask_more(self, from);
 }
 
-/* Returns the piece to send to a node that requests `asked_for`.  If the node has already received `asked_for` instead
- * of another piece, returns that other piece.  Otherwise returns `asked_for`. */
+/* Returns the piece to send for a request, usually `asked_for`.  But the node may already have got `asked_for` in place
+ * of a piece that it requested earlier.  Then it now gets that earlier piece. */
 static uint32_t swap_take(State *state, NodeId to, uint32_t asked_for)
 {
     for (uint32_t i = 0; i < state->swap_count; i++) {
@@ -271,7 +271,7 @@ static void receive(Node *self, NodeId from, const Message *message)
     }
 }
 
-/* Sends the map of this period to all neighbors, or handles a request that was not answered in time. */
+/* Sends the periodic list of stored pieces to all neighbors, or handles a request that was not answered in time. */
 static void timer(Node *self, uint32_t tag)
 {
     const Config *config = node_config(self);
@@ -296,7 +296,7 @@ static void publish(Node *self, const Message *publication)
 {
     State *state = node_state(self);
     state->source = true;
-    for (uint32_t i = state->swap_count; i--; )         /* forget swaps of pieces that have left the window */
+    for (uint32_t i = state->swap_count; i--; )         /* remove records of pieces that are no longer stored */
         if (!window_find(self, &state->window, state->swaps[i].sent))
             state->swaps[i] = state->swaps[--state->swap_count];
     take_in(self, NODE_NONE, publication);
@@ -317,7 +317,7 @@ static void start(Node *self)
 
 static void neighbor_up(Node *self, NodeId other) { send_map(self, other); }
 
-/* Repeats the requests that this neighbor has not answered, and sends them to other neighbors. */
+/* Asks other neighbors for the pieces that were requested from the lost neighbor. */
 static void neighbor_down(Node *self, NodeId other)
 {
     const State *state = node_state(self);

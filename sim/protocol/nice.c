@@ -35,11 +35,12 @@ enum { CONTROL_BYTES = 26, RANDOM_MOST = 16, WINDOW = 64 };
 
 static const Param params[] = {
     { "random", PARAM_COUNT, FIELD(random), "3", 0, RANDOM_MOST,
-      "number of random nodes to which a node may send extra copies (probabilistic resilient multicast)", NULL },
+      "number of randomly chosen nodes to which a node may send extra copies (probabilistic resilient "
+      "multicast)", NULL },
     { "probability", PARAM_SHARE, FIELD(probability), "0", 0, 0,
-      "probability that a node sends an extra copy to each of its random nodes; 0: no extra copies", NULL },
+      "probability of an extra copy to each of the randomly chosen nodes; 0: no extra copies", NULL },
     { "discover", PARAM_DURATION, FIELD(discover), "30 s", 1, 9e17,
-      "time between two searches for random nodes", NULL },
+      "time between two searches for new receivers of extra copies", NULL },
     { "walk", PARAM_COUNT, FIELD(walk), "20", 1, 255,
       "length of the random walk that finds a random node, in hops; short walks find only nearby nodes", NULL },
     { "nack", PARAM_BOOL, FIELD(nack), "no", 0, 0,
@@ -58,7 +59,7 @@ static const MetricName counters[] = { METRIC_REQUESTS, METRIC_END };
 typedef struct { uint32_t publication; NodeId from; } Missing;
 
 typedef struct {
-    NodeId *random;             /* the random nodes; owned */
+    NodeId *random;             /* randomly chosen nodes that may get extra copies; owned */
     uint32_t random_count, random_next;
     Held held;                  /* stored publications */
     Missing *missing;           /* missing publications, in the order of detection; owned */
@@ -90,7 +91,7 @@ static void have_set(State *state, uint32_t publication)
 /* Returns a bit set.  Bit i is 1 if this node has publication number `publication` - 1 - i. */
 static uint64_t have_before(const State *state, uint32_t publication)
 {
-    uint32_t ahead = state->newest - publication;       /* number of bits for this publication and newer ones */
+    uint32_t ahead = state->newest - publication;       /* position of the previous publication in `have` */
     return ahead < WINDOW ? state->have >> ahead : 0;
 }
 
@@ -244,7 +245,7 @@ static double idle(const void *data, const RunSize *run)
     return resilient(config) ? config->random * (config->walk + 1.0) * SIM_S / (double)config->discover : 0;
 }
 
-/* A faster version without node state.  It is used if nodes send neither extra copies nor requests. */
+/* A faster version without node state.  It is used if extra copies and `nack` are both switched off. */
 static const Protocol forwarding = {
     .variant = { .name = "nice", .summary = "forward from cluster to cluster", .config_size = sizeof(Config) },
     .clustered = true, .copies = copies, .idle = idle, .counters = counters, .publish = publish, .receive = receive,

@@ -54,7 +54,7 @@ typedef struct { uint32_t publication, hops; } Entry;
 typedef struct {
     Held held;                  /* stored publications */
     uint64_t *lazy;             /* one bit per neighbor: 1 if it gets only announcements; NULL: `few` is used */
-    uint64_t few;               /* replaces the array `lazy` for up to 64 neighbors */
+    uint64_t few;               /* holds the bits of `lazy` if there are at most 64 neighbors */
     Missing *missing;           /* announcements of missing publications, oldest first */
     uint32_t degree;            /* number of neighbors for which `lazy` has space */
     uint32_t missing_count, missing_capacity, waiting_count, waiting_capacity;
@@ -182,9 +182,8 @@ static void missing_from(Node *self, NodeId gone)
     }
 }
 
-/* Looks for an announcement that took at least `threshold` hops less than the publication from `sender`.  If there is
- * one, the link on which it arrived becomes eager (for publications), and the link to `sender` becomes lazy (only for
- * announcements). */
+/* Shortens the tree.  If an announcement took at least `threshold` hops less than the publication itself, the link of
+ * the announcement replaces the link to `sender` in the tree. */
 static void optimise(Node *self, const Message *message, NodeId sender)
 {
     const Config *config = node_config(self);
@@ -329,7 +328,7 @@ const Protocol protocol_plumtree = {
         .name = "plumtree",
         .summary = "eager push over a spanning tree, lazy push over the other links; GRAFT repairs the tree",
         .source = "J. Leitao et al., SRDS 2007",
-        .omits = "sending to only some of the neighbors",
+        .omits = "a limit on the number of neighbors to which a node sends (fanout)",
         .note = "all sources share one tree; with many sources at a high rate it does not recover from failures: links "
                 "change all the time and cause about one duplicate per delivery",
         .params = params, .config_size = sizeof(Config),

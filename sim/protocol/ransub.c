@@ -19,12 +19,12 @@ typedef struct {
 
 void ransub_ticket_clear(uint32_t *ticket) { memset(ticket, 0xff, RANSUB_TICKET * sizeof *ticket); }
 
-/* Adds a publication to a ticket.  Hash function number i gives one value for each publication; entry i of the ticket
- * is the smallest of these values. */
-void ransub_ticket_add(uint32_t *ticket, uint32_t thing)
+/* A ticket is a MinHash summary of a set of publications.  Its entry i is the smallest value of hash function number i
+ * over the set. */
+void ransub_ticket_add(uint32_t *ticket, uint32_t publication)
 {
     for (uint64_t i = 0; i < RANSUB_TICKET; i++) {
-        uint64_t mixed = ((uint64_t)thing << 8 | i) * RANDOM_STEP;
+        uint64_t mixed = ((uint64_t)publication << 8 | i) * RANDOM_STEP;
         mixed = (mixed ^ mixed >> 30) * 0xbf58476d1ce4e5b9u;        /* SplitMix64, without its last step */
         mixed = (mixed ^ mixed >> 27) * 0x94d049bb133111ebu;
         ticket[i] = MIN(ticket[i], (uint32_t)(mixed >> 32));
@@ -38,7 +38,7 @@ uint32_t ransub_ticket_equal(const uint32_t *a, const uint32_t *b)
     return equal;
 }
 
-/* Returns a random node of the part, but no node that is already in `found`; NULL if many attempts find none. */
+/* Returns a random one of part->samples whose node is not yet in `found`; NULL if many attempts find none. */
 static const RansubSample *pick(Node *self, const Part *part, const RansubSample *found, uint32_t count)
 {
     enum { TRIES = 1000 };
@@ -49,9 +49,9 @@ static const RansubSample *pick(Node *self, const Part *part, const RansubSample
     return NULL;
 }
 
-/* Draws different nodes from all `count` parts except `omitted`.  Each draw chooses a part with a probability
- * proportional to its population.  `all` is the population of the parts that are used.  Returns the number of nodes
- * drawn. */
+/* Draws up to `most` different nodes into `out`, and returns their number.  They come from all parts of the tree except
+ * `omitted`; these parts have `all` nodes together.  Larger parts are drawn more often, so all nodes are equally
+ * likely. */
 static uint32_t mix(Node *self, const Part *parts, uint32_t count, const Part *omitted, uint64_t all, uint32_t most,
                     RansubSample *out)
 {

@@ -17,7 +17,7 @@
 
 enum { RANSUB_COLLECT = 200, RANSUB_DISTRIBUTE };               /* kinds of message */
 enum { RANSUB_TAG_EPOCH = 1 << 29, RANSUB_TAG_COLLECT };        /* timer tags */
-/* RANSUB_TICKET: entries per ticket.  RANSUB_MOST: maximum nodes in a subset. */
+/* A ticket summarises the publications of a node in RANSUB_TICKET numbers.  A subset has at most RANSUB_MOST nodes. */
 enum { RANSUB_TICKET = 30, RANSUB_MOST = 100 };
 
 typedef struct { NodeId node; uint32_t ticket[RANSUB_TICKET]; } RansubSample;
@@ -32,7 +32,7 @@ typedef struct {
     SimTime epoch;
     uint32_t most;              /* nodes per subset, at most RANSUB_MOST */
     const RansubTree *tree;
-    void (*sketch)(Node *self, uint32_t *ticket);               /* writes the ticket of this node */
+    void (*sketch)(Node *self, uint32_t *ticket);               /* adds this node's publications to `ticket` */
     /* Called once per epoch with the random nodes that this node has received. */
     void (*told)(Node *self, const RansubSample *samples, uint32_t count);
 } RansubRules;
@@ -64,5 +64,5 @@ void ransub_timer(Node *self, Ransub *ransub, uint32_t tag);
 void ransub_stop(Ransub *ransub);
 
 void ransub_ticket_clear(uint32_t *ticket);
-void ransub_ticket_add(uint32_t *ticket, uint32_t thing);           /* adds a publication */
+void ransub_ticket_add(uint32_t *ticket, uint32_t publication);
 uint32_t ransub_ticket_equal(const uint32_t *a, const uint32_t *b); /* number of equal entries */

@@ -33,11 +33,11 @@ static const Param params[] = {
     { "mode", PARAM_CHOICE, FIELD(mode), "push", 0, 0,
       "push: nodes send new publications; pull: nodes ask for them", "push|pull" },
     { "interest", PARAM_CHOICE, FIELD(interest), "feedback", 0, 0,
-      "which sent copies make a node lose interest in a publication; feedback: only duplicates; blind: "
-      "all", "feedback|blind" },
+      "what makes a node lose interest in a publication; feedback: copies that the receiver already had; blind: every "
+      "copy that the node sends", "feedback|blind" },
     { "stop", PARAM_CHOICE, FIELD(stop), "counter", 0, 0,
-      "when a node stops sending a publication; coin: with probability 1/k after each copy that counts (see "
-      "'interest'); counter: after k such copies in a row",
+      "when a node stops sending a publication; counter: after k copies in a row that reduce its interest (see "
+      "'interest'); coin: with probability 1/k after each such copy",
       "coin|counter" },
     { "k", PARAM_COUNT, FIELD(k), "3", 1, 1e6,
       "parameter of 'stop'; with a larger k, a node loses interest later", NULL },
@@ -119,7 +119,7 @@ static void learn(Node *self, const Message *message)
     tick_at_next_round(self);
 }
 
-/* Records that another node was sent the publication.  If this node then stops spreading it, `hot` becomes invalid. */
+/* Updates the interest in a publication after this node has sent it.  If the interest is lost, removes `hot`. */
 static void contact(Node *self, Hot *hot, bool needed)
 {
     const Config *config = node_config(self);
@@ -229,7 +229,8 @@ static void receive(Node *self, NodeId from, const Message *message)
     else take_answer(self, message);
 }
 
-/* Estimates the messages per node and publication: k copies without feedback, else k + 1 copies and their answers. */
+/* Estimates the messages per node and publication.  With feedback, a node sends about k + 1 copies and as many
+ * answers. */
 static double copies(const void *data, const RunSize *run)
 {
     const Config *config = data;

@@ -48,9 +48,10 @@ static void check(void *data, const Keys *keys)
 const Protocol protocol_splitstream = {
     .variant = {
         .name = "splitstream",
-        .summary = "several trees over Pastry, one per stripe, with different inner nodes and limited fan-out",
+        .summary = "publications use several trees over Pastry in turn; each node forwards mainly in one of them",
         .source = "M. Castro et al., SOSP 2003",
-        .omits = "the spare capacity group; nodes that receive only some stripes",
+        .omits = "the group of nodes that can accept more children (spare capacity group); nodes that use only some of "
+                 "the trees",
         .params = params, .config_size = sizeof(GroupConfig), .check = check,
     },
     GROUP_PROTOCOL,

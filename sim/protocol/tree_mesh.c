@@ -41,7 +41,7 @@ static const Param params[] = {
     { "refresh", PARAM_DURATION, FIELD(refresh), "1 s", 1, 9e18,
       "interval at which a node asks its peers for missing publications", NULL },
     { "lag", PARAM_DURATION, FIELD(lag), "500 ms", 0, 0,
-      "minimum time between receiving a publication and sending it to a peer; meanwhile, the tree can still deliver it",
+      "time for which a node waits before it sends a new publication to a peer, so that the tree can deliver it first",
       NULL },
     { "window", PARAM_COUNT, FIELD(window), "120", 1, 1e6,
       "number of newest publications that a node stores for its peers", NULL },
@@ -50,8 +50,7 @@ static const Param params[] = {
     PARAM_END
 };
 
-/* The trees of a run.  If the overlay has trees, they are used.  Otherwise, there is one tree for each source: tree t
- * belongs to sources[t]. */
+/* The trees of a run: those of the overlay or, if the overlay has no trees, one tree per source. */
 typedef struct {
     RansubTree *trees;
     NodeId *sources;            /* source of each tree, ascending; NULL: the overlay defines the trees */
@@ -101,8 +100,8 @@ static uint32_t peer_find(const State *state, NodeId node)
     return list_find(state->peers, state->peer_count, node, node);
 }
 
-/* Returns the sample whose ticket has the least in common with the ticket `own`.  If there are several such
- * samples, returns a random one of them.  Skips this node and its peers.  Returns NULL if no sample is left. */
+/* Returns the sample whose publications differ most from those of this node, which `own` summarises.  Among equal
+ * samples, returns a random one.  Skips this node and its peers.  Returns NULL if no sample is left. */
 static const RansubSample *best(Node *self, const uint32_t *own, const RansubSample *samples, uint32_t count)
 {
     const State *state = node_state(self);
@@ -198,8 +197,8 @@ static void publish(Node *self, const Message *publication)
     push(self, NODE_NONE, message);
 }
 
-/* Sends each peer the list of the publications that this node has, and asks for missing ones.  Each peer gets a
- * different value of `row`, so that two peers do not send the same publication. */
+/* Sends each peer the list of the publications that this node has, and asks for missing ones.  Each peer is asked for a
+ * different part of them (`row`), so that no publication is sent twice. */
 static void refresh(Node *self)
 {
     const Config *config = node_config(self);

@@ -32,7 +32,7 @@ uint32_t wants_newer(const Node *self, const Wants *wants, uint32_t publication)
 /* Number of open requests to a node. */
 uint32_t wants_open(const Wants *wants, NodeId to);
 
-/* Moves a node to the start of each list of holders that contains it. */
+/* Moves a node to the start of `holders` in each entry, as if its announcement were the oldest. */
 void wants_demote(Wants *wants, NodeId node);
 
 void want_holder_add(Want *want, NodeId node);      /* adds `node` at the end, if it is not in the list */

@@ -191,7 +191,7 @@ refuses "a number of nodes that conflicts with other keys" \
     "banyan: topology: nodes: 10 conflicts with the other keys, which result in 12 nodes; remove 'nodes'" \
     grid width=3 height=4 nodes=10
 refuses "more trees than the arity allows" "\
-banyan: topology: arity: 3 trees with 2 children per node need more inner nodes than exist; use at most 2 trees" \
+banyan: topology: arity: 3 trees with 2 children per node need more parents than there are nodes; use at most 2 trees" \
     multi-tree nodes=9 trees=3 arity=2
 refuses "an unknown mesh" "banyan: topology: mesh: unknown overlay 'rign'; did you mean 'ring'?" \
     shortest-path-tree nodes=9 mesh=rign

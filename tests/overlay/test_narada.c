@@ -283,7 +283,7 @@ static void impossible_keys_are_refused(void)
         { 10, "ping=30s", "test.ini:1: [overlay] neighbor-timeout: must be longer than 'ping'; "
                           "otherwise every neighbor would be declared failed" },
         { 10, "timeout=30s", "test.ini:2: [overlay] timeout: must be longer than 'refresh'; "
-                             "otherwise every member would seem partitioned" },
+                             "otherwise all members would seem unreachable" },
         { 4096, "", "" },
         { 4097, "nodes=4097", "test.ini:2: [overlay] nodes: 4097 nodes are too many, because each node stores a route "
                               "to all others; use at most 4096" },

@@ -133,7 +133,8 @@ static void impossible_overlays_are_reported_at_their_key(void)
           AT(3, "height") "100000 x 100000 nodes are too many; use at most 1000000000 nodes" },
         { "hypercube", 10, "dimension=27", AT(2, "dimension") "'27' is out of range; use 0 to 26" },
         { "multi-tree", 10, "trees=3 arity=2",
-          AT(3, "arity") "3 trees with 2 children per node need more inner nodes than exist; use at most 2 trees" },
+          AT(3, "arity") "3 trees with 2 children per node need more parents than there are nodes; "
+                         "use at most 2 trees" },
         { "multi-tree", 1000000000, "trees=4 arity=4",
           AT(2, "trees") "4000000000 links are too many; use at most 2147483647" },
         { "degree-bounded-tree", 10, "degree=1", AT(2, "degree") "'1' is out of range; use 2 to 1000000000" },

@@ -8,7 +8,7 @@
  * looks up one finger again.
  *
  * If `begin` is join, let the nodes join at different times.  If all nodes join at once, Chord needs one round per node
- * until the ring is in order.  If `virtual` is above 1, a node has several positions on the ring and a table for each.
+ * until the ring is in order.  If `virtual` is above 1, a node has several positions on the ring (virtual nodes).
  *
  * All messages use connections.  A message that cannot reach a failed node returns to its sender and takes another
  * route.
@@ -80,7 +80,7 @@ static void find_send(Node *self, const ChordTable *table, Spot to, uint64_t key
     transmit(self, table, to, message_list(FIND, 0, MESSAGE_BYTES + KEY_BYTES + ENTRY_BYTES, &find, sizeof find));
 }
 
-/* Returns a timer tag.  It contains the kind of the timer, and which of this node's positions on the ring uses it. */
+/* Returns a timer tag.  It contains the kind of the timer, and which virtual node of this node uses it. */
 static uint32_t tag_of(uint32_t tick, uint32_t which) { return which * TICKS + tick; }
 
 static void join(Node *self, ChordTable *table)
@@ -96,23 +96,24 @@ static void join(Node *self, ChordTable *table)
     find_send(self, table, table->contact, identifiers_of(self, table->owner), TAG_JOIN);
 }
 
-/* Looks up finger number table->finger.  Fingers that do not reach beyond the first successor stay empty. */
+/* Looks up the next finger.  Fingers that do not reach beyond the first successor stay empty. */
 static void fix_finger(Node *self, ChordTable *table)
 {
     if (!table->joined || !table->successor_count) return;
     uint64_t first = chord_ahead(self, table, table->successors[0]);
-    while (table->finger < CHORD_BITS && 1ull << table->finger <= first) table->fingers[table->finger++] = NODE_NONE;
-    if (table->finger >= CHORD_BITS) {
-        table->finger = 0, table->filling = false;
+    while (table->next_finger < CHORD_BITS && 1ull << table->next_finger <= first)
+        table->fingers[table->next_finger++] = NODE_NONE;
+    if (table->next_finger >= CHORD_BITS) {
+        table->next_finger = 0, table->filling = false;
         return;
     }
-    uint64_t key = identifiers_of(self, table->owner) + (1ull << table->finger);
+    uint64_t key = identifiers_of(self, table->owner) + (1ull << table->next_finger);
     Spot next = chord_route(self, table, key);
-    if (next != table->owner) find_send(self, table, next, key, table->finger);
-    else table->fingers[table->finger++] = NODE_NONE;           /* no node is this far ahead */
+    if (next != table->owner) find_send(self, table, next, key, table->next_finger);
+    else table->fingers[table->next_finger++] = NODE_NONE;      /* no node is this far ahead */
 }
 
-/* Stores the result of a lookup as finger number `tag`.  If `spot` is far enough ahead, it is also stored in the
+/* Stores `spot`, the result of a lookup, as finger number `tag`.  If it is far enough ahead, it also becomes the
  * following fingers. */
 static void found_finger(Node *self, ChordTable *table, Spot spot, uint32_t tag)
 {
@@ -121,7 +122,7 @@ static void found_finger(Node *self, ChordTable *table, Spot spot, uint32_t tag)
     uint32_t i = tag;
     for (; i < CHORD_BITS && at >= 1ull << i; i++) table->fingers[i] = spot;
     for (; spot == table->owner && i < CHORD_BITS; i++) table->fingers[i] = NODE_NONE;
-    table->finger = MAX(i, tag + 1);
+    table->next_finger = MAX(i, tag + 1);
     chord_neighbors_update(self);
     if (table->filling) fix_finger(self, table);
 }
@@ -171,7 +172,7 @@ static void receive_list(Node *self, ChordTable *table, Spot from, const Spot *l
     send(self, table, merged[0], NOTIFY, 0);
     chord_neighbors_update(self);
     if (!joiner) return;
-    table->finger = 0, table->filling = true;
+    table->next_finger = 0, table->filling = true;
     fix_finger(self, table);
 }
 
@@ -184,7 +185,7 @@ static void send_list(Node *self, const ChordTable *table, Spot to)
     transmit(self, table, to, message_list(LIST, 0, MESSAGE_BYTES + ENTRY_BYTES * count, list, count * sizeof *list));
 }
 
-/* Adds `spot` as first successor if it is closer than the current first successor. */
+/* Makes a virtual node the first successor if it is closer than the current one. */
 static void take_successor(Node *self, ChordTable *table, Spot spot)
 {
     uint64_t ahead = chord_ahead(self, table, spot);

@@ -18,7 +18,7 @@ void chord_neighbors_update(Node *self)
     overlay_neighbors_set(self, known, count);
 }
 
-/* Returns the known position on the ring that is furthest ahead of this node, but not further than `distance`.  Returns
+/* Returns the entry of the table that is furthest ahead on the ring, but not further than `distance`.  Returns
  * NODE_NONE if there is none. */
 static Spot last_before(Node *self, const ChordTable *table, uint64_t distance)
 {

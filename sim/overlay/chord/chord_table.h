@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Routing table of a Chord node.
  *
- * A node has one table for each of its positions on the ring; the code calls a position a spot.  The functions
- * below use the table of the selected position.  chord.c updates the tables with messages.
+ * A node has one or more positions on the ring.  Each is a virtual node (Spot) with its own table.  chord.c updates the
+ * tables with messages.
  */
 #pragma once
 #include "overlay/identifiers.h"
@@ -16,18 +16,18 @@ typedef struct {
 } ChordConfig;
 
 typedef struct {
-    Spot *successors;           /* next positions on the ring, nearest first; owned */
-    Spot fingers[CHORD_BITS];   /* fingers[i] is the first position at least 2^i ahead; NODE_NONE if it is the first
+    Spot *successors;           /* next virtual nodes on the ring, nearest first; owned */
+    Spot fingers[CHORD_BITS];   /* fingers[i] is the first virtual node at least 2^i ahead; NODE_NONE if it is the first
                                  * successor or does not exist */
     /* Nodes that failed recently.  They are not added to the table again, even if they are in the lists of other
      * nodes. */
     NodeId failed[CHORD_FAILED];
     Spot owner;                 /* the virtual node that this table belongs to */
     Spot predecessor;
-    Spot notifier;              /* position that claims to be the new predecessor, while the old one is probed */
-    Spot contact;               /* position of the node through which this node joins the overlay */
+    Spot notifier;              /* candidate that becomes the predecessor if the present one has failed */
+    Spot contact;               /* virtual node through which the owner joins the ring */
     uint64_t joining;           /* timer id for the next attempt to join */
-    uint32_t successor_count, failed_next, finger;
+    uint32_t successor_count, failed_next, next_finger;
     bool joined;
     bool filling;               /* true if the node has just joined, and looks up all fingers without pauses */
 } ChordTable;

@@ -28,7 +28,7 @@
 enum { FIND, NODES };                                   /* messages */
 /* Timer tags.  Any other tag is the number of a node whose answer is awaited. */
 enum { TICK_JOIN = (1 << 30) - 2, TICK_REFRESH };
-enum { MESSAGE_BYTES = 28, ENTRY_BYTES = 14, ROOM = 3 };
+enum { MESSAGE_BYTES = 28, ENTRY_BYTES = 14, CANDIDATES_PER_K = 3 };
 
 static const Param params[] = {
     { "k", PARAM_COUNT, offsetof(KademliaConfig, k), "20", 1, KADEMLIA_MOST,
@@ -51,7 +51,7 @@ typedef struct { uint64_t distance, timer; NodeId node; Status status; } Candida
 
 struct Lookup {
     uint64_t target;
-    Candidate list[ROOM * KADEMLIA_MOST];       /* closest first */
+    Candidate list[CANDIDATES_PER_K * KADEMLIA_MOST];   /* closest first */
     uint32_t count;                     /* number of candidates in `list` */
     uint32_t asked;                     /* number of requests that are not answered yet */
 };
@@ -62,7 +62,7 @@ static void candidate_add(Node *self, Lookup *lookup, NodeId node)
 {
     const KademliaConfig *config = overlay_config(self);
     uint64_t distance = identifiers_of(self, node) ^ lookup->target;
-    uint32_t at = lookup->count, capacity = ROOM * config->k;
+    uint32_t at = lookup->count, capacity = CANDIDATES_PER_K * config->k;
     while (at > 0 && lookup->list[at - 1].distance >= distance) at--;
     if (node == node_id(self) || (at < lookup->count && lookup->list[at].node == node)) return;
     if (lookup->count == capacity) {
@@ -95,7 +95,8 @@ static void refresh_next(Node *self)
     lookup_start(self, identifiers_own(self) ^ (1ull << i | low));
 }
 
-/* Returns a bit mask of the buckets from that of the closest neighbor upwards, without the first `skipped` of them. */
+/* Returns a bit mask of buckets.  If the closest neighbor is in bucket b, the mask has all buckets from b + `skipped`
+ * upwards. */
 static uint64_t far_buckets(Node *self, uint32_t skipped)
 {
     NodeId nearest;

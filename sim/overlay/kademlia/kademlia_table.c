@@ -29,7 +29,7 @@ static Bucket *bucket_make(KademliaTable *table, uint32_t i)
     return bucket_at(table, i);
 }
 
-static bool is_silent(const Contact *contact) { return contact->failures == PARAM_NO_COUNT; }
+static bool is_silent(const Contact *contact) { return contact->failures == KADEMLIA_SILENT; }
 
 static void append(Node *self, Bucket *bucket, NodeId node)
 {
@@ -63,7 +63,7 @@ void kademlia_seen(Node *self, NodeId node)
         if (was_silent) overlay_neighbor_add(self, node);
         return;
     }
-    uint32_t silent = list_find(bucket->list, bucket->count, failures, PARAM_NO_COUNT);
+    uint32_t silent = list_find(bucket->list, bucket->count, failures, KADEMLIA_SILENT);
     if (bucket->count == config->k && silent < bucket->count) take_out(self, bucket, silent);
     spare_remove(bucket, node);
     if (bucket->count < config->k) {
@@ -85,7 +85,7 @@ void kademlia_failed(Node *self, NodeId node, bool gone)
     if (at == bucket->count || is_silent(contact)) return;
     if (!gone && ++contact->failures < config->failures) return;
     if (bucket->spare_count || gone) take_out(self, bucket, at);
-    else contact->failures = PARAM_NO_COUNT, overlay_neighbor_remove(self, node);
+    else contact->failures = KADEMLIA_SILENT, overlay_neighbor_remove(self, node);
     if (bucket->spare_count) append(self, bucket, bucket->spares[--bucket->spare_count]);
 }
 
@@ -150,8 +150,8 @@ uint32_t kademlia_nearest(Node *self, uint64_t key, NodeId *list, uint32_t capac
     return count;
 }
 
-/* Adds random nodes from the identifier range of each bucket.  ring[low .. high-1] are the identifiers that are equal
- * to this node's in all bits above bit i.  Those with a different bit i belong to bucket i. */
+/* Fills each bucket with random nodes.  In step i, the nodes ring[low .. high-1] agree with this node in all identifier
+ * bits above bit i.  Those that differ in bit i belong to bucket i. */
 void kademlia_ready(Node *self)
 {
     const KademliaConfig *config = overlay_config(self);

@@ -19,9 +19,10 @@ typedef struct {
     SimTime refresh, timeout;
 } KademliaConfig;
 
-/* `failures` is the number of missed answers in a row.  If it is PARAM_NO_COUNT, the contact is not used until
- * it sends a message. */
+/* `failures` counts the missed answers in a row.  KADEMLIA_SILENT marks a contact that has missed too many; it is not
+ * used until it sends a message. */
 typedef struct { NodeId node; uint32_t failures; } Contact;
+#define KADEMLIA_SILENT UINT32_MAX
 
 typedef struct {
     NodeId spares[KADEMLIA_SPARES];     /* nodes that replace failed contacts; the last one is used first */

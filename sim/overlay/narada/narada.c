@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Narada (End System Multicast): a mesh in which every node knows all members, with routing.
  *
- * The protocol reverse-path takes a multicast tree for each source from the routing tables.
+ * The protocol `reverse-path` uses the routing tables as one multicast tree per source.
  *
  * Every `refresh`, neighbors exchange lists of the members that they know, with sequence numbers and routes
  * (narada_table.h).  A joining node asks a few members for a link.  A silent neighbor is declared dead, and this is
@@ -47,14 +47,14 @@ enum { MESSAGE_BYTES = 26, NODES_MOST = 4096, TRIES = 3 };
 static const Param params[] = {
     COUNT("contacts", contacts, "2", 100, "members that a joining node asks for a link"),
     COUNT("min-degree", min_degree, "3", 1000,
-          "a node with fewer neighbors adds every useful link; only nodes with more neighbors remove links"),
+          "below this number of neighbors, a node adds every useful link; it removes links only above this number"),
     COUNT("max-degree", max_degree, "6", 1000, "maximum number of neighbors; exceeded only for joins and repairs"),
     TIME("refresh", refresh, "30 s", "time between two updates of a node to its neighbors"),
     TIME("hold", hold, "1 s", "delay until a node tells its neighbors about a changed link or a broken route"),
     TIME("timeout", timeout, "90 s", "time without news from a member after which a node suspects a network partition"),
-    TIME("repair", repair, "10 s", "time between two checks for silent members; a node may ask one for a link"),
+    TIME("repair", repair, "10 s", "time between two checks for silent members; a link to one can end a partition"),
     TIME("repair-most", repair_most, "60 s",
-         "a node always asks a member for a link if it was silent for `timeout` plus this time"),
+         "a member that is silent for `timeout` plus this time is always asked for a link"),
     TIME("ping", ping, "10 s", "time between latency measurements of the neighbors"),
     TIME("neighbor-timeout", neighbor_timeout, "30 s", "silence after which a neighbor is declared failed"),
     TIME("improve", improve, "30 s", "time between two attempts to add a better link and remove a bad one"),
@@ -85,7 +85,7 @@ static void check(void *data, const Keys *keys)
         keys_fault(keys, "neighbor-timeout",
                    "must be longer than 'ping'; otherwise every neighbor would be declared failed");
     if (config->timeout <= config->refresh)
-        keys_fault(keys, "timeout", "must be longer than 'refresh'; otherwise every member would seem partitioned");
+        keys_fault(keys, "timeout", "must be longer than 'refresh'; otherwise all members would seem unreachable");
 }
 
 static void fits(const void *config, uint32_t nodes, const Keys *keys)
@@ -190,7 +190,7 @@ static void tick_ping(Node *self)
     overlay_after(self, config->ping, TICK_PING);
 }
 
-/* Removes the link that both of its nodes use least, if they use it less than the threshold. */
+/* Removes the least used link of this node, if both of its ends use it for few routes. */
 static void drop_link(Node *self)
 {
     const Config *config = overlay_config(self);

@@ -80,8 +80,8 @@ void narada_keep(NaradaTable *table, NaradaNeighbor *neighbor, const uint32_t *u
 /* Chooses all routes again.  Returns true if a route that this node announced in its last update no longer exists. */
 bool narada_choose(NaradaTable *table);
 
-/* Creates an update with this sequence number and stores its next hops in `told`.  Sets
- * *length to the number of words and *bytes to the size on the network.  Free the result. */
+/* Creates an update for the neighbors with this sequence number, and copies table->next to table->told.  Sets *length
+ * to the number of words and *bytes to the size on the network.  Free the result. */
 uint32_t *narada_tell(NaradaTable *table, uint32_t number, uint32_t *length, uint32_t *bytes);
 
 /* Returns the next hop from the node `of` to the node `to`; NODE_NONE if it is unknown.  `of` must be this
@@ -102,8 +102,8 @@ NaradaCosts *narada_costs(const NaradaTable *table, uint32_t *bytes);
 /* Returns the utility of a new link to another node: the relative saving in route cost, summed over all members. */
 double narada_utility(const NaradaTable *table, SimTime latency, const NaradaCosts *other);
 
-/* Returns how useful a link must be to be added or kept: `share` of the members, or less if both nodes of the link have
- * fewer than `max_degree` neighbors.  `degree` is the number of neighbors of the other node. */
+/* Returns the threshold for adding or keeping a link: `share` times the number of members.  It is lower if both ends
+ * have fewer than `max_degree` neighbors.  `degree` is the number of neighbors of the other end. */
 static inline double narada_threshold(const NaradaTable *table, double share, uint32_t degree, uint32_t max_degree)
 {
     return share * table->alive * MAX(table->count, degree) / max_degree;

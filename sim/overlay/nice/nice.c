@@ -40,9 +40,10 @@ static const Param params[] = {
     { "timeout", PARAM_DURATION, offsetof(NiceConfig, timeout), "15 s", 1, 9e17,
       "silence after which a member is declared failed", NULL },
     { "refine", PARAM_DURATION, offsetof(NiceConfig, refine), "30 s", 1, 9e17,
-      "time between two searches for a nearer leader, or for a separate hierarchy to merge with", NULL },
+      "time between two searches for a nearer leader; the highest leader searches for disconnected clusters "
+      "instead", NULL },
     { "hysteresis", PARAM_SHARE, offsetof(NiceConfig, hysteresis), "10 %", 0, 0.9,
-      "a node changes its cluster, or a cluster its leader, only if the distance shrinks by this share",
+      "share by which the distance must shrink before a node changes its cluster or a leader is replaced",
       NULL },
     PARAM_END
 };
@@ -152,7 +153,7 @@ static void beat(Node *self)
     if (!state->count || node_now(self) - state->refined < config->refine) return;
     state->refined = node_now(self);
     if (!nice_is_top(self)) nice_refine(self);
-    else if (state->seek.stage == SEEK_NONE) nice_seek(self);       /* look for a separate hierarchy to merge with */
+    else if (state->seek.stage == SEEK_NONE) nice_seek(self);       /* search for disconnected clusters */
 }
 
 /* Sets the neighbors of this node to the members of its clusters. */

@@ -38,25 +38,25 @@ typedef struct {
     uint32_t waiting;           /* number of probes without an answer yet */
     uint32_t serial;            /* identifies the current probes, so that answers to older ones are ignored */
     uint32_t silent;            /* number of searches in a row without an answer */
-    uint32_t alone;             /* number of searches in a row whose request returned to this node */
+    uint32_t alone;             /* number of searches in a row in which this node received its own request */
     uint8_t stage;              /* a value of SeekStage */
     bool refine;                /* this node is already in a cluster, and searches for a nearer leader */
 } NiceSeek;
 
-/* The state of a node.  The order of the members saves cache misses: a heartbeat needs only the first 64 bytes and the
- * members of the cluster, and a search needs only the next 64 bytes. */
+/* The state of a node.  The order of the fields avoids cache misses: a heartbeat uses the first 64 bytes, and a search
+ * uses the next 64 bytes. */
 typedef struct {
     NiceLayer lowest;           /* cluster of this node on layer 0 */
     NiceLayer *higher;          /* clusters on the layers 1, 2, …; NULL if this node has never been a leader; owned */
-    uint64_t super_content;     /* digest of the heartbeat from which `super` was copied; 0: `super` has changed
-                                 * since */
+    uint64_t super_content;     /* digest of the heartbeat that set the array `super` below; 0: the array has changed
+                                 * since then */
     NodeId *super;              /* the super-cluster: members of the leader's cluster one layer up; owned */
     NodeId super_leader;
     uint8_t super_count;
     uint8_t count;              /* number of layers; 0: this node has not joined */
     bool orphan;                /* true if this node is a leader, but has not yet joined the layer above */
     bool changed;               /* true if a cluster has changed, but the neighbors of this node are not updated yet */
-    SimTime refined;            /* time of the last search for a nearer leader or a second hierarchy */
+    SimTime refined;            /* time of the last search for a nearer leader or for disconnected clusters */
     NiceSeek seek;
 } NiceState;
 
@@ -67,8 +67,8 @@ typedef struct {
     const NodeId *super;        /* members of the leader's cluster one layer up, if it exists */
 } NiceList;
 
-/* Returns the cluster of this node on `layer`, which must be less than state->count.  This node leads all its clusters,
- * except possibly the last one. */
+/* Returns the cluster of this node on `layer`, which must be less than state->count.  This node is the leader of all
+ * its clusters, except possibly the highest one. */
 static inline NiceLayer *nice_at(const NiceState *state, uint32_t layer)
 {
     return layer ? &state->higher[layer - 1] : (NiceLayer *)&state->lowest;
@@ -80,7 +80,7 @@ typedef struct { uint32_t words[5 + 3 * NICE_MOST]; } NicePacked;
 /* functions in nice.c */
 NiceLayer *nice_layer(NiceState *state, uint32_t layer);        /* NULL if this node is not on this layer */
 bool nice_leads(Node *self, uint32_t layer);
-bool nice_is_top(Node *self);                   /* true if this node leads its last layer */
+bool nice_is_top(Node *self);                   /* true if this node is the leader of its highest cluster */
 bool nice_lists(const NiceList *list, NodeId node);
 Message nice_message(uint8_t kind, uint32_t layer, NodeId other);       /* a message without a list */
 void nice_send(Node *self, NodeId to, uint8_t kind, uint32_t layer, NodeId other);
@@ -101,8 +101,8 @@ unsigned nice_fetch_heartbeat(const NiceState *state, const Upcoming *event);
 
 /* functions in nice_change.c */
 void nice_push(Node *self, NodeId leader);      /* adds a layer with only this node */
-/* leaves all layers except the first `count`; notifies their members if `say` is true */
-void nice_truncate(Node *self, uint32_t count, bool say);
+/* Leaves all layers except the lowest `count`.  If `notify` is true, notifies the members of these clusters. */
+void nice_truncate(Node *self, uint32_t count, bool notify);
 void nice_add(Node *self, uint32_t layer, NodeId node);
 void nice_adopt(Node *self, uint32_t layer, NodeId leader, const NiceList *list);
 void nice_elect(Node *self, uint32_t layer, NodeId gone, bool by_centre);
@@ -112,14 +112,14 @@ void nice_transfer(Node *self, uint32_t layer, NodeId to);
 void nice_maintain(Node *self);
 void nice_receive_update(Node *self, NodeId from, const NiceList *list);
 void nice_receive_join(Node *self, const Message *message);
-void nice_receive_replace(Node *self, NodeId from, uint32_t layer, NodeId by);
+void nice_receive_replace(Node *self, NodeId from, uint32_t layer, NodeId replacement);
 void nice_receive_merge(Node *self, NodeId from, const NiceList *list);
 void nice_receive_merge_ask(Node *self, NodeId from, uint32_t layer);
 
 /* functions in nice_seek.c */
-/* Starts a search: asks a random joined node to forward a request to the leader of the highest layer. */
+/* Starts a search for a cluster: sends a request through a random node to the leader of the highest layer. */
 void nice_seek(Node *self);
-/* Searches for a cluster on the layer above the last layer of this node: immediately if `now` is true, else after a
+/* Searches for a cluster one layer above the highest cluster of this node: immediately if `now` is true, else after a
  * delay. */
 void nice_attach(Node *self, bool now);
 void nice_refine(Node *self);

@@ -29,11 +29,11 @@ static void tell_all(Node *self, uint32_t layer, uint8_t kind, NodeId other)
     for (uint32_t i = 0; i < cluster->count; i++) nice_send(self, cluster->members[i], kind, layer, other);
 }
 
-void nice_truncate(Node *self, uint32_t count, bool say)
+void nice_truncate(Node *self, uint32_t count, bool notify)
 {
     NiceState *state = overlay_state(self);
     while (state->count > count) {
-        if (say) tell_all(self, state->count - 1, NICE_LEAVE, NODE_NONE);
+        if (notify) tell_all(self, state->count - 1, NICE_LEAVE, NODE_NONE);
         nice_cluster_clear(&nice_at(state, --state->count)->cluster);
         state->changed = true;
     }
@@ -68,7 +68,7 @@ static void take_members(Node *self, uint32_t layer, const NiceList *list)
         if (indices[i] == members) nice_add(self, layer, list->entries[i].node);
 }
 
-/* Stores the members and the leader of the cluster one layer above the last layer of this node. */
+/* Stores the members and the leader of the cluster one layer above the highest cluster of this node. */
 static void super_set(NiceState *state, const NodeId *members, uint32_t count, NodeId leader)
 {
     if (count > state->super_count) state->super = g_renew(NodeId, state->super, count);
@@ -154,14 +154,14 @@ void nice_transfer(Node *self, uint32_t layer, NodeId to)
     leader_set(self, there, to);
 }
 
-/* Replaces the member `from` by the node `by` in the cluster on this layer. */
-void nice_receive_replace(Node *self, NodeId from, uint32_t layer, NodeId by)
+/* The sender has passed its place in the cluster on this layer to another node. */
+void nice_receive_replace(Node *self, NodeId from, uint32_t layer, NodeId replacement)
 {
     NiceLayer *there = nice_layer(overlay_state(self), layer);
-    if (!there || by == node_id(self) || !nice_cluster_has(&there->cluster, from)) return;
+    if (!there || replacement == node_id(self) || !nice_cluster_has(&there->cluster, from)) return;
     drop(self, layer, from);
-    nice_add(self, layer, by);
-    if (there->leader == from) leader_set(self, there, by);
+    nice_add(self, layer, replacement);
+    if (there->leader == from) leader_set(self, there, replacement);
 }
 
 /* Processes an update of this node's cluster, for example with a new leader after a split. */
@@ -230,7 +230,7 @@ void nice_receive_join(Node *self, const Message *message)
     if (layer == state->count && nice_is_top(self) && layer < NICE_LAYERS) {
         nice_push(self, node_id(self));
         nice_settled(self);
-        state->refined = 0;             /* check soon whether a second hierarchy exists */
+        state->refined = 0;             /* search soon for disconnected clusters */
     }
     const NiceLayer *there = nice_layer(state, layer);
     if (there && there->leader == node_id(self)) let_in(self, layer, node, message->word & NICE_REFINING);
@@ -303,8 +303,8 @@ void nice_receive_merge_ask(Node *self, NodeId from, uint32_t layer)
     if (layer + 2 == state->count && nice_at(state, layer + 1)->leader == from) merge_into(self, layer, from);
 }
 
-/* Merges this node's cluster with the nearest one.  If this node also leads the next layer, it asks the other
- * leader to merge. */
+/* Merges this node's cluster with the nearest one.  One of the two leaders must leave the layer above.  If this node is
+ * the leader there, it asks the other one to leave. */
 static void merge(Node *self, uint32_t layer)
 {
     NiceState *state = overlay_state(self);

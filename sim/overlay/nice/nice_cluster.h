@@ -69,12 +69,12 @@ uint32_t nice_cluster_distance(const NiceCluster *cluster, uint32_t i, uint32_t 
 /* Returns the distance from member i to the most distant other member; NICE_UNKNOWN if one distance is unknown. */
 uint32_t nice_cluster_radius(const NiceCluster *cluster, uint32_t i);
 
-/* Returns the index of the graph-theoretic centre.  This is the member with the smallest radius; of several,
- * the one with the lowest id.  Ignores the member with the index `except`; if `except` is `count`, ignores none.
- * Returns `count` if no member is left. */
+/* Returns the index of the centre: the member with the smallest radius, and among equal ones the lowest id.  Ignores
+ * the member with the index `except`; pass cluster->count to ignore none.  Returns cluster->count if no member is
+ * left. */
 uint32_t nice_cluster_centre(const NiceCluster *cluster, uint32_t except);
 
-/* Splits the cluster into two halves of at least `least` members each, so that the larger radius is minimal.  `hub` is
- * the index of the leader; away[i] becomes true if member i is in the other half.  If a distance is unknown, uses the
- * path over the leader.  Takes O(count^3) time. */
+/* Splits the cluster into two halves with at least `least` members each and the smallest possible radius.  Sets away[i]
+ * to true if member i is not in the half of the leader, which has the index `hub`.  An unknown distance is replaced by
+ * the distance via the leader.  Takes O(count^3) time. */
 void nice_cluster_split(const NiceCluster *cluster, uint32_t hub, uint32_t least, bool away[NICE_MOST]);

@@ -6,8 +6,8 @@
 /* Layout of a digest, from the lowest bit: the layer, two flags, and a hash that starts at bit DIGEST_SHIFT. */
 enum { DIGEST_CLAIMS = NICE_LAYERS, DIGEST_VALID = 2 * NICE_LAYERS, DIGEST_SHIFT = 6 };
 
-/* Returns the digest of a heartbeat.  Two heartbeats with the same digest have the same content, except with a
- * probability of about 2^-58.  The layer and whether the sender claims to lead it can be read from the digest. */
+/* Returns the digest of a heartbeat: a hash of 58 bits, the layer, and a flag that is set if the sender claims to be
+ * the leader.  Heartbeats with the same digest are treated as equal. */
 static uint64_t digest(const Message *message, uint32_t layer, bool claims)
 {
     const uint32_t *words = message->data;
@@ -62,7 +62,7 @@ static void contest(Node *self, NodeId from, const NiceList *list)
     nice_adopt(self, layer, from, list);
 }
 
-/* Processes a heartbeat from a node that is in another cluster on the layer of the heartbeat. */
+/* Processes a heartbeat whose sender is not a member of this node's cluster. */
 static void hear_stranger(Node *self, NodeId from, const NiceList *list)
 {
     NiceState *state = overlay_state(self);
@@ -122,8 +122,8 @@ void nice_receive_heartbeat(Node *self, NodeId from, const NiceList *list, uint6
     if (nice_lists(list, node_id(self))) state->super_content = content;
 }
 
-/* Prefetches the cluster that a heartbeat belongs to.  The second call follows the pointers that the first has
- * loaded. */
+/* Prefetches the cluster that a heartbeat belongs to.  If event->again is true, follows the pointers that an earlier
+ * call has prefetched. */
 unsigned nice_fetch_heartbeat(const NiceState *state, const Upcoming *event)
 {
     uint32_t layer = event->message->word % NICE_LAYERS;

@@ -29,7 +29,7 @@ bool nice_wants(const NiceState *state, uint32_t layer)
     return state->seek.stage == SEEK_JOIN && state->seek.layer == layer;
 }
 
-/* If this node is in no cluster, creates a hierarchy that contains only this node. */
+/* Ends the search.  If this node is in no cluster, creates a cluster that contains only this node. */
 static void be_alone(Node *self)
 {
     NiceState *state = overlay_state(self);
@@ -37,7 +37,7 @@ static void be_alone(Node *self)
     nice_settled(self);
 }
 
-/* Returns the layer that this node must join: the one above its last layer, or layer 0 if the node is alone. */
+/* Returns the layer that this node must join: the one above its highest cluster, or layer 0 if the node is alone. */
 static uint32_t layer_to_join(const NiceState *state)
 {
     return state->count == 1 && state->lowest.cluster.count == 1 ? 0 : state->count;

@@ -40,8 +40,8 @@ static const Param params[] = {
     { "digit-bits", PARAM_COUNT, offsetof(PastryConfig, digit_bits), "4", 1, 8,
       "bits per digit; b in the paper", NULL },
     { "leaf-set", PARAM_COUNT, offsetof(PastryConfig, leaf_set), "16", 0, PASTRY_LEAVES,
-      "size of the leaf set, half on each side; 0: no leaf set, routing then works only if every identifier has a "
-      "node", NULL },
+      "size of the leaf set, half on each side; 0: no leaf set, so routing works only for keys that are node "
+      "identifiers", NULL },
     { "keep-alive", PARAM_DURATION, offsetof(PastryConfig, keep_alive), "30 s", 1, 9e18,
       "time between two probes of the leaves", NULL },
     IDENTIFIERS_PARAMS,
@@ -75,7 +75,7 @@ static void learn(Node *self, NodeId node)
     if (pastry_learn(self, node) && table->joined) send(self, node, PROBE, 0);
 }
 
-/* Learns the sender of a message, and the nodes that the message lists. */
+/* Calls learn() for the sender of a message, and for each node that the message lists. */
 static void learn_list(Node *self, NodeId from, const Message *message)
 {
     const NodeId *list = message->data;
@@ -215,7 +215,7 @@ static void repair_entry(Node *self, NodeId node)
     }
 }
 
-/* Removes a failed node and asks other nodes for replacements.  Repeats a join that did not reach the failed node. */
+/* Removes a failed node and asks other nodes for replacements.  If the lost message was part of a join, tries again. */
 static void unreachable(Node *self, NodeId to, const Message *message)
 {
     const PastryTable *table = overlay_state(self);

@@ -20,7 +20,7 @@ typedef struct {
      * or NODE_NONE if no node is known.  The other rows are empty. */
     NodeId *entries;
     uint32_t rows, row_bytes;
-    PastrySide sides[2];        /* 0: lower identifiers, 1: higher; their lists directly follow this struct in memory */
+    PastrySide sides[2];        /* the leaf set; 0: lower identifiers, 1: higher; stored directly after this struct */
     NodeId failed[PASTRY_FAILED];       /* nodes that failed since the last probes; pastry_learn() ignores them */
     NodeId contact;             /* node through which this node joins the overlay */
     uint64_t joining;           /* timer id for the next attempt to join */
