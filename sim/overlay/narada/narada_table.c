@@ -19,11 +19,13 @@ static Entry entry_at(const uint32_t *update, uint32_t position)
 void narada_table_init(NaradaTable *table, NodeId self, uint32_t nodes)
 {
     *table = (NaradaTable){ .self = self, .nodes = nodes, .alive = 1, .members = g_new0(NaradaMember, nodes),
-                            .costs = g_new(SimTime, nodes), .next = g_new(NodeId, nodes),
-                            .told = g_new(NodeId, nodes) };
+                            .costs = g_new(SimTime, nodes), .next = g_new(NodeId, nodes), .told = g_new(NodeId, nodes),
+                            .offered = g_new0(bool, nodes) };
     table->members[self].state = NARADA_ALIVE;
-    for (NodeId v = 0; v < nodes; v++) table->told[v] = NODE_NONE;
-    narada_choose(table);
+    for (NodeId v = 0; v < nodes; v++) {
+        table->costs[v] = SIM_NEVER;
+        table->next[v] = table->told[v] = NODE_NONE;
+    }
 }
 
 static void neighbor_clear(NaradaNeighbor *neighbor)
@@ -40,6 +42,7 @@ void narada_table_clear(NaradaTable *table)
     g_free(table->costs);
     g_free(table->next);
     g_free(table->told);
+    g_free(table->offered);
     *table = (NaradaTable){ 0 };
 }
 
@@ -130,6 +133,7 @@ void narada_keep(NaradaTable *table, NaradaNeighbor *neighbor, const uint32_t *u
 {
     g_free(neighbor->update);
     neighbor->update = g_memdup2(update, length * sizeof *update);
+    neighbor->length = length;
     if (!neighbor->positions) neighbor->positions = g_new(uint32_t, table->nodes);
     memset(neighbor->positions, 0, table->nodes * sizeof *neighbor->positions);
     neighbor->degree = update[0];
@@ -143,36 +147,36 @@ void narada_keep(NaradaTable *table, NaradaNeighbor *neighbor, const uint32_t *u
     }
 }
 
-/* Returns the cost of the route to `to` over this neighbor.  Returns SIM_NEVER if the neighbor has no route, or if its
- * route leads through this node. */
-static SimTime cost_over(const NaradaTable *table, const NaradaNeighbor *neighbor, NodeId to)
+/* Compares the routes over this neighbor with the best known routes, and stores those that are shorter. */
+static void consider(NaradaTable *table, const NaradaNeighbor *neighbor)
 {
-    if (!neighbor->update || neighbor->latency < 0 || !neighbor->positions[to]) return SIM_NEVER;
-    Entry entry = entry_at(neighbor->update, neighbor->positions[to]);
-    const uint32_t *path = neighbor->update + neighbor->positions[to] + ENTRY_WORDS;
-    bool usable = entry.hops ? node_find(path, entry.hops, table->self) == entry.hops : to == neighbor->node;
-    return usable ? entry.cost + neighbor->latency : SIM_NEVER;
+    for (uint32_t at = 1; at < neighbor->length; ) {
+        Entry entry = entry_at(neighbor->update, at);
+        const uint32_t *path = neighbor->update + at + ENTRY_WORDS;
+        at += ENTRY_WORDS + entry.hops;
+        NodeId to = entry.node;
+        if (table->members[to].state != NARADA_ALIVE || to == table->self) continue;
+        if ((!entry.hops && to != neighbor->node) || node_find(path, entry.hops, table->self) < entry.hops) continue;
+        if (table->told[to] == neighbor->node) table->offered[to] = true;
+        SimTime cost = entry.cost + neighbor->latency;
+        if (cost > table->costs[to] || (cost == table->costs[to] && neighbor->node > table->next[to])) continue;
+        table->costs[to] = cost;
+        table->next[to] = neighbor->node;
+    }
 }
 
 bool narada_choose(NaradaTable *table)
 {
-    bool broken = false;
     for (NodeId v = 0; v < table->nodes; v++) {
         table->costs[v] = SIM_NEVER;
         table->next[v] = NODE_NONE;
-        if (table->members[v].state != NARADA_ALIVE || v == table->self) continue;
-        bool lost = table->told[v] != NODE_NONE;        /* true if the announced next hop has no route to v */
-        for (uint32_t i = 0; i < table->count; i++) {
-            NodeId node = table->neighbors[i].node;
-            SimTime cost = cost_over(table, &table->neighbors[i], v);
-            if (cost == SIM_NEVER) continue;
-            if (node == table->told[v]) lost = false;
-            if (cost > table->costs[v] || (cost == table->costs[v] && node > table->next[v])) continue;
-            table->costs[v] = cost;
-            table->next[v] = node;
-        }
-        broken |= lost;
+        table->offered[v] = false;
     }
+    for (uint32_t i = 0; i < table->count; i++)
+        if (table->neighbors[i].update && table->neighbors[i].latency >= 0) consider(table, &table->neighbors[i]);
+    bool broken = false;
+    for (NodeId v = 0; v < table->nodes; v++)
+        broken |= table->told[v] != NODE_NONE && !table->offered[v] && table->members[v].state == NARADA_ALIVE;
     return broken;
 }
 

@@ -26,6 +26,7 @@ typedef struct {
     uint32_t degree;            /* number of neighbors of this neighbor, from its last update */
     uint32_t relies;            /* number of members that the neighbor reaches through this node */
     uint32_t *update;           /* last update from this neighbor, owned; NULL: none yet */
+    uint32_t length;            /* number of elements in `update` */
     uint32_t *positions;        /* positions[member]: position of the member in `update`; 0: not in it; owned */
 } NaradaNeighbor;
 
@@ -40,6 +41,7 @@ typedef struct {
     SimTime *costs;             /* cost of the route to each node, ns; SIM_NEVER: none */
     NodeId *next;               /* next hop of the route to each node */
     NodeId *told;               /* next hop to each node, as announced in the last update */
+    bool *offered;              /* offered[v]: true if the neighbor told[v] still has a route to node v */
     bool as_told;               /* true: forward data to the announced next hops; false: to the best known ones */
 } NaradaTable;
 

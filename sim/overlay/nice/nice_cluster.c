@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include <stdlib.h>
 #include <string.h>
 
 #include <glib.h>
 
-#include "core/compare.h"
 #include "overlay/nice/nice_cluster.h"
 
 void nice_cluster_clear(NiceCluster *cluster)
@@ -143,78 +141,88 @@ uint32_t nice_cluster_centre(const NiceCluster *cluster, uint32_t except)
     return best;
 }
 
-/* Input for the split of a cluster into two halves. */
+/* State of the search for the best split of a cluster into two halves. */
 typedef struct {
     uint32_t count, least;      /* number of all members, and minimum size of a half */
     uint32_t distances[NICE_MOST][NICE_MOST];
-    uint32_t sorted[NICE_MOST][NICE_MOST];      /* sorted[i]: the distances from member i, ascending */
+    uint32_t radius;            /* larger radius of the two halves in the best split so far; NICE_UNKNOWN: none yet */
+    bool away[NICE_MOST];
 } Halving;
 
 static void fill(Halving *halving, const NiceCluster *cluster, uint32_t hub)
 {
-    for (uint32_t i = 0; i < cluster->count; i++) {
+    for (uint32_t i = 0; i < cluster->count; i++)
         for (uint32_t j = 0; j < cluster->count; j++) {
             uint32_t known = nice_cluster_distance(cluster, i, j);
             uint32_t a = nice_cluster_distance(cluster, i, hub), b = nice_cluster_distance(cluster, hub, j);
             if (known == NICE_UNKNOWN && a < NICE_UNKNOWN / 4 && b < NICE_UNKNOWN / 4) known = a + b;
-            halving->sorted[i][j] = halving->distances[i][j] = MIN(known, NICE_UNKNOWN / 2);
+            halving->distances[i][j] = MIN(known, NICE_UNKNOWN / 2);
         }
-        qsort(halving->sorted[i], cluster->count, sizeof(uint32_t), compare_u32);
-    }
 }
 
-/* Returns the smallest radius around `centre` that contains enough members for a half, not counting `other`. */
-static uint32_t radius_to_fill(const Halving *halving, uint32_t centre, uint32_t other)
-{
-    const uint32_t *sorted = halving->sorted[centre];
-    bool other_inside = halving->distances[centre][other] <= sorted[halving->least - 1];
-    return sorted[halving->least - 1 + other_inside];
-}
+/* A member that fits into both halves.  `pull` is its distance to centre a minus its distance to centre b. */
+typedef struct { int64_t pull; uint32_t index; } Pull;
 
-/* Returns the smallest radius with which two halves around the members a and b cover the cluster. */
-static uint32_t radius_of_halves(const Halving *halving, uint32_t a, uint32_t b)
+/* Tests whether the cluster can be split into two halves with the centres `a` and `b` and at most this radius.  Sets
+ * *only_a and *only_b to the numbers of members that fit only into the half of `a`, or only into that of `b`. */
+static bool fits(const Halving *halving, uint32_t a, uint32_t b, uint32_t radius, uint32_t *only_a, uint32_t *only_b)
 {
-    uint32_t radius = MAX(radius_to_fill(halving, a, b), radius_to_fill(halving, b, a));
-    for (uint32_t v = 0; v < halving->count; v++)
-        radius = MAX(radius, MIN(halving->distances[a][v], halving->distances[b][v]));
-    return radius;
-}
-
-/* Assigns each member to the nearer one of the centres a and b.  If a half would be too small, it also gets members of
- * the other half, but only those within `radius` of its centre.  Sets with_b[v] to true if member v is in b's half. */
-static void share_out(const Halving *halving, uint32_t a, uint32_t b, uint32_t radius, bool *with_b)
-{
-    int64_t leaning[NICE_MOST];         /* the larger this value, the better the member fits into b's half */
-    uint32_t size_a = 0;
+    *only_a = *only_b = 0;
     for (uint32_t v = 0; v < halving->count; v++) {
-        int64_t to_a = halving->distances[a][v], to_b = halving->distances[b][v];
-        leaning[v] = to_a - to_b;
-        if (v == a || to_b > radius) leaning[v] = INT64_MIN;
-        if (v == b || to_a > radius) leaning[v] = INT64_MAX;
-        size_a += leaning[v] <= 0;
+        bool near_a = v != b && halving->distances[a][v] <= radius,
+             near_b = v != a && halving->distances[b][v] <= radius;
+        if (!near_a && !near_b) return false;
+        *only_a += !near_b;
+        *only_b += !near_a;
     }
-    size_a = CLAMP(size_a, halving->least, halving->count - halving->least);
+    return *only_a <= halving->count - halving->least && *only_b <= halving->count - halving->least;
+}
+
+/* Assigns each member to the nearer one of the centres `a` and `b`.  If a half would be too small, it also gets members
+ * of the other half, but only those within `radius` of its centre. */
+static void share_out(Halving *halving, uint32_t a, uint32_t b, uint32_t radius)
+{
+    Pull pulls[NICE_MOST];              /* in ascending order of `pull` */
+    uint32_t only_a, only_b, count = 0, nearer = 0;
+    fits(halving, a, b, radius, &only_a, &only_b);
     for (uint32_t v = 0; v < halving->count; v++) {
-        uint32_t rank = 0;
-        for (uint32_t u = 0; u < halving->count; u++)
-            rank += leaning[u] < leaning[v] || (leaning[u] == leaning[v] && u < v);
-        with_b[v] = rank >= size_a;
+        bool near_a = v != b && halving->distances[a][v] <= radius,
+             near_b = v != a && halving->distances[b][v] <= radius;
+        halving->away[v] = !near_a;
+        if (!near_a || !near_b) continue;
+        Pull new = { (int64_t)halving->distances[a][v] - halving->distances[b][v], v };
+        uint32_t at = count++;
+        for (; at && pulls[at - 1].pull > new.pull; at--) pulls[at] = pulls[at - 1];
+        pulls[at] = new;
+        nearer += halving->distances[a][v] <= halving->distances[b][v];
     }
+    uint32_t fewest = halving->least > only_a ? halving->least - only_a : 0;
+    uint32_t most = halving->count - halving->least - only_a;
+    nearer = CLAMP(nearer, fewest, MIN(most, count));
+    for (uint32_t i = 0; i < count; i++) halving->away[pulls[i].index] = i >= nearer;
+}
+
+/* Tries the members a and b as centres of the two halves.  Stores these halves if they are the best so far. */
+static void try_centres(Halving *halving, uint32_t a, uint32_t b)
+{
+    uint32_t best = halving->radius, only_a, only_b;
+    if (!fits(halving, a, b, best - 1, &only_a, &only_b)) return;       /* no smaller radius is possible */
+    for (uint32_t v = 0; v < halving->count; v++) {
+        uint32_t tried[] = { halving->distances[a][v], halving->distances[b][v] };
+        for (int i = 0; i < 2; i++)
+            if (tried[i] < best && fits(halving, a, b, tried[i], &only_a, &only_b)) best = tried[i];
+    }
+    if (best == halving->radius) return;
+    halving->radius = best;
+    share_out(halving, a, b, best);
 }
 
 void nice_cluster_split(const NiceCluster *cluster, uint32_t hub, uint32_t least, bool away[NICE_MOST])
 {
-    g_assert(least > 0 && 2 * least <= cluster->count && cluster->count <= NICE_MOST);
-    Halving halving = { .count = cluster->count, .least = least };
+    g_assert(2 * least <= cluster->count && cluster->count <= NICE_MOST);
+    Halving halving = { .count = cluster->count, .least = least, .radius = NICE_UNKNOWN };
     fill(&halving, cluster, hub);
-    uint32_t best = NICE_UNKNOWN;
-    bool with_b[NICE_MOST] = { false };
     for (uint32_t a = 0; a < cluster->count; a++)
-        for (uint32_t b = a + 1; b < cluster->count; b++) {
-            uint32_t radius = radius_of_halves(&halving, a, b);
-            if (radius >= best) continue;
-            best = radius;
-            share_out(&halving, a, b, radius, with_b);
-        }
-    for (uint32_t v = 0; v < cluster->count; v++) away[v] = with_b[v] != with_b[hub];
+        for (uint32_t b = a + 1; b < cluster->count; b++) try_centres(&halving, a, b);
+    for (uint32_t v = 0; v < cluster->count; v++) away[v] = halving.away[v] != halving.away[hub];
 }

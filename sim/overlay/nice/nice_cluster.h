@@ -76,5 +76,5 @@ uint32_t nice_cluster_centre(const NiceCluster *cluster, uint32_t except);
 
 /* Splits the cluster into two halves with at least `least` members each and the smallest possible radius.  Sets away[i]
  * to true if member i is not in the half of the leader, which has the index `hub`.  An unknown distance is replaced by
- * the distance via the leader.  Takes O(count^3) time. */
+ * the distance via the leader.  Takes O(count^4) time. */
 void nice_cluster_split(const NiceCluster *cluster, uint32_t hub, uint32_t least, bool away[NICE_MOST]);
