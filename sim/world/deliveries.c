@@ -15,7 +15,8 @@
 
 Deliveries *deliveries_part(const World *world, const PublicationState *publication)
 {
-    Deliveries **cell = &world->subtotals->cells[publication->workload * world->group_count + publication->public.group];
+    uint32_t index = publication->workload * world->group_count + publication->public.group;
+    Deliveries **cell = &world->subtotals->cells[index];
     if (!*cell) *cell = own_lines_new(sizeof **cell);
     return *cell;
 }
@@ -45,7 +46,8 @@ void deliveries_free(World *world)
         if (subtotals->cells[i]) clear(subtotals->cells[i]);
         free(subtotals->cells[i]);
     }
-    for (uint32_t c = 0; subtotals->classes && c < world->scenario->network.class_count; c++) clear(&subtotals->classes[c]);
+    for (uint32_t c = 0; subtotals->classes && c < world->scenario->network.class_count; c++)
+        clear(&subtotals->classes[c]);
     clear(&world->seen.all);
     g_free(subtotals->cells);
     g_free(subtotals->classes);
