@@ -202,8 +202,8 @@ const Command command_explain = {
     .name = "explain",
     .usage = "NAME",
     .summary = "describe a protocol, overlay, key, section or metric",
-    .details = "NAME is an overlay, protocol or failure (gossip), a key (fanout, overlay.degree), a section (failure), "
-               "a metric (delivery_ratio), a distribution (uniform), a set of nodes (random(5)) or a command.  "
+    .details = "NAME can be an overlay, a protocol, a failure, a section, a key, a metric, a distribution, a set of "
+               "nodes or a command.  Examples: gossip, overlay.degree, delivery_ratio, uniform, random(5).  "
                "Prints the meaning, type, range, default and source of everything with this name.",
     .options = plugin_options, .least = 1, .most = 1, .run = run,
 };

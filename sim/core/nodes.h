@@ -15,8 +15,8 @@ typedef enum {
     NODES_RANDOM,           /* `count` different nodes, chosen at random for each run */
     NODES_EACH,             /* written as "random": a node is drawn again each time one is needed */
     NODES_MEMBERS,          /* the members of `group` */
-    NODES_COUNT,            /* members of a group: `count` nodes, chosen for each run */
-    NODES_SHARE,            /* members of a group: a share of all nodes, chosen for each run */
+    NODES_COUNT,            /* defines a group by its number of nodes; each run chooses the nodes */
+    NODES_SHARE,            /* defines a group by its share of all nodes; each run chooses the nodes */
 } NodesKind;
 
 typedef struct { NodeId first, last; } NodeRange;

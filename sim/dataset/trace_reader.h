@@ -26,7 +26,7 @@ void trace_line(TraceDraft *draft, SimTime first, SimTime last);
  * number, is negative, or is longer than 292 years. */
 bool trace_time(TraceDraft *draft, const char *field, double unit, SimTime *out);
 
-/* Reads the whole text in one format. */
+/* Parses the file of the draft, which has the given format. */
 bool trace_read(TraceDraft *draft, TraceFormat format);
 bool trace_read_list(TraceDraft *draft);
 

@@ -145,7 +145,8 @@ static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const
     Course *course = data;
     uint64_t run = job & ~FOR_FIGURES;
     RunKey key = numbering_key(course->plan, run);
-    if ((job & FOR_FIGURES) != course->details) return POOL_CONTINUE;   /* an MPI rank has finished a cancelled job */
+    /* With MPI, a result can arrive after its job was cancelled and another kind of job has begun.  Ignore it. */
+    if ((job & FOR_FIGURES) != course->details) return POOL_CONTINUE;
     if (course->repeats && !result) return POOL_CONTINUE;               /* keep the results of the first attempt */
     bool stored = result ? store_put(course->store, &key, result, error)
                          : store_fail(course->store, &key, failure->message, error);

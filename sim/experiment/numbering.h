@@ -17,8 +17,8 @@ static inline uint64_t numbering_groups(const Plan *plan)
 /* The largest number of replications that the plan allows. */
 uint32_t numbering_replications(const Plan *plan);
 
-/* Returns the key of a run in results.db.  The texts in the key belong to the plan.  The id in the key depends only on
- * variant, point and replication, so results of several machines can be merged. */
+/* Returns the key of a run in results.db.  Do not free the strings in the key; the plan owns them.  A run has the same
+ * key on every machine, so results of several machines can be merged. */
 RunKey numbering_key(const Plan *plan, uint64_t run);
 
 /* Sets *run to the number of the run with this id.  Returns false if the plan has no such run. */

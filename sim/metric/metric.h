@@ -55,7 +55,7 @@ typedef struct {
     uint64_t deliveries;                /* number of all members that received the publication in time */
     uint64_t with_stayed;               /* number of publications with at least one member that stayed up */
     uint64_t complete;                  /* number of publications that reached all members that stayed up */
-    uint64_t with_expected;             /* number of publications with at least one expected member */
+    uint64_t with_expected;             /* number of publications made while at least one member was up */
     uint64_t reached[REACHES];          /* publications that reached 50, 90 and 99 % of the expected members */
     uint64_t reach_time[REACHES];       /* sum of the times until publications reached 50, 90 and 99 %, ns */
     uint64_t caught_up;                 /* deliveries to members that were down for some time after the publication */

@@ -28,7 +28,7 @@ static void deliveries(const Deliveries *part, Report *out)
 }
 
 const Metric metric_reach = {
-    .variant = { .name = "reach", .summary = "time until a publication has reached 50, 90 and 99 % of its members",
+    .variant = { .name = "reach", .summary = "time until a publication has reached 50, 90 and 99 % of the group",
                  .source = "C. Decker, R. Wattenhofer, P2P 2013 (propagation time)" },
     .names = names, .deliveries = deliveries,
 };

@@ -21,8 +21,8 @@ void zmq_check_keys(void *config, const Keys *keys);
 void zmq_check(const ModelSection *section, ModelCheck *check);
 void zmq_check_proxy(const ModelSection *section, ModelCheck *check);
 
-/* Checks that the `processes` can send (or receive, if `sends` is false) through the ZeroMQ socket `name`.  Reports
- * errors at `key`.  Does nothing if there is no such socket. */
+/* Checks that the `processes` can send (or receive, if `sends` is false) through the ZeroMQ socket `name`.  An error
+ * message names the scenario key `key`.  Does nothing if there is no such socket. */
 void zmq_check_user(ModelCheck *check, const char *key, const char *name, const char *processes, bool sends);
 
 /* Returns "worker" for the endpoint "worker.in", or NULL if the endpoint has another form.  The caller frees it. */

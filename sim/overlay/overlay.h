@@ -164,8 +164,8 @@ typedef struct {
     /* (optional) Reports by keys_fault() why the keys do not allow this number of nodes. */
     void (*fits)(const void *config, uint32_t nodes, const Keys *keys);
 
-    /* Builds the overlay of one run; on error returns NULL and sets *error (SIM_ERROR_TOPOLOGY).  Live
-     * overlays and trees with parent() have no build(). */
+    /* Builds the overlay of one run; on error returns NULL and sets *error (SIM_ERROR_TOPOLOGY).
+     * Leave build() NULL if you set parent(), or if the overlay changes its links during the run. */
     Topology *(*build)(const void *config, const OverlayScope *scope, GError **error);
 
     /* (optional) For trees: returns the parent of a node.  It is not called for the root, node 0. */

@@ -33,14 +33,14 @@ static const Param params[] = {
     { "mode", PARAM_CHOICE, FIELD(mode), "push", 0, 0,
       "push: nodes send new publications; pull: nodes ask for them", "push|pull" },
     { "interest", PARAM_CHOICE, FIELD(interest), "feedback", 0, 0,
-      "what makes a node lose interest in a publication; feedback: copies that the receiver already had; blind: every "
-      "copy that the node sends", "feedback|blind" },
+      "which copies of a publication count as useless for the key 'stop'; feedback: copies that the receiver already "
+      "had; blind: all copies", "feedback|blind" },
     { "stop", PARAM_CHOICE, FIELD(stop), "counter", 0, 0,
-      "when a node stops sending a publication; counter: after k copies in a row that reduce its interest (see "
-      "'interest'); coin: with probability 1/k after each such copy",
+      "when a node stops sending a publication; counter: after k useless copies in a row; coin: with probability 1/k "
+      "after each useless copy.  The key 'interest' defines which copies are useless",
       "coin|counter" },
     { "k", PARAM_COUNT, FIELD(k), "3", 1, 1e6,
-      "parameter of 'stop'; with a larger k, a node loses interest later", NULL },
+      "parameter of 'stop'; with a larger k, a node sends a publication for longer", NULL },
     { "interval", PARAM_DURATION, FIELD(interval), "1 s", 1, 1e18, "time between two rounds of a node", NULL },
     { "synchronous", PARAM_BOOL, FIELD(synchronous), "no", 0, 0,
       "yes: the rounds of all nodes begin at the same times; no: each node begins at a random time", NULL },

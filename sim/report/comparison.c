@@ -77,7 +77,7 @@ static void add_cells(Table *table, const Finding *finding, Scale scale, bool te
 {
     static const char *const significant[] = {
         [FINDING_DIFFERENT] = "yes", [FINDING_UNCLEAR] = "no", [FINDING_EQUAL] = "equal",
-        [FINDING_UNKNOWN] = "unknown: one pair of runs",
+        [FINDING_UNKNOWN] = "too few runs to decide",
     };
     Estimate difference = digits_scaled(finding->paired.difference, scale.factor);
     table_take(table, measure_number(finding->base.value, scale));

@@ -9,7 +9,7 @@
 #include "report/query.h"
 
 /* Words for a swept key.  An entry applies only to sections with `kind` (NULL: all sections).  `heading` is for tables;
- * `phrase` follows the value in a sentence. */
+ * `phrase` follows the value in a sentence, as in "5 % of the messages lost". */
 typedef struct { const char *key, *kind, *heading, *phrase; } Words;
 static const Words words[] = {
     { "fraction", "crash", "nodes crashed", "of the nodes crashed" },

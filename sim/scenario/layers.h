@@ -14,11 +14,11 @@ struct Layers {
     Ini *swept;                /* one section for each key of [sweep]; each section contains only this key */
     Axis *axes;                 /* the keys of [sweep], ended by a NULL key */
     bool zip_mismatch;          /* true if keys that change together (`zip`) have different numbers of values */
-    Ini *sets;                 /* one section for each option --set; each section contains only its key */
+    Ini *sets;                  /* one section for each option --set; each section contains only its key */
 };
 
-/* Checks the parsed scenario `file` and takes ownership of it.  Reads its variants and its sweep, and the options --set
- * in `overrides`.  Reports errors, and leaves out the entries with errors. */
+/* Checks the parsed scenario `file` and takes ownership of it.  Reads the sections [variant] and [sweep].  `overrides`
+ * contains the values of the command-line option --set.  Reports errors, and leaves out the entries with errors. */
 Layers *layers_read(Ini *file, const char *const *overrides, Faults *faults);
 void layers_free(Layers *layers);
 

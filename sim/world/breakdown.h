@@ -8,5 +8,6 @@
 #pragma once
 #include "world/publications.h"
 
-void breakdown_count(World *world, const PublicationState *publication);     /* call before publication->had is freed */
+/* Call this while the publication still stores which nodes have received it. */
+void breakdown_count(World *world, const PublicationState *publication);
 void breakdown_report(World *world);

@@ -140,7 +140,7 @@ struct World {
     struct Changes *changes;
     struct Publications *publishing;
     struct Recorder *recorder;
-    struct Choice *choice;              /* selects the publication that figures show; only for DELIVERIES_LAST */
+    struct Choice *choice;              /* chooses which publication is drawn in the figures; may be NULL */
     struct Subtotals *subtotals;
     uint64_t *protocol_counters;        /* values of the metrics in protocol->counters; NULL: there are none */
     double *protocol_values;            /* each metric in protocol->values, summed over the nodes that are up */

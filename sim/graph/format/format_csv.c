@@ -30,8 +30,8 @@ static guint find_title(const Reader *reader, const char *name)
     return i;
 }
 
-/* Finds the two columns with the ends of a link by their titles.  If the titles are unknown, uses the first two
- * columns, but fails if there are more than three. */
+/* Finds the two columns with the ends of a link, by titles such as "source" and "target".  Without such titles, a
+ * table with two or three columns uses its first two columns, and a wider table is an error. */
 static bool find_ends(Reader *reader)
 {
     guint width = reader->titles->len;

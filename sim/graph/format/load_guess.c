@@ -70,7 +70,7 @@ typedef struct {
     bool arrows;                /* true if at least one line has the form "a -> b" */
     bool titles;                /* true if the first line has column names */
     bool weights;               /* true if all lines have two nodes and a number, such as "a b 5" */
-    bool counts;                /* true if the first line is a header with the correct number of links */
+    bool counts;                /* true if the first line states how many links follow */
 } Shape;
 
 static bool is_whole(const char *field)

@@ -7,7 +7,8 @@
  * finishes its writes.  A broker that is killed loses everything that is not in stable storage.
  *
  * The broker processes messages in order of arrival, and serves consumers of equal priority in turn
- * (round robin).  At the end of each event it first publishes the dead letters, then sends the confirms. */
+ * (round robin).  It republishes rejected and expired messages ("dead letters") before it confirms
+ * messages to their publishers. */
 #pragma once
 #include "ipc/amqp/amqp.h"
 

@@ -37,8 +37,8 @@ static AmqpDeath *history(const AmqpContent *content, const Dead *dead, uint32_t
     return deaths;
 }
 
-/* Returns true if the message would circulate forever: it has left this queue as a dead letter before, and no consumer
- * has rejected it since.  RabbitMQ drops such messages. */
+/* Returns true if the broker has already removed this message from this queue, and no consumer has rejected the
+ * message since.  Then the broker alone moves the message in a loop of queues.  RabbitMQ drops such messages. */
 static bool is_cycle(const AmqpContent *content, const char *queue)
 {
     for (uint32_t i = 0; i < content->death_count; i++) {

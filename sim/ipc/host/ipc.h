@@ -119,7 +119,7 @@ void ipc_send(Ipc *ipc, const Packet *packet);
 typedef struct {
     char *model, *object;       /* such as "zmq" and "out" */
     uint64_t published;         /* number of messages that applications sent; copies are not counted */
-    uint64_t entered;           /* number of copies, including copies that were dropped immediately */
+    uint64_t entered;           /* messages given to this object, one per receiver; includes those dropped at once */
     uint64_t delivered;         /* received by an application, and acknowledged if the model requires it */
     uint64_t returned;          /* returned to the sender */
     uint64_t dead_lettered;     /* moved to a dead-letter queue, which counts them again as `entered` */

@@ -5,8 +5,8 @@
  * A store is a service on a host that keeps queues; it can be part of a queue manager (mq.h).  Processes on
  * its host access it directly and without delay.  Other processes use a connection, with one request and one reply
  * per call.  When the store or its host goes down, only persistent messages survive.  An unfinished
- * transaction (unit of work) is backed out: the messages that it has read return to their positions in the queue, and
- * their backout count increases.
+ * transaction (unit of work) is rolled back: the messages that it has read return to their positions in the queue, and
+ * their count of rollbacks increases.  IBM MQ calls a rollback a "backout".
  *
  * Choices where the sources differ:
  *
@@ -101,10 +101,10 @@ int queue_poll(QueueHandle *handle, QueueTaken *taken, int flags);
  * would block return -IPC_EDEADLK in the handler. */
 int queue_notify(QueueHandle *handle, void (*handler)(QueueHandle *handle, void *argument), void *argument);
 
-/* Commits the transaction of the process, separately at each store.  If one of the stores has gone down, backs out
+/* Commits the transaction of the process, separately at each store.  If one of the stores has gone down, rolls back
  * the transaction at the other stores, and returns the error of the failed store. */
 int queue_commit(Process *self);
-/* Backs out (cancels) the transaction of the process at all stores. */
+/* Rolls back the transaction of the process at all stores. */
 int queue_backout(Process *self);
 bool queue_in_unit(Process *self);      /* true if the process has started a transaction */
 

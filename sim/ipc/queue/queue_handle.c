@@ -39,7 +39,7 @@ static void give(Getter *getter, QueueEntry *entry)
 void handle_return(QueueHandle *handle)
 {
     QueueEntry *entry = g_steal_pointer(&handle->handed);
-    if (entry && !handle->getter.unit) queue_return(entry, false);      /* in a transaction, the backout does this */
+    if (entry && !handle->getter.unit) queue_return(entry, false);      /* in a transaction, the rollback does this */
 }
 
 void handle_free(QueueHandle *handle)
@@ -183,8 +183,8 @@ static int unit_end(QueueSession *session, bool commits)
     return 0;
 }
 
-/* Commits or backs out the transaction of a process at all stores.  If one of the stores has failed, always backs
- * out. */
+/* Commits or rolls back the transaction of a process, on all queue servers that it uses.  If one of these servers has
+ * failed, the transaction is always rolled back. */
 static int units_end(Process *self, bool commits)
 {
     QueueSession *session;

@@ -9,7 +9,7 @@ typedef struct QueuePort QueuePort;
 typedef struct {
     QueueStore *store;
     const char *name;
-    uint32_t backout_threshold;         /* after this many backouts, a message moves to `backout_queue`; 0: never */
+    uint32_t backout_threshold;         /* after this many rollbacks, a message moves to `backout_queue`; 0: never */
     const char *backout_queue;          /* name of the backout queue in the same store */
 } QueuePortSettings;
 

@@ -57,7 +57,7 @@ struct Queue {
     GQueue *levels;             /* one list of readable messages per priority; only one list without `by_priority` */
     unsigned top;               /* index of the highest nonempty list in `levels`; 0 if all are empty */
     uint32_t ready;             /* number of readable messages */
-    uint32_t hidden;            /* number of messages that wait for a commit or a backout */
+    uint32_t hidden;            /* number of messages that wait for a commit or a rollback */
     uint64_t last_order;
     bool expires;               /* some messages may have a time to live */
     GQueue getters;             /* elements: Getter, longest waiting first */
@@ -87,7 +87,7 @@ struct QueueStore {
     void *user;
     int (*resolve)(void *user, const char *name, const char *manager, Destination *destination);
     void (*started)(void *user);
-    void (*stopping)(void *user);       /* called when the store stops, before its transactions are backed out */
+    void (*stopping)(void *user);       /* called when the store stops, before its transactions are rolled back */
     void (*ended)(void *user);          /* called at the end of the run; frees the queue manager */
 };
 

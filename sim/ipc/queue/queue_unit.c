@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Transactions, called units of work: commit, backout, and the time to write them to disk. */
+/* Transactions, called units of work: commit, rollback, and the time to write them to disk. */
 #include "ipc/queue/queue_private.h"
 
 void unit_begin(UnitOfWork *unit, QueueStore *store)

@@ -3,12 +3,14 @@
  *
  * The position of a node on the ring is a hash of its number.  A node is responsible for the keys between its
  * predecessor and itself.  It knows its next successors and its fingers: for each power of two, the first node at least
- * this far ahead.  A message goes to the last known node before its key.  At intervals of `stabilise`, a node
- * notifies its successor, and asks it for its predecessor and its successors.  At intervals of `fix-fingers`, a node
- * looks up one finger again.
+ * this far ahead.  A node forwards a message to the known node that is nearest to the key, without passing the
+ * key.  At intervals of `stabilise`, a node notifies its successor, and asks it for its predecessor and its
+ * successors.  At intervals of `fix-fingers`, a node looks up one finger again.
  *
- * If `begin` is join, let the nodes join at different times.  If all nodes join at once, Chord needs one round per node
- * until the ring is in order.  If `virtual` is above 1, a node has several positions on the ring (virtual nodes).
+ * With `begin = join`, a scenario should let the nodes join at different times.  If all join at once, Chord needs one
+ * round per node until the ring is in order.
+ *
+ * If `virtual` is above 1, a node has several positions on the ring (virtual nodes).
  *
  * All messages use connections.  A message that cannot reach a failed node returns to its sender and takes another
  * route.

@@ -56,7 +56,7 @@ static inline uint64_t chord_ahead(const Node *self, const ChordTable *table, Sp
 /* Returns the next hop towards a key; the owner of the table if it is responsible for the key. */
 Spot chord_route(Node *self, const ChordTable *table, uint64_t key);
 
-/* Returns the next hop towards a key from this node.  This is the function route() in LiveOverlay. */
+/* Returns the node to which this node forwards a message for `key`.  Implements LiveOverlay.route(). */
 NodeId chord_route_node(Node *self, uint64_t key);
 
 /* Inserts a virtual node in a list of successors, which is sorted by distance.  A full list loses its last entry. */

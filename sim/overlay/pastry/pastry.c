@@ -128,8 +128,8 @@ static void join_on(Node *self, NodeId from, const Message *message)
     Join asked;
     memcpy(&asked, message->data, sizeof asked);
     NodeId me = node_id(self), next = pastry_route(self, message->word);
-    /* This node's own join message has come back.  `from` is next to this node on the circle, and does not know that
-     * this node restarted. */
+    /* After a restart, other nodes can still list this node, and route its join message back to it.  Then `from` has
+     * a nearby identifier, so ask `from` for its leaf set. */
     if (asked.origin == me) {
         if (!table->joined && from != me) send(self, from, ASK_LEAVES, 0);
         return;

@@ -137,7 +137,7 @@ bool pastry_remove(Node *self, NodeId node, bool *was_leaf)
     return was_entry;
 }
 
-/* True if the key is in the range of the leaf set, or all nodes are leaves. */
+/* True if the key is in the range of the leaf set, or if the leaf set contains all nodes. */
 static bool leaves_cover(Node *self, uint64_t key)
 {
     const PastryConfig *config = overlay_config(self);

@@ -74,7 +74,7 @@ typedef struct {
     NodeId parent;              /* NODE_NONE: this node is the root, or has lost its parent ("orphan") */
     uint32_t path_count, path_capacity;
     bool rooted;                /* true if the path ends at the root */
-    bool parent_answers;        /* true if this node has lost its parent, but the parent has not failed */
+    bool parent_answers;        /* true if the former parent is still up, so this node asks it first */
     NodeId backup;              /* sibling of the parent, which is asked first if the parent fails */
     NodeId sibling;             /* sibling of this node, which its children ask first if this node fails */
     NodeId lost;                /* failed parent that is not replaced yet, or NODE_NONE */

@@ -199,9 +199,10 @@ static bool prepare(const void *data, const ProtocolScope *scope, void *data_sha
     for (uint32_t t = 0; config->join == TREE_JOIN_GIVEN && t < shared->trees; t++)
         ancestors += ancestors_of(shared->parents[t], nodes);
     if (shared->trees > TREES_MOST || ancestors > ANCESTORS_MOST)
-        return error_set(error, SIM_ERROR_RANGE, "too large for repair: %u trees, and the depths of all nodes sum to "
-                         "%.3g; use at most %d trees and a sum of at most %.3g", shared->trees, ancestors, TREES_MOST,
-                         ANCESTORS_MOST);
+        return error_set(error, SIM_ERROR_RANGE, "the overlay is too large for tree repair: it has %u trees "
+                         "(limit %d), and the depths of all nodes add up to %.3g (limit %.3g); "
+                         "use fewer or flatter trees",
+                         shared->trees, TREES_MOST, ancestors, ANCESTORS_MOST);
     if (config->repair != REPAIR_BACKUP) return true;
     shared->siblings = g_new0(NodeId *, shared->trees + 1);
     for (uint32_t t = 0; t < shared->trees; t++) shared->siblings[t] = siblings_of(shared->parents[t], nodes);

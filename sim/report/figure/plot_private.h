@@ -22,8 +22,8 @@ void plot_choice_default(GPtrArray *requests, Samples *samples);
 
 /* ---- the caption ---- */
 
-/* Draws the caption below a drawing that is `top` px high.  `key` is the end of the caption; it explains how to read
- * the figure.  Returns the height of the drawing with its caption, px. */
+/* Draws the caption below a drawing.  `top` is the height of the drawing, in pixels.  The caption ends with the text
+ * `key`, which explains how to read the figure.  Returns the height of drawing and caption together. */
 double plot_caption_draw(Canvas *canvas, Samples *samples, const PlotAsk *ask, const char *key, double width,
                          double top);
 

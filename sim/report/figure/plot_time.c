@@ -19,7 +19,7 @@ static const char in_steps[] =
     "WHERE r.variant = ? AND r.point = ? AND s.name = ? AND step BETWEEN 0 AND 100 ORDER BY step, s.run, s.rowid";
 
 /* Adds the curve of a variant at one sweep point.  The time axis is divided into 100 steps; the curve shows the mean of
- * all runs in each step.  Returns the time of the last step in s. */
+ * all runs in each step.  Returns the time of the last step, in seconds. */
 static double add_curve(GPtrArray *curves, Samples *samples, const PlotSlice *slice, const char *name, guint colour)
 {
     g_autoptr(sqlite3_stmt) rows = plot_slice_query(samples, slice, in_steps, name);

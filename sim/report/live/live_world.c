@@ -34,7 +34,7 @@ static bool is_small_enough(const Plan *plan, GError **error)
     return true;
 }
 
-/* Returns the plan for live_text().  If it is invalid or too large, returns NULL and sets *error. */
+/* Parses the scenario that the page describes.  If it is invalid or too large, returns NULL and sets *error. */
 static Plan *plan_of(const LiveWorld *world, double share, uint64_t seed, GError **error)
 {
     g_autofree char *text = live_text(world, seed, share);

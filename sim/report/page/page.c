@@ -14,7 +14,7 @@ enum {
     LONG_ANSWER = 200,          /* an answer with more characters gets a smaller font */
 };
 
-/* ---- the frame of an HTML page ---- */
+/* ---- the parts that all HTML pages share ---- */
 
 /* The scripts and style sheets of all pages.  Each file can use what the files before it define. */
 static const char *const common[] = { "core.js", "charts.js", "overlay.js", "timeline.js", "sequence_rows.js",
