@@ -13,7 +13,8 @@ static const Param params[] = {
     { "up", PARAM_DURATION_LAW, FIELD(up), NULL, 0, 0, "time until a working link fails", NULL },
     { "down", PARAM_DURATION_LAW, FIELD(down), NULL, 0, 0, "time until a failed link recovers", NULL },
     { "fraction", PARAM_SHARE, FIELD(fraction), "100 %", 0, 0,
-      "share of the overlay links that fail; the number of links is rounded", NULL },
+      "share of the overlay links that fail; the number of links is rounded.  No link fails if the overlay is "
+      "'complete', or if it changes its links during the run, as 'hyparview' does", NULL },
     FAILURE_SPAN(Config),
     PARAM_END
 };
