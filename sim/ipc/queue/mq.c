@@ -104,7 +104,7 @@ MqManager *mq_manager_new(Ipc *ipc, NodeId host, const char *name, const MqManag
     manager->store->started = started;
     manager->store->stopping = stopping;
     manager->store->ended = ended;
-    manager->definitions = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free);
+    manager->definitions = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     manager->channels = g_ptr_array_new_with_free_func(g_free);
     if (manager_is_up(manager)) started(manager);
     return manager;
@@ -119,7 +119,7 @@ static Definition *define(MqManager *manager, const char *name)
 {
     Definition *defined = g_new0(Definition, 1);
     g_assert(!defined_as(manager, name));
-    g_hash_table_insert(manager->definitions, (gpointer)g_intern_string(name), defined);
+    g_hash_table_insert(manager->definitions, g_strdup(name), defined);
     return defined;
 }
 
@@ -140,7 +140,7 @@ void mq_define_remote(MqManager *manager, const char *name, const char *queue, c
     Definition *defined = define(manager, name);
     defined->base = g_intern_string(queue);
     defined->target = g_intern_string(target);
-    defined->xmitq = g_intern_string(xmitq);
+    defined->xmitq = ipc_adopt(manager->ipc, g_strdup(xmitq), g_free);
 }
 
 void mq_define_alias(MqManager *manager, const char *name, const char *queue)

@@ -18,6 +18,7 @@ static void queue_free(gpointer data)
     queue_clear(queue);
     g_slist_free(queue->notices);
     g_free(queue->levels);
+    g_free(queue->name);
     g_free(queue);
 }
 
@@ -113,7 +114,7 @@ Queue *queue_new(QueueStore *store, const char *name, const QueueSettings *setti
 {
     enum { PRIORITIES = 256 };
     Queue *queue = g_new0(Queue, 1);
-    *queue = (Queue){ .store = store, .name = g_intern_string(name), .account = queue_account(store, name),
+    *queue = (Queue){ .store = store, .name = g_strdup(name), .account = queue_account(store, name),
                       .depth_since = queues_now(store->all) };
     if (settings) queue->settings = *settings;
     queue->levels = g_new0(GQueue, queue->settings.by_priority ? PRIORITIES : 1);

@@ -51,7 +51,7 @@ struct Notice { void (*call)(Notice *notice); Queue *queue; };
 
 struct Queue {
     QueueStore *store;
-    const char *name;           /* interned */
+    char *name;
     QueueSettings settings;
     Account *account;
     GQueue *levels;             /* one list of readable messages per priority; only one list without `by_priority` */
