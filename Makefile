@@ -21,6 +21,8 @@ LDLIBS  += $(filter -L% -l% -Wl%,$(MPI))
 # The live page, if libsoup 3 is installed; `make SOUP=` builds without it.
 SOUP    := $(shell pkg-config --exists libsoup-3.0 2>/dev/null && echo libsoup-3.0)
 LDLIBS  += $(if $(SOUP),$(shell pkg-config --libs $(SOUP)))
+# Some libraries ask for this option.  It would let plug-ins call every function of the program.
+LDLIBS  := $(filter-out %--export-dynamic,$(LDLIBS))
 AR      := $(if $(CLANG),ar,gcc-ar)
 ifeq ($(NATIVE),1)
 STRICT  += -march=native

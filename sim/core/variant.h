@@ -27,7 +27,7 @@ typedef struct {
  *
  * BANYAN_CONTRACT is the version of these headers.  The program refuses a plug-in that was built with another
  * version. */
-#define BANYAN_CONTRACT 7
+#define BANYAN_CONTRACT 8
 #define BANYAN_EXPORT __attribute__((visibility("default")))
 #define BANYAN_PLUGIN \
     extern BANYAN_EXPORT const unsigned banyan_contract; \

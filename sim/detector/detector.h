@@ -40,10 +40,7 @@ typedef struct {
 extern const Detector detector_heartbeat, detector_swim;
 
 /* The detector of this kind; NULL for DETECTOR_CONNECTION. */
-static inline const Detector *detector_of(DetectorKind kind)
-{
-    return kind == DETECTOR_HEARTBEAT ? &detector_heartbeat : kind == DETECTOR_SWIM ? &detector_swim : NULL;
-}
+const Detector *detector_of(DetectorKind kind);
 
 void       *detector_state(Node *self);
 const DetectorSettings *detector_settings(const Node *self);

@@ -128,6 +128,15 @@ if grep -q __asan_init "$BANYAN"; then
 else
     shows 0 'answer' "a plug-in calls its own functions, whatever their names" "$BANYAN" run star.ini --plugin helper.so -o helper --all
 fi
+cat > inner.c << 'END'
+#include "metric/metric.h"
+void world_run(void);
+BANYAN_PLUGIN
+void inner(void);
+void inner(void) { world_run(); }
+END
+build inner
+shows 2 'undefined symbol: world_run' "a plug-in sees only the contracts" "$BANYAN" run star.ini --plugin inner.so
 echo 'int x;' > empty.c; build empty
 shows 2 'add the line BANYAN_PLUGIN' "a file that is not a plug-in is refused" "$BANYAN" run star.ini --plugin empty.so
 sed 's/^BANYAN_PLUGIN/extern const unsigned banyan_contract; const unsigned banyan_contract = 0;/' echo.c > old.c; build old
