@@ -67,7 +67,7 @@ int amqp_channel_ask(AmqpChannel *channel, AmqpFrame request)
 static void receive_confirm(AmqpChannel *channel, const AmqpFrame *frame)
 {
     bool multiple = frame->flags & FRAME_MULTIPLE, stored = !(frame->flags & FRAME_REFUSE);
-    channel->unconfirmed -= frame->count;
+    channel->unconfirmed -= MIN(frame->count, channel->unconfirmed);
     if (channel->confirmed) channel->confirmed(channel->confirmed_user, frame->tag, multiple, stored);
 }
 

@@ -10,8 +10,8 @@
  * - to the queue `base` of the queue manager `target`, if both are set. */
 typedef struct {
     Queue *queue;                               /* the local queue, or NULL */
-    const char *base, *target, *channel;    /* names, from g_intern_string() */
-    const char *xmitq;                      /* name of the transmission queue */
+    const char *base, *target, *channel;        /* names, from g_intern_string() */
+    const char *xmitq;                          /* name of the transmission queue */
     bool triggers;
 } Definition;
 

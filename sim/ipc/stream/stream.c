@@ -223,7 +223,10 @@ static void host_down(void *state, NodeId number)
         release_closing_peer(end);
         end_release(end);
     }
-    LIST_FOREACH(listener, &host->listeners, others) listener->gone = true;
+    LIST_FOREACH(listener, &host->listeners, others) {
+        listener->gone = true;
+        ipc_adopt(listener->all->ipc, listener, g_free);        /* its owner can still call listener_close() */
+    }
     LIST_INIT(&host->listeners);
 }
 

@@ -16,7 +16,7 @@ Listener *listener_open(Ipc *ipc, Address at, const ListenerSettings *settings)
 {
     Streams *all = ipc_library(ipc, &stream_library);
     if (listener_find(all, at)) return NULL;
-    Listener *listener = ipc_new0(ipc, Listener, 1);
+    Listener *listener = g_new0(Listener, 1);
     *listener = (Listener){ .all = all, .at = at, .settings = *settings };
     listener->settings.options.port = at.port;
     LIST_INSERT_HEAD(&all->hosts[at.host].listeners, listener, others);
@@ -40,6 +40,7 @@ void listener_close(Listener *listener)
     while (listener->full.head) connection_abort(listener->full.head->data);
     while (listener->half.head) connection_abort(listener->half.head->data);
     LIST_REMOVE(listener, others);
+    g_free(listener);
 }
 
 /* ---- handshakes ---- */
