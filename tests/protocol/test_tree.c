@@ -471,7 +471,7 @@ static void impossible_repairs_are_refused(void)
     Recording recording = { 0 };
     g_assert_null(world_run(plan->scenarios[0], 1, &recording, &error));
     g_assert_error(error, SIM_ERROR, SIM_ERROR_RANGE);
-    g_assert_nonnull(strstr(error->message, "depths of all nodes sum to 4.5e+08"));
+    g_assert_nonnull(strstr(error->message, "depths of all nodes add up to 4.5e+08"));
     static const struct { const char *keys, *said; } rows[] = {
         { "repair = root\ntimeout = 1 s", "timeout: must be longer than 'heartbeat'" },
         { "join = latency", "join: 'latency' needs repair" },
