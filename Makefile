@@ -38,6 +38,11 @@ TESTS   := $(patsubst %.c,$(BUILD)/%,$(sort $(wildcard tests/*/test_*.c tests/*/
 BENCHES := $(patsubst %.c,$(BUILD)/%,$(sort $(wildcard tests/bench/bench_*.c)))
 SCRIPTS := $(sort $(wildcard tests/*/*.sh tests/*/*/*.sh))
 
+# For clang-tidy.  Libraries are system headers, so that their macros are not checked.
+LINT_FLAGS = -std=c11 -Isim -Itests -D_GNU_SOURCE $(if $(MPI),-DHAVE_MPI) $(if $(SOUP),-DHAVE_SOUP) \
+             $(patsubst -I%,-isystem %,$(filter -I% -D%,$(MPI) \
+                 $(shell for p in $(PKGS) $(SOUP) python3-embed libtirpc; do pkg-config --cflags $$p 2>/dev/null; done)))
+
 # Uses all cores unless make has a -j option.
 ALL_CORES = $(if $(findstring -j,$(MAKEFLAGS)),,-j$(shell nproc 2>/dev/null || echo 2))
 
@@ -49,7 +54,7 @@ FUZZ_BUILD     := BUILD=build/fuzz CC=clang CFLAGS="-O1 -g -fsanitize=fuzzer-no-
 PGO_BUILD      := BUILD=build/pgo PROGRAM=build/pgo/banyan
 VALIDATE_BUILD := BUILD=build/validate PROGRAM=build/validate/banyan CFLAGS="-O3 -g"
 
-.PHONY: all deps demo test test-real asan fuzz validate verify bench bench-peers run-tests run-real run-verify layers pgo install uninstall deb help clean compile_commands.json FORCE
+.PHONY: all deps demo test test-real lint asan fuzz validate verify bench bench-peers run-tests run-real run-verify layers pgo install uninstall deb help clean compile_commands.json FORCE
 .SECONDARY:
 
 all:                            ## build the optimised program ./banyan (the default)
@@ -72,6 +77,9 @@ test: deps                      ## run all tests except the slow ones
 
 asan: deps                      ## run the same tests with the address and undefined-behaviour sanitizers
 	@$(MAKE) $(ALL_CORES) $(ASAN_BUILD) run-tests
+
+lint:                           ## run the linters on all files, or on FILES="…"
+	@C_FLAGS="$(LINT_FLAGS)" .ci/lint $(FILES)
 
 fuzz:                           ## test all readers of files with damaged inputs, TIME=60 seconds each (needs clang)
 	@$(MAKE) CC=clang deps
