@@ -146,7 +146,7 @@ clean:                          ## remove all built files
 	rm -rf build $(PROGRAM)
 
 # Plug-ins see the contracts and nothing else.
-$(BUILD)/plugin.symbols: .ci/contract $(wildcard sim/*/*.h)
+$(BUILD)/plugin.symbols: .ci/contract sim/registry/symbols.txt
 	@.ci/contract symbols > $@
 
 $(PROGRAM): $(OBJ) $(BUILD)/plugin.symbols

@@ -3,7 +3,7 @@
 
 #include <dlfcn.h>
 
-#include "registry.h"
+#include "registry/plugins.h"
 #include "scenario/inputs.h"
 
 /* If a plug-in and the program define a function with the same name, RTLD_DEEPBIND makes the plug-in call its own one.
@@ -27,20 +27,9 @@ static bool load(const char *path, GError **error)
 {
     /* Use the whole path, because dlopen() searches a name without a directory only in the system directories. */
     g_autofree char *absolute = g_canonicalize_filename(path, NULL);
-    unsigned count = 0;
     void *plugin = dlopen(absolute, RTLD_NOW | RTLD_LOCAL | OWN_FIRST);
     if (!plugin) return refuse(path, dlerror(), error);
-    const unsigned *contract = dlsym(plugin, "banyan_contract");
-    if (!contract) return refuse(path, "not a plug-in; add the line BANYAN_PLUGIN (core/variant.h)", error);
-    if (*contract != BANYAN_CONTRACT) return refuse(path, "built for another version of banyan; build it again", error);
-    for (const Category *category = categories; category->name; category++) {
-        g_autofree char *symbol = g_strconcat("banyan_", category->name, NULL);
-        /* The list can be read as a list of Variants, because each Protocol, Overlay, … starts with a Variant. */
-        for (const Variant *const *list = dlsym(plugin, symbol); list && *list; list++, count++)
-            if (!registry_add(category->section, *list, error))
-                return g_prefix_error(error, "--plugin %s: ", path), false;
-    }
-    return count || refuse(path, "contains nothing to load; add a list such as banyan_protocols", error);
+    return registry_add_plugin(plugin, error) || (g_prefix_error(error, "--plugin %s: ", path), false);
 }
 
 bool plugins_load(GError **error)

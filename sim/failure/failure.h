@@ -193,3 +193,5 @@ static inline SimTime failure_until(SimTime until) { return until >= 0 ? until :
 
 /* Returns `time` + `by`, at most SIM_NEVER. */
 static inline SimTime failure_later(SimTime time, SimTime by) { return by < SIM_NEVER - time ? time + by : SIM_NEVER; }
+
+extern BANYAN_EXPORT const Failure *const banyan_failures[];      /* defined by plug-ins */

@@ -41,7 +41,7 @@ typedef struct {
 enum { OVERLAY_SUSPECTED = 255 };
 
 /* Functions of a live overlay, which maintains itself by control messages.  Functions marked
- * (optional) may be NULL. */
+ * (optional) may be NULL.  With --threads, the functions of different nodes run at the same time. */
 typedef struct {
     size_t state_size;          /* size of the state of one node, bytes; the state is 0 before start() */
     /* (optional) Returns how many extra bytes a node needs directly after its state, for arrays of variable length. */

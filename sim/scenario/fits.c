@@ -190,6 +190,11 @@ void fits_live(Making *making)
     const Overlay *overlay = scenario_overlay(making->scenario);
     const Protocol *protocol = scenario_protocol(making->scenario);
     if (!overlay || !protocol) return;
+    const char *missing = descriptor_protocol_lacks(protocol);
+    if (missing)
+        keys_fault(making_keys(making, "protocol", NULL), "kind",
+                   "the protocol that work() of '%s' chooses %s; see protocol/protocol.h",
+                   making->scenario->protocol.variant->name, missing);
     const DetectorSettings *detector = &making->scenario->overlay_settings.detector;
     if (detector->kind == DETECTOR_SWIM && detector->timeout >= detector->period)
         keys_conflict(overlay_keys(making), "detector-timeout", overlay_keys(making), "detector-period",

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/suggest.h"
+#include "registry/plugins.h"
 
 /* Metrics of the speed of the simulator itself. */
 static const MetricName run_metrics[] = {
@@ -56,6 +57,18 @@ static const MetricName *find_in(const MetricName *table, const char *name)
     return table && table->name ? table : NULL;
 }
 
+/* Finds a metric that a plug-in declares.  It hides a built-in metric of the same name. */
+static const MetricName *find_added(const char *name)
+{
+    const MetricName *found = registry_added_metric(name);
+    for (guint i = 0; protocols[i] && !found; i++) {
+        if (!registry_is_added(&protocols[i]->variant)) continue;
+        found = find_in(protocols[i]->counters, name);
+        if (!found) found = find_in(protocols[i]->values, name);
+    }
+    return found;
+}
+
 const MetricName *metric_of_model(const char *name)
 {
     const MetricName *found = NULL;
@@ -78,8 +91,11 @@ static gboolean same_name(gconstpointer a, gconstpointer b)
 /* Adds the metrics of a table.  Adds a metric only once, even if several protocols declare it. */
 static void add_table(GPtrArray *declared, const MetricName *table)
 {
-    for (const MetricName *m = table; m && m->name; m++)
-        if (!g_ptr_array_find_with_equal_func(declared, m, same_name, NULL)) g_ptr_array_add(declared, (gpointer)m);
+    for (const MetricName *m = table; m && m->name; m++) {
+        if (g_ptr_array_find_with_equal_func(declared, m, same_name, NULL)) continue;
+        const MetricName *added = find_added(m->name);
+        g_ptr_array_add(declared, (gpointer)(added ? added : m));
+    }
 }
 
 GPtrArray *metrics_declared(bool with_models)
@@ -123,7 +139,8 @@ static const MetricName *find_of_part(const char *name)
 const MetricName *metric_find(const char *name)
 {
     if (g_str_has_prefix(name, "failure_")) return &failure_metric;
-    const MetricName *found = metric_of_communication(name);
+    const MetricName *found = find_added(name);
+    if (!found) found = metric_of_communication(name);
     if (!found) found = find_of_part(name);
     for (guint i = 0; metrics[i] && !found; i++) found = find_in(metrics[i]->names, name);
     if (!found) found = find_in(run_metrics, name);

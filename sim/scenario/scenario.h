@@ -6,6 +6,7 @@
  */
 #pragma once
 #include "registry.h"
+#include "registry/descriptors.h"
 
 /* One section of the scenario file, with its configuration. */
 typedef struct {
@@ -98,6 +99,5 @@ static inline const Overlay  *scenario_overlay(const Scenario *s)  { return (con
 static inline const Protocol *scenario_protocol(const Scenario *s)
 {
     const Protocol *named = (const Protocol *)s->protocol.variant;
-    const Protocol *works = named && named->work && s->protocol.config ? named->work(s->protocol.config) : NULL;
-    return works ? works : named;
+    return named && named->work && s->protocol.config ? descriptor_work(named, s->protocol.config) : named;
 }

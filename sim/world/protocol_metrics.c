@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "registry/plugins.h"
 #include "world/availability.h"
 
 uint32_t protocol_metrics_count(const MetricName *names)
@@ -55,4 +56,23 @@ void protocol_metrics_report(World *world, Report *report)
     protocol_values_add(world);
     for (uint32_t i = 0; i < protocol_metrics_count(protocol->values); i++)
         report_ratio(report, protocol->values[i].name, world->protocol_values[i], members_up(world, 0, world->up));
+}
+
+static bool declares(const MetricName *names, const char *name)
+{
+    while (names && names->name && strcmp(names->name, name) != 0) names++;
+    return names && names->name;
+}
+
+void metric_rows_yield(World *world, const Metric *metric, guint first)
+{
+    if (!registry_table("banyan_contract", 0) || registry_is_added(&metric->variant)) return;
+    const Protocol *protocol = world->protocol;
+    GArray *rows = world->result->metrics;
+    for (guint i = rows->len; i-- > first;) {
+        const char *name = g_array_index(rows, MetricRow, i).name;
+        g_autofree char *plain = g_strndup(name, strcspn(name, "["));
+        if (registry_added_metric(plain) || declares(protocol->counters, plain) || declares(protocol->values, plain))
+            g_array_remove_index(rows, i);
+    }
 }

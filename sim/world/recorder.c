@@ -199,8 +199,11 @@ static void ledger_fill(World *world)
 void recorder_deliveries(World *world, const Deliveries *deliveries, const char *part)
 {
     Report report = { world->result, world->result->metrics, part };
-    for (int i = 0; metrics[i]; i++)
+    for (int i = 0; metrics[i]; i++) {
+        guint before = report.rows->len;
         if (metrics[i]->deliveries) metrics[i]->deliveries(deliveries, &report);
+        metric_rows_yield(world, metrics[i], before);
+    }
 }
 
 static gint by_time(gconstpointer a, gconstpointer b)
@@ -236,8 +239,11 @@ void recorder_end(World *world)
     histograms_write(world);
     Report report = { world->result, world->result->metrics, NULL };
     recorder_deliveries(world, &seen->all, NULL);
-    for (int i = 0; metrics[i]; i++)
+    for (int i = 0; metrics[i]; i++) {
+        guint before = report.rows->len;
         if (metrics[i]->report) metrics[i]->report(seen, &report);
+        metric_rows_yield(world, metrics[i], before);
+    }
     deliveries_report(world);
     protocol_metrics_report(world, &report);
     g_array_append_vals(report.rows, world->recorder->notes->data, world->recorder->notes->len);

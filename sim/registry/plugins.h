@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What plug-ins have added to the registry. */
+#pragma once
+#include "core/metric_name.h"
+#include "core/variant.h"
+
+/* Checks the version of a library that dlopen() has opened, and adds its kinds to the registry.  On failure, returns
+ * false and sets *error. */
+bool registry_add_plugin(void *library, GError **error);
+
+/* True if the kind comes from a plug-in.  Built-in side tables do not apply to it, even if they have its name. */
+bool registry_is_added(const Variant *variant);
+
+/* Returns the side table that a plug-in exports as `symbol`: for i = 0 that of the first plug-in that has one, and so
+ * on; NULL after the last. */
+const void *registry_table(const char *symbol, unsigned i);
+
+/* Returns the metric with this name that a Metric of a plug-in declares, or NULL.  It hides a built-in metric. */
+const MetricName *registry_added_metric(const char *name);
