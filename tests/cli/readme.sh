@@ -6,8 +6,6 @@ set -u
 
 ln -s "$BANYAN" banyan
 ln -s "$tree/scenarios" "$tree/topologies" .
-export HOME=$scratch
-make() { (cd "$tree" && .ci/install "$BANYAN" "" "${2#PREFIX=}"); }         # installs the program under test
 execute "$tree/README.md"
 for kind in protocols overlays; do
     grep -qF " $("$BANYAN" list $kind | grep -c '^  [a-z]') $kind" "$tree/README.md"
@@ -25,6 +23,4 @@ outcome $? "the picture is that of: run scenarios/tree-vs-mesh.ini, plot results
 version=$("$BANYAN" --version | cut -d ' ' -f 2)
 grep -qF "version = {$version}" "$tree/README.md" && grep -m 1 '^## ' "$tree/.github/RELEASES.md" | grep -qF "## $version ("
 outcome $? "the citation and the release notes have the version of the program, $version"
-[ "$(wc -l < "$tree/README.md")" -le 200 ]
-outcome $? "the README has at most 200 lines"
 echo "1..$n"

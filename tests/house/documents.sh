@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The documents name only files and functions that exist, and their links lead to files.
+# The documents name only files and functions that exist, and their links lead to files and headings.
 set -u
 cd "$(dirname "$0")/../.."
 scratch=$(mktemp -d)
@@ -14,11 +14,24 @@ find .ci .github plots scenarios sim tests topologies ./*.* -type f | sed 's|^|/
 # Prints the files that DOCUMENT names, except NAME.c and the like, and those that the reader writes ("```c shout.c").
 named_in() {
     grep -oE '`[A-Za-z0-9_./*-]+\.(c|h|sh|ini|md|txt|gp)`' "$1" | tr -d '`' | grep -v NAME | sort -u |
-        grep -vxFf <(sed -n 's/^```[a-z]* \(.\)/\1/p' "$1"; echo)
+        grep -vxFf <(sed -n 's/^```[a-z]* \(.\)/\1/p' "$1" sim/docs/scenarios.md; echo)
 }
-links_in() { grep -oE '\]\([^)#]+' "$1" | sed 's/^](//' | grep -v '^http'; }
+prose_of() { awk '/^ *```/ { open = !open; next } !open' "$1"; }
+links_in() { prose_of "$1" | grep -oE '\]\([^)]+' | sed 's/^](//' | grep -v '^http'; }
+anchors_in() { prose_of "$1" | sed -n 's/^#\+ //p' | tr 'A-Z ' 'a-z-' | tr -cd 'a-z0-9_\n-'; }
 
-for document in README.md .github/CONTRIBUTING.md $(find scenarios sim tests topologies -name README.md); do
+# Prints the links of DOCUMENT that lead nowhere.
+dead_links() {
+    local link file
+    for link in $(links_in "$1"); do
+        file=$(dirname "$1")/${link%%#*}
+        [[ $link != '#'* ]] || file=$1
+        if [ ! -e "$file" ]; then echo "# $1: no file for the link $link"
+        elif [[ $link == *'#'* ]]; then anchors_in "$file" | grep -qxF -- "${link#*#}" || echo "# $1: no heading for $link"; fi
+    done
+}
+
+for document in README.md .github/*.md $(find scenarios sim tests topologies -name '*.md'); do
     for name in $(set -f; named_in "$document"); do
         pattern=$(sed 's/\./\\./g; s/\*/[^\/]*/g' <<< "${name#./}")
         grep -q "/$pattern\$" "$scratch/files" || echo "# $document: no file $name"
@@ -26,11 +39,20 @@ for document in README.md .github/CONTRIBUTING.md $(find scenarios sim tests top
     for function in $(grep -oE '`[a-z_]+\(\)`' "$document" | tr -d '`()' | sort -u); do
         grep -rqE "\\b$function\(" sim || echo "# $document: no function $function"
     done >> "$scratch/missing"
-    for link in $(links_in "$document"); do
-        [ -e "$(dirname "$document")/$link" ] || echo "# $document: no file for the link $link"
-    done >> "$scratch/missing"
+    dead_links "$document" >> "$scratch/missing"
     cat "$scratch/missing"
     [ ! -s "$scratch/missing" ]
     outcome $? "$document: all files and functions exist"
 done
+
+for page in sim/docs/*.md; do
+    grep -qE "^\| .*\]\($page\)" README.md
+    outcome $? "$page is in the table of the README"
+done
+
+.ci/install "${BANYAN:-./banyan}" "$scratch" /usr
+find "$scratch/usr/share/banyan" -name '*.md' | while read -r document; do dead_links "$document"; done > "$scratch/missing"
+cat "$scratch/missing"
+[ ! -s "$scratch/missing" ] && diff -r sim/docs "$scratch/usr/share/banyan/sim/docs"
+outcome $? "the manual is installed, and its links work there"
 echo "1..$n"
