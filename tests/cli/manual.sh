@@ -14,6 +14,7 @@ for document in "$tree"/sim/docs/*.md; do
     [[ " ${PAGES:-$name} " == *" $name "* ]] || continue
     mkdir "$scratch/$name" && cd "$scratch/$name" || exit 1
     ln -s "$tree/scenarios" "$tree/topologies" .
+    # shellcheck disable=SC2016  # the backquotes are Markdown
     sed -n '/^```ini crashes.ini$/,/^```$/ { /^```/!p }' "$tree/sim/docs/scenarios.md" > crashes.ini
     path=$PATH
     export PATH=$HOME/.local/bin:$PATH PKG_CONFIG_PATH=$HOME/.local/share/pkgconfig
