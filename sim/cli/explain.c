@@ -2,6 +2,7 @@
 /* `explain`: describes everything that has a given name. */
 #include <string.h>
 
+#include "cli/explain_search.h"
 #include "cli/plugin.h"
 #include "cli/words.h"
 #include "core/suggest.h"
@@ -12,6 +13,7 @@ typedef struct {
     const char *section;        /* "overlay" if the argument is "overlay.degree"; NULL: any section */
     const char *key;
     unsigned found;             /* number of descriptions printed */
+    unsigned keys;              /* how many of them describe a key */
     GPtrArray *names;           /* all known names, to suggest a similar one */
 } Search;
 
@@ -33,6 +35,7 @@ static void print_key(Search *search, const char *where, const Param *param)
 {
     g_autofree char *type = param_type_text(param), *range = words_range(param);
     blank_line(search);
+    search->keys++;
     words_print(2, "%s, a key of %s: %s", param->name, where, param->help);
     g_print("  value    %s\n", type);
     if (range) g_print("  range    %s\n", range);
@@ -59,12 +62,26 @@ static void print_variant(Search *search, const Category *category, const Varian
     if (strcmp(category->section, "protocol") == 0) print_own_metrics((const Protocol *)(const void *)variant);
 }
 
+/* These sections have no keys of their own, so an example shows how to write them. */
+static void print_example(const char *section)
+{
+    if (strcmp(section, "variant") == 0)
+        g_print("  example: compare two protocols; the second also has more publications in [workload news]\n"
+                "    [variant tree]\n    protocol.kind = tree\n"
+                "    [variant mesh]\n    protocol.kind = flood\n    workload.news.publications = 20\n");
+    if (strcmp(section, "sweep") == 0)
+        g_print("  example: 2 sizes and 3 values of the key `fraction` in [failure crashes] give 6 points\n"
+                "    [sweep]\n    overlay.nodes = 100, 1000\n"
+                "    failure.crashes.fraction = 0 %% .. 20 %% step 10 %%\n");
+}
+
 static void print_section(Search *search, const SectionKind *kind)
 {
     blank_line(search);
     words_print(2, kind->named ? "[%s NAME]: %s" : "[%s]: %s", kind->name, kind->summary);
     if (kind->kind) words_print(4, "  kind: %s", kind->kind->help);
     print_keys(kind->params);
+    print_example(kind->name);
 }
 
 static void print_metric(Search *search, const MetricName *metric, const char *source)
@@ -173,6 +190,20 @@ static void search_commands(Search *search)
     }
 }
 
+/* Prints what contains the word.  After the description of a key, a few lines are enough. */
+static void print_mentions(Search *search)
+{
+    enum { AFTER_KEY = 12 };
+    g_autoptr(GPtrArray) lines = explain_search(search->name);
+    if (!lines->len) return;
+    bool also = search->found;
+    guint shown = also ? MIN(lines->len, AFTER_KEY) : lines->len;
+    blank_line(search);
+    g_print(also ? "'%s' also occurs in:\n" : "'%s' is not a name, but it occurs in:\n", search->name);
+    for (guint i = 0; i < shown; i++) words_print(4, "  %s", (const char *)lines->pdata[i]);
+    if (shown < lines->len) g_print("  and %u more; `man banyan` has all\n", lines->len - shown);
+}
+
 static bool run(char **arguments, GError **error)
 {
     if (!plugins_load(error)) return false;
@@ -191,6 +222,7 @@ static bool run(char **arguments, GError **error)
     search_values(&search, distribution_forms, "distribution", strcmp(name, "distribution") == 0);
     search_values(&search, node_set_forms, "set of nodes", strcmp(name, "nodes") == 0);
     search_commands(&search);
+    if (!section && search.found == search.keys) print_mentions(&search);
     if (search.found) return true;
     g_autofree char *hint = suggest_from(search.key, names);
     bool near = g_str_has_prefix(hint, "; did");
@@ -204,6 +236,8 @@ const Command command_explain = {
     .summary = "describe a protocol, overlay, key, section or metric",
     .details = "NAME can be an overlay, a protocol, a failure, a section, a key, a metric, a distribution, a set of "
                "nodes or a command.  Examples: gossip, overlay.degree, delivery_ratio, uniform, random(5).  "
-               "Prints the meaning, type, range, default and source of everything with this name.",
+               "Prints the meaning, type, range, default and source of everything with this name.  For another "
+               "word, such as swim or backup, lists the kinds, keys and metrics whose values or descriptions "
+               "contain it.",
     .options = plugin_options, .least = 1, .most = 1, .run = run,
 };
