@@ -1,6 +1,7 @@
 # The spread of a publication as a film, a panel per variant.
 #
 # usage: gnuplot -c film.gp DATA.tsv IMAGE.gif [COLUMNS]
+#        IMAGE.svg or IMAGE.png gets the last frame, and all frames are next to it: IMAGE-001.svg, …
 # data:  a header, then two blocks per panel, two blank lines between; places from 0 to 1, y downwards
 #        links   x, y, dx, dy
 #        nodes   x, y, time of the first delivery in ms (1e12: never), state: 0 up, 1 down, 2 source, 3 not taking part
@@ -17,8 +18,10 @@ set xrange [-0.03:1.03]; set yrange [1.03:-0.03]
 state(s, got) = s == 1 || s == 3 ? s : s == 2 ? 2 : got <= now ? 0 : 4     # 4: not reached yet
 mark(k) = state(column(4), column(3)) == k ? column(2) : 9                 # 9 is out of sight
 dot = 0.9*sqrt(400.0/number("nodes", 1)); dot = dot > 1 ? 1 : dot < 0.35 ? 0.35 : dot
-do for [frame = 1:frames] {
-    now = number("span", 1)*(frame - 1)/(frames - 1)
+stills = ending ne "gif"
+do for [frame = 1:frames + stills] {
+    now = number("span", 1)*((frame > frames ? frames : frame) - 1)/(frames - 1)
+    if (stills) { set output frame > frames ? image : image[1:strlen(image)-4].sprintf("-%03d.", frame).ending }
     set multiplot
     set label 1 sprintf("%.0f ms after the publication", now) \
         at screen 0.5, screen 1 - 3/height center textcolor rgb ink

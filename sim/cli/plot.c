@@ -15,7 +15,7 @@ static const GOptionEntry options[] = {
       "svg (default), pdf, png or tex; separate several with commas", "FORMAT" },
     { "style", 0, 0, G_OPTION_ARG_FILENAME, &style, "gnuplot commands that replace the built-in style.gp", "FILE" },
     { "animate", 0, 0, G_OPTION_ARG_NONE, &animate,
-      "draw only the spread of one publication, as an animation (film.gif)", NULL },
+      "draw only the spread of one publication, as film.gif; with --format svg or png, its frames", NULL },
     { "columns", 0, 0, G_OPTION_ARG_INT, &columns,
       "width of the figures: 1 or 2 columns of a paper (default: chosen for each figure)", "N" },
     { 0 }

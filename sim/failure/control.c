@@ -22,6 +22,8 @@ static const Param span_params[] = {
 static const Param command_params[] = {
     TARGET,
     COMMAND_TIME,
+    { "value", PARAM_TEXT, FIELD(value), "", 0, 0, "has no effect; only channel-resolve and channel-reset use it",
+      NULL },
     PARAM_END
 };
 

@@ -38,7 +38,7 @@ static const Param client_params[] = {
       "maximum time that a client waits for data", NULL },
     { "syn-retries", PARAM_COUNT, FIELD(syn_retries), "6", 0, 64,
       "number of retransmissions of a connection request", NULL },
-    { "rto", PARAM_DURATION, FIELD(rto), "1 s", 1, 1e15,
+    { "rto", PARAM_DURATION, FIELD(rto), "1 s", 1, 1.2e15,
       "time before the first retransmission of a connection request; it doubles each time", NULL },
     { "start", PARAM_DURATION, FIELD(start), "0 s", 0, 0x1p62,
       "delay between the start of the process and its first connection", NULL },

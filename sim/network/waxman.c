@@ -19,7 +19,7 @@ typedef struct { double x, y; } Point;
 
 static const Param params[] = {
     { "routers", PARAM_COUNT, FIELD(routers), NULL, 2, 20000, "number of routers", NULL },
-    { "width", PARAM_DURATION, FIELD(width), NULL, 1, 1e15,
+    { "width", PARAM_DURATION, FIELD(width), NULL, 1, 1.2e15,
       "side length of the square that contains the routers, as one-way latency", NULL },
     { "degree", PARAM_NUMBER, FIELD(degree), "4", 0.1, 1000, "mean number of links per router", NULL },
     { "beta", PARAM_NUMBER, FIELD(beta), "0.2", 0.001, 1000,

@@ -73,6 +73,17 @@ static void fill_scenario(Making *making)
                   settings->replications, settings->replications_max);
 }
 
+/* True if `path` names a file below the results directory that is not hidden and not a part of results.db. */
+static bool stays_in_results(const char *path)
+{
+    g_auto(GStrv) parts = g_strsplit(path, "/", -1);
+    for (char **part = parts; *part; part++) {
+        if (part[1] && strcmp(*part, ".") == 0) continue;
+        if (!**part || **part == '.' || g_str_has_prefix(*part, "results.db")) return false;
+    }
+    return true;
+}
+
 /* Checks that the trace is a file in the results directory, so that an untrusted scenario cannot overwrite other files
  * or the results. */
 static void fill_record(Making *making)
@@ -80,9 +91,9 @@ static void fill_record(Making *making)
     Record *record = &making->scenario->record;
     fill_settings(making, "record", record_params, record);
     const char *trace = record->trace;
-    if (trace && (strchr(trace, '/') || *trace == '.' || g_str_has_prefix(trace, "results.db")))
+    if (trace && !stays_in_results(trace))
         keys_fault(making_keys(making, "record", NULL), "trace",
-                   "'%s' is not allowed; use a file name without a directory, for example trace.tsv", record->trace);
+                   "'%s' is not allowed; use a file below the results directory, such as traces/run.tsv", trace);
 }
 
 /* Fills `part` from a section.  `key` is the key that selects the kind: "kind" or "mesh". */

@@ -15,7 +15,7 @@ const Param settings_params[] = {
       "number of runs of each variant at each sweep point, with different seeds", NULL },
     { "first-replication", PARAM_COUNT, offsetof(Settings, first_replication), "0", 0, 1000000000,
       "number of the first replication; use it to divide an experiment between machines", NULL },
-    { "precision", PARAM_SHARE, offsetof(Settings, precision), "off", 1e-5, 0.5,
+    { "precision", PARAM_SHARE, offsetof(Settings, precision), "off", 1e-6, 0.5,
       "add replications until the 95 % confidence interval of `precision-metric` is at most ± this value; if the "
       "metric is not a percentage, this value is relative to the mean", NULL },
     { "precision-metric", PARAM_TEXT, offsetof(Settings, precision_metric), "delivery_ratio", 0, 0,

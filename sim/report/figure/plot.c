@@ -62,13 +62,14 @@ double plot_caption_draw(Canvas *canvas, Samples *samples, const PlotAsk *ask, c
 /* Returns the image formats of a figure.  If one is unknown, returns NULL and sets *error. */
 static char **formats_of(const PlotOrder *order, const PlotAsk *ask, GError **error)
 {
-    static const char *const images[] = { "svg", "pdf", "png", "tex", NULL }, *const films[] = { "gif", NULL };
+    static const char *const images[] = { "svg", "pdf", "png", "tex", NULL };
+    static const char *const films[] = { "gif", "svg", "png", NULL };
     const char *const *known = order->animate ? films : images;
     g_auto(GStrv) formats = parse_list(order->format ? order->format : ask->format ? ask->format : known[0]);
     for (guint i = 0; formats[i]; i++)
         if (!g_strv_contains(known, formats[i]))
             return error_set(error, SIM_ERROR_UNKNOWN, "unknown format '%s'; use %s", formats[i],
-                             order->animate ? "gif" : "svg, pdf, png or tex"), NULL;
+                             order->animate ? "gif, svg or png" : "svg, pdf, png or tex"), NULL;
     return g_steal_pointer(&formats);
 }
 
@@ -87,7 +88,7 @@ static char *directory_of(const PlotOrder *order, GError **error)
 /* Makes the sheet for one format.  PDF and TeX have no caption, because papers have their own. */
 static PlotSheet *sheet_for(const char *format, Samples *samples, PlotAsk *ask, GError **error)
 {
-    ask->caption = strcmp(format, "svg") == 0 || strcmp(format, "png") == 0;
+    ask->caption = ask->make != plot_film && (strcmp(format, "svg") == 0 || strcmp(format, "png") == 0);
     g_autoptr(PlotSheet) sheet = ask->make(samples, ask);
     if (samples->error) {
         g_propagate_prefixed_error(error, g_steal_pointer(&samples->error), "%s: ", ask->name);

@@ -88,6 +88,18 @@ void plot_gnuplot_remove(const char *path)
     (void)g_rmdir(path);
 }
 
+/* Copies the frames NAME-001.svg, NAME-002.svg, … that film.gp draws next to NAME.svg. */
+static bool publish_frames(const char *from, const char *image, const char *directory, GError **error)
+{
+    const char *ending = strrchr(image, '.');
+    for (unsigned frame = 1;; frame++) {
+        g_autofree char *name = g_strdup_printf("%.*s-%03u%s", (int)(ending - image), image, frame, ending);
+        g_autofree char *path = g_build_filename(from, name, NULL);
+        if (!g_file_test(path, G_FILE_TEST_EXISTS)) return true;
+        if (!publish(from, name, directory, name, error)) return false;
+    }
+}
+
 /* Draws the file `image` in a temporary directory and moves it to `directory`, where it gets the name `name`. */
 static bool draw(const PlotSheet *sheet, const char *style, const char *image, const char *directory, const char *name,
                  GError **error)
@@ -98,7 +110,7 @@ static bool draw(const PlotSheet *sheet, const char *style, const char *image, c
     if (why) error_set(error, SIM_ERROR_MACHINE, "%s", why->message);
     if (!work) return false;
     bool done = save_input(sheet, style, work, "drawing", error) && run(sheet, work, image, error) &&
-                publish(work, image, directory, name, error);
+                publish(work, image, directory, name, error) && publish_frames(work, image, directory, error);
     if (done && g_str_has_suffix(image, ".tex")) {
         g_autofree char *included = g_strdup_printf("%.*s.pdf", (int)strlen(image) - 4, image);
         done = publish(work, included, directory, included, error);
