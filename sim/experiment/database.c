@@ -4,6 +4,8 @@
 #include <errno.h>
 
 #include "core/error.h"
+#include "experiment/schema.h"
+#include "experiment/upgrade.h"
 
 bool database_fail(sqlite3 *db, const char *path, GError **error)
 {
@@ -65,22 +67,22 @@ bool database_make_directory(const char *directory, GError **error)
 static bool has_plain_tables(sqlite3 *db, const char *path, GError **error)
 {
     int64_t others;
-    if (!database_number(db, path,
-            "SELECT count(*) FROM sqlite_master WHERE (type = 'view' AND name IN ('meta', 'run', 'metric', "
-            "'histogram', 'series', 'event', 'node', 'link', 'publication', 'delivery', 'packet', 'step', 'problem')) "
-            "OR (type = 'table' AND sql LIKE 'CREATE VIRTUAL%')", &others, error))
-        return false;
+    g_autofree char *names = g_strjoinv("', '", (char **)schema_tables);
+    g_autofree char *sql = g_strdup_printf(
+        "SELECT count(*) FROM sqlite_master WHERE lower(name) IN ('%s') "
+        "AND (lower(type) = 'view' OR (lower(type) = 'table' AND sql NOT LIKE 'CREATE TABLE %%'))", names);
+    if (!database_number(db, path, sql, &others, error)) return false;
     if (!others) return true;
     return error_set(error, SIM_ERROR_RESULT, "%s: a table was replaced by a view; use results that 'banyan run' wrote",
                      path);
 }
 
-bool database_is_current(sqlite3 *db, const char *path, GError **error)
+bool database_is_known(sqlite3 *db, const char *path, GError **error)
 {
     int64_t schema;
     if (!database_number(db, path, "PRAGMA user_version", &schema, error)) return false;
-    if (schema == BANYAN_SCHEMA) return has_plain_tables(db, path, error);
-    g_autofree char *version = database_meta(db, "version");
+    if (schema >= SCHEMA_OLDEST && schema <= BANYAN_SCHEMA) return has_plain_tables(db, path, error);
+    g_autofree char *version = has_plain_tables(db, path, NULL) ? database_meta(db, "version") : NULL;
     return error_set(error, SIM_ERROR_RESULT, "%s: written by another version of banyan (%s, schema %d; this is %s, "
                      "schema %d); use that version, or repeat the experiment with -o DIR", path,
                      version ? version : "unknown", (int)schema, BANYAN_VERSION, BANYAN_SCHEMA);
@@ -90,7 +92,7 @@ static bool is_readable(sqlite3 *db, const char *path, GError **error)
 {
     int64_t application;
     if (!database_number(db, path, "PRAGMA application_id", &application, error)) return false;
-    if (application == DATABASE_APPLICATION) return database_is_current(db, path, error);
+    if (application == DATABASE_APPLICATION) return database_is_known(db, path, error) && upgrade_view(db, path, error);
     return error_set(error, SIM_ERROR_RESULT, "%s: not a results database of banyan", path);
 }
 

@@ -25,13 +25,13 @@ bool database_number(sqlite3 *db, const char *path, const char *sql, int64_t *ou
 /* Returns the value of `key` in table `meta`, or NULL.  Free it. */
 char *database_meta(sqlite3 *db, const char *key);
 
-/* Opens results for reading; `path` is results.db or its directory.  If there are no results, or if they have
- * another schema, returns NULL and sets *error.  Close the database with sqlite3_close(). */
+/* Opens results for reading; `path` is results.db or its directory.  Results of an earlier schema look like
+ * present ones.  On failure, returns NULL and sets *error.  Close the database with sqlite3_close(). */
 sqlite3 *database_read(const char *path, GError **error);
 
-/* Checks that the database has the current schema, and that no table was replaced by a view.  If not, returns false and
+/* Checks that the database has a released schema, and that no table was replaced by a view.  If not, returns false and
  * sets *error (SIM_ERROR_RESULT). */
-bool database_is_current(sqlite3 *db, const char *path, GError **error);
+bool database_is_known(sqlite3 *db, const char *path, GError **error);
 
 /* Returns a URI for `path` with which SQLite can read the database even if the directory is read-only.  Free it. */
 char *database_uri(const char *path);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "experiment/agreement.h"
 #include "experiment/machine.h"
 #include "experiment/numbering.h"
 #include "experiment/progress.h"
@@ -50,12 +51,17 @@ typedef struct {
 
 static bool adaptive(const Course *course) { return !isnan(course->plan->precision) && course->only == UINT64_MAX; }
 
-/* Returns the path of the trace file of a run; NULL if `name` is NULL. Deletes an existing file, because it could be a
- * symbolic link to another file. */
-static char *trace_file(const Course *course, uint64_t run, const char *name)
+/* Returns the path of the trace file of a run, and creates its directories.  Follows no symbolic link, because it could
+ * lead out of the results: an existing file is deleted, and a link to a directory is an error. */
+static char *trace_file(const Course *course, uint64_t run, const char *name, GError **error)
 {
-    if (!name) return NULL;
     g_autofree char *own = course->total > 1 ? numbering_file(course->plan, run, name) : g_strdup(name);
+    for (const char *slash = strchr(own, '/'); slash; slash = strchr(slash + 1, '/')) {
+        g_autofree char *below = g_strdup_printf("%s/%.*s", course->experiment->directory, (int)(slash - own), own);
+        (void)g_mkdir(below, 0777);                     /* after a failure, the run cannot open the file, and says so */
+        if (g_file_test(below, G_FILE_TEST_IS_SYMLINK))
+            return error_set(error, SIM_ERROR_FILE, "%s is a symbolic link; remove it, or change `trace`", below), NULL;
+    }
     char *path = g_build_filename(course->experiment->directory, own, NULL);
     g_unlink(path);
     return path;
@@ -65,11 +71,15 @@ static RunResult *work(void *data, uint64_t job, GError **error)
 {
     const Course *course = data;
     const Experiment *experiment = course->experiment;
-    uint64_t run = job & ~FOR_FIGURES;
-    const Scenario *scenario = course->plan->scenarios[run % numbering_groups(course->plan)];
-    RunKey key = numbering_key(course->plan, run);
+    uint64_t run = job & ~(FOR_FIGURES | JOB_REPEAT);
+    RunKey key = job & JOB_REPEAT ? numbering_key_of_id(course->plan, run) : numbering_key(course->plan, run);
+    const Scenario *scenario = course->plan->scenarios[(key.id - 1) % course->group_count];
     Recording recording = world_recording(scenario, key.replication, job & FOR_FIGURES);
-    g_autofree char *trace = experiment->trace ? g_strdup(experiment->trace) : trace_file(course, run, recording.trace);
+    g_autofree char *trace = NULL;
+    if (!(job & JOB_REPEAT) && (experiment->trace || recording.trace)) {
+        trace = experiment->trace ? g_strdup(experiment->trace) : trace_file(course, run, recording.trace, error);
+        if (!trace) return NULL;
+    }
     recording.trace = trace;
     recording.threads = experiment->threads;
     return (experiment->work ? experiment->work : world_run)(scenario, key.seed, &recording, error);
@@ -91,11 +101,17 @@ static bool is_needed(const Course *course, uint64_t run)
     return run == course->only || (course->runs[run].state == TO_DO && !course->groups[group].enough);
 }
 
+/* Returns false if no more run is needed. */
+static bool skip_to_needed(Course *course)
+{
+    while (course->next < course->end && !is_needed(course, course->next)) course->next++;
+    return course->next < course->end;
+}
+
 static bool next(void *data, uint64_t *job)
 {
     Course *course = data;
-    while (course->next < course->end && !is_needed(course, course->next)) course->next++;
-    if (course->next == course->end) return false;
+    if (!skip_to_needed(course)) return false;
     *job = course->next++ | course->details;
     return true;
 }
@@ -268,6 +284,7 @@ static bool record_drawn(Course *course, const Pool *pool, GError **error)
 {
     uint32_t earlier = store_drawn(course->store), drawn, first = course->plan->first_replication;
     uint64_t replications = course->total / course->group_count;
+    if (earlier != UINT32_MAX && store_is_mixed(course->store)) return true;    /* keep what another version stored */
     if (course->only != UINT64_MAX)
         return earlier != UINT32_MAX ||
                store_set_drawn(course->store, numbering_key(course->plan, course->only).replication, error);
@@ -295,6 +312,11 @@ static bool run_all(Course *course, GError **error)
     if (ranks_count() > 1) pool.workers = (unsigned)ranks_count() - 1, pool.ranks = course->plan->hash;
     PoolVerdict verdict = POOL_CONTINUE;
     for (uint64_t g = 0; g < course->group_count; g++) verdict = judge(course, g);
+    if (store_earlier(course->store)) {
+        if (verdict == POOL_ENOUGH || !skip_to_needed(course)) return true;
+        if (!agreement_check(course->store, course->plan, &pool, error) || !store_take_over(course->store, error))
+            return false;
+    }
     if (verdict != POOL_ENOUGH && !pool_run(&pool, error)) return false;
     return trim(course, error) && record_drawn(course, &pool, error);
 }

@@ -8,6 +8,7 @@
 #include "core/error.h"
 #include "experiment/schema.h"
 #include "experiment/settings.h"
+#include "experiment/upgrade.h"
 
 /* origin_read() returns an array with these texts: the path of a database, and four values from its table `meta`. */
 enum { PATH, HASH, VERSION, SCENARIO, OVERRIDES, FACTS };
@@ -30,7 +31,8 @@ static bool same_origin(char *const *first, char *const *other, GError **error)
 {
     if (strcmp(first[VERSION], other[VERSION]) != 0)
         return error_set(error, SIM_ERROR_RESULT,
-                         "%s is from banyan %s, but %s from banyan %s; use results of one version", first[PATH],
+                         "%s is from banyan %s, but %s from banyan %s; use results of one version, or let "
+                         "'banyan run' add the replications, which first checks that both versions agree", first[PATH],
                          first[VERSION], other[PATH], other[VERSION]);
     if (strcmp(first[HASH], other[HASH]) == 0) return true;
     g_autofree char *difference =
@@ -59,20 +61,22 @@ static bool overlaps(sqlite3 *db, const char *file, GError **error)
 /* Copies the runs of the database `file`.  The data for figures is copied only from the first database. */
 static bool copy(sqlite3 *db, const char *file, const char *target, bool first, GError **error)
 {
-    g_autoptr(GString) sql = g_string_new("BEGIN IMMEDIATE;INSERT INTO main.run SELECT * FROM source.run ORDER BY id;");
-    if (first) g_string_append(sql, "INSERT INTO main.meta SELECT * FROM source.meta WHERE key <> 'expectations';");
-    for (guint i = 0; schema_run_tables[i]; i++) {
-        const char *table = schema_run_tables[i];
-        bool detail = g_strv_contains(schema_detail_tables, table);
-        g_string_append_printf(sql, "INSERT INTO main.%s SELECT * FROM source.%s%s ORDER BY rowid;", table, table,
-                               !first && detail ?
-                               " WHERE (SELECT value FROM meta WHERE key = 'details') <> 'figures'" : "");
-    }
-    g_string_append(sql, "COMMIT; DETACH source");
     g_autofree char *uri = database_uri(file);          /* contains no quotes, because they are escaped */
     g_autofree char *attach = g_strdup_printf("ATTACH '%s' AS source", uri);
-    return database_exec(db, file, attach, error) && !overlaps(db, file, error) &&
-           database_exec(db, target, sql->str, error);
+    if (!database_exec(db, file, attach, error) || overlaps(db, file, error)) return false;
+    g_autoptr(GString) sql = g_string_new("BEGIN IMMEDIATE;INSERT INTO main.run SELECT * FROM source.run ORDER BY id;");
+    if (first)
+        g_string_append(sql, "INSERT INTO main.meta SELECT * FROM source.meta WHERE key <> 'expectations';"
+                        "REPLACE INTO main.meta VALUES('schema', '" G_STRINGIFY(BANYAN_SCHEMA) "');");
+    for (guint i = 0; schema_run_tables[i]; i++) {
+        const char *table = schema_run_tables[i];
+        g_autofree char *rows = upgrade_query(db, "source", table);
+        bool detail = g_strv_contains(schema_detail_tables, table);
+        g_string_append_printf(sql, "INSERT INTO main.%s %s%s ORDER BY stored.rowid;", table, rows, !first && detail ?
+                               " WHERE (SELECT value FROM meta WHERE key = 'details') IS NOT 'figures'" : "");
+    }
+    g_string_append(sql, "COMMIT; DETACH source");
+    return database_exec(db, target, sql->str, error);
 }
 
 static bool fill(sqlite3 *db, const char *const *sources, const char *target, GError **error)

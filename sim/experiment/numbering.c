@@ -13,10 +13,15 @@ uint32_t numbering_replications(const Plan *plan)
 
 RunKey numbering_key(const Plan *plan, uint64_t run)
 {
-    uint64_t group = run % numbering_groups(plan);
-    uint32_t replication = plan->first_replication + (uint32_t)(run / numbering_groups(plan));
+    return numbering_key_of_id(plan, plan->first_replication * numbering_groups(plan) + run + 1);
+}
+
+RunKey numbering_key_of_id(const Plan *plan, uint64_t id)
+{
+    uint64_t group = (id - 1) % numbering_groups(plan);
+    uint32_t replication = (uint32_t)((id - 1) / numbering_groups(plan));
     return (RunKey){
-        .id = replication * numbering_groups(plan) + group + 1,
+        .id = id,
         .variant = plan->variants[group / plan->point_count],
         .point = plan->points[group % plan->point_count].json,
         .replication = replication,

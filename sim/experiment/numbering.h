@@ -21,6 +21,9 @@ uint32_t numbering_replications(const Plan *plan);
  * key on every machine, so results of several machines can be merged. */
 RunKey numbering_key(const Plan *plan, uint64_t run);
 
+/* Returns the key of the run with this id, also if the plan does not have its replication. */
+RunKey numbering_key_of_id(const Plan *plan, uint64_t id);
+
 /* Sets *run to the number of the run with this id.  Returns false if the plan has no such run. */
 bool numbering_run(const Plan *plan, uint64_t id, uint64_t *run);
 

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "experiment/schema.h"
 
-#include "world/result.h"
+#include <string.h>
 
 #define NAME_OF(table, array, Row, COLUMNS, unique) #table,
-const char *const schema_run_tables[] = { RESULT_TABLES(NAME_OF) "problem", NULL };
+const char *const schema_run_tables[] = { RESULT_TABLES(NAME_OF) "problem", "origin", NULL };
+
+const char *const schema_tables[] = { "meta", "run", RESULT_TABLES(NAME_OF) "problem", "origin", NULL };
 
 const char *const schema_detail_tables[] = { "node", "link", "publication", "delivery", "packet", "step", NULL };
 
@@ -13,6 +15,7 @@ static const char fixed[] =
     "CREATE TABLE run(id INTEGER PRIMARY KEY, variant TEXT NOT NULL, point TEXT NOT NULL,"
     "  replication INTEGER NOT NULL, seed INTEGER NOT NULL, status TEXT NOT NULL, events INTEGER, wall_s REAL);"
     "CREATE TABLE problem(run INTEGER PRIMARY KEY, message TEXT NOT NULL);"
+    "CREATE TABLE origin(run INTEGER PRIMARY KEY, version TEXT NOT NULL);"
 
     /* Example of a query: SELECT * FROM outcome WHERE metric = 'delivery_ratio' AND variant = 'mesh' */
     "CREATE VIEW outcome AS SELECT run.id AS run, variant, point, replication, metric.name AS metric, value,"
@@ -37,6 +40,10 @@ static const char fixed[] =
     "CREATE VIEW failed AS SELECT id AS run, variant, point, replication, printf('%u', seed) AS seed, message"
     "  FROM run LEFT JOIN problem ON problem.run = run.id WHERE status = 'failed';";
 
+const char *const schema_views[] = { "outcome", "summary", "paired", "latency", "failed", NULL };
+
+bool schema_numbers_rows(const ResultTable *table) { return strcmp(table->name, "packet") == 0; }
+
 static const char *type_name(ColumnType type)
 {
     if (type == COLUMN_TEXT) return "TEXT";
@@ -50,6 +57,7 @@ static void add_table(GString *sql, const ResultTable *table)
     for (const Column *column = table->columns; column->name; column++)
         g_string_append_printf(sql, ", %s%s %s", column->name, column->type == COLUMN_TIME ? "_s" : "",
                                type_name(column->type));
+    if (schema_numbers_rows(table)) g_string_append(sql, ", number INTEGER");
     bool unique = *table->unique;
     g_string_append_printf(sql, "); CREATE %sINDEX %s_run ON %s(run%s%s);", unique ? "UNIQUE " : "", table->name,
                            table->name, unique ? ", " : "", table->unique);
@@ -62,4 +70,21 @@ bool schema_create(sqlite3 *db, const char *path, GError **error)
     for (const ResultTable *table = result_tables; table->name; table++) add_table(sql, table);
     g_autofree char *text = g_string_free(g_string_append(sql, fixed), FALSE);
     return database_exec(db, path, text, error);
+}
+
+char **schema_columns(const char *name)
+{
+    static const char *const others[][2] = {
+        { "meta", "key value" }, { "run", "id variant point replication seed status events wall_s" },
+        { "problem", "run message" }, { "origin", "run version" },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
+        if (strcmp(others[i][0], name) == 0) return g_strsplit(others[i][1], " ", -1);
+    const ResultTable *table = result_tables;
+    while (strcmp(table->name, name) != 0) table++;
+    g_autoptr(GString) names = g_string_new("run");
+    for (const Column *column = table->columns; column->name; column++)
+        g_string_append_printf(names, " %s%s", column->name, column->type == COLUMN_TIME ? "_s" : "");
+    if (schema_numbers_rows(table)) g_string_append(names, " number");
+    return g_strsplit(names->str, " ", -1);
 }

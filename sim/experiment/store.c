@@ -11,6 +11,7 @@
 #include "core/error.h"
 #include "experiment/schema.h"
 #include "experiment/settings.h"
+#include "experiment/upgrade.h"
 
 enum { READERS_MS = 10000 };            /* maximum time to wait for programs that read the database, ms */
 enum { TABLES_MOST = 16 };
@@ -20,6 +21,9 @@ struct Store {
     int directory;              /* file descriptor of the directory, which is locked */
     sqlite3 *db;
     char *path;
+    const Plan *plan;
+    char *set;                  /* the values of --set, one per line */
+    char *earlier;              /* the other version that wrote the results, until store_take_over(); else NULL */
     sqlite3_stmt *one[TABLES_MOST];     /* for each table in result_tables: statement that inserts 1 row */
     sqlite3_stmt *groups[TABLES_MOST];  /* for each table in result_tables: statement that inserts GROUP rows */
 };
@@ -48,6 +52,8 @@ void store_free(Store *store)
     sqlite3_close(store->db);
     if (store->directory >= 0) close(store->directory);
     g_free(store->path);
+    g_free(store->set);
+    g_free(store->earlier);
     g_free(store);
 }
 
@@ -110,18 +116,19 @@ static bool put_all_meta(Store *store, const Plan *plan, const char *set, GError
     return true;
 }
 
-/* True if new runs can be added to the stored ones, because the program version, settings and input files are equal. */
+/* True if new runs can be added to the stored ones, because the settings and input files are equal. */
 static bool fits(const Store *store, const Plan *plan, const char *set, GError **error)
 {
     static const char fix[] = "use --fresh to delete the old results, or -o DIR to keep both";
-    if (!database_is_current(store->db, store->path, error)) return false;
     g_autofree char *hash = database_meta(store->db, "hash"), *text = database_meta(store->db, "scenario");
     g_autofree char *old_set = database_meta(store->db, "overrides"), *inputs = database_meta(store->db, "inputs");
-    if (!hash || !text || !old_set || !inputs)
+    g_autofree char *version = database_meta(store->db, "version");
+    bool keys_only = g_strcmp0(version, "0.1.0") == 0;          /* this version did not record the input files */
+    if (!hash || !text || !old_set || !version || (!inputs && !keys_only))
         return refuse(store, SIM_ERROR_RESULT, "is damaged: rows missing in table meta; move it away", error);
-    if (strcmp(hash, plan->hash) == 0) return true;
+    if (g_strcmp0(hash, keys_only ? plan->hash_of_keys : plan->hash) == 0) return true;
     g_autofree char *settings = settings_difference(text, old_set, plan->text, set);
-    g_autofree char *files = settings_changed_files(inputs, plan->inputs);
+    g_autofree char *files = settings_changed_files(inputs ? inputs : plan->inputs, plan->inputs);
     g_autofree char *why = g_strdup_printf("has results of other %s:\n%s%s%s",
                                            *settings ? "settings (- earlier, + now)" : "input files",
                                            settings, files, fix);
@@ -136,6 +143,7 @@ static bool prepare_insert(const Store *store, const ResultTable *table, guint c
     for (guint i = 0; i < count; i++) {
         g_string_append(sql, i ? "), (?" : " VALUES(?");
         for (const Column *column = table->columns; column->name; column++) g_string_append(sql, ", ?");
+        if (schema_numbers_rows(table)) g_string_append(sql, ", ?");
     }
     g_string_append_c(sql, ')');
     return sqlite3_prepare_v2(store->db, sql->str, -1, statement, NULL) == SQLITE_OK || fail(store, error);
@@ -155,27 +163,84 @@ static bool prepare_rows(Store *store, GError **error)
     return exec(store, error, "%s END", sql->str);
 }
 
+static bool begin_writing(const Store *store, GError **error)
+{
+    return exec(store, error, "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; BEGIN IMMEDIATE");
+}
+
+static bool end_preparing(Store *store, GError **error)
+{
+    return put_all_meta(store, store->plan, store->set, error) && exec(store, error, "COMMIT") &&
+           prepare_rows(store, error);
+}
+
 static bool prepare(Store *store, const Plan *plan, const char *set, bool fresh, GError **error)
 {
     int64_t tables, finished = 0;
     if (!lock(store, &tables, error)) return false;
+    if (tables && !fresh && !database_is_known(store->db, store->path, error)) return false;
     static const char any[] = "SELECT EXISTS (SELECT 1 FROM run WHERE status = 'done')";
     /* If all earlier runs failed, delete them, because the scenario was probably corrected. */
     if (tables && !fresh && database_number(store->db, store->path, any, &finished, NULL))
         fresh = !finished;
     if (tables && fresh && !reset(store, error)) return false;
-    if (!exec(store, error, "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; BEGIN IMMEDIATE")) return false;
-    if (tables && !fresh ? !fits(store, plan, set, error) : !schema_create(store->db, store->path, error)) return false;
-    return put_all_meta(store, plan, set, error) && exec(store, error, "COMMIT") && prepare_rows(store, error);
+    if (!tables || fresh)
+        return begin_writing(store, error) && schema_create(store->db, store->path, error) &&
+               end_preparing(store, error);
+    int64_t schema;
+    if (!fits(store, plan, set, error) ||
+        !database_number(store->db, store->path, "PRAGMA user_version", &schema, error)) return false;
+    store->earlier = database_meta(store->db, "version");
+    if (schema == BANYAN_SCHEMA && strcmp(store->earlier, BANYAN_VERSION) == 0) return store_take_over(store, error);
+    /* The file keeps its version.  Only [plot], [expect] or the like can have changed. */
+    g_autofree char *text = database_meta(store->db, "scenario");
+    return strcmp(text, plan->text) == 0 ||
+           exec(store, error, "REPLACE INTO meta VALUES('scenario', %Q), ('title', %Q)", plan->text, plan->title);
+}
+
+const char *store_earlier(const Store *store) { return store->earlier; }
+
+bool store_take_over(Store *store, GError **error)
+{
+    g_autofree char *earlier = g_steal_pointer(&store->earlier);
+    if (!begin_writing(store, error) || !upgrade_file(store->db, store->path, error)) return false;
+    /* 0.1.0 recorded the data for figures in replication 0. */
+    if (strcmp(earlier, BANYAN_VERSION) != 0 &&
+        !exec(store, error, "INSERT OR IGNORE INTO origin SELECT id, %Q FROM run;"
+              "INSERT OR IGNORE INTO meta SELECT 'drawn', '0' FROM run WHERE replication = 0 AND %Q = '0.1.0' LIMIT 1",
+              earlier, earlier)) return false;
+    return end_preparing(store, error);
+}
+
+bool store_is_mixed(const Store *store)
+{
+    int64_t mixed = 0;
+    return database_number(store->db, store->path, "SELECT EXISTS (SELECT 1 FROM origin)", &mixed, NULL) && mixed;
+}
+
+RunResult *store_metrics(Store *store, uint64_t id, GError **error)
+{
+    g_autoptr(sqlite3_stmt) row = NULL;
+    g_autoptr(RunResult) result = result_new();
+    sqlite3_prepare_v2(store->db, "SELECT name, value FROM metric WHERE run = ? AND name NOT NULL", -1, &row, NULL);
+    sqlite3_bind_int64(row, 1, (int64_t)id);
+    int code;
+    while ((code = sqlite3_step(row)) == SQLITE_ROW) {
+        MetricRow metric = { result_text(result, (const char *)sqlite3_column_text(row, 0)), NAN, NAN, NAN };
+        if (sqlite3_column_type(row, 1) != SQLITE_NULL) metric.value = sqlite3_column_double(row, 1);
+        g_array_append_val(result->metrics, metric);
+    }
+    return code == SQLITE_DONE ? g_steal_pointer(&result) : (fail(store, error), NULL);
 }
 
 Store *store_open(const char *directory, const Plan *plan, const char *const *overrides, bool fresh, GError **error)
 {
     if (!database_make_directory(directory, error)) return NULL;
-    g_autofree char *set = overrides ? g_strjoinv("\n", (char **)overrides) : g_strdup("");
     Store *store = g_new0(Store, 1);
+    store->plan = plan;
+    store->set = overrides ? g_strjoinv("\n", (char **)overrides) : g_strdup("");
     store->path = g_build_filename(directory, "results.db", NULL);
-    if (lock_directory(store, directory, error) && prepare(store, plan, set, fresh, error)) return store;
+    if (lock_directory(store, directory, error) && prepare(store, plan, store->set, fresh, error)) return store;
     store_free(store);
     return NULL;
 }
@@ -202,8 +267,8 @@ static void bind_cell(sqlite3_stmt *statement, int position, ColumnType type, co
     }
 }
 
-/* Stores `count` rows of one table; `count` must be 1 or GROUP. */
-static bool put_rows(Store *store, guint table, uint64_t run, const void *first, guint count)
+/* Stores `count` rows of one table; `count` must be 1 or GROUP.  `number` is that of the first row in its run. */
+static bool put_rows(Store *store, guint table, uint64_t run, const void *first, guint count, guint number)
 {
     sqlite3_stmt *statement = count == 1 ? store->one[table] : store->groups[table];
     int position = 1;
@@ -212,6 +277,7 @@ static bool put_rows(Store *store, guint table, uint64_t run, const void *first,
         sqlite3_bind_int64(statement, position++, (int64_t)run);
         for (const Column *column = result_tables[table].columns; column->name; column++)
             bind_cell(statement, position++, column->type, row + column->offset);
+        if (schema_numbers_rows(&result_tables[table])) sqlite3_bind_int64(statement, position++, number + i);
     }
     sqlite3_step(statement);
     return sqlite3_reset(statement) == SQLITE_OK;
@@ -224,12 +290,12 @@ static bool put_tables(Store *store, uint64_t run, const RunResult *result)
         const GArray *array = result_array(result, &result_tables[i]);
         for (guint r = 0, count; r < array->len; r += count) {
             count = array->len - r < GROUP ? 1 : GROUP;
-            if (!put_rows(store, i, run, array->data + r * result_tables[i].row_size, count)) return false;
+            if (!put_rows(store, i, run, array->data + r * result_tables[i].row_size, count, r + 1)) return false;
         }
     }
     /* Table number 0 is `metric`.  Add the time and the speed of the run to it. */
-    return put_rows(store, 0, run, &(MetricRow){ "wall_s", result->wall_s, NAN, NAN }, 1) &&
-           put_rows(store, 0, run, &(MetricRow){ "events_per_s", speed, NAN, NAN }, 1);
+    return put_rows(store, 0, run, &(MetricRow){ "wall_s", result->wall_s, NAN, NAN }, 1, 0) &&
+           put_rows(store, 0, run, &(MetricRow){ "events_per_s", speed, NAN, NAN }, 1, 0);
 }
 
 /* Begins a transaction and replaces the row of a run in the table `run`.  `values` are its status, number of events and
@@ -322,4 +388,13 @@ uint32_t store_drawn(const Store *store)
 bool store_set_drawn(Store *store, uint32_t replication, GError **error)
 {
     return exec(store, error, "REPLACE INTO meta VALUES('drawn', '%u')", replication);
+}
+
+bool store_set_meta(const char *directory, const char *key, const char *value, GError **error)
+{
+    g_autoptr(Store) store = g_new0(Store, 1);
+    store->path = g_build_filename(directory, "results.db", NULL);
+    if (!lock_directory(store, directory, error)) return false;
+    if (sqlite3_open_v2(store->path, &store->db, SQLITE_OPEN_READWRITE, NULL) != SQLITE_OK) return fail(store, error);
+    return exec(store, error, "REPLACE INTO meta VALUES(%Q, %Q)", key, value);
 }

@@ -25,6 +25,18 @@ typedef struct {
  * and input files.  On failure, returns NULL and sets *error, with the codes of database_fail(). */
 Store *store_open(const char *directory, const Plan *plan, const char *const *overrides, bool fresh, GError **error);
 
+/* Returns the version that wrote the results, if it is another one; else NULL.  Such results can only be read. */
+const char *store_earlier(const Store *store);
+
+/* Converts the results of another version, so that runs can be added.  Records which runs that version computed. */
+bool store_take_over(Store *store, GError **error);
+
+/* True if the results were taken over, and still have runs of an earlier version. */
+bool store_is_mixed(const Store *store);
+
+/* Returns a result with the names and values of the stored metrics of a run.  On failure, returns NULL. */
+RunResult *store_metrics(Store *store, uint64_t id, GError **error);
+
 void store_free(Store *store);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Store, store_free)
 
@@ -55,3 +67,6 @@ bool store_set_drawn(Store *store, uint32_t replication, GError **error);
 
 /* Deletes the data for figures of one run: the overlay, publications, deliveries and packets. */
 bool store_forget_details(Store *store, uint64_t id, GError **error);
+
+/* Sets a value in the table `meta` of results that no Store has open. */
+bool store_set_meta(const char *directory, const char *key, const char *value, GError **error);

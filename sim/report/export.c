@@ -7,6 +7,7 @@
 #include "core/error.h"
 #include "core/units.h"
 #include "experiment/database.h"
+#include "experiment/store.h"
 #include "scenario/point.h"
 
 /* Appends `format` with these values: %s is a text, %j a text that is already JSON, %f a number (null if it is
@@ -119,21 +120,16 @@ static bool write_file(const char *directory, const char *name, char *text, GErr
 }
 
 /* Stores the verdicts in results.db, from which the report page reads them. */
-static bool store_verdicts(const char *directory, const GArray *verdicts, GError **error)
+static bool store_verdicts(const Samples *samples, const char *directory, const GArray *verdicts, GError **error)
 {
-    g_autofree char *path = database_path(directory), *json = verdicts_text(verdicts);
-    sqlite3 *db = NULL;
-    char *sql = sqlite3_mprintf("REPLACE INTO meta VALUES('expectations', %Q)", json);
-    bool opened = sqlite3_open_v2(path, &db, SQLITE_OPEN_READWRITE, NULL) == SQLITE_OK;
-    bool stored = opened ? database_exec(db, path, sql, error) : database_fail(db, path, error);
-    sqlite3_free(sql);
-    sqlite3_close(db);
-    return stored;
+    g_autofree char *json = verdicts_text(verdicts), *stored = database_meta(samples->db, "expectations");
+    if (stored ? strcmp(stored, json) == 0 : !verdicts->len) return true;
+    return store_set_meta(directory, "expectations", json, error);
 }
 
 bool export_write(const Samples *samples, const char *directory, const GArray *verdicts, GError **error)
 {
-    return (!verdicts || store_verdicts(directory, verdicts, error)) &&
+    return (!verdicts || store_verdicts(samples, directory, verdicts, error)) &&
            write_file(directory, "summary.csv", export_csv(samples), error) &&
            write_file(directory, "summary.json", export_json(samples, verdicts), error) &&
            write_file(directory, "runs.csv", export_runs(samples), error) &&

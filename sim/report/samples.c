@@ -6,6 +6,7 @@
 
 #include "core/compare.h"
 #include "experiment/database.h"
+#include "experiment/history.h"
 #include "report/query.h"
 #include "report/sweep.h"
 
@@ -96,10 +97,21 @@ static const char all_metrics[] =
     "WHERE replication BETWEEN ?1 AND ?2 AND (?3 = 0 OR run.id = ?3) "
     "ORDER BY run.id, metric.rowid";
 
+/* Prints the notes on earlier versions, but not again if a command reads the same results twice. */
+static void print_history(sqlite3 *db)
+{
+    static guint printed;
+    g_auto(GStrv) notes = history_notes(db);
+    g_autofree char *text = g_strjoinv("\nnote: ", notes);
+    if (*text && printed != g_str_hash(text)) g_printerr("note: %s\n", text);
+    printed = g_str_hash(text);
+}
+
 Samples *samples_read(const char *path, SampleRange range, GError **error)
 {
     sqlite3 *db = database_read(path, error);
     if (!db) return NULL;
+    print_history(db);
     g_autofree char *seed = database_meta(db, "seed"), *text = database_meta(db, "scenario");
     g_autoptr(Samples) samples = g_new(Samples, 1);
     *samples = (Samples){

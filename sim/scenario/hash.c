@@ -33,7 +33,7 @@ static void add_section(GChecksum *sum, const Section *section)
     }
 }
 
-char *settings_hash(const Plan *plan, const GPtrArray *settings)
+char *settings_hash(const Plan *plan, const GPtrArray *settings, const char *inputs)
 {
     g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
     for (guint i = 0; i < settings->len; i++) {
@@ -47,7 +47,7 @@ char *settings_hash(const Plan *plan, const GPtrArray *settings)
         add(sum, "");
     }
     /* Add the SHA-256 of each input file, but not its path, because paths differ between machines. */
-    g_auto(GStrv) lines = g_strsplit(plan->inputs, "\n", -1);
+    g_auto(GStrv) lines = g_strsplit(inputs, "\n", -1);
     for (char **line = lines; *line; line++) {
         (*line)[strcspn(*line, " ")] = '\0';
         if (**line) add(sum, *line);

@@ -27,6 +27,6 @@ void layers_free(Layers *layers);
 Ini *layers_merge(const Layers *layers, uint32_t variant, char *const *values, Faults *faults);
 
 /* Returns the SHA-256, in hexadecimal, of the merged settings of all variants and points, and of all input
- * files (plan->inputs).  It does not depend on comments, spaces, the order of keys, the title,
+ * files in `inputs`.  It does not depend on comments, spaces, the order of keys, the title,
  * the number of replications, [plot] and [expect].  Free it. */
-char *settings_hash(const Plan *plan, const GPtrArray *settings);
+char *settings_hash(const Plan *plan, const GPtrArray *settings, const char *inputs);

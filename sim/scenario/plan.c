@@ -159,7 +159,8 @@ static void make_points(Plan *plan, Faults *faults)
     make_scenarios(plan, settings, directory, faults);
     plan->inputs = inputs_end(directory);
     describe_points(plan, settings, faults);
-    plan->hash = settings_hash(plan, settings);
+    plan->hash = settings_hash(plan, settings, plan->inputs);
+    plan->hash_of_keys = settings_hash(plan, settings, "");
 }
 
 static Plan *plan_new(const char *path, Layers *layers)
@@ -226,6 +227,7 @@ void plan_free(Plan *plan)
     g_free(plan->precision_metric);
     g_free(plan->inputs);
     g_free(plan->hash);
+    g_free(plan->hash_of_keys);
     g_free(plan->title);
     g_free(plan);
 }

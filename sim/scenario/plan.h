@@ -45,6 +45,7 @@ typedef struct {
     char *text;                 /* content of the file */
     char *inputs;               /* one line "SHA-256 NAME" for each input file and plug-in */
     char *hash;                 /* result of settings_hash() */
+    char *hash_of_keys;         /* like `hash`, but without the input files, as in results of 0.1.0 */
     char *title;                /* title of the scenario; the same as `stem` if it has none */
     uint64_t seed;
     uint32_t replications, first_replication, replications_max;

@@ -84,6 +84,10 @@
     X(Row, WHOLE, number) \
     X(Row, TEXT, reason)
 
+#define REMARK_COLUMNS(X, Row)          /* what a run says about its own result */ \
+    X(Row, TEXT, topic) \
+    X(Row, TEXT, text)
+
 /* The tables of results.db.  The arguments of X are: name of the table, name of its array in RunResult, type of a row,
  * list of columns, and the columns that form a unique key within one run ("": none). */
 #define RESULT_TABLES(X) \
@@ -96,7 +100,8 @@
     X(publication, publications, PublicationRow, PUBLICATION_COLUMNS, "workload, publication") \
     X(delivery, deliveries, DeliveryRow, DELIVERY_COLUMNS, "") \
     X(packet, packets, PacketRow, PACKET_COLUMNS, "") \
-    X(step, steps, StepRow, STEP_COLUMNS, "")
+    X(step, steps, StepRow, STEP_COLUMNS, "") \
+    X(remark, remarks, RemarkRow, REMARK_COLUMNS, "")
 
 /* The C type of the values in each type of column. */
 typedef const char *ResultTEXT;         /* a NULL pointer is stored as the SQL value NULL */

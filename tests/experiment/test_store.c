@@ -120,7 +120,7 @@ static void tables_have_the_documented_columns(Place *place, gconstpointer unuse
         { "event", "run,time_s,failure,kind,node,other" },
         { "node", "run,node,name,x,y" },
         { "link", "run,a,b,latency_ms" },
-        { "packet", "run,model,kind,label,sender,receiver,bytes,fate,sent_s,ended_s" },
+        { "packet", "run,model,kind,label,sender,receiver,bytes,fate,sent_s,ended_s,number" },
         { "step", "run,time_s,event,node,process,object,message,number,reason" },
         { "publication", "run,workload,publication,source,published_s,size,expected,delivered,payload_messages,control_messages,duplicates" },
         { "delivery", "run,workload,publication,node,sender,published_s,delivered_s,hops" },
@@ -208,12 +208,12 @@ static void another_version_is_refused(Place *place, gconstpointer unused)
     store_free(store);
     sqlite3 *db;
     sqlite3_open(place->file, &db);
-    sqlite3_exec(db, "PRAGMA user_version = 3; UPDATE meta SET value = '0.0.9' WHERE key = 'version'", NULL, NULL, NULL);
+    sqlite3_exec(db, "PRAGMA user_version = 2; UPDATE meta SET value = '0.0.9' WHERE key = 'version'", NULL, NULL, NULL);
     sqlite3_close(db);
-    refused(place, NULL, SIM_ERROR_RESULT, "written by another version of banyan (0.0.9, schema 3");
+    refused(place, NULL, SIM_ERROR_RESULT, "written by another version of banyan (0.0.9, schema 2");
     g_autoptr(GError) error = NULL;
     g_assert_null(database_read(place->directory, &error));
-    g_assert_nonnull(strstr(error->message, "written by another version of banyan (0.0.9, schema 3"));
+    g_assert_nonnull(strstr(error->message, "written by another version of banyan (0.0.9, schema 2"));
 }
 
 static void a_file_that_is_not_a_database_is_refused(Place *place, gconstpointer unused)

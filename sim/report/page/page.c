@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <string.h>
 
+#include "experiment/history.h"
 #include "report/answer/answer.h"
 #include "report/comment.h"
 #include "report/figure/plot.h"
@@ -70,6 +71,8 @@ static void write_remarks(Page *page)
         page_paragraph(page, text);
     }
     page_failed(page);
+    g_auto(GStrv) notes = history_notes(page->samples->db);
+    for (char **note = notes; *note; note++) page_paragraph(page, *note);
 }
 
 static void write_details(Page *page)

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Checks that this version computes the same results as the version that wrote the stored runs. */
+#pragma once
+#include "experiment/pool.h"
+#include "experiment/store.h"
+
+/* A job with this bit repeats the run whose id is in the other bits. */
+#define JOB_REPEAT ((uint64_t)1 << 62)
+
+/* Repeats one stored run of each variant, and compares the metrics that both versions record.  `pool` provides the
+ * workers and work().  If a metric differs, returns false and sets *error (SIM_ERROR_RESULT).  Stores nothing. */
+bool agreement_check(Store *store, const Plan *plan, const Pool *pool, GError **error);
