@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/threads.h"
 
+#include <sched.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 
@@ -12,15 +13,19 @@
 #include "world/shard.h"
 
 enum {
-    BUSY = 200,                 /* a time window runs in parallel only if one thread has at least this many events */
     SPINS = 10000,              /* a waiting thread polls this many times (about 100 us) before it sleeps */
+    YIELD_EVERY = 200,          /* and offers its core this often, because the awaited thread may need it */
+    CROWDED = 8,                /* with more global failures than this per time window, one thread works alone */
 };
+
+uint32_t threads_busy_from = 200;
+uint64_t threads_parallel_windows;
 
 /* What a thread tells the other threads before each time window. */
 typedef struct {
     _Alignas(64) SimTime next;  /* earliest time of this thread's pending events and outgoing messages */
     bool needs_first;           /* true if thread 0 must evaluate a publication or sample the metrics */
-    bool busy;                  /* true if this thread has at least BUSY events in the next time window */
+    bool busy;                  /* true if this thread has enough events in the next time window */
 } Notice;
 
 typedef struct {
@@ -31,6 +36,7 @@ typedef struct {
     bool done;                  /* true if the run is over */
     Event head;                 /* the next global event: a failure, a publication or a sample of the metrics */
     SimTime begun;              /* start time of the latest window */
+    SimTime changed;            /* time of the latest global event */
     _Alignas(64) atomic_uint arrived;
     _Alignas(64) atomic_uint phase;
     atomic_uint sleeping;
@@ -66,6 +72,7 @@ static void meet(Threads *threads)
     }
     for (unsigned i = 0; i < SPINS; i++) {
         if (atomic_load_explicit(&threads->phase, memory_order_acquire) != phase) return;
+        if (i % YIELD_EVERY == YIELD_EVERY - 1) sched_yield();
 #ifdef __x86_64__
         __builtin_ia32_pause();
 #endif
@@ -110,7 +117,7 @@ static void change_handle(World *world, const Event *change)
 static void global_events_handle(Threads *threads)
 {
     World *world = threads->world;
-    SimTime now = threads->head.time;
+    SimTime now = threads->changed = threads->head.time;
     g_autoptr(GArray) events = g_array_new(FALSE, FALSE, sizeof(Event));
     for (; threads->has_head && threads->head.time == now; head_next(threads)) {
         const Event *head = &threads->head;
@@ -189,11 +196,11 @@ static void notice_give(Threads *threads, const World *shard)
 {
     Notice notice = { .next = engine_soonest(shard->engine),
                       .needs_first = shard->shard->unused->len > 0 || shard->shard->stopped,
-                      .busy = engine_is_busy(shard->engine, BUSY) };
+                      .busy = engine_is_busy(shard->engine, threads_busy_from) };
     for (uint32_t i = 0; i < threads->count; i++) {
         const Mail *mail = &shard->shard->mail[i];
         notice.next = MIN(notice.next, mail_next(mail));
-        notice.busy |= calendar_is_busy(mail->calendar, BUSY);
+        notice.busy |= calendar_is_busy(mail->calendar, threads_busy_from);
     }
     threads->notices[shard->shard->index] = notice;
 }
@@ -206,6 +213,10 @@ static Notice notices_combine(const Threads *threads)
         all.needs_first |= threads->notices[i].needs_first;
         all.busy |= threads->notices[i].busy;
     }
+    /* Each global failure ends a window.  If they follow each other closely, only few of the events fit between two. */
+    SimTime window = 1ll << threads->world->division->window_bits;
+    all.busy &= !threads->has_head || threads->head.class >= EVENT_WORKLOAD ||
+                threads->head.time - threads->changed > window / CROWDED;
     return all;
 }
 
@@ -234,7 +245,7 @@ static void first_alone(Threads *threads)
 /* Handles one window of time.  All threads call this function together. */
 static void together(Threads *threads, World *shard, SimTime from, SimTime until)
 {
-    if (shard->shard->index == 0) threads->begun = from;
+    if (shard->shard->index == 0) threads->begun = from, threads_parallel_windows++;
     mails_post(shard, until);
     meet(threads);
     mails_read(shard, until);

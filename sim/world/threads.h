@@ -15,3 +15,7 @@
 
 void threads_prepare(World *world, uint32_t count);     /* assigns the nodes to threads; call it after all set-up */
 void threads_run(World *world);
+
+/* For tests.  A time window runs in parallel only if one thread has at least `threads_busy_from` events in it. */
+extern uint32_t threads_busy_from;
+extern uint64_t threads_parallel_windows;               /* number of such windows in all runs of this process */

@@ -4,6 +4,7 @@
 
 #include "core/engine.h"
 #include "run_text.h"
+#include "world/threads.h"
 
 static const char *const overlay_texts[] = {
     "kind = random-regular\ndegree = 6\nnodes = 120", "kind = kary-tree\narity = 3\nnodes = 120",
@@ -117,8 +118,9 @@ static char *fingerprint(const RunResult *result)
     return g_compute_checksum_for_string(G_CHECKSUM_SHA256, all, -1);
 }
 
-/* The same in another process, with other memory addresses, events handled node by node, and several threads. */
-static char *fingerprint_of_other_process(const char *text, uint32_t threads)
+/* The same in another process, with other memory addresses, events handled node by node, and several threads, which
+ * work in parallel even on few events.  Adds the number of parallel windows to *windows. */
+static char *fingerprint_of_other_process(const char *text, uint32_t threads, uint64_t *windows)
 {
     int ends[2];
     char digest[65] = { 0 };
@@ -128,12 +130,16 @@ static char *fingerprint_of_other_process(const char *text, uint32_t threads)
     if (child == 0) {
         g_autofree void *shift = g_malloc(123457);
         engine_node_order_from = 0;
+        threads_busy_from = 4;
         g_autoptr(RunResult) result = run_threads(text, 3, threads);
         g_autofree char *print = fingerprint(result);
-        _exit(write(ends[1], print, 64) == 64 ? 0 : 1);
+        _exit(write(ends[1], print, 64) == 64 && write(ends[1], &threads_parallel_windows, 8) == 8 ? 0 : 1);
     }
     close(ends[1]);
     for (ssize_t got = 0, n; got < 64 && (n = read(ends[0], digest + got, 64 - (size_t)got)) > 0; ) got += n;
+    uint64_t parallel = 0;
+    g_assert_cmpint(read(ends[0], &parallel, 8), ==, 8);
+    *windows += parallel;
     close(ends[0]);
     int status;
     g_assert_cmpint(waitpid(child, &status, 0), ==, child);
@@ -159,6 +165,7 @@ static void properties(gconstpointer data)
 {
     const Configuration *configuration = data;
     const Protocol *protocol = configuration->protocol;
+    uint64_t windows = 0;
     for (size_t i = 0; i < G_N_ELEMENTS(overlay_texts); i++) {
         g_test_message("%s on %s", configuration->keys, overlay_texts[i]);
         const LiveOverlay *live = overlay_of(overlay_texts[i])->live;
@@ -172,12 +179,13 @@ static void properties(gconstpointer data)
         no_delivery_at_a_node_that_is_down(result);
         no_second_delivery_of_a_publication(result);
         uint32_t threads = 1 + (uint32_t)i % 3;
-        g_autofree char *here = fingerprint(result), *there = fingerprint_of_other_process(text, threads);
+        g_autofree char *here = fingerprint(result), *there = fingerprint_of_other_process(text, threads, &windows);
         g_assert_cmpstr(here, ==, there);
         g_autoptr(RunResult) other = run_text(text, 4);
         g_autofree char *differs = fingerprint(other);
         g_assert_cmpstr(here, !=, differs);
     }
+    g_assert_cmpuint(windows, >, 0);
 }
 
 /* Failures and latencies do not depend on the protocol. */

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* A run on several threads gives the same rows as on one, for every protocol, overlay, network and failure. */
+/* A run on several threads gives the same rows as on one, for every protocol and for each part of the network.
+ * `make tsan` runs this test with the thread sanitizer. */
 #include "run_text.h"
+#include "thread_sanitizer.h"
+#include "world/threads.h"
 
 #define FLOOD "[overlay]\nkind = random-regular\ndegree = 6\nnodes = 300\n[protocol]\nkind = flood\n"
 #define PUBLICATIONS "[workload w]\nkind = publish\nsource = random\ninterval = 20 ms\npublications = 40\n"
@@ -56,14 +59,36 @@ static void assert_equal_lines(const char *one, const char *other)
     g_assert_cmpuint(g_strv_length(a), ==, g_strv_length(b));
 }
 
-static void equal_rows(gconstpointer data)
+static void compare(const char *text, uint32_t busy_from, uint32_t most_threads)
 {
-    const Case *tested = data;
-    g_autofree char *one = rows_of(tested->text, 1);
-    for (uint32_t threads = 2; threads <= 3; threads++) {
-        g_autofree char *several = rows_of(tested->text, threads);
-        assert_equal_lines(one, several);
+    uint32_t usual = threads_busy_from;
+    g_autofree char *one = rows_of(text, 1);
+    threads_busy_from = busy_from;
+    for (uint32_t threads = 2; threads <= most_threads; threads++) {
+        threads_parallel_windows = 0;
+        g_autofree char *several = rows_of(text, threads);
+        g_test_message("%" G_GUINT64_FORMAT " parallel windows", threads_parallel_windows);
+        g_assert_cmpuint(threads_parallel_windows, >, 0);
+        if (strcmp(one, several) != 0) assert_equal_lines(one, several);
     }
+    threads_busy_from = usual;
+}
+
+static void equal_rows(gconstpointer data) { compare(((const Case *)data)->text, 50, 3); }
+
+/* Large enough that the threads work in parallel as they do for a user. */
+static void equal_rows_of_protocol(gconstpointer data)
+{
+    const Protocol *protocol = data;
+    const char *overlay = protocol->routed ? "pastry" : protocol->clustered ? "nice\nheartbeat = 500 ms" :
+                          "random-regular\ndegree = 6";
+    g_autofree char *text = g_strdup_printf(
+        "[scenario]\nduration = 7 s\n[network]\nlatency = uniform(40 ms, 60 ms)\nloss = 1 %%\n"
+        "[overlay]\nkind = %s\nnodes = 800\n[protocol]\nkind = %s%s\n"
+        "[workload w]\nkind = publish\nsource = 0..2\nstart = 3 s\ninterval = 2 ms\npublications = 16\n"
+        "[failure away]\nkind = crash\nat = uniform(3 s, 4 s)\nfraction = 5 %%\nrecover-after = 1 s\nspare = source\n",
+        overlay, protocol->variant.name, strcmp(protocol->variant.name, "rumour") == 0 ? "\ninterval = 100 ms" : "");
+    compare(text, threads_busy_from, 2);
 }
 
 int main(int argc, char **argv)
@@ -72,6 +97,10 @@ int main(int argc, char **argv)
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
         g_autofree char *path = g_strdup_printf("/threads/%s", cases[i].name);
         g_test_add_data_func(path, &cases[i], equal_rows);
+    }
+    for (size_t i = 0; protocols[i]; i++) {
+        g_autofree char *path = g_strdup_printf("/threads/protocol/%s", protocols[i]->variant.name);
+        g_test_add_data_func(path, protocols[i], equal_rows_of_protocol);
     }
     return g_test_run();
 }
