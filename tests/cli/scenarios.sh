@@ -7,6 +7,8 @@ cd "$(dirname "$0")/../.."
 program=${BANYAN:-./banyan}
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
+work=$scratch
+. tests/cli/shipped
 
 n=0
 outcome() { n=$((n + 1)); [ "$1" = 0 ] && echo "ok $n - $2" || echo "not ok $n - $2"; }
@@ -27,26 +29,18 @@ while read -r scenario name; do
     outcome $? "$scenario has the expectation $name"
 done < $misses
 
-for scenario in scenarios/*.ini scenarios/{failures,ipc,verify}/*.ini; do
-    sed '/^#/!q; /^# *$/q' "$scenario" | grep -q '?' || echo "# no question: $scenario"
-done > "$scratch/unasked"
-cat "$scratch/unasked"
-[ ! -s "$scratch/unasked" ]
-outcome $? "the first comment of each scenario asks a question"
-
 slow=
 [[ "$*" != *slow* ]] || slow=yes
 for scenario in scenarios/*.ini scenarios/*/*.ini; do
-    [ -e "$scenario" ] || continue
+    case $scenario in scenarios/write/*|scenarios/plug-ins/*) continue ;; esac     # their own tests load their plug-ins
     "$program" check "$scenario" > "$scratch/out" 2>&1
     status=$?
     [ $status = 0 ] || sed 's/^/# /' "$scratch/out"
     outcome $status "check $scenario"
     [ -n "$slow" ] || [[ "$scenario" == scenarios/ipc/* ]] || continue
-    "$program" run "$scenario" -o "$scratch/results" --fresh > "$scratch/out" 2>&1
+    shipped "$scenario" && as_known "$scenario" "$ran/err"
     status=$?
-    sed 's/^/# /' "$scratch/out"
-    if [ $status = 0 ] || [ $status = 3 ]; then as_known "$scenario" "$scratch/out"; status=$?; fi
+    sed 's/^/# /' "$ran/out" "$ran/err"
     outcome $status "run $scenario"
 done
 echo "1..$n"

@@ -203,7 +203,7 @@ static void bash_completes_names(void)
     static const struct { const char *words, *wanted; } rows[] = {
         { "banyan ch", "check" }, { "banyan --v", "--version" }, { "banyan help expl", "explain" },
         { "banyan list over", "overlays" }, { "banyan explain overlay.no", "overlay.nodes" },
-        { "banyan explain plumtr", NULL }, { "banyan explain goss", "gossip" }, { "banyan check --se", "--set" },
+        { "banyan explain plumtr", "plumtree" }, { "banyan explain goss", "gossip" }, { "banyan check --se", "--set" },
         { "banyan topology hyperc", "hypercube" }, { "banyan explain delivery_ratio_al", "delivery_ratio_all" },
     };
     g_autofree char *page = help_completion();
@@ -220,7 +220,7 @@ static void bash_completes_names(void)
         g_assert_cmpint(status, ==, 0);
         g_test_message("%s -> %s", rows[i].words, out);
         g_strchomp(out);
-        if (rows[i].wanted) g_assert_true(g_str_has_prefix(out, rows[i].wanted));
+        g_assert_true(g_str_has_prefix(out, rows[i].wanted));
     }
 }
 

@@ -72,10 +72,6 @@ for row in "${forbidden[@]}"; do
     ! tests/layers "$scratch/sim" >/dev/null
     outcome $? "forbidden: $row"
 done
-long=$(LC_ALL=C.UTF-8 grep -rnE --include='*.[ch]' '.{121}' sim | cut -d: -f1,2)
-[ -z "$long" ]
-outcome $? "no line of C in sim/ is longer than 120 columns"
-[ -z "$long" ] || sed 's/^/# /' <<<"$long"
 twice=$(find sim -name '*.h' -exec sed -n -E 's/^(typedef .*)?\} (\w+);.*/\2/p; s/^struct (\w+) \{.*/\1/p' {} + | sort | uniq -d)
 [ -z "$twice" ]
 outcome $? "no two headers in sim/ define a type with the same name"

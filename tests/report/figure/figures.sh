@@ -1,4 +1,4 @@
-#!/bin/sh
+#!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Every shipped scenario has a figure without options; its texts are readable and gnuplot prints no warning.  If
 # processes talk and something fails, a sequence chart shows the failure.
@@ -7,6 +7,7 @@ banyan="${BANYAN:-./banyan}"
 here=$(cd "$(dirname "$0")" && pwd)
 scenarios=$(cd "$here/../../.." && pwd)/scenarios
 work=$(mktemp -d) && trap 'rm -rf "$work"' EXIT
+. "$here/../../cli/shipped"
 count=0
 slow=; case "$*" in *slow*) slow=yes ;; esac
 
@@ -17,8 +18,9 @@ result() {
 }
 
 draws() {
-    "$banyan" run "$1" --replications 1 -o "$work/r" --fresh --format none >"$work/messages" 2>&1
-    [ $? -le 3 ] && LC_ALL=C "$banyan" plot "$work/r" >"$work/list" 2>"$work/messages" || return 1
+    if [ -n "$slow" ]; then shipped "$1" --replications 1; else shipped_briefly "$1"; fi || { cp "$ran/err" "$work/messages"; return 1; }
+    rm -rf "$work/r" && cp -r "$ran/r" "$work/r"
+    LC_ALL=C "$banyan" plot "$work/r" >"$work/list" 2>"$work/messages" || return 1
     [ ! -s "$work/messages" ] || return 1
     grep -q . "$work/list" || { echo 'no figure' >"$work/messages"; return 1; }
     grep -- '-2\.svg$' "$work/list" >"$work/messages" && return 1      # the second figure of the same metric

@@ -4,7 +4,7 @@
 set -u
 here=$(cd "$(dirname "$0")" && pwd)
 banyan=$(realpath "${BANYAN:-./banyan}")
-for program in chromium chromedriver node curl; do
+for program in chromium chromedriver node curl ss; do
     command -v $program >/dev/null || { echo "1..0 # SKIP $program is not installed"; exit; }
 done
 node -e 'process.exit(typeof fetch === "function" ? 0 : 1)' || { echo '1..0 # SKIP node is older than 18'; exit; }
@@ -25,7 +25,7 @@ status() { curl -s -o /dev/null -w '%{http_code}' "$@"; }
 [ "$(status "http://$host/")" = 404 ]; outcome $? "without the token there is nothing"
 [ "$(status -H 'Host: evil.example' "$url")" = 404 ]; outcome $? "another name for this machine is refused"
 [ "$(status -H 'Origin: http://evil.example' "$url")" = 404 ]; outcome $? "another web page is refused"
-ss -ltn 2>/dev/null | grep -q "0.0.0.0:${host#*:}"; [ $? = 1 ]; outcome $? "only this machine can connect"
+[ "$(ss -Hltn "sport = :${host#*:}" | awk '{ print $4 }')" = "127.0.0.1:${host#*:}" ]; outcome $? "only this machine can connect"
 
 port=$((20000 + $$ % 20000))
 HOME=$work chromedriver --port=$port >/dev/null 2>&1 &

@@ -19,7 +19,7 @@ page() {
     local name=$1 scenario=$2
     shift 2
     COLUMNS=80 "$banyan" run "$scenarios/$scenario.ini" -o "$work/$name" "$@" >"$work/$name.txt" 2>"$work/said"
-    [ $? -le 3 ] || { sed 's/^/# /' "$work/said"; echo "Bail out! $scenario failed"; exit 1; }
+    [[ $? = [03] ]] || { sed 's/^/# /' "$work/said"; echo "Bail out! $scenario failed"; exit 1; }
 }
 write() {
     "$banyan" report "$work/$1" -o "$work/$1.html" >/dev/null 2>"$work/said" ||

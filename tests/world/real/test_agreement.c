@@ -8,8 +8,10 @@
 enum { AT_ONCE = 16, SETTINGS = 4, PROTOCOLS_MOST = 64 };
 enum { MESSAGES, REACHED, COMPARED, DELAY = COMPARED, VALUES };
 
-/* A run in which messages are later than this on average does not count: the machine was overloaded. */
+/* A run in which messages are later than this on average does not count: the machine was overloaded.  Such runs are
+ * repeated, fewer at once. */
 #define DELAY_MOST_MS 15
+enum { REPEATS_MOST = 3 };
 
 static const char *const losses[SETTINGS] = { "0 %", "5 %", "0 %", "5 %" };
 static const char *const crashes[SETTINGS] = { "0 %", "0 %", "30 %", "30 %" };
@@ -23,6 +25,7 @@ typedef struct {
     const Protocol *const *protocols;
     uint64_t count, settings, replications;
     uint64_t next;
+    bool repeats;               /* do only the runs that were overloaded */
     double *values;             /* [job * VALUES + MESSAGES, REACHED or DELAY] */
 } Comparison;
 
@@ -64,9 +67,15 @@ static RunResult *work(void *data, uint64_t job, GError **error)
     return run_text(text, (uint32_t)(job / 2 / groups_of(c)));
 }
 
+static bool overloaded(const Comparison *c, uint64_t job)
+{
+    return c->replications > 1 && job % 2 && c->values[job * VALUES + DELAY] > DELAY_MOST_MS;
+}
+
 static bool next(void *data, uint64_t *job)
 {
     Comparison *c = data;
+    while (c->repeats && c->next < jobs_of(c) && !overloaded(c, c->next)) c->next++;
     *job = c->next++;
     return *job < jobs_of(c);
 }
@@ -86,8 +95,11 @@ static void compare(Comparison *c)
 {
     g_autoptr(GError) error = NULL;
     c->values = g_new0(double, jobs_of(c) * VALUES);
-    g_assert_true(pool_run(&(Pool){ AT_ONCE, c, work, next, done, NULL, NULL }, &error));
-    g_assert_no_error(error);
+    for (unsigned round = 0; round <= REPEATS_MOST; round++, c->next = 0, c->repeats = true) {
+        Pool pool = { .workers = AT_ONCE >> round, .data = c, .work = work, .next = next, .done = done };
+        g_assert_true(pool_run(&pool, &error));
+        g_assert_no_error(error);
+    }
 }
 
 /* The paired difference between sockets and simulator for one group. */
@@ -97,7 +109,7 @@ static Paired difference(const Comparison *c, uint64_t group, int value)
     size_t count = 0;
     for (uint64_t r = 0; r < c->replications; r++) {
         const double *sockets = &c->values[job_of(c, group, r, true) * VALUES];
-        if (c->replications > 1 && sockets[DELAY] > DELAY_MOST_MS) continue;
+        if (overloaded(c, job_of(c, group, r, true))) continue;
         measured[count] = sockets[value];
         simulated[count++] = c->values[job_of(c, group, r, false) * VALUES + value];
     }
@@ -136,6 +148,10 @@ static void counts_agree(void)
         g_test_message("%-16s loss %-4s crashes %-4s %s: %+.4g, %.4g to %.4g, %zu runs, p = %.3f",
                        c.protocols[group % c.count]->variant.name, losses[setting], crashes[setting],
                        i % COMPARED ? "reached " : "messages", d.value, d.low, d.high, d.count, p[i]);
+        if (d.count * 4 < c.replications * 3) {
+            g_test_message("the machine was overloaded: too few runs count");
+            g_test_fail();
+        }
         if (d.value != 0 && p[i] < 0.05) g_test_fail();
     }
     g_free(c.values);
