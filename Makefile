@@ -37,6 +37,10 @@ LIB     := $(BUILD)/libsim.a
 TESTS   := $(patsubst %.c,$(BUILD)/%,$(sort $(wildcard tests/*/test_*.c tests/*/*/test_*.c)))
 BENCHES := $(patsubst %.c,$(BUILD)/%,$(sort $(wildcard tests/bench/bench_*.c)))
 SCRIPTS := $(sort $(wildcard tests/*/*.sh tests/*/*/*.sh))
+# The scripts that `make asan` runs, in addition to all tests in C.
+SAMPLE  := $(wildcard $(patsubst %,tests/cli/%.sh,faults merge plugin test_run topology verify) tests/released/*.sh)
+# Code that never runs on several threads.
+SERIAL  := $(patsubst %,sim/%,main.c cli/% report/% experiment/% scenario/% dataset/% graph/format/% ipc/% model/%)
 
 # For clang-tidy.  Libraries are system headers, so that their macros are not checked.
 LINT_FLAGS = -std=c11 -Isim -Itests -D_GNU_SOURCE $(if $(MPI),-DHAVE_MPI) $(if $(SOUP),-DHAVE_SOUP) \
@@ -47,21 +51,24 @@ LINT_FLAGS = -std=c11 -Isim -Itests -D_GNU_SOURCE $(if $(MPI),-DHAVE_MPI) $(if $
 ALL_CORES = $(if $(findstring -j,$(MAKEFLAGS)),,-j$(shell nproc 2>/dev/null || echo 2))
 
 # Other builds than the release; each has its own directory.
-TEST_BUILD     := BUILD=build/test PROGRAM=build/test/banyan CFLAGS="-O1 -g"
+QUICK_LINKER   := $(shell command -v mold > /dev/null && $(CC) -fuse-ld=mold -E -x c /dev/null > /dev/null 2>&1 && \
+                          echo 'LDFLAGS="$(LDFLAGS) -fuse-ld=mold"')
+TEST_BUILD     := BUILD=build/test PROGRAM=build/test/banyan CFLAGS="-O1 -g" $(QUICK_LINKER)
 ASAN_BUILD     := BUILD=build/asan PROGRAM=build/asan/banyan \
-                  CFLAGS="-O1 -g -fno-omit-frame-pointer -fsanitize=address,undefined -fno-sanitize-recover=all"
+                  CFLAGS="-O1 -g1 -fno-omit-frame-pointer -fsanitize=address,undefined -fno-sanitize-recover=all" $(QUICK_LINKER)
+TSAN_BUILD     := BUILD=build/tsan CFLAGS="-O1 -g1 -fsanitize=thread -DWRAPPED_LOCKS"
 FUZZ_BUILD     := BUILD=build/fuzz CC=clang CFLAGS="-O1 -g -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all"
 PGO_BUILD      := BUILD=build/pgo PROGRAM=build/pgo/banyan
 VALIDATE_BUILD := BUILD=build/validate PROGRAM=build/validate/banyan CFLAGS="-O3 -g"
 
-.PHONY: all deps demo test test-real lint asan fuzz validate verify bench bench-peers run-tests run-real run-verify layers pgo install uninstall deb help clean compile_commands.json FORCE
+.PHONY: all deps demo test test-real lint asan tsan fuzz validate verify bench bench-peers run-tests run-tsan run-real run-verify layers pgo install uninstall deb help clean compile_commands.json FORCE
 .SECONDARY:
 
 all:                            ## build the optimised program ./banyan (the default)
 	@$(MAKE) $(ALL_CORES) $(PROGRAM)
 
 deps:                           ## install the compiler, libraries and programs that are missing
-	@CC="$(CC)" .ci/deps $(PKGS)
+	@CC="$(CC)" TOOLS="$(TOOLS)" .ci/deps $(PKGS)
 
 demo: deps                      ## build, compare a tree with a mesh, show answer and figures
 	@$(MAKE) $(ALL_CORES) $(PROGRAM)
@@ -75,10 +82,15 @@ demo: deps                      ## build, compare a tree with a mesh, show answe
 test: deps                      ## run all tests except the slow ones
 	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) run-tests
 
-asan: deps                      ## run the same tests with the address and undefined-behaviour sanitizers
-	@$(MAKE) $(ALL_CORES) $(ASAN_BUILD) run-tests
+asan: deps                      ## run the tests in C and some scripts with the address and undefined-behaviour sanitizers
+	@$(MAKE) $(ALL_CORES) $(ASAN_BUILD) SCRIPTS="$(SAMPLE)" run-tests
 
-lint:                           ## run the linters on all files, or on FILES="…"
+tsan: deps                      ## run every protocol on several threads with the thread sanitizer
+	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) build/test/libsim.a
+	@$(MAKE) $(ALL_CORES) $(TSAN_BUILD) run-tsan
+
+lint: TOOLS = clang-tidy shellcheck flake8 mypy eslint
+lint: deps                      ## run the linters on all files, or on FILES="…"
 	@C_FLAGS="$(LINT_FLAGS)" .ci/lint $(FILES)
 
 fuzz:                           ## test all readers of files with damaged inputs, TIME=60 seconds each (needs clang)
@@ -106,6 +118,11 @@ bench-peers: $(PROGRAM)         ## compare the speed with other simulators that 
 run-tests: $(if $(wildcard sim/main.c),$(PROGRAM)) $(TESTS)
 	@BANYAN="$(abspath $(PROGRAM))" MODE="$(MODE)" tests/run $(TESTS) $(SCRIPTS)
 
+# Serial code comes from the build of `make test`.  The sanitizer of gcc 12 fails if addresses are too random.
+run-tsan: $(patsubst %.c,$(BUILD)/%.o,tests/world/test_threads.c $(filter-out $(SERIAL),$(SRC)))
+	$(Q)$(CC) $(CFLAGS) $(LDFLAGS) -Wl,--wrap=g_mutex_lock,--wrap=g_mutex_unlock -o $(BUILD)/test_threads $^ build/test/libsim.a $(LDLIBS)
+	@G_SLICE=always-malloc TSAN_OPTIONS=halt_on_error=1 $$(setarch -R true 2>/dev/null && echo setarch -R) tests/run $(BUILD)/test_threads
+
 run-verify: $(BUILD)/tests/world/real/test_agreement
 	@MODE=slow tests/run $<
 
@@ -131,6 +148,7 @@ install: $(PROGRAM)             ## install to PREFIX (/usr/local) below DESTDIR
 uninstall:                      ## remove the installed files
 	.ci/install --remove "$(DESTDIR)" "$(PREFIX)"
 
+deb: TOOLS = dh:debhelper dpkg-buildpackage:dpkg-dev
 deb: deps                       ## build Debian packages in build/deb
 	@.ci/deb
 

@@ -7,7 +7,6 @@ cd "$(dirname "$0")/../.."
 program=${BANYAN:-./banyan}
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
-unset MAKEFLAGS MAKELEVEL MAKEOVERRIDES MFLAGS
 
 n=0
 outcome() { n=$((n + 1)); [ "$1" = 0 ] && echo "ok $n - $2" || echo "not ok $n - $2"; }
@@ -54,22 +53,10 @@ outcome $? "the same bytes with two workers"
 run other "$program" -j 2 --seed 43 && ! same other > /dev/null
 outcome $? "different bytes with another seed"
 
-# against NAME COMPILER FLAGS: compares with another build, which is kept in build/NAME
-against() {
-    local build=build/$1
-    make -s -j2 CC="$2" CFLAGS="$3" BUILD="$build" PROGRAM="$build/banyan" "$build/banyan" 2>&1 | sed 's/^/# /'
-    [ "${PIPESTATUS[0]}" = 0 ] && run "$1" "$build/banyan" -j 2 --seed 42 && same "$1"
-}
-if command -v clang > /dev/null; then
-    against clang clang -O0
-    outcome $? "the same bytes with clang -O0"
-else
-    skip "the same bytes with clang -O0" "clang is not installed"
-fi
-if command -v gcc > /dev/null; then
-    against gcc gcc "-O3 -g -flto=auto"
-    outcome $? "the same bytes with gcc -O3"
-else
-    skip "the same bytes with gcc -O3" "gcc is not installed"
-fi
+# .ci/run names the other builds that it has made: gcc -O3 and clang -O0.
+for other in ${OTHER_BUILDS:-}; do
+    run "build-$n" "$other" -j 2 --seed 42 && same "build-$n"
+    outcome $? "the same bytes with $other"
+done
+[ -n "${OTHER_BUILDS:-}" ] || skip "the same bytes with other compilers" "OTHER_BUILDS names no other program"
 echo "1..$n"

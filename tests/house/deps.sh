@@ -30,6 +30,13 @@ grep -q 'still missing after the installation: no-such-library' <<<"$output"
 outcome $? "and it is named"
 
 : > "$scratch/calls"
+TOOLS=no-such-tool:its-package PATH=$scratch:$PATH .ci/deps glib-2.0 > /dev/null 2>&1
+grep -q '^apt-get install .* its-package' "$scratch/calls"
+outcome $? "the package of a further tool is installed"
+MAKEFLAGS= make -n deb | grep -q 'TOOLS="[^"]*dh:debhelper'
+outcome $? "make deb asks for debhelper"
+
+: > "$scratch/calls"
 output=$(SOURCE_DATE_EPOCH=1 PATH=$scratch:$PATH .ci/deps no-such-library 2>&1)
 [ $? = 1 ] && [ ! -s "$scratch/calls" ] && grep -q 'missing: no-such-library' <<<"$output"
 outcome $? "while a package is built it installs nothing, and names what is missing"
