@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/plugin.h"
+#include "cli/warnings.h"
 #include "experiment/machine.h"
 #include "scenario/plan.h"
 #include "world/world.h"
@@ -13,6 +14,7 @@ static char **overrides;
 static const GOptionEntry options[] = {
     { "set", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &overrides, "set a key of the scenario; may be repeated",
       "section.key=value" },
+    STRICT_OPTION,
     PLUGIN_OPTION,
     { 0 }
 };
@@ -126,7 +128,7 @@ static bool run(char **arguments, GError **error)
 {
     if (!plugins_load(error)) return false;
     g_autoptr(Plan) plan = plan_read(arguments[0], (const char *const *)overrides, error);
-    if (!plan) return false;
+    if (!plan || !warnings_of_plan(plan, error)) return false;
     print_plan(plan);
     print_end(plan);
     Effort effort = estimate(plan);
@@ -141,7 +143,7 @@ static bool run(char **arguments, GError **error)
 
 const Command command_check = {
     .name = "check",
-    .usage = "SCENARIO [--set section.key=value]... [--plugin FILE.so]...",
+    .usage = "SCENARIO [--set section.key=value]... [--strict] [--plugin FILE.so]...",
     .summary = "validate a scenario and estimate its run time and memory",
     .details = "Reports all errors of a scenario with their lines.  Without errors, prints the variants, points and "
                "runs, and estimates messages, memory and time.",

@@ -5,6 +5,7 @@
 
 #include "cli/plugin.h"
 #include "cli/print.h"
+#include "cli/warnings.h"
 #include "core/suggest.h"
 #include "experiment/numbering.h"
 #include "experiment/ranks.h"
@@ -32,6 +33,7 @@ static const GOptionEntry options[] = {
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results of this directory first", NULL },
     { "only", 0, 0, G_OPTION_ARG_STRING, &only, "repeat one run; the numbers of points and replications start at 0",
       "VARIANT:POINT:REPLICATION" },
+    STRICT_OPTION,
     PLUGIN_OPTION,
     { "trace", 0, 0, G_OPTION_ARG_FILENAME, &trace, "with --only: write one line per event to FILE", "FILE" },
     { 0 }
@@ -134,6 +136,7 @@ static bool run(char **arguments, GError **error)
         g_propagate_error(error, g_steal_pointer(&failure));
         return false;
     }
+    if (!warnings_of_plan(plan, error)) return false;
     for (guint i = 0; i < plan->notes->len; i++) g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
     g_auto(Outcome) outcome = { 0 };
     return experiment_run(&experiment, &outcome, error) && conclude(plan, place, &outcome, error);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/warning.h"
 
 typedef struct { int line; char *text, *section, *key; } Fault;
 
@@ -13,6 +14,7 @@ struct Faults {
     GStringChunk *strings;          /* owns the strings in `list` */
     GHashTable *texts;              /* set of all texts in `list`, to find repeated ones */
     unsigned reports;
+    Faults *warnings;               /* NULL until faults_warnings() is called */
 };
 
 static char *copy(GStringChunk *strings, const char *text)
@@ -33,11 +35,18 @@ Faults *faults_new(const char *file)
 void faults_free(Faults *faults)
 {
     if (!faults) return;
+    faults_free(faults->warnings);
     g_hash_table_unref(faults->texts);
     g_array_unref(faults->list);
     g_string_chunk_free(faults->strings);
     g_free(faults->file);
     g_free(faults);
+}
+
+Faults *faults_warnings(Faults *faults)
+{
+    if (!faults->warnings) faults->warnings = faults_new(faults->file);
+    return faults->warnings;
 }
 
 unsigned faults_count(const Faults *faults)
@@ -191,5 +200,13 @@ void keys_fault(const Keys *keys, const char *key, const char *format, ...)
     va_list args;
     va_start(args, format);
     add(keys->faults, keys_line(keys, key), keys->section, key, format, args);
+    va_end(args);
+}
+
+void keys_warn(const Keys *keys, const char *key, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    add(faults_warnings(keys->faults), keys_line(keys, key), keys->section, key, format, args);
     va_end(args);
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/file.h"
+#include "core/warning.h"
 #include "scenario/inputs.h"
 #include "scenario/make.h"
 #include "scenario/point.h"
@@ -198,9 +199,11 @@ Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *
         make_points(plan, faults);
     }
     g_autofree char *errors = faults_count(faults) ? faults_text(faults) : NULL;
+    g_autofree char *warnings = faults_text(faults_warnings(faults));
     faults_free(faults);
     if (errors) return error_set(error, SIM_ERROR_SCENARIO, "%s", errors), NULL;
     plan->text = g_strndup(bytes, length);
+    plan->warnings = g_strsplit(warnings, "\n", -1);
     take_settings(plan);
     take_notes(plan);
     return g_steal_pointer(&plan);
@@ -221,6 +224,7 @@ void plan_free(Plan *plan)
     layers_free(plan->layers);
     g_ptr_array_unref(plan->expects);
     g_ptr_array_unref(plan->notes);
+    g_strfreev(plan->warnings);
     g_free(plan->path);
     g_free(plan->stem);
     g_free(plan->text);
