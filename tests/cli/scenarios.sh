@@ -13,7 +13,10 @@ work=$scratch
 n=0
 outcome() { n=$((n + 1)); [ "$1" = 0 ] && echo "ok $n - $2" || echo "not ok $n - $2"; }
 
-misses=tests/cli/known-misses.txt
+# The table of misses, as lines "SCENARIO EXPECTATION".
+misses=$scratch/misses
+sed -n '/^## Misses/,/^## /p' scenarios/papers/README.md | tr -d '`' |
+    awk -F '|' '$2 ~ /\.ini $/ { for (i = split($3, names, " "); i; i--) print "scenarios/papers/" substr($2, 2) names[i] }' > $misses
 known() { awk -v scenario="$1" '$1 == scenario { print $2 }' $misses | sort; }
 
 # True if exactly the known expectations failed.
@@ -28,6 +31,10 @@ while read -r scenario name; do
     grep -qxF "[expect $name]" "$scenario"
     outcome $? "$scenario has the expectation $name"
 done < $misses
+
+awk '/^\[expect / && comment !~ /^# (Published|Derived): .*Tolerance:/ { print "# " FILENAME ": " $0; found = 1 }
+     { comment = /^#/ ? comment $0 : "" } END { exit found }' scenarios/papers/*.ini
+outcome $? "each expectation of a published experiment states its value and its tolerance"
 
 slow=
 [[ "$*" != *slow* ]] || slow=yes
