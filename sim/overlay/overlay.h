@@ -46,7 +46,7 @@ typedef struct {
     size_t state_size;          /* size of the state of one node, bytes; the state is 0 before start() */
     /* (optional) Returns how many extra bytes a node needs directly after its state, for arrays of variable length. */
     size_t (*list_size)(const void *config);
-    /* Estimates how many control messages a node sends in a run of `seconds`, including its join. */
+    /* (optional) Estimates how many control messages a node sends in a run of `seconds`, including its join. */
     double (*control)(const void *config, double nodes, double seconds);
     double (*heap)(const void *config, double nodes);       /* (optional) estimates a node's allocated memory, bytes */
     bool connected;             /* true: links are connections, and the protocol sends its messages over them */

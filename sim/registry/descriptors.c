@@ -74,6 +74,8 @@ static const Param *params_completed(const Param *params)
     return copy;
 }
 
+static double no_control(const void *config, double nodes, double seconds) { return 0; }
+
 static Adopted *keep(const Adopted *draft, Shape shape)
 {
     Adopted *kept = g_memdup2(draft, sizeof *draft);
@@ -81,6 +83,7 @@ static Adopted *keep(const Adopted *draft, Shape shape)
     if (!variant->summary || !*variant->summary) variant->summary = "from a plug-in";
     variant->params = params_completed(variant->params);
     if (shape == OF_OVERLAY && kept->copy.overlay.live) kept->copy.overlay.live = &kept->live;
+    if (!kept->live.control) kept->live.control = no_control;
     if (shape == OF_METRIC) kept->copy.metric.names = names_completed(kept->copy.metric.names);
     if (shape == OF_PROTOCOL) {
         kept->copy.protocol.counters = names_completed(kept->copy.protocol.counters);
@@ -158,7 +161,6 @@ static const char *overlay_lacks(const Overlay *overlay, const LiveOverlay *live
     if (!overlay->live) return overlay->build || overlay->parent ? NULL : "has no build(), parent() or `live`";
     if (!live->start) return "has no start() in `live`";
     if (!live->receive) return "has no receive() in `live`";
-    if (!live->control) return "has no control() in `live`";
     return NULL;
 }
 
