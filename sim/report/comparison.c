@@ -12,7 +12,7 @@ typedef struct {
     const Samples *samples;
     const GArray *chosen;       /* indices of the metrics (guint) */
     guint variant, against;
-    GPtrArray *findings;        /* the result of findings_of() for each metric */
+    GPtrArray *findings;        /* the result of comparison_findings() for each metric */
     GString *out;
 } Comparison;
 
@@ -34,9 +34,7 @@ void findings_correct(Finding *findings, guint count)
     for (guint i = 0; i < count; i++) findings[i].p = p[i];
 }
 
-/* Compares all variants with `against` by one metric at all sweep points, and corrects the p-values with Holm's method.
- * The index in the returned array is variant × number of points + point.  Free the array. */
-static Finding *findings_of(const Samples *samples, guint against, guint metric)
+Finding *comparison_findings(const Samples *samples, guint against, guint metric)
 {
     guint points = samples->points->len, count = samples->variants->len * points;
     Finding *findings = g_new(Finding, count + 1);
@@ -188,7 +186,7 @@ char *comparison_text(const Samples *samples, guint against, const GArray *chose
     g_autofree char *title = table_clean(samples->title), *base = table_clean(samples_variant(samples, against));
     g_autoptr(GPtrArray) findings = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < chosen->len; i++)
-        g_ptr_array_add(findings, findings_of(samples, against, g_array_index(chosen, guint, i)));
+        g_ptr_array_add(findings, comparison_findings(samples, against, g_array_index(chosen, guint, i)));
     GString *out = g_string_new("");
     g_string_append_printf(out, "%s (seed %" G_GUINT64_FORMAT ", %u replication%s)\n\n", title, samples->seed,
                            samples->replications, samples->replications == 1 ? "" : "s");
@@ -208,6 +206,6 @@ char *comparison_text(const Samples *samples, guint against, const GArray *chose
 
 char *comparison_verdict(const Samples *samples, guint variant, guint against, guint point, guint metric)
 {
-    g_autofree Finding *findings = findings_of(samples, against, metric);
+    g_autofree Finding *findings = comparison_findings(samples, against, metric);
     return finding_verdict(&findings[variant * samples->points->len + point]);
 }

@@ -40,6 +40,11 @@ Finding comparison_finding(const Samples *samples, guint variant, guint against,
 /* Corrects the p-values of `count` findings for multiple comparisons (Holm's method).  Ignores NaN. */
 void findings_correct(Finding *findings, guint count);
 
+/* Compares all variants with `against` by one metric at all sweep points, and corrects the p-values with Holm's method.
+ * Tables, figures and the page all use this test.  The index in the result is variant × number of points + point.  Free
+ * the array. */
+Finding *comparison_findings(const Samples *samples, guint against, guint metric);
+
 FindingKind finding_kind(const Finding *finding);
 
 /* Describes a significant difference, such as "latency p99 is 61.0 ± 4.2 ms lower" or "mesh has 6.1 times the

@@ -9,6 +9,8 @@
 #include "experiment/history.h"
 #include "report/query.h"
 #include "report/sweep.h"
+#include "scenario/ini.h"
+#include "scenario/look.h"
 
 static guint64 cell_key(guint variant, guint point, guint metric)
 {
@@ -47,6 +49,7 @@ void samples_free(Samples *samples)
     g_free(samples->text);
     g_key_file_unref(samples->scenario);
     g_ptr_array_unref(samples->variants);
+    g_ptr_array_unref(samples->labels);
     g_ptr_array_unref(samples->points);
     g_ptr_array_unref(samples->metrics);
     g_hash_table_unref(samples->cells);
@@ -107,12 +110,57 @@ static void print_history(sqlite3 *db)
     printed = g_str_hash(text);
 }
 
+/* Fills samples->scenario.  Uses the parser of scenarios, so that a report reads each value as the runs did. */
+static void read_scenario(Samples *samples)
+{
+    Faults *ignored = faults_new("");
+    g_autoptr(Ini) file = ini_parse(samples->text, strlen(samples->text), ignored);
+    faults_free(ignored);
+    g_autoptr(GString) plain = g_string_new("");
+    for (guint i = 0; file && i < file->sections->len; i++) {
+        const Section *section = file->sections->pdata[i];
+        g_string_append_printf(plain, "[%s]\n", section->title);
+        for (guint k = 0; k < section->entries->len; k++) {
+            const Entry *entry = &g_array_index(section->entries, Entry, k);
+            g_string_append_printf(plain, "%s=%s\n", entry->key, entry->value);
+        }
+    }
+    g_key_file_load_from_data(samples->scenario, plain->str, plain->len, G_KEY_FILE_NONE, NULL);
+}
+
+/* Returns the value of a key in the section of a variant, or NULL.  Free it. */
+static char *variant_key(const Samples *samples, guint variant, const char *key)
+{
+    g_autofree char *section = g_strconcat("variant ", samples_variant(samples, variant), NULL);
+    return g_key_file_get_value(samples->scenario, section, key, NULL);
+}
+
+bool samples_color(const Samples *samples, guint variant, uint32_t *rgb)
+{
+    g_autofree char *color = variant_key(samples, variant, "color");
+    return color && look_color(color, rgb, NULL);
+}
+
+static bool read_labels(Samples *samples)
+{
+    for (guint v = 0; v < samples->variants->len; v++) {
+        char *label = variant_key(samples, v, "label");
+        g_ptr_array_add(samples->labels, label ? label : g_strdup(samples_variant(samples, v)));
+    }
+    return true;
+}
+
 Samples *samples_read(const char *path, SampleRange range, GError **error)
+{
+    return samples_read_as(path, NULL, range, error);
+}
+
+Samples *samples_read_as(const char *path, const char *now, SampleRange range, GError **error)
 {
     sqlite3 *db = database_read(path, error);
     if (!db) return NULL;
     print_history(db);
-    g_autofree char *seed = database_meta(db, "seed"), *text = database_meta(db, "scenario");
+    g_autofree char *seed = database_meta(db, "seed"), *text = now ? g_strdup(now) : database_meta(db, "scenario");
     g_autoptr(Samples) samples = g_new(Samples, 1);
     *samples = (Samples){
         .db = db,
@@ -123,14 +171,20 @@ Samples *samples_read(const char *path, SampleRange range, GError **error)
         .scenario = g_key_file_new(),
         .seed = seed ? g_ascii_strtoull(seed, NULL, 10) : 0,
         .variants = g_ptr_array_new_with_free_func(g_free),
+        .labels = g_ptr_array_new_with_free_func(g_free),
         .points = g_ptr_array_new_with_free_func(g_free),
         .metrics = g_ptr_array_new_with_free_func(g_free),
         .cells = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, (GDestroyNotify)g_array_unref),
     };
     if (!samples->stem) samples->stem = g_strdup("");
+    read_scenario(samples);
+    if (now) {
+        g_free(samples->title);
+        samples->title = g_key_file_get_value(samples->scenario, "scenario", "title", NULL);
+    }
     if (!samples->title) samples->title = g_strdup(samples->stem);
-    g_key_file_load_from_data(samples->scenario, samples->text, (gsize)-1, G_KEY_FILE_NONE, NULL);
-    if (samples_add(samples, all_metrics) && sweep_read(samples)) return g_steal_pointer(&samples);
+    if (samples_add(samples, all_metrics) && read_labels(samples) && sweep_read(samples))
+        return g_steal_pointer(&samples);
     g_propagate_error(error, g_steal_pointer(&samples->error));
     return NULL;
 }

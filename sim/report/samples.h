@@ -35,6 +35,7 @@ typedef struct {
     uint64_t seed;
     uint32_t replications;              /* number of replications, including unfinished ones */
     GPtrArray *variants, *points, *metrics;     /* names (char *); the name of a sweep point is a JSON object */
+    GPtrArray *labels;                  /* for each variant, its name for readers (char *) */
     GHashTable *cells;                  /* a GArray of Sample for each combination of variant, point and metric */
     GPtrArray *keys;                    /* the swept keys: array of SweepKey * (report/sweep.h) */
     guint *order;                       /* indices of the sweep points, sorted by the values of their keys */
@@ -42,6 +43,10 @@ typedef struct {
 
 /* Reads runs from `path`, which is results.db or its directory.  On failure returns NULL and sets *error. */
 Samples *samples_read(const char *path, SampleRange range, GError **error);
+
+/* Like samples_read(), but titles, labels and figures come from the scenario `text` instead of the stored one, unless
+ * `text` is NULL.  Its settings must be those of the results (report/source.h). */
+Samples *samples_read_as(const char *path, const char *text, SampleRange range, GError **error);
 void samples_free(Samples *samples);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Samples, samples_free)
 
@@ -53,6 +58,12 @@ bool samples_add(Samples *samples, const char *sql);
 static inline const char *samples_variant(const Samples *s, guint v) { return s->variants->pdata[v]; }
 static inline const char *samples_point(const Samples *s, guint p) { return s->points->pdata[p]; }
 static inline const char *samples_metric(const Samples *s, guint m) { return s->metrics->pdata[m]; }
+
+/* The name of a variant for readers: its key `label`, or else its name.  Exports and options use samples_variant(). */
+static inline const char *samples_label(const Samples *s, guint v) { return s->labels->pdata[v]; }
+
+/* Sets *rgb to the key `color` of a variant, as 0xrrggbb.  Returns false if the variant does not have this key. */
+bool samples_color(const Samples *samples, guint variant, uint32_t *rgb);
 
 /* Returns the index of a name in the array, or -1. */
 int samples_find(const GPtrArray *names, const char *name);

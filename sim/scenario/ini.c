@@ -136,7 +136,7 @@ static void open_section(Reader *reader, const char *line)
 
 static void cut_comment(const Reader *reader, const char *key, char *value)
 {
-    char *mark = strchr(value, '#');
+    char *mark = strchr(value + (*value && strcmp(key, "color") == 0), '#');        /* a colour begins with # */
     while (mark && mark > value && !g_ascii_isspace(mark[-1])) mark = strchr(mark + 1, '#');
     if (!mark) return;
     faults_add(reader->faults, reader->line, reader->section->title, key,

@@ -3,6 +3,7 @@
 
 #include "core/error.h"
 #include "scenario/layers.h"
+#include "scenario/make.h"
 #include "scenario/sweep.h"
 
 /* ---- the file ---- */
@@ -47,7 +48,7 @@ static void check_file(const Ini *file, Faults *faults)
                        type->name);
         if (type->kind) check_kind(section, "kind", faults);
         if (strcmp(type->name, "overlay") == 0) check_kind(section, "mesh", faults);
-        if (type->params || type->kind) check_keys(section, LAYER_FILE, faults);
+        if ((type->params || type->kind) && type->params != variant_params) check_keys(section, LAYER_FILE, faults);
     }
 }
 
@@ -105,8 +106,11 @@ static void read_variants(Layers *layers, Faults *faults)
         const Section *section = layers->file->sections->pdata[i];
         if (strcmp(section->kind, "variant") != 0 || !section->name) continue;
         Ini *variant = ini_new();
-        for (guint k = 0; k < section->entries->len; k++)
-            add_entry(variant, LAYER_VARIANT, &g_array_index(section->entries, Entry, k), section->title, faults);
+        for (guint k = 0; k < section->entries->len; k++) {
+            const Entry *entry = &g_array_index(section->entries, Entry, k);
+            if (!variant_look_check(section, entry, faults))
+                add_entry(variant, LAYER_VARIANT, entry, section->title, faults);
+        }
         g_strv_builder_add(names, section->name);
         g_ptr_array_add(layers->of_variants, variant);
     }

@@ -62,3 +62,6 @@ void expect_free(Expect *expect);
 
 /* Only checks a section [plot NAME]; `banyan plot` later reads it from the copy of the scenario in the results. */
 void plot_check(const Section *section, const Plan *plan, Faults *faults);
+
+/* True if the entry of a section [variant NAME] only changes how the variant looks; then checks its value. */
+bool variant_look_check(const Section *section, const Entry *entry, Faults *faults);

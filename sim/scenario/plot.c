@@ -1,12 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/error.h"
 #include "core/suggest.h"
+#include "scenario/look.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
 
 typedef struct {
     char *y, *x, *at, *title, *format, *of;     /* NULL: not set */
+    char *curves, *panels, *variants, *size;
+    char *x_label, *y_label, *x_range, *y_range;
+    int x_scale, y_scale;
     SimTime from, until;                        /* -1: not set */
-    bool transport;
+    bool transport, caption;
+    char *label, *color;                        /* keys of [variant] */
 } Config;
 
 const Param plot_params[] = {
@@ -14,9 +20,25 @@ const Param plot_params[] = {
     { "x", PARAM_TEXT, FIELD(x), "", 0, 0,
       "x axis: one or two keys of [sweep]; the name of a metric; a distribution such as cdf(latency); or one of the "
       "words 'time', 'variant', 'section', 'difference', 'overlay', 'sequence'", NULL },
+    { "curves", PARAM_TEXT, FIELD(curves), "", 0, 0,
+      "what distinguishes the curves: 'variant' or a key of [sweep]; default: the variants", NULL },
+    { "panels", PARAM_TEXT, FIELD(panels), "", 0, 0,
+      "what distinguishes the panels, which share their axes: 'variant' or a key of [sweep]; default: all that varies "
+      "and has no other role", NULL },
     { "at", PARAM_TEXT, FIELD(at), "", 0, 0,
-      "point of the sweep that the figure of a distribution or overlay shows, such as 20 %; default: the point "
-      "at which the variants differ most", NULL },
+      "values of the swept keys that have no role, such as 20 % or overlay.nodes = 50; default: all values if `x` is a "
+      "key, else the point at which the variants differ most", NULL },
+    { "variants", PARAM_TEXT, FIELD(variants), "", 0, 0, "variants to draw, in this order; default: all", NULL },
+    { "x-label", PARAM_TEXT, FIELD(x_label), "", 0, 0, "text below the x axis", NULL },
+    { "y-label", PARAM_TEXT, FIELD(y_label), "", 0, 0, "text above the y axis", NULL },
+    { "x-range", PARAM_TEXT, FIELD(x_range), "", 0, 0, "ends of the x axis, such as 0 ms .. 500 ms", NULL },
+    { "y-range", PARAM_TEXT, FIELD(y_range), "", 0, 0, "ends of the y axis, such as 90 % .. 100 %", NULL },
+    { "x-scale", PARAM_CHOICE, FIELD(x_scale), "auto", 0, 0, "scale of the x axis", "auto|linear|log" },
+    { "y-scale", PARAM_CHOICE, FIELD(y_scale), "auto", 0, 0, "scale of the y axis", "auto|linear|log" },
+    { "size", PARAM_TEXT, FIELD(size), "", 0, 0,
+      "width and height on paper, such as 120 x 60 mm; or only the width, such as 3.3 in or 2 columns", NULL },
+    { "caption", PARAM_BOOL, FIELD(caption), "no", 0, 0,
+      "yes: draw the caption below the figure; it is always written to NAME.caption.md and NAME.caption.tex", NULL },
     { "title", PARAM_TEXT, FIELD(title), "", 0, 0,
       "text above the figure; yes: the title of the scenario; default: no title", NULL },
     { "of", PARAM_TEXT, FIELD(of), "", 0, 0,
@@ -26,6 +48,13 @@ const Param plot_params[] = {
     { "transport", PARAM_BOOL, FIELD(transport), "no", 0, 0,
       "if `x` is sequence: also draw the packets that only set up, acknowledge or close connections", NULL },
     { "format", PARAM_TEXT, FIELD(format), "", 0, 0, "file format: svg, pdf, png or tex", NULL },
+    PARAM_END
+};
+
+const Param variant_params[] = {
+    { "label", PARAM_TEXT, FIELD(label), "", 0, 0, "name of the variant in figures and reports; default: NAME", NULL },
+    { "color", PARAM_TEXT, FIELD(color), "", 0, 0,
+      "colour of the variant in figures and reports, such as #d95f02 or teal", NULL },
     PARAM_END
 };
 
@@ -86,6 +115,71 @@ static void check_part(const Keys *keys, const Config *plot, const Plan *plan)
         keys_conflict(keys, "from", keys, "until", "'until' must be later than 'from'");
 }
 
+/* True if the list `text` contains `word`. */
+static bool lists(const char *text, const char *word)
+{
+    g_auto(GStrv) words = parse_list(text ? text : "");
+    return g_strv_contains((const char *const *)words, word);
+}
+
+static void check_roles(const Keys *keys, const Config *plot, const Plan *plan)
+{
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    g_ptr_array_add(names, "variant");
+    for (uint32_t i = 0; i < plan->axis_count; i++) g_ptr_array_add(names, plan->axes[i].key);
+    g_ptr_array_add(names, NULL);
+    const char *const roles[][2] = { { "curves", plot->curves }, { "panels", plot->panels } };
+    for (size_t i = 0; i < G_N_ELEMENTS(roles); i++) {
+        if (!roles[i][1]) continue;
+        check_choice(keys, roles[i][0], roles[i][1], (const char *const *)names->pdata);
+        bool twice = i && g_strcmp0(plot->curves, plot->panels) == 0;
+        if (twice || (strcmp(roles[i][1], "variant") != 0 && lists(plot->x, roles[i][1])))
+            keys_fault(keys, roles[i][0], "'%s' already has the role '%s'; remove one of them", roles[i][1],
+                       twice ? "curves" : "x");
+    }
+    g_auto(GStrv) chosen = parse_list(plot->variants ? plot->variants : "");
+    for (guint i = 0; chosen[i]; i++) {
+        check_choice(keys, "variants", chosen[i], (const char *const *)plan->variants);
+        if (g_strv_contains((const char *const *)chosen + i + 1, chosen[i]))
+            keys_fault(keys, "variants", "'%s' is listed twice; remove one", chosen[i]);
+    }
+}
+
+/* Reports keys that cannot change this kind of figure. */
+static void check_useless(const Keys *keys, const Config *plot)
+{
+    static const struct { const char *x, *keys; } useless[] = {
+        { "sequence", "curves, panels, variants, x-label, y-label, x-range, y-range, x-scale, y-scale" },
+        { "overlay", "curves, x-label, y-label, x-range, y-range, x-scale, y-scale" },
+        { "section", "curves" }, { "difference", "curves" }, { ",", "curves, x-range, x-scale, y-scale" },
+    };
+    const char *x = !plot->x ? "" : strchr(plot->x, ',') ? "," : plot->x;
+    for (size_t i = 0; i < G_N_ELEMENTS(useless); i++) {
+        g_auto(GStrv) names = parse_list(strcmp(useless[i].x, x) == 0 ? useless[i].keys : "");
+        for (char **name = names; *name; name++)
+            if (keys_given(keys, *name)) keys_fault(keys, *name, "has no effect with x = %s; remove it", plot->x);
+    }
+}
+
+static void check_range(const Keys *keys, const char *key, const char *scale)
+{
+    g_autoptr(GError) error = NULL;
+    LookRange range;
+    if (!keys_given(keys, key)) return;
+    if (!look_range(keys_value(keys, key), &range, &error)) keys_fault(keys, key, "%s", error->message);
+    else if (range.low <= 0 && g_strcmp0(keys_value(keys, scale), "log") == 0)
+        keys_fault(keys, key, "a logarithmic axis cannot show 0; start above 0, or remove '%s'", scale);
+}
+
+static void check_look(const Keys *keys, const Config *plot)
+{
+    g_autoptr(GError) error = NULL;
+    double width, height;
+    check_range(keys, "x-range", "x-scale");
+    check_range(keys, "y-range", "y-scale");
+    if (plot->size && !look_size(plot->size, &width, &height, &error)) keys_fault(keys, "size", "%s", error->message);
+}
+
 void plot_check(const Section *section, const Plan *plan, Faults *faults)
 {
     static const char *const formats[] = { "svg", "pdf", "png", "tex", NULL };
@@ -95,7 +189,22 @@ void plot_check(const Section *section, const Plan *plan, Faults *faults)
     check_y(keys, &plot);
     check_x(keys, &plot, plan);
     check_part(keys, &plot, plan);
+    check_roles(keys, &plot, plan);
+    check_useless(keys, &plot);
+    check_look(keys, &plot);
     if (plot.format) check_choice(keys, "format", plot.format, formats);
     params_clear(plot_params, &plot);
     keys_free(keys);
+}
+
+bool variant_look_check(const Section *section, const Entry *entry, Faults *faults)
+{
+    g_autoptr(GError) error = NULL;
+    uint32_t rgb;
+    if (strcmp(entry->key, "colour") == 0)
+        error_set(&error, SIM_ERROR_UNKNOWN, "unknown key; did you mean 'color'?");
+    else if (!params_find(variant_params, entry->key)) return false;
+    else if (strcmp(entry->key, "color") == 0 && *entry->value) (void)look_color(entry->value, &rgb, &error);
+    if (error) faults_add(faults, entry->line, section->title, entry->key, "%s", error->message);
+    return true;
 }

@@ -55,6 +55,7 @@ bool settings_are_common(const char *key)
 
 bool settings_change_runs(const char *section, const char *key)
 {
+    if (strcmp(section, "variant") == 0) return !params_find(variant_params, key);
     return strcmp(section, "scenario") != 0 || !settings_are_common(key) || strcmp(key, "seed") == 0;
 }
 
@@ -137,7 +138,8 @@ static const SectionKind own_kinds[] = {
     { "workload", "which nodes publish, and when", true, true, NULL, &workload_kind, NULL },
     { "failure", "faults to inject, and when", true, true, NULL, &failure_kind, NULL },
     { "record", "data to store in addition to the metrics", false, true, record_params, NULL, NULL },
-    { "variant", "a version of the scenario; section.key = value overrides a key", true, false, NULL, NULL, NULL },
+    { "variant", "a version of the scenario; section.key = value overrides a key", true, false, variant_params,
+      NULL, NULL },
     { "sweep",
       "run the scenario with all combinations of the values of some keys; give each section.key a list (1, 2, 4) or "
       "a range (0 .. 8 step 2; 1 .. 8 factor 2); zip = yes: all keys change together; zip = KEY, KEY: only these keys "

@@ -30,6 +30,7 @@ extern const Param record_params[];     /* keys of [record], stored in Record */
 extern const Param protocol_params[];   /* keys of [protocol], stored in ProtocolSettings */
 extern const Param group_params[];      /* keys of [group NAME], stored in Group */
 extern const Param plot_params[];       /* keys of [plot NAME] */
+extern const Param variant_params[];    /* keys of [variant NAME] that change only its look */
 extern const Param expect_params[];     /* keys of [expect NAME], stored in Expect */
 
 /* Determines which keys a section can have: they depend on the type of the section, such as [overlay], and on its keys
@@ -49,5 +50,5 @@ const char *vocabulary_hyphens(const Vocabulary *words, const char *key);
 /* True if this key of [scenario] applies to the whole experiment, so that variants and the sweep cannot set it. */
 bool settings_are_common(const char *key);
 
-/* False for keys of [scenario] that do not change a run, such as `replications`. */
+/* False for keys of [scenario] and [variant] that do not change a run, such as `replications`. */
 bool settings_change_runs(const char *section, const char *key);

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Finds the results of a scenario file, so that figures and reports can use the file as it is now. */
+#pragma once
+#include <glib.h>
+#include <stdbool.h>
+
+typedef struct {
+    char *results;              /* a directory of results, or its results.db */
+    char *scenario;             /* text of the scenario file; NULL: use the text that is stored with the results */
+} Source;
+
+/* `argument` names results, or a scenario file.  The results of a scenario file are in the directory `results`; if that
+ * is NULL, they are where `banyan run` puts them by default.  Fails if the file has errors, if it has no results, or if
+ * it differs from the stored scenario in anything that changes runs. */
+bool source_find(Source *source, const char *argument, const char *results, GError **error);
+
+void source_clear(Source *source);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Source, source_clear)

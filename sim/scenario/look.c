@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/look.h"
+
+#include <string.h>
+
+#include "core/error.h"
+
+enum { NARROWEST = 50, LOWEST = 30, LARGEST = 1000 };       /* limits of the size of a figure, mm */
+
+/* The colours have the same values as in CSS. */
+static const struct { const char *name; uint32_t rgb; } colors[] = {
+    { "black", 0x000000 }, { "blue", 0x0000ff }, { "brown", 0xa52a2a }, { "crimson", 0xdc143c }, { "cyan", 0x00ffff },
+    { "darkblue", 0x00008b }, { "darkgreen", 0x006400 }, { "darkorange", 0xff8c00 }, { "darkred", 0x8b0000 },
+    { "gold", 0xffd700 }, { "gray", 0x808080 }, { "green", 0x008000 }, { "grey", 0x808080 }, { "indigo", 0x4b0082 },
+    { "magenta", 0xff00ff }, { "maroon", 0x800000 }, { "navy", 0x000080 }, { "olive", 0x808000 },
+    { "orange", 0xffa500 }, { "pink", 0xffc0cb }, { "purple", 0x800080 }, { "red", 0xff0000 },
+    { "steelblue", 0x4682b4 }, { "teal", 0x008080 }, { "violet", 0xee82ee }, { "yellow", 0xffff00 },
+};
+
+bool look_color(const char *text, uint32_t *rgb, GError **error)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(colors); i++)
+        if (g_ascii_strcasecmp(text, colors[i].name) == 0) return *rgb = colors[i].rgb, true;
+    const char *digits = *text == '#' ? text + 1 : text;
+    size_t count = strspn(digits, "0123456789abcdefABCDEF");
+    if (digits[count] || (count != 6 && (count != 3 || digits == text)))
+        return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a colour; write for example #d95f02, or a name such "
+                         "as black, gray, blue, green, purple or teal", text);
+    *rgb = 0;
+    for (size_t i = 0; i < 6; i++) *rgb = *rgb << 4 | (uint32_t)g_ascii_xdigit_value(digits[i * count / 6]);
+    return true;
+}
+
+/* Reads one end of a range.  It may be negative, because an axis can show differences. */
+static bool read_end(const char *text, double *value, Unit *unit)
+{
+    *unit = UNIT_NONE;
+    if (parse_number(text, value, NULL)) return true;
+    if (g_str_has_suffix(text, "%")) {
+        g_autofree char *number = g_strndup(text, strlen(text) - 1);
+        *unit = UNIT_SHARE;
+        return parse_number(number, value, NULL) && (*value /= 100, true);
+    }
+    for (*unit = UNIT_TIME; *unit <= UNIT_RATE; (*unit)++)
+        if (parse_quantity(text + (*text == '-'), *unit, value, NULL)) return *value *= *text == '-' ? -1 : 1, true;
+    return false;
+}
+
+bool look_range(const char *text, LookRange *range, GError **error)
+{
+    g_auto(GStrv) ends = g_strsplit(text, "..", -1);
+    Unit first = UNIT_NONE;
+    bool valid = g_strv_length(ends) == 2 && read_end(g_strstrip(ends[0]), &range->low, &first) &&
+                 read_end(g_strstrip(ends[1]), &range->high, &range->unit);
+    if (valid && first == UNIT_NONE && range->unit != UNIT_NONE) {      /* as in "90 .. 100 %" */
+        g_autofree char *whole = g_strconcat(ends[0], ends[1] + strspn(ends[1], "+-.0123456789"), NULL);
+        valid = read_end(whole, &range->low, &first);
+    }
+    if (!valid || first != range->unit)
+        return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a range; write for example 0 .. 8, 90 %% .. 100 %% or "
+                         "0 ms .. 2 s", text);
+    if (range->low < range->high && range->high - range->low < 1e30) return true;
+    return error_set(error, SIM_ERROR_RANGE, "'%s' is empty or too wide; write the smaller number first", text);
+}
+
+/* Reads a length in mm.  *unit is the length of the unit if the text has none; it is set if the text has one. */
+static bool read_length(const char *text, double *unit, double *length)
+{
+    static const struct { const char *name; double mm; } units[] = {
+        { "mm", 1 }, { "cm", 10 }, { "in", 25.4 }, { "pt", 25.4 / 72 },
+    };
+    g_autofree char *number = g_strstrip(g_strdup(text));
+    for (size_t i = 0; i < G_N_ELEMENTS(units); i++) {
+        if (!g_str_has_suffix(number, units[i].name)) continue;
+        number[strlen(number) - 2] = '\0';
+        *unit = units[i].mm;
+        break;
+    }
+    return parse_number(number, length, NULL) && (*length *= *unit) > 0;
+}
+
+bool look_size(const char *text, double *width, double *height, GError **error)
+{
+    *height = 0;
+    if (strcmp(text, "1 column") == 0) return *width = 85, true;
+    if (strcmp(text, "2 columns") == 0) return *width = 175, true;
+    g_auto(GStrv) parts = g_regex_split_simple("[x×,]", text, 0, 0);
+    guint count = g_strv_length(parts);
+    double unit = 0;
+    if (!count || count > 2 || (count == 2 && !read_length(parts[1], &unit, height)) ||
+        !read_length(parts[0], &unit, width))
+        return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a size; write for example 120 x 60 mm, 3.3 in or "
+                         "2 columns", text);
+    if (*width >= NARROWEST && *width <= LARGEST && (count == 1 || *height >= LOWEST) && *height <= LARGEST)
+        return true;
+    return error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use %d x %d mm to %d x %d mm", text, NARROWEST,
+                     LOWEST, LARGEST, LARGEST);
+}
