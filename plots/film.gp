@@ -5,7 +5,8 @@
 # data:  a header, then two blocks per panel, two blank lines between; places from 0 to 1, y downwards
 #        links   x, y, dx, dy
 #        nodes   x, y, time of the first delivery in ms (1e12: never), state: 0 up, 1 down, 2 source, 3 not taking part
-# labels: curve: the names of the panels; span: ms from the first to the last frame
+# labels: curve: the names of the panels; paint: their colours for nodes and name, or "-";
+#         span: ms from the first to the last frame
 data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1
 load ARG0[1:strlen(ARG0)-strlen("film.gp")]."style.gp"
 frames = 40
@@ -26,17 +27,19 @@ do for [frame = 1:frames + stills] {
     set label 1 sprintf("%.0f ms after the publication", now) \
         at screen 0.5, screen 1 - 3/height center textcolor rgb ink
     do for [i = 1:curves] {
+        own = wording("paint", i) ne "-"
         x_ = side*((i - 1) % across); y_ = top + high*((i - 1)/across)
         set lmargin at screen (x_ + 1)/width
         set rmargin at screen (x_ + side - 1)/width
         set tmargin at screen 1 - (y_ + over)/height
         set bmargin at screen 1 - (y_ + high - 1)/height
         set label 2 wording("curve", i) at screen (x_ + 1)/width, screen 1 - (y_ + 2)/height \
-            left textcolor rgb named[like[i]]
+            left textcolor rgb (own ? word(wording("paint", i), 2) : named[like[i]])
         plot data index 2*i-1 using 1:2:3:4 with vectors nohead linecolor rgb "#e6e9ed" linewidth 0.5, \
              data index 2*i using 1:(mark(3)) with points pointtype 7 pointsize 0.5*dot linecolor rgb "#e0e3e7", \
              data index 2*i using 1:(mark(4)) with points pointtype 7 pointsize 0.7*dot linecolor rgb "#c3c9d0", \
-             data index 2*i using 1:(mark(0)) with points pointtype 7 pointsize dot linecolor rgb colour[like[i]], \
+             data index 2*i using 1:(mark(0)) with points pointtype 7 pointsize dot \
+                 linecolor rgb (own ? word(wording("paint", i), 1) : colour[like[i]]), \
              data index 2*i using 1:(mark(1)) with points pointtype 2 pointsize dot linecolor rgb down linewidth 1.5, \
              data index 2*i using 1:(mark(2)) with points pointtype 13 pointsize dot + 0.5 linecolor rgb ink
         unset label 1

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <stdio.h>
 
-#include "cli/cli.h"
+#include "cli/plugin.h"
 #include "report/figure/plot.h"
+#include "report/source.h"
+#include "report/table.h"
 
-static char *directory, *format, *style;
+static char *directory, *format, *style, *results;
 static int columns;
 static gboolean animate;
 
@@ -18,6 +20,9 @@ static const GOptionEntry options[] = {
       "draw only the spread of one publication, as film.gif; with --format svg or png, its frames", NULL },
     { "columns", 0, 0, G_OPTION_ARG_INT, &columns,
       "width of the figures: 1 or 2 columns of a paper (default: chosen for each figure)", "N" },
+    { "results", 0, 0, G_OPTION_ARG_FILENAME, &results,
+      "with a scenario: the directory of its results (default: results/<scenario>)", "DIR" },
+    PLUGIN_OPTION,
     { 0 }
 };
 
@@ -25,10 +30,17 @@ static bool run(char **arguments, GError **error)
 {
     if (columns < 0 || columns > 2)
         return error_set(error, SIM_ERROR_RANGE, "--columns: %d is out of range; use 1 or 2", columns);
-    g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
-    PlotOrder order = { arguments[0], directory, format, style, animate, (unsigned)columns };
+    g_auto(Source) source = { 0 };
+    if (!plugins_load(error) || !source_find(&source, arguments[0], results, error)) return false;
+    g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free), advice = g_ptr_array_new_with_free_func(g_free);
+    PlotOrder order = { .results = source.results, .scenario = source.scenario, .directory = directory, .format = format,
+                        .style = style, .animate = animate, .columns = (unsigned)columns, .advice = advice };
     bool done = plot_results(&order, drawn, error);
     for (guint i = 0; i < drawn->len; i++) puts(drawn->pdata[i]);
+    for (guint i = 0; i < advice->len; i++) {
+        g_autofree char *clean = table_clean(advice->pdata[i]);
+        g_printerr("note: %s\n", clean);
+    }
     if (done && !drawn->len)
         fputs("banyan: plot: no default figure fits these results; add a [plot NAME] section to the scenario\n",
               stderr);
@@ -37,13 +49,14 @@ static bool run(char **arguments, GError **error)
 
 const Command command_plot = {
     .name = "plot",
-    .usage = "RESULTS [-o DIR] [--format svg|pdf|png|tex] [--columns 1|2] [--style FILE] [--animate]",
+    .usage = "SCENARIO|RESULTS [-o DIR] [--format svg|pdf|png|tex] [--columns 1|2] [--style FILE] [--animate]",
     .summary = "draw the figures of a scenario",
     .details =
-        "RESULTS is the directory that 'banyan run' wrote, or its results.db.\n"
+        "With a SCENARIO, the figures show its stored results with the labels, colours and [plot] sections that the "
+        "file has now; no run is repeated. RESULTS is the directory that 'banyan run' wrote, or its results.db.\n"
         "\n"
         "A [plot NAME] section of the scenario describes a figure. Its key `x` can have these values:\n"
-        "  KEY                 a key of the sweep: curves\n"
+        "  KEY                 a key of the sweep: curves, or rows if its values are names\n"
         "  KEY, KEY            two keys of the sweep: a map with a value in each cell\n"
         "  variant             a row per variant\n"
         "  section             a row per section with this metric, such as a queue or a consumer\n"
@@ -53,14 +66,15 @@ const Command command_plot = {
         "  cdf(latency)        a distribution; also ccdf, histogram or box of latency, hops, degree or load\n"
         "  overlay             nodes and links, and which nodes one publication reached\n"
         "  sequence            the messages between processes around the first failure\n"
-        "y is the metric that is drawn. Distributions and overlays show only the sweep point at which the variants "
-        "differ most. The key `at` chooses another point, for example 'at = 20 %'. "
+        "y is the metric that is drawn. `curves` and `panels` take 'variant' or a key of the sweep, and `at` fixes the "
+        "other keys, as in 'at = 20 %'. 'banyan explain plot' lists the keys for labels, ranges and size. "
         "Without [plot] sections, the figures depend on what the scenario varies.\n"
         "\n"
-        "Comments above [variant NAME] and [plot NAME] are the captions of svg and png figures.\n"
+        "The caption of a figure is in NAME.caption.md and NAME.caption.tex. It includes the comments above "
+        "[variant NAME] or [plot NAME].\n"
         "\n"
         "The directory data/ next to the figures has their data and scripts. To draw a figure again after a change:\n"
-        "  gnuplot -c sweep.gp NAME.tsv NAME.pdf 2        (2: two columns wide)\n"
+        "  gnuplot -c sweep.gp NAME.tsv NAME.pdf\n"
         "A tex figure has two files: NAME-tex.tex, which you load with \\input, and NAME-tex.pdf.",
     .options = options, .least = 1, .most = 1, .run = run,
 };

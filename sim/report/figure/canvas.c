@@ -22,6 +22,7 @@ typedef struct {
 
 struct Canvas {
     double width;
+    double paper_width, paper_height;       /* mm; height 0: that of the drawing */
     GArray *layers;             /* array of Layer, the lowest first */
 };
 
@@ -36,9 +37,16 @@ Canvas *canvas_new(double width)
 {
     Canvas *canvas = g_new0(Canvas, 1);
     canvas->width = width;
+    canvas->paper_width = width > 100 * CANVAS_MM ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN;
     canvas->layers = g_array_new(FALSE, FALSE, sizeof(Layer));
     g_array_set_clear_func(canvas->layers, clear_layer);
     return canvas;
+}
+
+void canvas_paper(Canvas *canvas, double width, double height)
+{
+    canvas->paper_width = width;
+    canvas->paper_height = height;
 }
 
 void canvas_free(Canvas *canvas)
@@ -181,12 +189,15 @@ static char *describe(const Layer *layer, double zoom)
 
 PlotSheet *canvas_sheet(const Canvas *canvas, double height)
 {
-    bool wide = canvas->width > 100 * CANVAS_MM;
-    double paper = (wide ? 175 : 85) * CANVAS_MM, zoom = paper / canvas->width;
-    PlotSheet *sheet = plot_sheet_new("canvas.gp", wide ? 2 : 1, "see canvas.gp");
+    double paper = canvas->paper_width * CANVAS_MM, zoom = paper / canvas->width;
+    if (canvas->paper_height > 0) {
+        zoom = MIN(zoom, canvas->paper_height * CANVAS_MM / height);
+        height = canvas->paper_height * CANVAS_MM / zoom;
+    }
+    PlotSheet *sheet = plot_sheet_new("canvas.gp", canvas->paper_width, canvas->paper_height, "see canvas.gp");
     GString *svg = g_string_new("<svg xmlns=\"http://www.w3.org/2000/svg\" ");
     append(svg, "width=\"#mm\" height=\"#mm\" viewBox=\"0 0 # #\" font-family=\"" FONTS "\">\n",
-           (double[]){ paper / CANVAS_MM, height * zoom / CANVAS_MM, canvas->width, height });
+           (double[]){ paper / CANVAS_MM, height * zoom / CANVAS_MM, paper / zoom, height });
     g_string_append(svg, "<rect width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>\n");
     for (guint i = 0; i < canvas->layers->len; i++) {
         const Layer *layer = &g_array_index(canvas->layers, Layer, i);
@@ -201,6 +212,7 @@ PlotSheet *canvas_sheet(const Canvas *canvas, double height)
     g_string_append(svg, "</svg>\n");
     sheet->svg = g_string_free(svg, FALSE);
     plot_sheet_number(sheet, "height", height * zoom / CANVAS_MM);
+    plot_sheet_number(sheet, "width", sheet->width);
     plot_sheet_number(sheet, "zoom", zoom);
     return sheet;
 }

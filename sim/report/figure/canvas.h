@@ -33,6 +33,9 @@ Canvas *canvas_new(double width);
 void canvas_free(Canvas *canvas);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Canvas, canvas_free)
 
+/* Scales the drawing to this size on paper, in mm, instead.  If `height` is 0, the drawing determines it. */
+void canvas_paper(Canvas *canvas, double width, double height);
+
 /* Starts a new layer on top of the others.  The next lines, shapes and discs are drawn in this layer with this look. */
 void canvas_layer(Canvas *canvas, const CanvasLook *look);
 

@@ -85,6 +85,18 @@ char *font_shorten(const char *text, double room, double size, bool is_bold)
     return g_strconcat(g_strchomp(start), "…", number, NULL);
 }
 
+/* Returns the end of the first line of a word that is wider than `room`: after a hyphen if possible. */
+static const char *word_break(const char *word, double room, double size, bool is_bold)
+{
+    const char *end = word, *hyphen = NULL;
+    for (double width = 0; *end; end = g_utf8_next_char(end)) {
+        width += width_of(g_utf8_get_char(end), is_bold) * size / 1000;
+        if (width > room && end > word) break;
+        if (strchr("-_./(", *end) && end > word) hyphen = end + 1;
+    }
+    return hyphen ? hyphen : end;
+}
+
 char **font_wrap(const char *text, double room, double size, bool is_bold)
 {
     g_auto(GStrv) words = g_strsplit_set(text, " \t\n", -1);
@@ -97,6 +109,13 @@ char **font_wrap(const char *text, double room, double size, bool is_bold)
             g_strv_builder_add(lines, line->str);
             g_string_assign(line, words[i]);
         } else g_string_assign(line, longer);
+        while (font_width(line->str, size, is_bold) > room) {
+            gssize length = word_break(line->str, room, size, is_bold) - line->str;
+            g_autofree char *start = g_strndup(line->str, (gsize)length);
+            g_strv_builder_add(lines, start);
+            g_string_erase(line, 0, length);
+            if (!line->len) break;
+        }
     }
     if (line->len) g_strv_builder_add(lines, line->str);
     return g_strv_builder_end(lines);

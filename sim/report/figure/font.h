@@ -19,6 +19,6 @@ char *font_shorten(const char *text, double room, double size, bool is_bold);
  * it.  Free it. */
 char *font_printable(const char *text);
 
-/* Breaks a text between words into lines that are at most `room` wide; a wider word has its own line.  Free with
+/* Breaks a text between words into lines that are at most `room` wide; a wider word is broken too.  Free with
  * g_strfreev(). */
 char **font_wrap(const char *text, double room, double size, bool is_bold);

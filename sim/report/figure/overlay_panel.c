@@ -7,7 +7,7 @@
 #include "core/compare.h"
 #include "report/figure/font.h"
 
-enum { MOST_NAMED = 100, CROWDED = 200, MOST_LINKS = 8000, VARIANTS = 8, SHADES = OVERLAY_SHADES };
+enum { MOST_NAMED = 100, CROWDED = 200, MOST_LINKS = 8000, SHADES = OVERLAY_SHADES };
 
 /* Lengths in px. */
 #define BIG 10.67               /* font size: 8 pt */
@@ -18,12 +18,6 @@ enum { MOST_NAMED = 100, CROWDED = 200, MOST_LINKS = 8000, VARIANTS = 8, SHADES 
 #define DOWN "#d4260a"
 #define CUT_OFF "#ee8a00"
 
-/* Colours of the variants, as in plots/style.gp. */
-static const char *const colours[VARIANTS] = { "#2b5fae", "#12a08f", "#8a63b8", "#8b5e3c", "#1d2f4f", "#7f8c1d",
-                                               "#c0589a", "#4fa9d8" };
-/* Darker colours for the names of the variants. */
-static const char *const named[VARIANTS] = { "#23528f", "#08756a", "#6c469b", "#6f4a2e", "#1d2f4f", "#5d6812",
-                                             "#9a3c78", "#1f6f9c" };
 static const char *const shades[SHADES] = { "#1d4480", "#4a76b8", "#8fb0dc", "#c9d8ee" };
 
 /* ---- heading and legend ---- */
@@ -224,19 +218,21 @@ static void set_values(OverlayPanel *panel)
 void overlay_panel(Canvas *canvas, const OverlayPanel *wanted)
 {
     const Picture *picture = wanted->picture;
-    guint variant = wanted->variant % VARIANTS;
+    Paint paint = *wanted->paint.line ? wanted->paint : paint_of(0);
     g_autofree double *x = g_new(double, picture->nodes), *y = g_new(double, picture->nodes);
     OverlayPanel panel = *wanted;
     panel.canvas = canvas;
-    panel.colour = colours[variant];
+    panel.colour = g_intern_string(paint.line);
     panel.top += OVERLAY_HEAD;
     panel.x = x, panel.y = y;
     double widest = picture->nodes <= MOST_NAMED ? overlay_names_widest(picture) : 0;
     scale_places(&panel, widest);
     set_values(&panel);
-    g_autofree char *heading = font_shorten(panel.name, panel.side, BIG, true);
-    CanvasFont font = { .size = BIG, .colour = named[variant], .bold = true };
-    canvas_text(canvas, panel.left, panel.top - 28.7, &font, heading);
+    g_autofree char *name = font_printable(panel.name);
+    g_auto(GStrv) heading = font_wrap(name, panel.side, BIG, true);
+    CanvasFont font = { .size = BIG, .colour = g_intern_string(paint.name), .bold = true };
+    for (guint i = 0, lines = g_strv_length(heading); i < lines; i++)
+        canvas_text(canvas, panel.left, panel.top - 28.7 - OVERLAY_LINE * (lines - 1 - i), &font, heading[i]);
     if (panel.values) add_shades(&panel);
     else add_counts(&panel);
     add_links(&panel);

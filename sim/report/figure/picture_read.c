@@ -5,11 +5,11 @@
 #include <string.h>
 
 #include "core/compare.h"
-#include "report/figure/plot_picture.h"
+#include "report/figure/plot_private.h"
 
 enum {
     MOST_NODES = 2000,          /* maximum number of nodes in a picture; more could not be distinguished */
-    MOST_PANELS = 6, MOST_POINTS = 2
+    MOST_PANELS = 12, MOST_POINTS = 2
 };
 
 typedef struct {
@@ -199,19 +199,30 @@ Picture *plot_picture_read(Samples *samples, gint64 run, const Picture *like)
     return reader.picture;
 }
 
-GPtrArray *plot_pictures(Samples *samples, const char *at, GArray **slices, char **where)
+char *plot_picture_name(const PlotRoles *roles, const PlotCell *cell)
+{
+    const char *title = roles->titles->pdata[cell->panel], *name = roles->names->pdata[cell->curve];
+    return g_strconcat(name, *name && *title ? ", " : "", title, NULL);
+}
+
+GPtrArray *plot_pictures(Samples *samples, const PlotAsk *ask, PlotRoles **roles)
 {
     g_autoptr(GPtrArray) pictures = g_ptr_array_new_with_free_func((GDestroyNotify)plot_picture_free);
-    *slices = plot_slices(samples, at, "node", samples->variants->len == 1 ? MOST_POINTS : MOST_PANELS, where);
-    if (!*slices) return NULL;
-    for (guint i = 0; i < (*slices)->len; ) {
-        const PlotSlice *slice = &g_array_index(*slices, PlotSlice, i);
-        gint64 run = plot_recorded_run(samples, slice->variant, slice->point, "node");
+    *roles = plot_roles(samples, ask, &(RoleRules){ .table = "node", .most_curves = MOST_PANELS,
+        .most_panels = MOST_PANELS, .most_parts = MOST_PANELS, .most_settings = MOST_POINTS });
+    if (!*roles) return NULL;
+    for (guint i = 0; i < (*roles)->cells->len; ) {
+        const PlotCell *cell = plot_cell(*roles, i);
+        gint64 run = plot_recorded_run(samples, cell->variant, cell->point, "node");
         Picture *picture = plot_picture_read(samples, run, pictures->len ? pictures->pdata[0] : NULL);
+        g_autofree char *name = plot_picture_name(*roles, cell);
+        GString *omitted = (*roles)->omitted;
         if (!picture) {
-            g_array_remove_index(*slices, i);
+            g_string_append_printf(omitted, "%s%s: no overlay was recorded.", omitted->len ? " " : "", name);
+            g_array_remove_index((*roles)->cells, i);
             continue;
         }
+        picture->all = picture->nodes;
         plot_picture_sample(picture, MOST_NODES);
         plot_picture_place(picture);
         g_ptr_array_add(pictures, picture);

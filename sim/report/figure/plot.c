@@ -5,59 +5,10 @@
 
 #include "core/error.h"
 #include "core/units.h"
-#include "report/comment.h"
 #include "report/figure/font.h"
 #include "report/figure/plot_private.h"
 #include "report/figure/plot_gnuplot.h"
-
-/* ---- captions ---- */
-
-#define SMALL 9.333             /* font size in px: 7 pt */
-#define LEAD 12.0               /* distance between two lines of text, px */
-
-/* Breaks `text` into lines and adds them to `lines`.  Adds a full stop at the end if it is missing. */
-static void add(GStrvBuilder *lines, const char *text, double room, double size)
-{
-    if (!*text) return;
-    g_autofree char *ended = g_strconcat(text, strchr(".?!", text[strlen(text) - 1]) ? "" : ".", NULL);
-    g_auto(GStrv) wrapped = font_wrap(ended, room, size, false);
-    g_strv_builder_addv(lines, (const char **)wrapped);
-}
-
-/* Returns the lines of the caption, if the figure has one: comments from the scenario file, and then `key`, which
- * explains how to read the figure.  `room` is the maximum width of a line, and `size` is the font size. */
-static char **caption_lines(Samples *samples, const PlotAsk *ask, const char *key, double room, double size)
-{
-    g_autoptr(GStrvBuilder) lines = g_strv_builder_new();
-    if (!ask->caption) return g_strv_builder_end(lines);
-    g_autofree char *question = comment_question(samples->text);
-    g_autofree char *title = g_key_file_get_value(samples->scenario, "scenario", "title", NULL);
-    add(lines, *question || !title ? question : g_strstrip(title), room, size);
-    bool has_own = ask->about && *ask->about;
-    if (has_own) add(lines, ask->about, room, size);
-    for (guint i = 0; i < samples->variants->len && !has_own; i++) {
-        const char *name = samples_variant(samples, i);
-        g_autofree char *section = g_strconcat("variant ", name, NULL), *about = comment_above(samples->text, section);
-        g_autofree char *text = g_strdup_printf("%s: %s", name, about);
-        if (!*about || (ask->of && strcmp(ask->of, name) != 0)) continue;
-        add(lines, ask->of ? about : text, room, size);
-    }
-    add(lines, key, room, size);
-    return g_strv_builder_end(lines);
-}
-
-double plot_caption_draw(Canvas *canvas, Samples *samples, const PlotAsk *ask, const char *key, double width,
-                         double top)
-{
-    g_auto(GStrv) lines = caption_lines(samples, ask, key, width - 4, SMALL);
-    if (!*lines) return top;
-    double y = top + 6;
-    CanvasFont font = { .size = SMALL, .colour = "#59626d" };
-    for (guint i = 0; lines[i]; i++) canvas_text(canvas, 2, y += LEAD, &font, lines[i]);
-    return y + 6;
-}
-
-/* ---- drawing ---- */
+#include "report/table.h"
 
 /* Returns the image formats of a figure.  If one is unknown, returns NULL and sets *error. */
 static char **formats_of(const PlotOrder *order, const PlotAsk *ask, GError **error)
@@ -85,22 +36,29 @@ static char *directory_of(const PlotOrder *order, GError **error)
     return error_set(error, SIM_ERROR_FILE, "%s is a symbolic link; remove it, or use -o DIR", plots), NULL;
 }
 
-/* Makes the sheet for one format.  PDF and TeX have no caption, because papers have their own. */
-static PlotSheet *sheet_for(const char *format, Samples *samples, PlotAsk *ask, GError **error)
+static PlotSheet *sheet_of(Samples *samples, const PlotAsk *ask, GError **error)
 {
-    ask->caption = ask->make != plot_film && (strcmp(format, "svg") == 0 || strcmp(format, "png") == 0);
     g_autoptr(PlotSheet) sheet = ask->make(samples, ask);
     if (samples->error) {
         g_propagate_prefixed_error(error, g_steal_pointer(&samples->error), "%s: ", ask->name);
         return NULL;
     }
     if (sheet->svg) return g_steal_pointer(&sheet);     /* this drawing already contains title and caption */
-    double room = sheet->columns == 2 ? 172 : 82;       /* width of the text, mm */
-    g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", room, PLOT_FONT, false);
-    g_auto(GStrv) caption = caption_lines(samples, ask, sheet->key->str, room, 2.469);
+    g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", sheet->width - 3, PLOT_FONT, false);
+    g_auto(GStrv) caption = plot_caption_lines(samples, ask, sheet->key->str, sheet->width - 3, 2.469);
     for (guint i = 0; title[i]; i++) plot_sheet_text(sheet, "title", title[i]);
     for (guint i = 0; caption[i]; i++) plot_sheet_text(sheet, "caption", caption[i]);
     return g_steal_pointer(&sheet);
+}
+
+/* Writes NAME.caption.md and NAME.caption.tex. */
+static bool write_caption(const char *directory, const char *name, const char *caption, GError **error)
+{
+    g_autofree char *markdown = table_escape(caption, TABLE_MARKDOWN), *latex = table_escape(caption, TABLE_LATEX);
+    g_autofree char *md_name = g_strconcat(name, ".caption.md", NULL), *md = g_strconcat(markdown, "\n", NULL);
+    g_autofree char *tex_name = g_strconcat(name, ".caption.tex", NULL);
+    g_autofree char *tex = g_strdup_printf("\\caption{%s}\\label{fig:%s}\n", latex, name);
+    return plot_gnuplot_beside(directory, md_name, md, error) && plot_gnuplot_beside(directory, tex_name, tex, error);
 }
 
 static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArray *drawn, GError **error)
@@ -108,20 +66,26 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     g_auto(GStrv) formats = formats_of(order, ask, error);
     g_autofree char *directory = formats ? directory_of(order, error) : NULL;
     if (!directory) return false;
-    if (order->columns) ask->columns = order->columns;
+    if (order->columns) ask->width = order->columns == 2 ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN, ask->height = 0;
+    if (order->captions) ask->caption = false;          /* a report prints the caption itself */
+    g_autoptr(PlotSheet) sheet = sheet_of(samples, ask, error);
+    if (!sheet) return false;
+    g_auto(GStrv) paragraphs = plot_caption(samples, ask, sheet->key->str);
+    g_autofree char *caption = g_strjoinv(" ", paragraphs);
     for (guint i = 0; formats[i]; i++) {
-        g_autoptr(PlotSheet) sheet = sheet_for(formats[i], samples, ask, error);
-        if (!sheet || !plot_gnuplot_draw(sheet, directory, order->style, ask->name, formats[i], drawn, error))
-            return false;
+        if (!plot_gnuplot_draw(sheet, directory, order->style, ask->name, formats[i], drawn, error)) return false;
+        if (order->captions) g_ptr_array_add(order->captions, g_strdup(caption));
     }
-    return true;
+    for (guint i = 0; order->advice && i < sheet->advice->len; i++)
+        g_ptr_array_add(order->advice, g_strdup_printf("%s: %s", ask->name, (char *)sheet->advice->pdata[i]));
+    return order->animate || !*formats || write_caption(directory, ask->name, caption, error);
 }
 
 bool plot_results(const PlotOrder *order, GPtrArray *drawn, GError **error)
 {
     SampleRange range = SAMPLES_ALL;
     range.finished = true;
-    g_autoptr(Samples) samples = samples_read(order->results, range, error);
+    g_autoptr(Samples) samples = samples_read_as(order->results, order->scenario, range, error);
     if (!samples) return false;
     if (!samples->variants->len)
         return error_set(error, SIM_ERROR_RESULT, "%s: contains no finished run; start 'banyan run' first",
@@ -131,7 +95,10 @@ bool plot_results(const PlotOrder *order, GPtrArray *drawn, GError **error)
     else plot_choice_asked(requests, samples);
     if (!requests->len && !samples->error) plot_choice_default(requests, samples);
     if (samples->error) return g_propagate_error(error, g_steal_pointer(&samples->error)), false;
-    for (guint i = 0; i < requests->len; i++)
-        if (!draw(order, samples, requests->pdata[i], drawn, error)) return false;
+    for (guint i = 0; i < requests->len; i++) {
+        PlotAsk *ask = requests->pdata[i];
+        if (order->for_page && (ask->make == plot_overlay || ask->make == plot_sequence)) continue;
+        if (!draw(order, samples, ask, drawn, error)) return false;
+    }
     return true;
 }

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Draws the figures of an experiment: one for each [plot] section of its scenario, or a default set if there is none.
  *
- * The key x of [plot] selects the kind of figure; plot_figure.h lists the kinds.  By default, x is the first key of the
- * sweep, or `variant` if there is no sweep, and y is `delivery_ratio`.
- * SVG and PNG images have a caption, which is made from the comments in the scenario.
+ * The key x of [plot] selects the kind of figure; plot_figure.h lists the kinds, and plot_roles.h says how variants and
+ * swept keys become curves and panels.  The caption of each figure is written next to it.
  */
 #pragma once
 #include <glib.h>
@@ -16,6 +15,10 @@ typedef struct {
     const char *style;          /* a file that replaces plots/style.gp; NULL: the built-in style */
     bool animate;               /* draw only one figure: a film of how a publication spreads */
     unsigned columns;           /* 1: as wide as one text column of a paper; 2: two columns; 0: automatic */
+    const char *scenario;       /* text of the scenario as it is now (report/source.h); NULL: the stored text */
+    GPtrArray *advice;          /* if not NULL: gets a line (char *) for each thing that a figure cannot show */
+    GPtrArray *captions;        /* if not NULL: gets the caption (char *) of each image */
+    bool for_page;              /* leave out overlays and sequence charts, which the page draws itself */
 } PlotOrder;
 
 /* Draws the figures and adds the path of each image to `drawn` (an array of char *).  On failure, returns false and

@@ -125,7 +125,7 @@ static bool read_chart_keys(PlotAsk *ask, Samples *samples, const char *section)
 {
     const char *from = value_of(samples, section, "from", NULL), *until = value_of(samples, section, "until", NULL);
     ask->of = value_of(samples, section, "of", NULL);
-    ask->transport = strcmp(value_of(samples, section, "transport", "no"), "yes") == 0;
+    (void)parse_bool(value_of(samples, section, "transport", "no"), &ask->transport, NULL);
     if (ask->of && samples_find(samples->variants, ask->of) < 0) {
         g_autofree char *hint = suggest_from(ask->of, samples->variants);
         return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] of: the results have no '%s'%s", section, ask->of, hint);
@@ -134,16 +134,47 @@ static bool read_chart_keys(PlotAsk *ask, Samples *samples, const char *section)
            (!until || parse_duration(until, &ask->until, &samples->error));
 }
 
+static void read_axis(AxisWish *wish, Samples *samples, const char *section, const char *const keys[3])
+{
+    const char *range = value_of(samples, section, keys[1], NULL), *scale = value_of(samples, section, keys[2], "");
+    wish->label = value_of(samples, section, keys[0], NULL);
+    wish->scale = g_ascii_strcasecmp(scale, "log") == 0 ? AXIS_LOG
+                  : g_ascii_strcasecmp(scale, "linear") == 0 ? AXIS_LINEAR : AXIS_AUTO;
+    if (range && !samples->error && look_range(range, &wish->range, &samples->error)) wish->range_key = keys[1];
+}
+
+/* Reads the keys that choose the roles and the look of the figure. */
+static void read_look(PlotAsk *ask, Samples *samples, const char *section)
+{
+    const char *size = value_of(samples, section, "size", NULL);
+    ask->curves = value_of(samples, section, "curves", NULL);
+    ask->panels = value_of(samples, section, "panels", NULL);
+    ask->variants = value_of(samples, section, "variants", NULL);
+    ask->at = value_of(samples, section, "at", NULL);
+    ask->format = value_of(samples, section, "format", NULL);
+    (void)parse_bool(value_of(samples, section, "caption", "no"), &ask->caption, NULL);
+    if (size) (void)look_size(size, &ask->width, &ask->height, &samples->error);
+    read_axis(&ask->x_axis, samples, section, (const char *[]){ "x-label", "x-range", "x-scale" });
+    read_axis(&ask->y_axis, samples, section, (const char *[]){ "y-label", "y-range", "y-scale" });
+}
+
 static void add_asked(GPtrArray *requests, Samples *samples, const char *section)
 {
-    const char *x = value_of(samples, section, "x", samples->keys->len ? sweep_key(samples, 0)->key : "variant");
-    const char *y = value_of(samples, section, "y", "delivery_ratio"), *title = value_of(samples, section, "title", "");
+    g_auto(GStrv) answer = plot_answer(samples);
+    const char *x = value_of(samples, section, "x", NULL), *title = value_of(samples, section, "title", "");
+    bool of_metric = g_strcmp0(x, "time") != 0 && g_strcmp0(x, "section") != 0 && g_strcmp0(x, *answer) != 0;
+    const char *y = value_of(samples, section, "y", *answer && of_metric ? *answer : "delivery_ratio");
     g_autofree char *name = g_strchug(g_strdup(section + strlen("plot")));
     PlotAsk *ask = plot_choice_add(requests, name, NULL, y, x);
+    read_look(ask, samples, section);
+    int key = x || samples->error ? -1 : plot_default_x(samples, ask);
+    if (!x) ask->x = g_intern_string(key < 0 ? "variant" : sweep_key(samples, (guint)key)->key);
+    if (samples->error) {
+        g_prefix_error(&samples->error, "[%s] ", section);
+        return;
+    }
     if (!choose_maker(ask, samples, section)) return;
     g_autofree char *about = comment_above(samples->text, section);
-    ask->format = value_of(samples, section, "format", NULL);
-    ask->at = value_of(samples, section, "at", NULL);
     ask->about = g_intern_string(about);
     if (strcmp(title, "yes") == 0) ask->title = value_of(samples, "scenario", "title", "");
     else if (strcmp(title, "no") != 0) ask->title = title;

@@ -1,20 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/figure/plot_private.h"
-
+/* Turns curves into the data and the layout of a figure. */
 #include <math.h>
 #include <string.h>
 
+#include "report/figure/plot_private.h"
+
 enum {
-    MOST_TOGETHER = 8,          /* greatest number of curves in one picture: the number of colours */
+    MOST_TOGETHER = 8,          /* greatest number of curves with bands in one picture */
     MOST_BANDS = 2,             /* a time series shows confidence bands only up to this number of curves */
     MOST_MARKED = 15,           /* a curve shows symbols at its points only up to this number of points */
-    NARROW = 23,                /* greatest width of a curve name if three panels are next to each other, mm */
+    WIDE_RANGE = 20,            /* an axis is logarithmic if its values differ by more than this factor */
 };
 
 static void curve_free(gpointer data)
 {
     PlotCurve *curve = data;
-    g_free(curve->name);
     g_array_unref(curve->points);
     g_free(curve);
 }
@@ -24,22 +24,22 @@ GPtrArray *plot_curves_new(void)
     return g_ptr_array_new_with_free_func(curve_free);
 }
 
-PlotCurve *plot_curves_add(GPtrArray *curves, const char *name, guint colour)
+PlotCurve *plot_curves_of(GPtrArray *curves, const PlotCell *cell)
 {
-    PlotCurve *curve = g_new0(PlotCurve, 1);
-    curve->name = g_strdup(name);
-    curve->colour = colour;
-    curve->points = g_array_new(FALSE, FALSE, sizeof(PlotCurvePoint));
+    PlotCurve *curve = curves->len ? curves->pdata[curves->len - 1] : NULL;
+    if (curve && curve->cell->panel == cell->panel && curve->cell->curve == cell->curve) return curve;
+    curve = g_new(PlotCurve, 1);
+    *curve = (PlotCurve){ cell, g_array_new(FALSE, FALSE, sizeof(PlotCurvePoint)) };
     g_ptr_array_add(curves, curve);
     return curve;
 }
 
 void plot_curve_point(PlotCurve *curve, double x, const Estimate *mean)
 {
-    PlotCurvePoint point = { x, mean->value, isnan(mean->low) ? mean->value : mean->low,
-                             isnan(mean->high) ? mean->value : mean->high };
-    if (isfinite(point.value)) g_array_append_val(curve->points, point);
-    curve->runs = MAX(curve->runs, (guint)mean->count);
+    PlotCurvePoint point = { x, mean->value, isfinite(mean->low) ? mean->low : mean->value,
+                             isfinite(mean->high) ? mean->high : mean->value };
+    if (point.value >= 0) point.low = fmax(point.low, 0);       /* no metric with a positive mean can be negative */
+    g_array_append_val(curve->points, point);
 }
 
 static const PlotCurvePoint *point_at(const PlotCurve *curve, guint i)
@@ -47,20 +47,21 @@ static const PlotCurvePoint *point_at(const PlotCurve *curve, guint i)
     return &g_array_index(curve->points, PlotCurvePoint, i);
 }
 
-typedef struct { double least, most; } Range;
-
-static Range range_of(const GPtrArray *curves)
+Extent plot_curves_extent(const GPtrArray *curves, ExtentOf what, double factor)
 {
-    Range range = { NAN, NAN };
+    Extent extent = EXTENT_EMPTY;
     for (guint c = 0; c < curves->len; c++) {
         const PlotCurve *curve = curves->pdata[c];
         for (guint i = 0; i < curve->points->len; i++) {
-            range.least = fmin(range.least, point_at(curve, i)->value);
-            range.most = fmax(range.most, point_at(curve, i)->value);
+            const PlotCurvePoint *point = point_at(curve, i);
+            extent_add(&extent, factor * (what == EXTENT_X ? point->x : point->value));
+            if (what == EXTENT_BANDS) extent_add(&extent, factor * point->low), extent_add(&extent, factor * point->high);
         }
     }
-    return range;
+    return extent;
 }
+
+/* ---- one panel or many ---- */
 
 /* True if the two curves look the same at every point. */
 static bool covers(const PlotCurve *a, const PlotCurve *b, double range)
@@ -68,59 +69,141 @@ static bool covers(const PlotCurve *a, const PlotCurve *b, double range)
     if (!a->points->len || a->points->len != b->points->len) return false;
     for (guint i = 0; i < a->points->len; i++)
         if (point_at(a, i)->x != point_at(b, i)->x ||
-            fabs(point_at(a, i)->value - point_at(b, i)->value) > 0.01 * range)
+            !(fabs(point_at(a, i)->value - point_at(b, i)->value) <= 0.01 * range))
             return false;
     return true;
 }
 
-static bool needs_panels(const GPtrArray *curves, double range)
+/* True if each curve needs a panel of its own, because the curves would hide each other. */
+static bool needs_split(const PlotCurves *chart)
 {
+    const GPtrArray *curves = chart->curves;
+    if (chart->kind == CURVES_HISTOGRAM) return true;
+    if (chart->roles->titles->len > 1 || chart->ask->curves || chart->kind == CURVES_TRADEOFF) return false;
+    if (chart->kind == CURVES_SPREAD) return curves->len > PAINTS;
     if (curves->len > MOST_TOGETHER) return true;
-    for (guint a = 0; a < curves->len && curves->len > 2; a++)
+    Extent extent = plot_curves_extent(curves, EXTENT_MEANS, 1);
+    double range = chart->y.is_share ? 1 : extent.most - fmin(extent.least, 0);
+    for (guint a = 0; a < curves->len && curves->len > 2 && !chart->ask->at; a++)
         for (guint b = a + 1; b < curves->len; b++)
             if (covers(curves->pdata[a], curves->pdata[b], range)) return true;
     return false;
 }
 
-PlotSheet *plot_curves_sheet(const GPtrArray *curves, const char *script, const char *metric, const char *where,
-                             unsigned columns)
+static bool has_bands(const PlotCurves *chart)
 {
-    Range range = range_of(curves);
-    PlotScale scale = plot_scale(metric, fmax(fabs(range.least), fabs(range.most)));
-    bool in_time = strcmp(script, "time.gp") == 0;
-    bool panels = needs_panels(curves, scale.is_share ? 1 : range.most - fmin(range.least, 0));
-    PlotSheet *sheet = plot_sheet_new(panels ? "panels.gp" : script, columns, "curve\tx\tmean\tlow\thigh");
-    /* Draw no bands if there are many curves over time, because the bands would overlap. */
-    bool bands = !in_time || curves->len <= MOST_BANDS;
-    guint runs = 0;
-    double lowest = scale.is_share ? 0 : -INFINITY, highest = scale.is_share ? 100 : INFINITY;
-    for (guint c = 0; c < curves->len; c++) {
-        const PlotCurve *curve = curves->pdata[c];
-        if (!curve->points->len) continue;
-        runs = MAX(runs, curve->runs);
-        plot_sheet_block(sheet);
-        plot_sheet_mark(sheet, "curve", curve->name, curve->colour + 1.0);
-        for (guint i = 0; i < curve->points->len; i++) {
-            const PlotCurvePoint *point = point_at(curve, i);
-            double low = bands ? point->low : point->value, high = bands ? point->high : point->value;
-            double f = scale.scale.factor;
-            plot_sheet_row(sheet, "snnnn", curve->name, point->x, point->value * f, CLAMP(low * f, lowest, highest),
-                           CLAMP(high * f, lowest, highest));
-        }
+    return chart->kind == CURVES_SWEEP ||
+           (chart->kind == CURVES_TIME && (chart->split || chart->roles->names->len <= MOST_BANDS));
+}
+
+PlotSheet *plot_curves_sheet(PlotCurves *chart)
+{
+    static const char *const scripts[] = { "sweep.gp", "time.gp", "spread.gp", "panels.gp", "tradeoff.gp" };
+    chart->split = needs_split(chart);
+    bool wide = chart->split ? chart->curves->len > 9 : chart->roles->titles->len > 1;
+    double width = chart->ask->width > 0 ? chart->ask->width : wide ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN;
+    return plot_sheet_new(chart->split ? "panels.gp" : scripts[chart->kind], width, chart->ask->height,
+                          "curve\tx\tmean\tlow\thigh\tpanel");
+}
+
+PlotSheet *plot_curves_of_metric(PlotCurves *chart, const char *metric, const char *title)
+{
+    Extent raw = plot_curves_extent(chart->curves, EXTENT_MEANS, 1);
+    chart->y = axis_of_metric(metric, fmax(fabs(raw.least), fabs(raw.most)), &chart->ask->y_axis);
+    if (title && !chart->ask->y_axis.label) chart->y.title = title;
+    PlotSheet *sheet = plot_curves_sheet(chart);
+    plot_explain(sheet, chart->samples, metric, chart->kind == CURVES_TIME ? "Line" : "Point",
+                 has_bands(chart) ? "band" : NULL);
+    double factor = chart->y.scale.factor;
+    Extent extent = plot_curves_extent(chart->curves, has_bands(chart) ? EXTENT_BANDS : EXTENT_MEANS, factor);
+    if (chart->y.is_share && raw.most <= 1) extent.most = fmin(extent.most, 100);
+    bool wide = raw.least > 0 && raw.most > WIDE_RANGE * raw.least, bottomless = raw.least > 0 && extent.least <= 0;
+    if (bottomless && chart->ask->y_axis.scale == AXIS_LOG) {
+        plot_sheet_explain(sheet, "A band that reaches the lower edge goes down to 0.");
+        extent.least = extent.least_positive;
     }
-    guint across = curves->len == 4 || sheet->names > NARROW ? 2 : 3, down = (curves->len + across - 1) / across;
-    if (panels && sheet->columns == 1 && down > 2) plot_sheet_number(sheet, "height", 18 + 19 * down);      /* in mm */
-    guint points = curves->len ? ((const PlotCurve *)curves->pdata[0])->points->len : 0;
-    plot_sheet_number(sheet, "marked", points <= MOST_MARKED);
-    plot_scale_axis(sheet, 'y', &scale, range.least * scale.scale.factor, range.most * scale.scale.factor, true);
-    g_autofree char *most = measure_number(range.most, scale.scale);
-    /* In a figure over time, "delivery_ratio" includes late deliveries, so it needs another title. */
-    bool late = in_time && strcmp(metric, "delivery_ratio") == 0;
-    g_autofree char *whole = g_strconcat(late ? "nodes reached, even if late (%)" : scale.title, *where ? ", " : "",
-                                         where, NULL);
-    plot_sheet_text(sheet, "ylabel", whole);
-    plot_sheet_text(sheet, "yticks", scale.is_share ? "100" : most);
-    if (panels) plot_sheet_explain(sheet, "Grey: the curves of the other panels.");
-    plot_explain(sheet, metric, "Line", bands ? "band" : NULL, runs);
+    axis_fit(&chart->y, &extent, wide, sheet, chart->samples);
     return sheet;
+}
+
+/* ---- data and layout ---- */
+
+/* Writes the points of a curve, and returns the last value; NaN if it has none.  Sets *gaps if values are missing. */
+static double write_points(PlotSheet *sheet, const PlotCurves *chart, const PlotCurve *curve, bool *gaps)
+{
+    const char *name = chart->roles->names->pdata[curve->cell->curve];
+    const char *title = chart->roles->titles->pdata[curve->cell->panel];
+    double f = chart->y.scale.factor, last = NAN, lowest = chart->y.log ? chart->y.low : -INFINITY;
+    bool joined = false;
+    for (guint i = 0; i < curve->points->len; i++) {
+        const PlotCurvePoint *point = point_at(curve, i);
+        double x = point->x * chart->x.scale.factor, y = point->value * f;
+        *gaps = *gaps || !isfinite(y);
+        if (!isfinite(x) || !isfinite(y) || (chart->y.log && y <= 0) || (chart->x.log && x <= 0)) {
+            joined = false;
+            continue;
+        }
+        if (!joined && !sheet->block_empty) g_string_append_c(sheet->data, '\n');       /* interrupts the line */
+        double high = chart->y.is_share && y <= 100 ? fmin(point->high * f, 100) : point->high * f;
+        plot_sheet_row(sheet, "snnnns", *name ? name : "-", x, y, fmax(point->low * f, fmin(lowest, y)), high, title);
+        joined = true;
+        if (x <= chart->x.high * (1 + 1e-9)) last = y;
+    }
+    return last;
+}
+
+static void add_panel(Grid *grid, GPtrArray *texts, const PlotCurves *chart, guint c, int look)
+{
+    const PlotCell *cell = ((const PlotCurve *)chart->curves->pdata[c])->cell;
+    const PlotRoles *roles = chart->roles;
+    if (!chart->split && c && ((const PlotCurve *)chart->curves->pdata[c - 1])->cell->panel == cell->panel) {
+        g_array_index(grid->panels, GridPanel, grid->panels->len - 1).last = c + 1;
+        return;
+    }
+    char *title = chart->split ? plot_picture_name(roles, cell) : g_strdup(roles->titles->pdata[cell->panel]);
+    bool coloured = chart->split || (roles->panels_are_variants && !roles->curves_are_keys);
+    GridPanel panel = { title, coloured ? look : FRAME_INK, c + 1, c + 1 };
+    g_ptr_array_add(texts, title);
+    g_array_append_val(grid->panels, panel);
+}
+
+void plot_curves_finish(PlotCurves *chart, PlotSheet *sheet)
+{
+    const PlotRoles *roles = chart->roles;
+    g_autoptr(GArray) panels = g_array_new(FALSE, FALSE, sizeof(GridPanel));
+    g_autoptr(GArray) names = g_array_new(FALSE, TRUE, sizeof(FrameName));
+    g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
+    g_autofree char *heading = plot_roles_heading(roles);
+    Grid grid = { .x = &chart->x, .y = &chart->y, .where = heading, .panels = panels, .names = names,
+                  .failures = chart->failures };
+    g_array_set_size(names, roles->names->len);
+    bool gaps = false, few = true;
+    for (guint c = 0; c < chart->curves->len; c++) {
+        const PlotCurve *curve = chart->curves->pdata[c];
+        Paint paint = plot_cell_paint(chart->samples, roles, curve->cell);
+        int look = frame_look(sheet, &paint);
+        frame_block(sheet, look, false);
+        double last = write_points(sheet, chart, curve, &gaps);
+        bool ends = curve->cell->panel + 1 == roles->titles->len && chart->kind != CURVES_TRADEOFF;
+        g_array_index(names, FrameName, curve->cell->curve) =
+            (FrameName){ roles->names->pdata[curve->cell->curve], look, ends ? last : NAN };
+        few = few && curve->points->len <= MOST_MARKED;
+        add_panel(&grid, texts, chart, c, look);
+    }
+    if (sheet->block_empty) g_string_append(sheet->data, "NaN\n");
+    for (guint i = names->len; i-- > 0;) {
+        const char *text = g_array_index(names, FrameName, i).text;
+        if (chart->split || !text || !*text) g_array_remove_index(names, i);
+    }
+    grid.marks = chart->kind == CURVES_TRADEOFF || (chart->kind == CURVES_SWEEP && (few || gaps));
+    plot_sheet_number(sheet, "marked", grid.marks);
+    plot_sheet_number(sheet, "bands", has_bands(chart));
+    plot_sheet_number(sheet, "steps", chart->kind == CURVES_HISTOGRAM ? 1 : chart->kind == CURVES_SPREAD ? 2 : 0);
+    plot_describe(sheet, chart->y.title, chart->x.title, roles);
+    if (gaps) plot_sheet_explain(sheet, "A curve is missing where no run has a value.");
+    if (chart->split && chart->kind != CURVES_HISTOGRAM) {
+        plot_sheet_explain(sheet, "Grey: the curves of the other panels.");
+        if (!*heading) grid.where = "grey: other curves";
+    }
+    grid_place(sheet, &grid);
 }

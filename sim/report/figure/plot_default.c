@@ -6,6 +6,7 @@
 #include "scenario/metrics.h"
 
 enum { MOST_METRICS = 3, MOST_RANK = 100, MOST_DRAWN_NODES = 2000, MOST_SEQUENCES = 6, MOST_ROWS = 12 };
+enum { MOST_CURVES = 5 };
 
 /* True if a figure of the metric is useful: its mean differs between variants or sweep points, and at least 90 % of the
  * means exist. */
@@ -35,17 +36,21 @@ static bool is_redundant(const GPtrArray *chosen, const char *name)
 static GPtrArray *main_metrics(char **names, Samples *samples)
 {
     GPtrArray *chosen = g_ptr_array_new();
+    g_auto(GStrv) answer = plot_answer(samples);
+    for (guint i = 0; answer[i]; i++) g_ptr_array_add(chosen, (gpointer)g_intern_string(answer[i]));
+    guint most = MAX(chosen->len, MOST_METRICS);
     for (int rank = 1; rank < MOST_RANK && chosen->len < MOST_METRICS; rank++)
         for (guint i = 0; names[i]; i++) {
             const MetricName *metric = metric_find(names[i]);
             /* Skip the metrics of a single section, such as consumer_taken[NAME]. */
-            bool shown = metric && metric->rank == rank && !strchr(names[i], '[');
+            bool shown = metric && metric->rank == rank && !strchr(names[i], '[') && !plot_has(answer, names[i]);
             if (shown && !is_redundant(chosen, names[i]) && varies(samples, names[i]))
                 g_ptr_array_add(chosen, names[i]);
         }
-    if (choice_of_models(samples) && plot_has(names, "packets") && varies(samples, "packets"))
+    if (choice_of_models(samples) && plot_has(names, "packets") && !plot_has(answer, "packets") &&
+        varies(samples, "packets"))
         g_ptr_array_add(chosen, "packets");
-    if (chosen->len > MOST_METRICS) g_ptr_array_set_size(chosen, MOST_METRICS);
+    if (chosen->len > most) g_ptr_array_set_size(chosen, (gint)most);
     return chosen;
 }
 
@@ -58,9 +63,13 @@ static void add(GPtrArray *requests, const char *metric, const char *suffix, Plo
 
 static void add_metrics(GPtrArray *requests, Samples *samples, const GPtrArray *chosen)
 {
-    const SweepKey *first = samples->keys->len ? sweep_key(samples, 0) : NULL;
-    const SweepKey *second = samples->keys->len > 1 ? sweep_key(samples, 1) : NULL;
-    g_autofree char *both = second ? g_strdup_printf("%s, %s", first->key, second->key) : NULL;
+    int x = plot_default_x(samples, &(PlotAsk){ 0 });
+    const SweepKey *first = x < 0 ? NULL : sweep_key(samples, (guint)x);
+    const SweepKey *second = samples->keys->len == 2 ? sweep_key(samples, (guint)(1 - x)) : NULL;
+    /* One variant at many values of two keys would be too many curves. */
+    bool crowded = second && samples->variants->len == 1 && second->count > MOST_CURVES &&
+                   samples->points->len == first->count * second->count;
+    g_autofree char *both = crowded ? g_strdup_printf("%s, %s", first->key, second->key) : NULL;
     for (guint i = 0; i < chosen->len; i++) {
         if (both) add(requests, chosen->pdata[i], "", plot_heat, both);
         else if (first) add(requests, chosen->pdata[i], "", plot_sweep, first->key);

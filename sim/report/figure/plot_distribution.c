@@ -5,18 +5,19 @@
 
 #include "report/figure/plot_private.h"
 
-enum { MOST_SLICES = 8, MOST_BINS = 40 };
+enum { MOST_SETTINGS = 8, MOST_BINS = 40 };
 
 #define VISIBLE 0.25            /* smallest change of a curve that a reader can see, % */
 #define MUCH 30                 /* the axis is logarithmic if its end is more than MUCH times the smallest median */
-#define TAIL 0.998              /* the x axis ends at this quantile, so that outliers do not stretch it */
+#define TAIL 0.998              /* the x axis ends at this quantile if outliers would make it twice as long */
 
 /* ---- histograms ---- */
 
-PlotHistogram *plot_histogram_read(Samples *samples, const PlotSlice *slice, const char *name)
+PlotHistogram *plot_histogram_read(Samples *samples, const PlotCell *cell, const char *name)
 {
-    g_autoptr(sqlite3_stmt) rows = plot_slice_query(
-        samples, slice, "SELECT h.high, sum(h.count) FROM histogram h JOIN run r ON r.id = h.run "
+    g_autoptr(sqlite3_stmt) rows = plot_cell_query(
+        samples, cell->variant, cell->point,
+        "SELECT h.high, sum(h.count) FROM histogram h JOIN run r ON r.id = h.run "
         "WHERE r.variant = ? AND r.point = ? AND h.name = ? GROUP BY h.high ORDER BY h.high", name);
     PlotHistogram *histogram = g_new0(PlotHistogram, 1);
     histogram->steps = g_array_new(FALSE, FALSE, sizeof(PlotStep));
@@ -30,8 +31,9 @@ PlotHistogram *plot_histogram_read(Samples *samples, const PlotSlice *slice, con
     histogram->expected = histogram->total;
     if (strcmp(name, "latency") != 0 && strcmp(name, "hops") != 0) return histogram;
     /* The number of expected deliveries is the denominator of the metric delivery_ratio. */
-    g_autoptr(sqlite3_stmt) expected = plot_slice_query(
-        samples, slice, "SELECT sum(m.denominator) FROM metric m JOIN run r ON r.id = m.run "
+    g_autoptr(sqlite3_stmt) expected = plot_cell_query(
+        samples, cell->variant, cell->point,
+        "SELECT sum(m.denominator) FROM metric m JOIN run r ON r.id = m.run "
         "WHERE r.variant = ? AND r.point = ? AND m.name = ?", "delivery_ratio");
     if (query_next(samples, expected))
         histogram->expected = fmax(histogram->total, sqlite3_column_double(expected, 0));
@@ -57,50 +59,48 @@ double plot_histogram_quantile(const PlotHistogram *histogram, double share)
 
 /* ---- curves ---- */
 
-/* Adds a cumulative curve.  At the end of the axis, the curve shows the share of nodes that were ever reached. */
-static void add_cumulative(PlotSheet *sheet, const char *name, const PlotHistogram *histogram, double factor,
-                           double start, double end)
+static void add_point(PlotCurve *curve, double x, double share)
 {
-    double below = 0, shown = 0;
-    plot_sheet_row(sheet, "snn", name, start, 0.0);
-    for (guint i = 0; i < histogram->steps->len; i++) {
-        const PlotStep *step = &g_array_index(histogram->steps, PlotStep, i);
-        below += step->count;
-        double share = 100 * below / histogram->expected;
-        if (step->value * factor > end || share - shown < VISIBLE) continue;
-        plot_sheet_row(sheet, "snn", name, step->value * factor, shown = share);
-    }
-    plot_sheet_row(sheet, "snn", name, end, 100 * histogram->total / histogram->expected);
+    plot_curve_point(curve, x, &(Estimate){ .value = share, .low = NAN, .high = NAN });
 }
 
-static void add_tail(PlotSheet *sheet, const char *name, const PlotHistogram *histogram, double factor, double *least)
+/* Adds a cumulative curve, which rises in steps, from `start` to `end`. */
+static void add_cumulative(PlotCurve *curve, const PlotHistogram *histogram, double start, double end)
+{
+    double below = 0, shown = 0;
+    add_point(curve, start, 0);
+    for (guint i = 0; i < histogram->steps->len; i++) {
+        const PlotStep *step = &g_array_index(histogram->steps, PlotStep, i);
+        if (step->value > end) break;
+        below += 100 * step->count / histogram->expected;
+        if (below - shown >= VISIBLE) add_point(curve, fmax(step->value, start), shown = below);
+    }
+    add_point(curve, end, fmin(below, 100));
+}
+
+static void add_tail(PlotCurve *curve, const PlotHistogram *histogram, double start)
 {
     double above = histogram->total, shown = 100;
-    plot_sheet_row(sheet, "snn", name, 0.0, 100.0);
+    add_point(curve, start, 100);
     for (guint i = 0; i < histogram->steps->len; i++) {
         const PlotStep *step = &g_array_index(histogram->steps, PlotStep, i);
         above -= step->count;
         double share = 100 * above / histogram->total;
-        if (share < 1e-9 || (share > 0.99 * shown && i + 1 < histogram->steps->len)) continue;
-        plot_sheet_row(sheet, "snn", name, step->value * factor, shown = share);
-        *least = fmin(*least, share);
+        if (share < 1e-9) add_point(curve, step->value, shown);
+        else if (share <= 0.99 * shown) add_point(curve, fmax(step->value, start), shown = share);
     }
 }
 
-/* Adds a histogram to the sheet: the share of values in each bin.  The bins are the same for all curves.  Returns the
- * greatest share. */
-static double add_bins(PlotSheet *sheet, const char *name, const PlotHistogram *histogram, double factor, double end)
+/* Adds the share of the values in each bin.  The bins are the same for all curves. */
+static void add_bins(PlotCurve *curve, const PlotHistogram *histogram, double end, bool whole)
 {
-    double width = end < MOST_BINS ? 1 : ceil(end / MOST_BINS), bins[MOST_BINS + 2] = { 0 }, most = 0;
+    double width = whole || end >= MOST_BINS ? ceil(end / MOST_BINS) : end / MOST_BINS, bins[MOST_BINS + 2] = { 0 };
     for (guint i = 0; i < histogram->steps->len; i++) {
         const PlotStep *step = &g_array_index(histogram->steps, PlotStep, i);
-        bins[(guint)fmin(step->value * factor / width, MOST_BINS)] += 100 * step->count / histogram->total;
+        if (step->value <= end) bins[(guint)fmin(step->value / width, MOST_BINS)] += 100 * step->count / histogram->total;
     }
-    for (guint i = 0; i <= MOST_BINS + 1 && (i - 0.5) * width <= end + width; i++) {
-        plot_sheet_row(sheet, "snn", name, (i - 0.5) * width, bins[i]);
-        most = fmax(most, bins[i]);
-    }
-    return most;
+    for (guint i = 0; i <= MOST_BINS + 1 && i * width <= end + width; i++)
+        add_point(curve, i * width - (whole ? 0.5 : 0), bins[i]);
 }
 
 /* The label of the y axis, such as "nodes reached (%)". */
@@ -112,83 +112,75 @@ static const char *share_words(const PlotAsk *ask)
     return of_nodes ? "nodes up to this value (%)" : "nodes reached (%)";
 }
 
-/* Returns the start of a logarithmic x axis; 0 if the axis is linear.  The axis is logarithmic if one variant is much
- * faster than another, because a linear axis would show the fast one as a vertical line. */
-static double start_of(const GPtrArray *histograms, const PlotAsk *ask, double factor, double end)
+/* Sets the x axis, and says if it leaves out the greatest values.  The axis is logarithmic if one variant is much faster
+ * than another, because a linear axis would show the fast one as a vertical line. */
+static void set_x(PlotCurves *chart, PlotSheet *sheet, const GPtrArray *histograms)
 {
-    double median = INFINITY, first = INFINITY;
+    const PlotAsk *ask = chart->ask;
+    double median = INFINITY, tail = 0;
+    Extent all = EXTENT_EMPTY;
     for (guint i = 0; i < histograms->len; i++) {
-        median = fmin(median, factor * plot_histogram_quantile(histograms->pdata[i], 0.5));
-        first = fmin(first, factor * plot_histogram_quantile(histograms->pdata[i], 0.02));
+        median = fmin(median, plot_histogram_quantile(histograms->pdata[i], 0.5));
+        tail = fmax(tail, plot_histogram_quantile(histograms->pdata[i], TAIL));
+        extent_add(&all, plot_histogram_quantile(histograms->pdata[i], 0));
+        extent_add(&all, plot_histogram_quantile(histograms->pdata[i], 1));
     }
-    bool is_log = ask->form == PLOT_CDF && strcmp(ask->x, "latency") == 0 && first > 0 && end > MUCH * median;
-    return is_log ? pow(10, floor(log10(first))) : 0;
-}
-
-/* Returns the end of an axis for values from 0 to `most`.  Both the end and half of it are round numbers, because small
- * panels have ticks at these two numbers. */
-static double round_end(double most)
-{
-    static const double halves[] = { 1, 2, 3, 4, 5, 10 };
-    double unit = pow(10, floor(log10(most / 2)));
-    guint i = 0;
-    while (i + 1 < G_N_ELEMENTS(halves) && 2 * halves[i] * unit < most) i++;
-    return 2 * halves[i] * unit;
-}
-
-static void set_axes(PlotSheet *sheet, const PlotAsk *ask, const PlotScale *scale, double start, double end,
-                     double extreme, const char *where)
-{
-    g_autofree char *ylabel = g_strdup_printf("%s%s%s", share_words(ask), *where ? ", " : "", where);
-    plot_sheet_text(sheet, "xlabel", scale->title);
-    plot_sheet_text(sheet, "ylabel", ylabel);
-    if (start > 0) plot_sheet_axis(sheet, 'x', start, end, 0);
-    else plot_sheet_x(sheet, 0, end, false);
-    if (ask->form == PLOT_CCDF) {
-        plot_sheet_axis(sheet, 'y', pow(10, floor(log10(fmin(extreme, 10)))), 100, 0);
-    } else if (ask->form == PLOT_HISTOGRAM) {
-        plot_sheet_number(sheet, "steps", 1);
-        plot_sheet_text(sheet, "yticks", "100");
-        plot_sheet_number(sheet, "ymin", 0);
-        plot_sheet_number(sheet, "ymax", round_end(extreme));
-    } else {
-        plot_sheet_axis(sheet, 'y', 0, 100, 20);
-    }
+    bool cut = ask->form != PLOT_CCDF && all.most > 2 * tail && tail > 0 && !ask->x_axis.range_key;
+    double last = cut ? tail : all.most;
+    chart->x = axis_of_metric(ask->x, last, &ask->x_axis);
+    double f = chart->x.scale.factor, end = last > 0 ? last * f * 1.05 : 1;
+    bool whole = strcmp(ask->x, "latency") != 0;
+    bool log = ask->x_axis.scale == AXIS_LOG || (ask->form == PLOT_CDF && !whole && all.least > 0 && last > MUCH * median);
+    chart->x.scale.whole = whole;
+    all = (Extent){ all.least * f, all.most * f, all.least_positive * f };
+    double start = log ? pow(10, floor(log10(all.least_positive))) : ask->form == PLOT_HISTOGRAM && whole ? -0.5 : 0;
+    if (ask->x_axis.scale == AXIS_LINEAR) start = fmin(start, 0);
+    axis_span(&chart->x, start, ask->form == PLOT_HISTOGRAM && whole ? end + 0.5 : end, log, &all, sheet, chart->samples);
+    if (!cut) return;
+    g_autofree char *most = measure_number(all.most / f, chart->x.scale);
+    plot_sheet_explain(sheet, "At most 0.2\u00a0%% of the values lie beyond the axis; the greatest is %s %s.", most,
+                       chart->x.scale.unit);
 }
 
 PlotSheet *plot_distribution(Samples *samples, const PlotAsk *ask)
 {
-    g_autofree char *where = NULL;
-    g_autoptr(GArray) slices = plot_slices(samples, ask->at, NULL, MOST_SLICES, &where);
+    bool bins = ask->form == PLOT_HISTOGRAM, found = false;
+    g_autoptr(PlotRoles) roles = plot_roles(samples, ask, &(RoleRules){ .most_curves = PLOT_MOST_CURVES,
+        .most_panels = PLOT_MOST_PANELS, .most_parts = bins ? 2 * PLOT_MOST_PANELS : PLOT_MOST_PARTS,
+        .most_settings = MOST_SETTINGS });
+    if (!roles) return NULL;
     g_autoptr(GPtrArray) histograms = g_ptr_array_new_with_free_func((GDestroyNotify)plot_histogram_free);
-    if (!slices) return NULL;
-    double last = 0, extreme = ask->form == PLOT_HISTOGRAM ? 0 : 100;
-    for (guint i = 0; i < slices->len; i++) {
-        g_ptr_array_add(histograms, plot_histogram_read(samples, &g_array_index(slices, PlotSlice, i), ask->x));
-        last = fmax(last, plot_histogram_quantile(histograms->pdata[i], ask->form == PLOT_CCDF ? 1 : TAIL));
+    g_autoptr(GPtrArray) curves = plot_curves_new();
+    for (guint i = 0; i < roles->cells->len; i++) {
+        PlotHistogram *histogram = plot_histogram_read(samples, plot_cell(roles, i), ask->x);
+        g_ptr_array_add(histograms, histogram);
+        plot_curves_of(curves, plot_cell(roles, i));
+        found = found || histogram->steps->len;
     }
-    PlotScale scale = plot_scale(ask->x, last);
-    double end = fmax(last * scale.scale.factor, 1e-9) * 1.05;
-    double start = start_of(histograms, ask, scale.scale.factor, end);
-    g_autoptr(PlotSheet) sheet = plot_sheet_new(ask->form == PLOT_HISTOGRAM ? "panels.gp" : "spread.gp", ask->columns,
-                                                "curve\tvalue\tshare");
-    bool found = false;
-    for (guint i = 0; i < slices->len; i++) {
-        const PlotHistogram *histogram = histograms->pdata[i];
-        const char *name = g_array_index(slices, PlotSlice, i).name;
-        if (!histogram->steps->len) continue;
-        found = true;
-        plot_sheet_block(sheet);
-        plot_sheet_mark(sheet, "curve", name, i + 1.0);
-        if (ask->form == PLOT_HISTOGRAM)
-            extreme = fmax(extreme, add_bins(sheet, name, histogram, scale.scale.factor, end));
-        else if (ask->form == PLOT_CCDF) add_tail(sheet, name, histogram, scale.scale.factor, &extreme);
-        else add_cumulative(sheet, name, histogram, scale.scale.factor, start, end);
-    }
+    if (!found) return query_fail(samples, SIM_ERROR_RESULT, "no run recorded the histogram '%s'", ask->x), NULL;
+    PlotCurves chart = { .samples = samples, .ask = ask, .roles = roles, .curves = curves,
+                         .kind = bins ? CURVES_HISTOGRAM : CURVES_SPREAD,
+                         .y = axis_new(share_words(ask), (Scale){ .factor = 1, .unit = "%" }, &ask->y_axis) };
+    PlotSheet *sheet = plot_curves_sheet(&chart);
     if (ask->form == PLOT_CDF && strcmp(ask->x, "latency") == 0)
         plot_sheet_explain(
             sheet, "Each curve shows which share of the nodes that are up has received the message by a given time.");
-    if (!found) return query_fail(samples, SIM_ERROR_RESULT, "no run recorded the histogram '%s'", ask->x), NULL;
-    set_axes(sheet, ask, &scale, start, end, extreme, where);
-    return g_steal_pointer(&sheet);
+    if (samples->replications > 1) plot_sheet_explain(sheet, "All %u runs together.", samples->replications);
+    set_x(&chart, sheet, histograms);
+    double start = chart.x.low / chart.x.scale.factor, end = chart.x.high / chart.x.scale.factor;
+    for (guint i = 0; i < curves->len && end > 0; i++) {
+        const PlotHistogram *histogram = histograms->pdata[i];
+        if (!(histogram->expected > 0)) add_point(curves->pdata[i], end, NAN);
+        else if (bins) add_bins(curves->pdata[i], histogram, end, chart.x.scale.whole);
+        else if (ask->form == PLOT_CCDF) add_tail(curves->pdata[i], histogram, start);
+        else add_cumulative(curves->pdata[i], histogram, start, end);
+    }
+    Extent shares = plot_curves_extent(curves, EXTENT_MEANS, 1);
+    if (chart.y.wish.scale == AXIS_LOG) shares.least = shares.least_positive;
+    chart.y.is_share = !bins;
+    if (ask->form != PLOT_CCDF || chart.y.wish.scale == AXIS_LINEAR) axis_fit(&chart.y, &shares, false, sheet, samples);
+    else axis_span(&chart.y, pow(10, floor(log10(fmin(shares.least, 10)))), 100, true, &shares, sheet, samples);
+    chart.y.is_share = true;
+    plot_curves_finish(&chart, sheet);
+    return sheet;
 }

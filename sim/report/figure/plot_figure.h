@@ -4,7 +4,7 @@
 #pragma once
 #include "core/units.h"
 #include "report/figure/plot_setting.h"
-#include "report/figure/plot_sheet.h"
+#include "report/frame/axis.h"
 
 typedef struct PlotAsk PlotAsk;
 
@@ -18,13 +18,16 @@ struct PlotAsk {
     const char *format;         /* image formats, such as "svg, pdf"; NULL: the default */
     const char *y;              /* a metric, a series over time, or the value that colours the nodes of an overlay */
     const char *x;              /* a key of [sweep] (or two), a metric, or a histogram */
-    const char *at;             /* sweep point to show; NULL or "": the one where the variants differ most */
+    const char *curves, *panels;        /* "variant" or a key of [sweep]; NULL: the default */
+    const char *at;             /* values of swept keys; NULL or "": the default */
+    const char *variants;       /* list of the variants to show; NULL: all */
+    AxisWish x_axis, y_axis;
     const char *of;             /* variant to show in a sequence chart; NULL or "": the first */
-    unsigned columns;           /* 1: as wide as one text column of a paper; 2: two columns; 0: automatic */
+    double width, height;       /* size on paper, mm; 0: automatic */
     SimTime from, until;        /* time span of a sequence chart; both -1: the time around the first failure */
     bool transport;             /* a sequence chart also shows packets that set up, acknowledge or close connections */
     const char *title;          /* title above the figure; NULL or "": none */
-    bool caption;               /* add a caption below the figure */
+    bool caption;               /* draw the caption below the figure */
     const char *about;          /* the comment above the [plot] section of the scenario; NULL or "": none */
     enum { PLOT_CDF, PLOT_CCDF, PLOT_HISTOGRAM, PLOT_BOX } form;    /* how to draw a distribution */
 };

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <math.h>
 
-#include "report/figure/plot_figure.h"
-#include "report/figure/plot_picture.h"
+#include "report/figure/plot_private.h"
 
 enum { MOST_LINKS = 8000 };
 
@@ -29,15 +28,20 @@ static void add_panel(PlotSheet *sheet, const Picture *picture)
 
 PlotSheet *plot_film(Samples *samples, const PlotAsk *ask)
 {
-    g_autofree char *where = NULL;
-    g_autoptr(GArray) slices = NULL;
-    g_autoptr(GPtrArray) pictures = plot_pictures(samples, ask->at, &slices, &where);
+    g_autoptr(PlotRoles) roles = NULL;
+    g_autoptr(GPtrArray) pictures = plot_pictures(samples, ask, &roles);
     if (!pictures) return NULL;
-    PlotSheet *sheet = plot_sheet_new("film.gp", pictures->len > 1 ? 2 : 1, "see film.gp");
+    PlotSheet *sheet = plot_sheet_new("film.gp", pictures->len > 1 ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN, 0,
+                                      "see film.gp");
+    plot_roles_tell(roles, sheet);
     double last = 1, nodes = 1;
     for (guint i = 0; i < pictures->len; i++) {
         const Picture *picture = pictures->pdata[i];
-        plot_sheet_mark(sheet, "curve", g_array_index(slices, PlotSlice, i).name, i + 1.0);
+        g_autofree char *name = plot_picture_name(roles, plot_cell(roles, i));
+        Paint paint = plot_cell_paint(samples, roles, plot_cell(roles, i));
+        plot_sheet_mark(sheet, "curve", name, paint.number + 1.0);
+        g_autofree char *colours = g_strdup_printf("0x%s 0x%s", paint.line + 1, paint.name + 1);
+        plot_sheet_text(sheet, "paint", paint.own || paint.number >= 8 ? colours : "-");
         add_panel(sheet, picture);
         nodes = fmax(nodes, picture->nodes);
         for (guint n = 0; n < picture->nodes; n++) last = fmax(last, picture->node[n].latency);
@@ -46,6 +50,6 @@ PlotSheet *plot_film(Samples *samples, const PlotAsk *ask)
     guint rows = (pictures->len + across - 1) / across;
     plot_sheet_number(sheet, "nodes", nodes);
     plot_sheet_number(sheet, "span", 1.05 * last);
-    plot_sheet_number(sheet, "height", 6 + rows * ((sheet->columns == 2 ? 175.0 : 85.0) / across + 4));
+    plot_sheet_number(sheet, "height", 6 + rows * (sheet->width / across + 4));
     return sheet;
 }

@@ -27,7 +27,7 @@ static bool save(const char *directory, const char *name, const char *bytes, gss
 {
     g_autofree char *path = g_build_filename(directory, name, NULL);
     g_autoptr(GError) why = NULL;
-    if (g_file_set_contents(path, bytes, length, &why)) return true;
+    if (g_file_set_contents_full(path, bytes, length, G_FILE_SET_CONTENTS_CONSISTENT, 0666, &why)) return true;
     return error_set(error, SIM_ERROR_FILE, "%s", why->message);
 }
 
@@ -36,12 +36,14 @@ static bool save_input(const PlotSheet *sheet, const char *style, const char *di
                        GError **error)
 {
     g_autofree char *own = NULL, *data = g_strconcat(name, ".tsv", NULL);
-    g_autofree char *labels = g_strconcat(name, ".labels.tsv", NULL);
+    g_autofree char *labels = g_strconcat(name, ".labels.tsv", NULL), *layout = g_strconcat(name, ".layout.tsv", NULL);
     g_autoptr(GError) why = NULL;
     if (style && !g_file_get_contents(style, &own, NULL, &why))
         return error_set(error, SIM_ERROR_FILE, "%s", why->message);
-    return save(directory, "style.gp", own ? own : plot_script_text("style.gp"), -1, error) &&
-           save(directory, "names.gp", plot_script_text("names.gp"), -1, error) &&
+    bool framed = !sheet->layout->len || (save(directory, "frame.gp", plot_script_text("frame.gp"), -1, error) &&
+                                          save(directory, "curves.gp", plot_script_text("curves.gp"), -1, error) &&
+                                          save(directory, layout, sheet->layout->str, -1, error));
+    return framed && save(directory, "style.gp", own ? own : plot_script_text("style.gp"), -1, error) &&
            save(directory, sheet->script, plot_script_text(sheet->script), -1, error) &&
            save(directory, data, sheet->data->str, (gssize)sheet->data->len, error) &&
            save(directory, labels, sheet->labels->str, (gssize)sheet->labels->len, error);
@@ -52,7 +54,7 @@ static bool save_input(const PlotSheet *sheet, const char *style, const char *di
 static bool run(const PlotSheet *sheet, const char *directory, const char *image, GError **error)
 {
     g_autofree char *output = NULL;
-    char *columns = sheet->columns == 2 ? "2" : "1";
+    char *columns = sheet->width > 100 ? "2" : "1";
     char *command[] = { "gnuplot", "-d", "-c", (char *)sheet->script, "drawing.tsv", (char *)image, columns, NULL };
     g_auto(GStrv) environment = g_environ_setenv(g_get_environ(), "LC_ALL", "C.UTF-8", TRUE);
     g_autoptr(GError) why = NULL;
@@ -136,6 +138,11 @@ bool plot_gnuplot_draw(const PlotSheet *sheet, const char *directory, const char
         !draw(sheet, style, image, directory, image, error)) return false;
     g_ptr_array_add(drawn, g_build_filename(directory, image, NULL));
     return true;
+}
+
+bool plot_gnuplot_beside(const char *directory, const char *name, const char *text, GError **error)
+{
+    return save(directory, name, text, -1, error);
 }
 
 bool plot_gnuplot_save(const PlotSheet *sheet, const char *file, GError **error)

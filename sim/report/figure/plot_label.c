@@ -1,57 +1,99 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/figure/plot_private.h"
-
-#include <math.h>
+/* The caption of a figure. */
 #include <string.h>
 
-/* Axis labels of histograms and time series.  The axis gets the unit of the metric `unit_from`. */
-static const struct { const char *name, *unit_from, *label; } others[] = {
-    { "latency", "latency_mean_ms", "time since a message was sent" }, { "hops", "hops_mean", "hops" },
-    { "degree", "load_mean", "neighbors per node" }, { "load", "load_mean", "messages sent per node" },
-    { "available", "available_mean", "nodes up" },
-};
+#include "report/comment.h"
+#include "report/figure/font.h"
+#include "report/figure/plot_private.h"
 
-PlotScale plot_scale(const char *name, double most)
+#define SMALL 9.333             /* font size in px: 7 pt */
+#define MOST_REACHED 0.9        /* if fewer nodes are reached, a latency needs a caveat */
+#define LEAD 12.0               /* distance between two lines of text, px */
+
+/* Adds a paragraph, with a full stop at the end if it is missing. */
+static void add(GStrvBuilder *paragraphs, const char *text)
 {
-    size_t i = 0;
-    while (i < G_N_ELEMENTS(others) && strcmp(others[i].name, name) != 0) i++;
-    const char *label = i < G_N_ELEMENTS(others) ? others[i].label : NULL;
-    Scale scale = measure_scale(label ? others[i].unit_from : name, most);
-    g_autofree char *title = !label ? measure_heading(name, scale)
-                             : *scale.unit ? g_strdup_printf("%s (%s)", label, scale.unit) : g_strdup(label);
-    return (PlotScale){ g_intern_string(title), scale, strcmp(scale.unit, "%") == 0 };
+    if (!*text) return;
+    g_autofree char *ended = g_strconcat(text, strchr(".?!", text[strlen(text) - 1]) ? "" : ".", NULL);
+    g_autofree char *clean = font_printable(ended);
+    g_strv_builder_add(paragraphs, clean);
 }
 
-void plot_explain(PlotSheet *sheet, const char *metric, const char *mean, const char *interval, guint runs)
+char **plot_caption(Samples *samples, const PlotAsk *ask, const char *key)
+{
+    g_autoptr(GStrvBuilder) paragraphs = g_strv_builder_new();
+    g_autofree char *question = comment_question(samples->text);
+    g_autofree char *title = g_key_file_get_value(samples->scenario, "scenario", "title", NULL);
+    bool has_own = ask->about && *ask->about;
+    add(paragraphs, has_own ? ask->about : *question || !title ? question : g_strstrip(title));
+    add(paragraphs, key);
+    g_autoptr(GArray) variants = has_own ? NULL : plot_variants_of(samples, ask);
+    for (guint i = 0; variants && i < variants->len && (ask->of || i < PLOT_MOST_CURVES); i++) {
+        guint v = g_array_index(variants, guint, i);
+        if (ask->of && strcmp(ask->of, samples_variant(samples, v)) != 0) continue;
+        g_autofree char *section = g_strconcat("variant ", samples_variant(samples, v), NULL);
+        g_autofree char *about = comment_above(samples->text, section);
+        g_autofree char *text = g_strdup_printf("%s: %s", samples_label(samples, v), about);
+        if (*about) add(paragraphs, text);
+    }
+    return g_strv_builder_end(paragraphs);
+}
+
+char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const char *key, double room, double size)
+{
+    g_autoptr(GStrvBuilder) lines = g_strv_builder_new();
+    g_auto(GStrv) paragraphs = ask->caption ? plot_caption(samples, ask, key) : NULL;
+    for (guint i = 0; paragraphs && paragraphs[i]; i++) {
+        g_auto(GStrv) wrapped = font_wrap(paragraphs[i], room, size, false);
+        g_strv_builder_addv(lines, (const char **)wrapped);
+    }
+    return g_strv_builder_end(lines);
+}
+
+PlotSheet *plot_caption_sheet(Canvas *canvas, Samples *samples, const PlotAsk *ask, const char *key, double width,
+                              double height)
+{
+    g_auto(GStrv) lines = plot_caption_lines(samples, ask, key, width - 4, SMALL);
+    CanvasFont font = { .size = SMALL, .colour = "#59626d" };
+    for (guint i = 0; lines[i]; i++) canvas_text(canvas, 2, height + 6 + LEAD * (i + 1), &font, lines[i]);
+    if (ask->width > 0) canvas_paper(canvas, ask->width, ask->height);
+    PlotSheet *sheet = canvas_sheet(canvas, *lines ? height + 12 + LEAD * g_strv_length(lines) : height);
+    plot_sheet_explain(sheet, "%s", key);
+    return sheet;
+}
+
+void plot_describe(PlotSheet *sheet, const char *what, const char *against, const PlotRoles *roles)
+{
+    g_autoptr(GString) text = g_string_new(what);
+    if (against) g_string_append_printf(text, " against %s", against);
+    if (*roles->by) g_string_append_printf(text, ", by %s", roles->by);
+    if (*roles->where) g_string_append_printf(text, "; %s", roles->where);
+    *text->str = g_ascii_toupper(*text->str);
+    g_string_append(text, sheet->key->len ? ". " : ".");
+    g_string_prepend(sheet->key, text->str);
+    plot_roles_tell(roles, sheet);
+}
+
+void plot_explain(PlotSheet *sheet, Samples *samples, const char *metric, const char *mean, const char *interval)
 {
     const MetricName *known = metric ? measure_find(metric) : NULL;
-    if (known) plot_sheet_explain(sheet, "%c%s: %s.", g_ascii_toupper(*known->label), known->label + 1, known->help);
-    if (runs > 1) plot_sheet_explain(sheet, "%s: mean of %u runs%s%s%s.", mean, runs, interval ? "; " : "",
-                                     interval ? interval : "", interval ? ": 95\u00a0% confidence interval" : "");
-}
-
-/* The distance between ticks: 1, 2 or 5 times a power of ten, so that about `steps` of them cover `range`. */
-static double step_of(double range, double steps)
-{
-    double power = pow(10, floor(log10(range / steps))), factor = range / steps / power;
-    return power * (factor < 1.5 ? 1 : factor < 3.5 ? 2 : factor < 7.5 ? 5 : 10);
-}
-
-void plot_scale_axis(PlotSheet *sheet, char axis, const PlotScale *scale, double least, double most, bool may_be_log)
-{
-    double low = 0, high = 100, step = 20;
-    bool is_share = scale->is_share && least >= 0 && most <= 100.001;
-    if (!is_share && may_be_log && least > 0 && most > 20 * least) {
-        plot_sheet_axis(sheet, axis, pow(10, floor(log10(least))), pow(10, ceil(log10(most))), 0);
-        return;
+    if (known && *known->label)
+        plot_sheet_explain(sheet, "%c%s: %s.", g_ascii_toupper(*known->label), known->label + 1, known->help);
+    int reach = metric && g_str_has_prefix(metric, "latency_") ? samples_find(samples->metrics, "delivery_ratio") : -1;
+    double lowest, highest;
+    if (reach >= 0 && samples_extremes(samples, (guint)reach, &lowest, &highest) && lowest < MOST_REACHED) {
+        static const char caveat[] = "Latency counts only the nodes that were reached.";
+        plot_sheet_explain(sheet, caveat);
+        g_string_append_printf(sheet->omitted, "%s%s", sheet->omitted->len ? " " : "", caveat);
     }
-    if (!is_share) {
-        low = fmin(least, 0), high = fmax(most, 0), step = step_of(high > low ? high - low : 1, 5);
-        if (scale->scale.whole) step = fmax(step, 1);
-        low = floor(low / step) * step;
-        high = ceil(high / step) * step;
-        if (!(high > low)) high = low + step;
-    }
-    if (axis == 'x') plot_sheet_x(sheet, low, high, !is_share && scale->scale.whole);
-    else plot_sheet_axis(sheet, axis, low, high, step);
+    guint least = G_MAXUINT, most = 0, points = samples->points->len;
+    int index = metric ? samples_find(samples->metrics, metric) : -1;
+    for (guint i = 0, count; index >= 0 && i < samples->variants->len * points; i++)
+        if (samples_of(samples, i / points, i % points, (guint)index, &count))
+            least = MIN(least, count), most = MAX(most, count);
+    if (!most) least = most = samples->replications;
+    g_autofree char *runs = least < most ? g_strdup_printf("%u to %u", least, most) : g_strdup_printf("%u", most);
+    if (most < 2) plot_sheet_explain(sheet, "One run.");
+    else plot_sheet_explain(sheet, "%s: mean of %s runs%s%s%s.", mean, runs, interval ? "; " : "",
+                            interval ? interval : "", interval ? ": 95\u00a0% confidence interval" : "");
 }

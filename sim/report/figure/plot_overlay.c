@@ -14,6 +14,16 @@
 #define BIG 10.67               /* font size: 8 pt */
 #define SMALL 9.33              /* font size: 7 pt */
 
+/* Writes a text in small letters from `y` downwards, and returns the height below it. */
+static double add_remark(Canvas *canvas, const char *text, double width, double y)
+{
+    g_autofree char *clean = font_printable(text);
+    g_auto(GStrv) lines = font_wrap(clean, width, SMALL, false);
+    for (guint i = 0; lines[i]; i++, y += LINE)
+        canvas_text(canvas, 0, y + 10, &(CanvasFont){ .size = SMALL, .colour = "#59626d" }, lines[i]);
+    return y;
+}
+
 /* Draws the title, and below it `where`, which describes the sweep point.  Returns their total height in px. */
 static double add_title(Canvas *canvas, const PlotAsk *ask, const char *where, double width)
 {
@@ -21,10 +31,7 @@ static double add_title(Canvas *canvas, const PlotAsk *ask, const char *where, d
     g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", width, BIG, false);
     CanvasFont font = { .size = BIG, .colour = "#14181d", .anchor = CANVAS_CENTER };
     for (guint i = 0; title[i]; i++, y += LINE) canvas_text(canvas, width / 2, y + 11, &font, title[i]);
-    if (!*where) return y;
-    g_autofree char *text = font_shorten(where, width, SMALL, false);
-    canvas_text(canvas, 0, y + 10, &(CanvasFont){ .size = SMALL, .colour = "#59626d" }, text);
-    return y + LINE;
+    return add_remark(canvas, where, width, y);
 }
 
 /* Returns the part of the caption that explains the marks of this figure.  Free it. */
@@ -46,27 +53,66 @@ static char *key_of(const PlotAsk *ask, const GPtrArray *pictures)
     return g_string_free(key, FALSE);
 }
 
+/* Returns sentences on what a reader cannot see in the pictures.  Free the text. */
+static char *remarks_of(const GPtrArray *pictures, const PlotRoles *roles)
+{
+    bool source_down = false;
+    guint shown = 0;
+    for (guint i = 0; i < pictures->len; i++) {
+        const Picture *picture = pictures->pdata[i];
+        source_down |= picture->source != NODE_NONE && picture->node[picture->source].state == PICTURE_DOWN;
+        if (picture->all > picture->nodes) shown = picture->nodes;
+    }
+    GString *text = g_string_new(roles->omitted->str);
+    if (source_down) g_string_append(text, " The source is down in this run, so it reaches no node.");
+    if (shown) g_string_append_printf(text, " Only the %u nodes nearest to the source are shown and counted.", shown);
+    return g_strchug(g_string_free(text, FALSE));
+}
+
+/* The height of the names of the panels above their usual heading, px. */
+static double names_height(const PlotRoles *roles, double side)
+{
+    guint most = 1;
+    for (guint i = 0; i < roles->cells->len; i++) {
+        g_autofree char *name = plot_picture_name(roles, plot_cell(roles, i)), *clean = font_printable(name);
+        g_auto(GStrv) lines = font_wrap(clean, side, BIG, true);
+        most = MAX(most, g_strv_length(lines));
+    }
+    return OVERLAY_LINE * (most - 1);
+}
+
 PlotSheet *plot_overlay(Samples *samples, const PlotAsk *ask)
 {
-    g_autofree char *where = NULL;
-    g_autoptr(GArray) slices = NULL;
-    g_autoptr(GPtrArray) pictures = plot_pictures(samples, ask->at, &slices, &where);
+    g_autoptr(PlotRoles) roles = NULL;
+    g_autoptr(GPtrArray) pictures = plot_pictures(samples, ask, &roles);
     if (!pictures) return NULL;
-    bool wide = ask->columns ? ask->columns == 2 : pictures->len > 1;
-    guint across = pictures->len == 4 ? 2 : MIN(pictures->len, 3);
-    double width = (!wide ? 85 : across < 3 ? 135 : 175) * CANVAS_MM, side = (width - GAP * (across - 1)) / across;
+    double paper = ask->width > 0 ? ask->width : pictures->len > 1 ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN;
+    guint across = pictures->len == 4 ? MIN(2, grid_across(4, paper / 42)) : grid_across(pictures->len, paper / 52);
+    if (pictures->len == 2 && paper >= 80) across = 2;
+    /* Two pictures are enlarged to the width of the paper.  The legend of a picture needs 55 mm. */
+    double width = (paper > 135 && across < 3 ? 135 : fmax(paper, 60 * across - 5)) * CANVAS_MM;
+    double side = (width - GAP * (across - 1)) / across, names = names_height(roles, side);
     g_autoptr(Canvas) canvas = canvas_new(width);
-    double top = add_title(canvas, ask, where, width);
+    canvas_paper(canvas, paper, 0);
+    g_autofree char *where = plot_roles_heading(roles), *remarks = remarks_of(pictures, roles);
+    double top = add_title(canvas, ask, where, width), step = names + OVERLAY_HEAD + side;
     for (guint i = 0; i < pictures->len; i++) {
-        const PlotSlice *slice = &g_array_index(slices, PlotSlice, i);
-        OverlayPanel panel = { .picture = pictures->pdata[i], .name = slice->name, .shaded_by = ask->y, .side = side,
-                               .variant = samples->variants->len > 1 ? slice->variant : 0,
-                               .left = i % across * (side + GAP), .top = top + i / across * (side + OVERLAY_HEAD) };
+        g_autofree char *name = plot_picture_name(roles, plot_cell(roles, i));
+        guint row = i / across;
+        OverlayPanel panel = { .picture = pictures->pdata[i], .name = name, .shaded_by = ask->y, .side = side,
+                               .paint = paint_of_variant(samples, plot_cell(roles, i)->variant),
+                               .left = i % across * (side + GAP), .top = top + names + row * step };
         overlay_panel(canvas, &panel);
     }
-    double height = top + (OVERLAY_HEAD + side) * ((pictures->len + across - 1) / across);
-    g_autofree char *key = key_of(ask, pictures);
-    return canvas_sheet(canvas, plot_caption_draw(canvas, samples, ask, key, width, height));
+    guint rows = (pictures->len + across - 1) / across;
+    double height = add_remark(canvas, remarks, width, top + step * rows);
+    g_autofree char *marks = key_of(ask, pictures);
+    g_autofree char *key = g_strconcat("The overlay in one run", *where ? " (" : "", where, *where ? "). " : ". ",
+                                       marks, remarks[roles->omitted->len] ? " " : "",
+                                       g_strchug(remarks + roles->omitted->len), NULL);
+    PlotSheet *sheet = plot_caption_sheet(canvas, samples, ask, key, width, height);
+    plot_roles_tell(roles, sheet);
+    return sheet;
 }
 
 /* ---- a topology without results ---- */

@@ -30,6 +30,7 @@ typedef struct {
 
 typedef struct {
     guint nodes;
+    guint all;                  /* number of nodes before plot_picture_sample(); only plot_pictures() sets it */
     PictureNode *node;
     char *workload;             /* name of the workload that made the publication */
     gint64 number;              /* number of the publication in its workload; -1: no publication was made */
@@ -45,10 +46,6 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Picture, plot_picture_free)
  * If possible, uses the same publication as the picture `like` (may be NULL), so that the two can be compared.
  * Otherwise uses a typical publication, preferably one that was made during a failure. */
 Picture *plot_picture_read(Samples *samples, gint64 run, const Picture *like);
-
-/* Returns an array of Picture *, ready to be drawn. plot_slices() chooses the runs and sets *slices and *where.  Runs
- * that recorded no overlay are left out.  If no run remains, returns NULL and sets samples->error. */
-GPtrArray *plot_pictures(Samples *samples, const char *at, GArray **slices, char **where);
 
 /* Places the nodes in rings around the source, one ring per hop.  Leaves of the tree are in the outermost ring.  The
  * same links and source always give the same positions. */

@@ -4,6 +4,8 @@
 #include "report/figure/canvas.h"
 #include "report/figure/plot_figure.h"
 #include "report/figure/plot_picture.h"
+#include "report/figure/plot_roles.h"
+#include "report/frame/grid.h"
 #include "report/measure.h"
 
 /* ---- which figures to draw ---- */
@@ -20,55 +22,74 @@ void plot_choice_asked(GPtrArray *requests, Samples *samples);
 /* Adds the default figures, which depend on what the scenario varies; the most important figure is first. */
 void plot_choice_default(GPtrArray *requests, Samples *samples);
 
-/* ---- the caption ---- */
+/* ---- the caption (plot_label.c) ---- */
 
-/* Draws the caption below a drawing.  `top` is the height of the drawing, in pixels.  The caption ends with the text
- * `key`, which explains how to read the figure.  Returns the height of drawing and caption together. */
-double plot_caption_draw(Canvas *canvas, Samples *samples, const PlotAsk *ask, const char *key, double width,
-                         double top);
+/* Returns the caption of a figure as paragraphs: comments from the scenario, and `key`, which says what the figure
+ * shows.  Free with g_strfreev(). */
+char **plot_caption(Samples *samples, const PlotAsk *ask, const char *key);
 
-/* ---- labels and scales of the axes; units and number formats come from report/measure.h ---- */
+/* Breaks the caption into lines that are at most `room` wide in the font `size`.  There are none unless the scenario
+ * asks for a drawn caption. */
+char **plot_caption_lines(Samples *samples, const PlotAsk *ask, const char *key, double room, double size);
 
-typedef struct {
-    const char *title;          /* label of the axis, such as "nodes reached (%)" */
-    Scale scale;                /* unit of the axis, and the factor that converts values to it */
-    bool is_share;              /* the axis goes from 0 to 100 % */
-} PlotScale;
+/* Finishes a drawing that is `width` x `height` px: adds the caption if it is wanted, and sets the size on paper. */
+PlotSheet *plot_caption_sheet(Canvas *canvas, Samples *samples, const PlotAsk *ask, const char *key, double width,
+                              double height);
 
-/* Returns the axis label and the unit for a metric, series or histogram.  `most` is the greatest value to show; it
- * determines the unit, for example ms or s. */
-PlotScale plot_scale(const char *name, double most);
+/* Adds the first sentence of the caption, such as "Nodes reached (%) against nodes crashed (%), with nodes: 100."
+ * `against` may be NULL. */
+void plot_describe(PlotSheet *sheet, const char *what, const char *against, const PlotRoles *roles);
 
-/* Adds two sentences to the caption.  The first describes `metric`, unless it is NULL.  The second is for example
+/* Adds sentences to the caption.  The first describes `metric`, unless it is NULL.  The second is for example
  * "Line: mean of 10 runs; band: 95 % confidence interval", where `mean` is "Line" and `interval` is "band".  `interval`
  * is NULL if the figure shows no intervals. */
-void plot_explain(PlotSheet *sheet, const char *metric, const char *mean, const char *interval, guint runs);
+void plot_explain(PlotSheet *sheet, Samples *samples, const char *metric, const char *mean, const char *interval);
 
-/* Sets the ends and ticks of the axis 'x' or 'y' so that it shows the values from `least` to `most`, in the unit of the
- * axis.  The axis is logarithmic if `may_be_log` is true and the values differ by more than a factor of 20. */
-void plot_scale_axis(PlotSheet *sheet, char axis, const PlotScale *scale, double least, double most, bool may_be_log);
+/* ---- curves in panels (plot_curves.c) ---- */
 
-/* ---- curves of a metric with confidence bands; if they would hide each other, each has its own panel ---- */
+enum { PLOT_MOST_CURVES = 24, PLOT_MOST_PANELS = 24, PLOT_MOST_PARTS = 288, PLOT_MOST_SETTINGS = 12 };
 
-typedef struct {
-    char *name;
-    guint colour;               /* index of the colour; a variant has the same colour in every figure */
-    GArray *points;             /* array of PlotCurvePoint, sorted by x; the values have the unit of the database */
-    guint runs;                 /* greatest number of runs that were averaged for one point */
-} PlotCurve;
-
+/* The values have the unit of the database.  If `value` is NaN, the curve has a gap. */
 typedef struct { double x, value, low, high; } PlotCurvePoint;
 
-GPtrArray *plot_curves_new(void);       /* an array of PlotCurve * */
-PlotCurve *plot_curves_add(GPtrArray *curves, const char *name, guint colour);
+typedef struct {
+    const PlotCell *cell;       /* the first of its cells */
+    GArray *points;             /* array of PlotCurvePoint, sorted by x */
+} PlotCurve;
 
-/* Adds a point to a curve, unless `mean` has no value. */
+typedef struct {
+    Samples *samples;
+    const PlotAsk *ask;
+    const PlotRoles *roles;
+    enum { CURVES_SWEEP, CURVES_TIME, CURVES_SPREAD, CURVES_HISTOGRAM, CURVES_TRADEOFF } kind;
+    GPtrArray *curves;          /* array of PlotCurve * */
+    PlotAxis x, y;
+    GArray *failures;           /* array of GridFailure, or NULL */
+    bool split;                 /* each curve has a panel of its own; set by plot_curves_sheet() */
+} PlotCurves;
+
+GPtrArray *plot_curves_new(void);       /* an array of PlotCurve * */
+
+/* Returns the curve that shows this cell.  The cells must come in the order of PlotRoles. */
+PlotCurve *plot_curves_of(GPtrArray *curves, const PlotCell *cell);
+
 void plot_curve_point(PlotCurve *curve, double x, const Estimate *mean);
 
-/* Makes a figure with these curves of `metric`, and sets its y axis.  Uses the gnuplot file `script`, or panels.gp if
- * each curve needs its own panel.  `where` describes the sweep point for the label of the y axis; it may be "". */
-PlotSheet *plot_curves_sheet(const GPtrArray *curves, const char *script, const char *metric, const char *where,
-                             unsigned columns);
+/* Sets the y axis to show `metric`, and makes the sheet.  Adds the values and their intervals to the axis. */
+PlotSheet *plot_curves_of_metric(PlotCurves *chart, const char *metric, const char *title);
+
+/* Makes the sheet; the caller then sets the ranges of the axes. */
+PlotSheet *plot_curves_sheet(PlotCurves *chart);
+
+/* The extent of the x values, or of the y values with or without their intervals, multiplied by `factor`. */
+typedef enum { EXTENT_X, EXTENT_MEANS, EXTENT_BANDS } ExtentOf;
+Extent plot_curves_extent(const GPtrArray *curves, ExtentOf what, double factor);
+
+/* Writes the data and the layout. */
+void plot_curves_finish(PlotCurves *chart, PlotSheet *sheet);
+
+/* Draws y in a row for each value of the swept key number `key`. */
+PlotSheet *plot_names_of_key(Samples *samples, const PlotAsk *ask, guint key);
 
 /* ---- histograms of latency, hops, degree or load, added up over all runs of a variant at one sweep point ---- */
 
@@ -81,23 +102,31 @@ typedef struct {
 } PlotHistogram;
 
 /* Reads the histogram `name`.  If no run recorded it, the result is empty. */
-PlotHistogram *plot_histogram_read(Samples *samples, const PlotSlice *slice, const char *name);
+PlotHistogram *plot_histogram_read(Samples *samples, const PlotCell *cell, const char *name);
 void plot_histogram_free(PlotHistogram *histogram);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(PlotHistogram, plot_histogram_free)
 
 /* The quantile for a share from 0 to 1 (0.5: the median); NaN if the histogram is empty. */
 double plot_histogram_quantile(const PlotHistogram *histogram, double share);
 
+/* Returns a Picture *, ready to be drawn, for each cell of *roles, which it sets.  Runs that recorded no overlay are
+ * left out.  If no run remains, returns NULL and sets samples->error. */
+GPtrArray *plot_pictures(Samples *samples, const PlotAsk *ask, PlotRoles **roles);
+
+/* The heading of the picture of a cell.  Free it. */
+char *plot_picture_name(const PlotRoles *roles, const PlotCell *cell);
+
 /* ---- the drawing of one overlay: its links, the path of a publication, the nodes that it did not reach ---- */
 
 #define OVERLAY_HEAD (10.5 * CANVAS_MM)         /* height of the heading of a panel (its name and legend), px */
 
+#define OVERLAY_LINE 13.0                       /* further lines of a long name stand above the heading, px */
 enum { OVERLAY_SHADES = 4 };
 
 typedef struct {
     const Picture *picture;     /* must already contain the positions of the nodes */
     const char *name;
-    guint variant;              /* index of the variant, which determines the colour */
+    Paint paint;                /* colour of the variant; all zero: that of the first variant */
     /* "latency" or "degree": nodes are shaded by this value.  Otherwise they have the colour of the variant. */
     const char *shaded_by;
     double left, top;           /* position of the panel, px */

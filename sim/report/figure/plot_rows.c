@@ -1,64 +1,109 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Draws figures with one row per variant (means, differences or quartiles), and one metric against another. */
+/* Draws figures with one row per variant, setting or section: means, differences or quartiles. */
 #include <math.h>
 #include <string.h>
 
+#include "report/comparison.h"
 #include "report/figure/plot_private.h"
-#include "scenario/metrics.h"
+#include "report/frame/rows.h"
 
-enum { MOST_ROWS = 12, MOST_VARIANTS = 16, SPACIOUS_ROWS = 6 };
-
-/* One row of a figure that plots/rows.gp draws. */
-typedef struct {
-    const char *name;
-    guint variant;
-    double value, low, high, inner_low, inner_high;
-    bool hollow;
-} Row;
+enum { MOST_ROWS = 48, FEW_ROWS = 12 };
 
 typedef struct {
+    Samples *samples;
+    const PlotAsk *ask;
+    PlotRoles *roles;
     PlotSheet *sheet;
-    guint y;                    /* position of the next row; the bottom row has the position 1 */
-    bool interval;              /* true if at least one row has an interval */
-    double least, most;         /* range that contains all values and intervals */
+    FrameRows frame;
+    GPtrArray *texts;           /* owns the texts of `frame` */
+    Extent extent;              /* of all values and intervals */
+    bool interval;              /* at least one row has an interval */
 } Rows;
 
-static Rows rows_new(guint rows, unsigned columns)
+static void rows_clear(Rows *rows)
 {
-    PlotSheet *sheet = plot_sheet_new("rows.gp", columns, "row\ty\tvalue\tlow\thigh\tinner low\tinner high");
-    plot_sheet_number(sheet, "height", 21 + (rows > SPACIOUS_ROWS ? 5 : 7) * rows);      /* height in mm */
-    return (Rows){ .sheet = sheet, .y = rows, .least = NAN, .most = NAN };
+    g_clear_pointer(&rows->roles, plot_roles_free);
+    g_clear_pointer(&rows->sheet, plot_sheet_free);
+    g_clear_pointer(&rows->frame.rows, g_array_unref);
+    g_clear_pointer(&rows->texts, g_ptr_array_unref);
+}
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Rows, rows_clear)
+
+static bool rows_begin(Rows *rows, Samples *samples, const PlotAsk *ask, RoleRules rules)
+{
+    rules.most_curves = rules.most_panels = rules.most_parts = MOST_ROWS;
+    *rows = (Rows){ .samples = samples, .ask = ask, .roles = plot_roles(samples, ask, &rules), .extent = EXTENT_EMPTY,
+                    .frame.rows = g_array_new(FALSE, FALSE, sizeof(FrameRow)),
+                    .texts = g_ptr_array_new_with_free_func(g_free) };
+    rows->sheet = plot_sheet_new("rows.gp", ask->width > 0 ? ask->width : PLOT_ONE_COLUMN, ask->height,
+                                 "row\ty\tvalue\tlow\thigh\tinner low\tinner high");
+    return rows->roles != NULL;
 }
 
-static void add_row(Rows *rows, const Row *row, const char *words)
+static const char *keep(Rows *rows, char *text) { return g_ptr_array_add(rows->texts, text), text; }
+
+/* Sets the axis of the values.  They are drawn from left to right, although the key `y` names them; so the range and
+ * the scale of either axis apply.  `by_x` is true if the key `x` names them. */
+static void set_axis(Rows *rows, const char *name, double most, bool by_x)
 {
-    double y = rows->y--;
-    plot_sheet_block(rows->sheet);
-    plot_sheet_row(rows->sheet, "snnnnnn", row->name, y, row->value, row->low, row->high, row->inner_low,
-                   row->inner_high);
-    plot_sheet_number(rows->sheet, "variant", row->hollow ? -1.0 - row->variant : row->variant + 1.0);
-    plot_sheet_mark(rows->sheet, "ytick", row->name, y);
-    plot_sheet_mark(rows->sheet, "mark", words, y);
-    rows->interval = rows->interval || row->low < row->high;
-    rows->least = fmin(rows->least, fmin(row->value, row->low));
-    rows->most = fmax(rows->most, fmax(row->value, row->high));
+    const AxisWish *own = by_x ? &rows->ask->x_axis : &rows->ask->y_axis;
+    const AxisWish *other = by_x ? &rows->ask->y_axis : &rows->ask->x_axis;
+    AxisWish wish = *own;
+    if (!wish.range_key) wish.range_key = other->range_key, wish.range = other->range;
+    if (!wish.scale) wish.scale = other->scale;
+    rows->frame.axis = axis_of_metric(name, most, &wish);
+    rows->frame.heading = other->label ? other->label : rows->roles->by;
+    rows->frame.where = rows->roles->where;
+}
+
+static void set_metric_axis(Rows *rows, guint metric)
+{
+    double most = 0;
+    for (guint i = 0; i < rows->roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(rows->roles, i);
+        most = fmax(most, fabs(samples_mean(rows->samples, cell->variant, cell->point, metric).value));
+    }
+    set_axis(rows, samples_metric(rows->samples, metric), most, false);
+}
+
+static void add_title(Rows *rows, const char *title)
+{
+    FrameRow row = { .name = title };
+    if (*title) g_array_append_val(rows->frame.rows, row);
+}
+
+static void add_row(Rows *rows, FrameRow row)
+{
+    g_array_append_val(rows->frame.rows, row);
+    rows->interval = rows->interval || row.low < row.high;
+    extent_add(&rows->extent, row.value);
+    extent_add(&rows->extent, row.low);
+    extent_add(&rows->extent, row.high);
+}
+
+/* Starts the row of cell number `i`, after the title of its group if it is the first of the group. */
+static FrameRow row_of(Rows *rows, guint i)
+{
+    const PlotCell *cell = plot_cell(rows->roles, i);
+    if (!i || cell->panel != plot_cell(rows->roles, i - 1)->panel)
+        add_title(rows, rows->roles->titles->pdata[cell->panel]);
+    return (FrameRow){ .name = rows->roles->names->pdata[cell->curve], .inner_low = NAN, .inner_high = NAN,
+                       .paint = paint_of_variant(rows->samples, cell->variant) };
+}
+
+static PlotSheet *rows_end(Rows *rows)
+{
+    plot_describe(rows->sheet, rows->frame.axis.title, NULL, rows->roles);
+    rows_place(rows->sheet, &rows->frame);
+    return g_steal_pointer(&rows->sheet);
 }
 
 /* ---- means ---- */
 
-static PlotScale scale_of(const Samples *samples, guint metric)
+/* Formats a mean as "45 ± 6".  Free the text. */
+static char *estimate_text(const PlotAxis *axis, const Estimate *mean, bool is_difference)
 {
-    double least, most;
-    samples_extremes(samples, metric, &least, &most);
-    return plot_scale(samples_metric(samples, metric), fmax(fabs(least), fabs(most)));
-}
-
-/* Formats a mean as "45 ± 6", and a difference whose interval contains zero as "not significant".  Free it. */
-static char *estimate_text(const PlotScale *scale, const Estimate *mean, bool is_difference)
-{
-    if (is_difference && mean->count > 1 && mean->low <= 0 && mean->high >= 0 && mean->high > mean->low)
-        return g_strdup("not significant");
-    g_autofree char *half = NULL, *number = measure_estimate(mean, scale->scale, &half);
+    g_autofree char *half = NULL, *number = measure_estimate(mean, axis->scale, &half);
     const char *digits = *number == '-' ? number + 1 : number;
     const char *sign = *number == '-' ? "−" : is_difference && mean->value > 0 ? "+" : "";
     return g_strdup_printf("%s%s%s%s", sign, digits, *half ? " " : "", half);
@@ -66,53 +111,68 @@ static char *estimate_text(const PlotScale *scale, const Estimate *mean, bool is
 
 /* Adds a row with the mean of a metric.  Its confidence interval is not drawn below 0, because no metric is negative.
  * An interval of length 0 is not drawn at all. */
-static void add_mean(Rows *rows, const PlotScale *scale, const char *name, guint variant, const Estimate *mean)
+static void add_mean(Rows *rows, FrameRow row, const Estimate *mean)
 {
-    double f = scale->scale.factor, low = mean->low < 0 && mean->value >= 0 ? 0 : mean->low * f, high = mean->high * f;
-    if (low == high) low = high = NAN;
-    g_autofree char *words = estimate_text(scale, mean, false);
-    add_row(rows, &(Row){ name, variant, mean->value * f, low, high, NAN, NAN, false }, words);
+    double f = rows->frame.axis.scale.factor;
+    row.value = mean->value * f;
+    row.low = mean->low < 0 && mean->value >= 0 ? 0 : mean->low * f;
+    row.high = rows->frame.axis.is_share && mean->value <= 1 && mean->high > 1 ? 100 : mean->high * f;
+    if (row.low == row.high) row.low = row.high = NAN;
+    row.words = keep(rows, estimate_text(&rows->frame.axis, mean, false));
+    add_row(rows, row);
 }
 
 /* In a figure of received messages, draws a line at the number of sent messages.  Draws no line if this number differs
  * between the rows, or if messages had several receivers. */
-static void add_sent(const Rows *rows, const Samples *samples, const GArray *slices, const PlotScale *scale)
+static void add_sent(Rows *rows)
 {
     double first = NAN;
-    for (guint i = 0; i < slices->len; i++) {
-        const PlotSlice *slice = &g_array_index(slices, PlotSlice, i);
-        double sent = samples_value(samples, slice->variant, slice->point, "producer_sent");
-        double taken = samples_value(samples, slice->variant, slice->point, "consumer_taken");
-        double twice = samples_value(samples, slice->variant, slice->point, "consumer_duplicates");
+    for (guint i = 0; i < rows->roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(rows->roles, i);
+        double sent = samples_value(rows->samples, cell->variant, cell->point, "producer_sent");
+        double taken = samples_value(rows->samples, cell->variant, cell->point, "consumer_taken");
+        double twice = samples_value(rows->samples, cell->variant, cell->point, "consumer_duplicates");
         if ((i && sent != first) || taken - twice > sent) return;
         first = sent;
     }
     if (!(first > 0)) return;
-    g_autofree char *number = measure_number(first, scale->scale), *words = g_strconcat("sent: ", number, NULL);
-    plot_sheet_mark(rows->sheet, "wanted", words, first * scale->scale.factor);
+    g_autofree char *number = measure_number(first, rows->frame.axis.scale);
+    rows->frame.wanted = keep(rows, g_strconcat("sent: ", number, NULL));
+    rows->frame.wanted_at = first * rows->frame.axis.scale.factor;
+    if (!rows->frame.axis.wish.range_key) extent_add(&rows->extent, rows->frame.wanted_at);
+}
+
+static PlotSheet *draw_means(Rows *rows, guint metric)
+{
+    set_metric_axis(rows, metric);
+    for (guint i = 0; i < rows->roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(rows->roles, i);
+        Estimate mean = samples_mean(rows->samples, cell->variant, cell->point, metric);
+        add_mean(rows, row_of(rows, i), &mean);
+    }
+    if (strcmp(rows->ask->y, "consumer_taken") == 0) add_sent(rows);
+    plot_explain(rows->sheet, rows->samples, rows->ask->y, "Mark", rows->interval ? "line" : NULL);
+    axis_fit(&rows->frame.axis, &rows->extent, rows->extent.most > 20 * rows->extent.least, rows->sheet, rows->samples);
+    return rows_end(rows);
 }
 
 PlotSheet *plot_variants(Samples *samples, const PlotAsk *ask)
 {
-    g_autofree char *where = NULL;
     int metric = plot_metric(samples, ask->y);
-    g_autoptr(GArray) slices = metric < 0 ? NULL : plot_slices(samples, ask->at, NULL, MOST_VARIANTS, &where);
-    if (!slices) return NULL;
-    PlotScale scale = scale_of(samples, (guint)metric);
-    Rows rows = rows_new(slices->len, ask->columns);
-    for (guint i = 0; i < slices->len; i++) {
-        const PlotSlice *slice = &g_array_index(slices, PlotSlice, i);
-        Estimate mean = samples_mean(samples, slice->variant, slice->point, (guint)metric);
-        add_mean(&rows, &scale, slice->name, i, &mean);
-    }
-    plot_scale_axis(rows.sheet, 'x', &scale, rows.least, rows.most, true);
-    plot_sheet_text(rows.sheet, "xlabel", scale.title);
-    plot_sheet_text(rows.sheet, "ylabel", where);
-    plot_explain(rows.sheet, ask->about && *ask->about ? NULL : ask->y, "Mark", rows.interval ? "line" : NULL,
-                 samples->replications);
-    if (strcmp(ask->y, "consumer_taken") == 0) add_sent(&rows, samples, slices, &scale);
-    return rows.sheet;
+    g_auto(Rows) rows = { 0 };
+    return metric >= 0 && rows_begin(&rows, samples, ask, (RoleRules){ 0 }) ? draw_means(&rows, (guint)metric) : NULL;
 }
+
+PlotSheet *plot_names_of_key(Samples *samples, const PlotAsk *ask, guint key)
+{
+    int metric = plot_metric(samples, ask->y);
+    RoleRules rules = { .x = { key }, .x_count = 1, .x_names_rows = true, .all = true,
+                        .worst_first = plot_key_is_nodes(sweep_key(samples, key)) ? ask->y : NULL };
+    g_auto(Rows) rows = { 0 };
+    return metric >= 0 && rows_begin(&rows, samples, ask, rules) ? draw_means(&rows, (guint)metric) : NULL;
+}
+
+/* ---- sections ---- */
 
 /* Returns the names of all metrics that are `y` with a suffix, such as consumer_taken[reader].  They are sorted like
  * the sections that the suffixes name; other suffixes come last. */
@@ -129,7 +189,6 @@ static GPtrArray *sections_of(Samples *samples, const char *y)
     }
     for (char **name = names; *name; name++)
         if (g_str_has_prefix(*name, start) && samples_find(found, *name) < 0) g_ptr_array_add(found, g_strdup(*name));
-    if (found->len > MOST_VARIANTS) g_ptr_array_set_size(found, MOST_VARIANTS);
     return found;
 }
 
@@ -138,149 +197,109 @@ PlotSheet *plot_sections(Samples *samples, const PlotAsk *ask)
     g_autoptr(GPtrArray) found = sections_of(samples, ask->y);
     if (!found->len)
         return query_fail(samples, SIM_ERROR_RESULT, "no run has a value of the metric '%s'", ask->y), NULL;
-    Rows rows = rows_new(found->len, ask->columns);
-    PlotScale scale = plot_scale(ask->y, 0);
-    for (guint i = 0; i < found->len; i++) {
-        Estimate mean = samples_mean(samples, 0, 0, (guint)samples_find(samples->metrics, found->pdata[i]));
-        g_autofree char *name = measure_object(found->pdata[i]);
-        add_mean(&rows, &scale, name, 0, &mean);
+    g_auto(Rows) rows = { 0 };
+    if (!rows_begin(&rows, samples, ask, (RoleRules){ 0 })) return NULL;
+    guint all = rows.roles->cells->len * found->len, shown = MIN(all, MOST_ROWS);
+    g_autofree Estimate *means = g_new(Estimate, shown);
+    double most = 0;
+    for (guint i = 0; i < shown; i++) {
+        const PlotCell *cell = plot_cell(rows.roles, i / found->len);
+        means[i] = samples_named(samples, cell->variant, cell->point, found->pdata[i % found->len]);
+        most = fmax(most, means[i].value);
     }
-    plot_scale_axis(rows.sheet, 'x', &scale, rows.least, rows.most, false);
-    plot_sheet_text(rows.sheet, "xlabel", scale.title);
-    if (!ask->about || !*ask->about) plot_explain(rows.sheet, ask->y, "Mark", NULL, 1);
-    return rows.sheet;
+    set_axis(&rows, ask->y, most, false);
+    for (guint i = 0; i < shown; i++) {
+        const PlotCell *cell = plot_cell(rows.roles, i / found->len);
+        if (i % found->len == 0) add_title(&rows, keep(&rows, plot_picture_name(rows.roles, cell)));
+        add_mean(&rows, (FrameRow){ .name = keep(&rows, measure_object(found->pdata[i % found->len])), .inner_low = NAN,
+                                    .inner_high = NAN, .paint = paint_of_variant(samples, cell->variant) }, &means[i]);
+    }
+    if (shown < all) g_string_printf(rows.roles->omitted, "Only the first %u of %u rows are shown.", shown, all);
+    plot_explain(rows.sheet, samples, ask->y, "Mark", rows.interval ? "line" : NULL);
+    axis_fit(&rows.frame.axis, &rows.extent, false, rows.sheet, samples);
+    return rows_end(&rows);
 }
 
 /* ---- differences ---- */
 
-/* The name of a row: the variant, the sweep point, or both, as needed to distinguish the rows.  Free the result. */
-static char *row_name(const Samples *samples, guint variant, guint point, guint points)
+/* Names the axis, and the sides left and right of zero, such as "mesh better" and "mesh worse". */
+static void name_difference(Rows *rows)
 {
-    GString *name = g_string_new(samples->variants->len > 2 || points == 1 ? samples_variant(samples, variant) : "");
-    for (guint key = 0; key < samples->keys->len && points > 1; key++) {
-        g_autofree char *value = sweep_tick(sweep_key(samples, key), sweep_value(samples, point, key));
-        g_string_append_printf(name, "%s%s", name->len ? ", " : "", value);
-    }
-    return g_string_free(name, FALSE);
-}
-
-/* Labels the sides left and right of zero, such as "mesh better" and "mesh worse". */
-static void set_sides(PlotSheet *sheet, const Samples *samples, const char *name)
-{
-    static const char *const sides[] = { "less", "more" }, *const words[][2] = {
+    static const char *const words[][2] = {
         [BETTER_NEITHER] = { "less", "more" }, [BETTER_HIGHER] = { "worse", "better" },
         [BETTER_LOWER] = { "better", "worse" },
     };
-    const MetricName *metric = metric_find(name);
-    bool two = samples->variants->len == 2;
-    plot_sheet_number(sheet, "zero", 1);
-    for (int i = 0; i < 2; i++) {
-        const char *word = words[metric ? metric->better : BETTER_NEITHER][i];
-        g_autofree char *text = g_strconcat(two ? samples_variant(samples, 1) : "", two ? " " : "", word, NULL);
-        plot_sheet_text(sheet, sides[i], text);
-    }
-}
-
-static void set_difference_labels(PlotSheet *sheet, Samples *samples, const PlotScale *scale, guint first,
-                                  guint points)
-{
-    const char *base = samples_variant(samples, 0), *unit = scale->scale.unit;
-    g_autofree char *marks = *unit ? g_strdup_printf("difference (%s)", unit) : g_strdup("difference");
-    bool two = samples->variants->len == 2;
-    g_autofree char *xlabel = two ? g_strdup_printf("%s minus %s, %s", samples_variant(samples, 1), base, scale->title)
-                                  : g_strdup_printf("difference to %s, %s", base, scale->title);
-    plot_sheet_text(sheet, "xlabel", xlabel);
-    plot_sheet_text(sheet, "marks", marks);
-    g_autofree char *setting = sweep_label(samples, first, G_MAXUINT, G_MAXUINT);
-    plot_sheet_text(sheet, "ylabel", points > 1 && samples->keys->len ? sweep_key(samples, 0)->label : setting);
+    const PlotRoles *roles = rows->roles;
+    const MetricName *metric = measure_find(rows->ask->y);
+    guint variant = plot_cell(roles, 0)->variant;
+    bool two = true;
+    for (guint i = 0; i < roles->cells->len; i++) two = two && plot_cell(roles, i)->variant == variant;
+    const char *base = samples_label(rows->samples, roles->first), *other = samples_label(rows->samples, variant);
+    for (int i = 0; i < 2; i++)
+        rows->frame.sides[i] = keep(rows, g_strconcat(two ? other : "", two ? " " : "",
+                                                      words[metric ? metric->better : BETTER_NEITHER][i], NULL));
+    PlotAxis *axis = &rows->frame.axis;
+    if (!axis->wish.label)
+        axis->title = keep(rows, two ? g_strdup_printf("%s minus %s, %s", other, base, axis->title)
+                                     : g_strdup_printf("difference to %s, %s", base, axis->title));
 }
 
 PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
 {
     int metric = plot_metric(samples, ask->y);
-    if (metric < 0) return NULL;
-    if (samples->variants->len < 2)
-        return query_fail(samples, SIM_ERROR_RESULT, "a difference needs two variants; these results have one"), NULL;
-    guint others = MIN(samples->variants->len, MOST_VARIANTS) - 1, points = samples->points->len;
-    bool all = points * others <= MOST_ROWS && !(ask->at && *ask->at);
-    int found = all ? 0 : plot_setting_find(samples, ask->at, NULL);
-    if (found < 0) return NULL;
-    guint first = (guint)found;
-    if (!all) points = 1;
-    PlotScale scale = scale_of(samples, (guint)metric);
-    Rows rows = rows_new(points * others, ask->columns);
-    for (guint v = 1; v <= others; v++)
-        for (guint p = first; p < first + points; p++) {
-            Estimate mean = samples_difference(samples, v, 0, p, (guint)metric).difference;
-            g_autofree char *name = row_name(samples, v, p, points), *words = estimate_text(&scale, &mean, true);
-            double f = scale.scale.factor;
-            Row row = { name, v, mean.value * f, mean.low * f, mean.high * f, NAN, NAN,
-                        mean.low <= 0 && mean.high >= 0 };
-            add_row(&rows, &row, words);
-        }
-    double room = rows.most > rows.least ? 0.05 * (rows.most - rows.least) : 1;
-    plot_sheet_x(rows.sheet, fmin(rows.least - room, 0) - room, fmax(rows.most + room, 0) + room, false);
-    set_difference_labels(rows.sheet, samples, &scale, first, points);
-    set_sides(rows.sheet, samples, ask->y);
-    plot_explain(rows.sheet, ask->y, "Mark", "line", samples->replications);
-    plot_sheet_explain(rows.sheet, "A hollow mark: the interval contains 0, so the difference is not significant.");
-    return rows.sheet;
+    guint points = samples->points->len, tests = points * (samples->variants->len - 1);
+    RoleRules rules = { .without_first = true, .all = tests <= FEW_ROWS };
+    g_auto(Rows) rows = { 0 };
+    if (metric < 0 || !rows_begin(&rows, samples, ask, rules)) return NULL;
+    set_metric_axis(&rows, (guint)metric);
+    g_autofree Finding *findings = comparison_findings(samples, rows.roles->first, (guint)metric);
+    for (guint i = 0; i < rows.roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(rows.roles, i);
+        const Finding *finding = &findings[cell->variant * points + cell->point];
+        Estimate mean = digits_scaled(finding->paired.difference, rows.frame.axis.scale.factor);
+        FrameRow row = row_of(&rows, i);
+        row.value = mean.value, row.low = mean.low, row.high = mean.high;
+        row.hollow = finding_kind(finding) != FINDING_DIFFERENT;
+        row.words = finding_kind(finding) == FINDING_UNCLEAR ? "not significant"
+                    : keep(&rows, estimate_text(&rows.frame.axis, &finding->paired.difference, true));
+        add_row(&rows, row);
+    }
+    name_difference(&rows);
+    plot_explain(rows.sheet, samples, ask->y, "Mark", "line");
+    plot_sheet_explain(rows.sheet, "A hollow mark: the difference is not significant at the 5\u00a0%% level.");
+    if (tests > 1)
+        plot_sheet_explain(rows.sheet, "The test has Holm's correction for %u comparisons; the intervals do not.", tests);
+    double least = fmin(rows.extent.least, 0), most = fmax(rows.extent.most, 0);
+    double room = most > least ? 0.08 * (most - least) : 1;
+    axis_span(&rows.frame.axis, least - room, most + room, false, &rows.extent, rows.sheet, samples);
+    return rows_end(&rows);
 }
 
 /* ---- quartiles ---- */
 
 PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
 {
-    g_autofree char *where = NULL;
-    g_autoptr(GArray) slices = plot_slices(samples, ask->at, NULL, MOST_VARIANTS, &where);
-    if (!slices) return NULL;
-    Rows rows = rows_new(slices->len, ask->columns);
-    g_autoptr(PlotSheet) sheet = rows.sheet;
-    PlotScale scale = plot_scale(ask->x, 0);
-    for (guint i = 0; i < slices->len; i++) {
-        const PlotSlice *slice = &g_array_index(slices, PlotSlice, i);
-        g_autoptr(PlotHistogram) all = plot_histogram_read(samples, slice, ask->x);
-        static const double shares[] = { 0.5, 0.05, 0.95, 0.25, 0.75 };
-        double at[G_N_ELEMENTS(shares)];
-        for (size_t k = 0; k < G_N_ELEMENTS(shares); k++) at[k] = plot_histogram_quantile(all, shares[k]);
-        Row row = { slice->name, i, at[0], at[1], at[2], at[3], at[4], false };
-        g_autofree char *words = measure_number(at[0], scale.scale);
-        add_row(&rows, &row, words);
+    g_auto(Rows) rows = { 0 };
+    if (!rows_begin(&rows, samples, ask, (RoleRules){ 0 })) return NULL;
+    set_axis(&rows, ask->x, 0, true);
+    Scale scale = rows.frame.axis.scale;
+    for (guint i = 0; i < rows.roles->cells->len; i++) {
+        g_autoptr(PlotHistogram) all = plot_histogram_read(samples, plot_cell(rows.roles, i), ask->x);
+        FrameRow row = row_of(&rows, i);
+        row.words = keep(&rows, measure_number(plot_histogram_quantile(all, 0.5), scale));
+        row.value = scale.factor * plot_histogram_quantile(all, 0.5);
+        row.low = scale.factor * plot_histogram_quantile(all, 0.05);
+        row.high = scale.factor * plot_histogram_quantile(all, 0.95);
+        row.inner_low = scale.factor * plot_histogram_quantile(all, 0.25);
+        row.inner_high = scale.factor * plot_histogram_quantile(all, 0.75);
+        add_row(&rows, row);
     }
-    if (isnan(rows.most))
+    if (isnan(rows.extent.most))
         return query_fail(samples, SIM_ERROR_RESULT, "no run recorded the histogram '%s'", ask->x), NULL;
-    plot_scale_axis(sheet, 'x', &scale, 0, rows.most, false);
-    g_autofree char *xlabel = g_strconcat(scale.title, ": median, middle 50 %, 90 %", NULL);
-    plot_sheet_text(sheet, "xlabel", xlabel);
-    plot_sheet_text(sheet, "ylabel", where);
-    return g_steal_pointer(&sheet);
-}
-
-/* ---- one metric against another ---- */
-
-PlotSheet *plot_tradeoff(Samples *samples, const PlotAsk *ask)
-{
-    const char *const names[] = { ask->x, ask->y };
-    int x = plot_metric(samples, ask->x), y = plot_metric(samples, ask->y);
-    if (x < 0 || y < 0) return NULL;
-    PlotScale scales[] = { scale_of(samples, (guint)x), scale_of(samples, (guint)y) };
-    double least[] = { NAN, NAN }, most[] = { NAN, NAN };
-    PlotSheet *sheet = plot_sheet_new("tradeoff.gp", ask->columns, "variant\tx\ty");
-    for (guint v = 0; v < MIN(samples->variants->len, MOST_VARIANTS); v++) {
-        const char *name = samples_variant(samples, v);
-        plot_sheet_block(sheet);
-        plot_sheet_mark(sheet, "curve", name, v + 1.0);
-        for (guint p = 0; p < samples->points->len; p++) {
-            double at[] = { samples_mean(samples, v, p, (guint)x).value * scales[0].scale.factor,
-                            samples_mean(samples, v, p, (guint)y).value * scales[1].scale.factor };
-            if (isnan(at[0]) || isnan(at[1])) continue;
-            plot_sheet_row(sheet, "snn", name, at[0], at[1]);
-            for (int i = 0; i < 2; i++) least[i] = fmin(least[i], at[i]), most[i] = fmax(most[i], at[i]);
-        }
-    }
-    for (int i = 0; i < 2; i++) {
-        plot_scale_axis(sheet, "xy"[i], &scales[i], least[i], most[i], strcmp(names[i], "delivery_ratio") != 0);
-        plot_sheet_text(sheet, i ? "ylabel" : "xlabel", scales[i].title);
-    }
-    return sheet;
+    PlotAxis *axis = &rows.frame.axis;
+    if (!axis->wish.label) axis->title = keep(&rows, g_strconcat(axis->title, ": median, middle 50 %, 90 %", NULL));
+    plot_sheet_explain(rows.sheet, "Mark: median of all runs together; thick line: the middle half of the values; thin "
+                                   "line: the middle 90\u00a0%%.");
+    axis_fit(axis, &rows.extent, false, rows.sheet, samples);
+    return rows_end(&rows);
 }

@@ -229,7 +229,7 @@ PlotSheet *plot_sequence(Samples *samples, const PlotAsk *ask)
     if (!chart || !chart->rows->len || !chart->columns->len)
         return query_fail(samples, SIM_ERROR_RESULT, "no run recorded packets of a communication model in that time; "
                           "set sequence = yes in [record]"), NULL;
-    bool wide = ask->columns ? ask->columns == 2 : chart->columns->len > NARROW;
+    bool wide = ask->width > 0 ? ask->width > 100 : chart->columns->len > NARROW;
     Clock clock = clock_of(chart);
     double width = (!wide ? 85 : chart->columns->len < 4 ? 135 : 175) * CANVAS_MM, top = 0;
     g_autoptr(Canvas) canvas = canvas_new(width);
@@ -248,5 +248,5 @@ PlotSheet *plot_sequence(Samples *samples, const PlotAsk *ask)
     g_autofree char *key = key_of(plan);
     PlotAsk own = *ask;
     own.of = samples_variant(samples, variant);
-    return canvas_sheet(canvas, plot_caption_draw(canvas, samples, &own, key, width, plan->depth));
+    return plot_caption_sheet(canvas, samples, &own, key, width, plan->depth);
 }

@@ -4,25 +4,21 @@
 #include "report/query.h"
 #include "report/sweep.h"
 
-/* All runs of a variant at one point of the sweep. */
-typedef struct {
-    guint variant, point;
-    char *name;                 /* label in the figure; "" if no label is needed */
-} PlotSlice;
+/* Of the sweep points `points` (an array of guint), keeps those that have rows in the database table `table`.  Keeps
+ * all if none has such rows, or if `table` is NULL. */
+void plot_keep_recorded(Samples *samples, GArray *points, const char *table);
 
-/* Returns the index of the sweep point with the values in `at`, such as "20 %" or "8, 20 %".  If there is no such
- * point, returns -1 and sets samples->error.
- * If `at` is NULL or "", returns the point at which the variants differ most.  Prefers points that have rows in the
- * database table `table`, unless `table` is NULL. */
-int plot_setting_find(Samples *samples, const char *at, const char *table);
+/* Returns the one of `points` at which `variants` differ most in the main metric; the last one if they never differ. */
+guint plot_telling_point(Samples *samples, const GArray *points, const GArray *variants);
 
-/* Chooses what a figure compares; returns an array of at most `most` PlotSlice, or NULL if `at` is unknown.  Usually
- * there is one slice per variant, at the sweep point from plot_setting_find(). With only one variant and no `at`, there
- * is one slice per sweep point.  Sets *where to a label such as "nodes crashed: 20 %"; free it. */
-GArray *plot_slices(Samples *samples, const char *at, const char *table, guint most, char **where);
+/* Returns the one of `points` at which the main metric of the variant is worst. */
+guint plot_worst_point(Samples *samples, const GArray *points, guint variant);
 
-/* Starts the query `sql`, which has three parameters: the variant and the sweep point of `slice`, and `name`. */
-sqlite3_stmt *plot_slice_query(Samples *samples, const PlotSlice *slice, const char *sql, const char *name);
+/* Returns the metrics of [scenario] answer that have values.  Free with g_strfreev(). */
+char **plot_answer(Samples *samples);
+
+/* Starts the query `sql`, which has three parameters: the variant, the sweep point, and `name`. */
+sqlite3_stmt *plot_cell_query(Samples *samples, guint variant, guint point, const char *sql, const char *name);
 
 /* Returns the index of a metric.  If no run has a value, returns -1 and sets samples->error. */
 int plot_metric(Samples *samples, const char *name);

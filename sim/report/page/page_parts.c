@@ -3,11 +3,11 @@
 #include <string.h>
 
 #include "experiment/database.h"
-#include "report/figure/plot_setting.h"
+#include "report/figure/plot_private.h"
 #include "report/layout.h"
 #include "report/page/page_private.h"
 
-enum { MOST_FAILURES = 100 };
+enum { MOST_FAILURES = 100, MOST_RUNS = 12 };
 
 static char *section_text(GKeyFile *file, const char *section)
 {
@@ -39,20 +39,23 @@ void page_setting(Page *page)
 void page_failures(Page *page)
 {
     Samples *samples = page->samples;
-    g_autofree char *where = NULL;
-    g_autoptr(GArray) slices = plot_slices(samples, NULL, "event", 8, &where);
+    g_autoptr(PlotRoles) roles = plot_roles(samples, &(PlotAsk){ 0 }, &(RoleRules){ .table = "event",
+        .most_curves = MOST_RUNS, .most_panels = 1, .most_parts = MOST_RUNS });
+    if (!roles) return;
+    const char *where = roles->where;
     g_autoptr(Table) table = table_new("rllrl");
     table_row(table, "time (s)", "failure", "event", "count", "run", NULL);
     guint count = 0;
-    for (guint i = 0; i < slices->len; i++) {
-        const PlotSlice *slice = &g_array_index(slices, PlotSlice, i);
+    for (guint i = 0; i < roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(roles, i);
+        const char *name = roles->names->pdata[cell->curve];
         g_autoptr(sqlite3_stmt) rows = query_new(
             samples, "SELECT time_s, failure, kind, count(*) FROM event WHERE run = ? GROUP BY time_s, failure, kind "
-            "ORDER BY time_s, failure, kind", "i", plot_recorded_run(samples, slice->variant, slice->point, "node"));
+            "ORDER BY time_s, failure, kind", "i", plot_recorded_run(samples, cell->variant, cell->point, "node"));
         while (query_next(samples, rows)) {
             if (count++ >= MOST_FAILURES) continue;
             for (int c = 0; c < 4; c++) table_add(table, query_text(rows, c));
-            table_add(table, *slice->name ? slice->name : "all");
+            table_add(table, *name ? name : "all");
         }
     }
     if (!count && page->format == TABLE_HTML) return;
@@ -61,6 +64,7 @@ void page_failures(Page *page)
                                        NULL);
     page_paragraph(page, count ? run : "No failures in these runs.");
     if (count) page_table(page, g_steal_pointer(&table));
+    if (count && roles->omitted->len) page_paragraph(page, roles->omitted->str);
     if (count <= MOST_FAILURES) return;
     g_autofree char *more = g_strdup_printf("The table 'event' of results.db has %u more rows.",
                                             count - MOST_FAILURES);

@@ -83,20 +83,22 @@ static void a_title_is_drawn_on_request(Made *made, gconstpointer unused)
     assert_text(svg, "Storms");
 }
 
-/* The comment at the top of the scenario and those above its variants explain a figure, but not one for a paper. */
-static void a_caption_explains_figures_for_screens(Made *made, gconstpointer unused)
+/* The comment at the top of the scenario and those above its variants explain a figure, next to it. */
+static void the_caption_stands_next_to_the_figure(Made *made, gconstpointer unused)
 {
     (void)unused;
-    made_scenario(made, "# Who survives?\n#\n# More.\n\n# Not about the tree.\n\n# One path.\n[variant tree]\n" STORM
-                        "[plot p]\n");
+    made_scenario(made, "# Who survives?\n#\n# More.\n\n# Not about the tree.\n\n# One path & 1 %.\n[variant tree]\n"
+                        STORM "[plot p]\n");
     made_runs(made, two, swept);
-    g_autofree char *svg = drawn_file(made, "p.svg");
-    assert_text(svg, "Who survives?");
-    assert_text(svg, "tree: One path.");
-    g_assert_nonnull(strstr(svg, "confidence"));                    /* what the band means */
-    g_autofree char *names = draw(made, "pdf"), *labels = made_text(made, "data/p.labels.tsv");
-    g_assert_null(strstr(labels, "caption"));
-    made_scenario(made, "# Who survives?\n\n# One path.\n[variant tree]\n" STORM "# Only this figure.\n[plot p]\n");
+    g_autofree char *svg = drawn_file(made, "p.svg"), *md = made_text(made, "p.caption.md");
+    g_autofree char *tex = made_text(made, "p.caption.tex");
+    g_assert_null(strstr(svg, "Who survives?"));
+    g_assert_true(g_str_has_prefix(md, "Who survives? Nodes reached (%) against nodes crashed (%)."));
+    g_assert_nonnull(strstr(md, "mean of 4 runs; band: 95 % confidence interval"));
+    g_assert_true(g_str_has_prefix(tex, "\\caption{Who survives?"));
+    g_assert_true(g_str_has_suffix(tex, "tree: One path \\& 1 \\%.}\\label{fig:p}\n"));
+    made_scenario(made, "# Who survives?\n\n# One path.\n[variant tree]\n" STORM "# Only this figure.\n[plot p]\n"
+                        "caption = yes\n");
     g_autofree char *own = drawn_file(made, "p.svg");
     assert_text(own, "Only this figure.");
     g_assert_null(strstr(own, "One path"));
@@ -183,10 +185,10 @@ static void a_distribution_shows_where_the_variants_differ_most(Made *made, gcon
     made_exec(made, "UPDATE metric SET value = value + 0.1 WHERE name = 'delivery_ratio' AND run IN "
                     "(SELECT id FROM run WHERE variant = 'tree' AND point LIKE '%0.2%')");
     g_autofree char *chosen = drawn_file(made, "p.svg");
-    assert_text(chosen, "nodes reached (%), nodes crashed: 20 %");
+    assert_text(chosen, "nodes crashed: 20 %");
     made_scenario(made, STORM "[plot p]\nx = cdf(latency)\nat = 30 %\n");
     g_autofree char *named = drawn_file(made, "p.svg");
-    assert_text(named, "nodes reached (%), nodes crashed: 30 %");
+    assert_text(named, "nodes crashed: 30 %");
 }
 
 static void what_was_varied_chooses_the_figures(Made *made, gconstpointer unused)
@@ -205,7 +207,7 @@ static void what_was_varied_chooses_the_figures(Made *made, gconstpointer unused
     made_runs(made, two, (char *[]){ "{\"a.b\":1,\"c.d\":1}", "{\"a.b\":1,\"c.d\":2}", "{\"a.b\":2,\"c.d\":1}", NULL });
     g_autofree char *grid = draw(made, NULL), *cells = made_text(made, "data/nodes-reached.tsv");
     g_assert_true(g_str_has_prefix(grid, "nodes-reached.svg "));
-    g_assert_nonnull(strstr(cells, "x\ty\tvalue\twords\n"));
+    g_assert_nonnull(strstr(cells, "\td: 2\n"));                     /* the second key gives the panels */
 }
 
 static void failures_are_bands_in_time(Made *made, gconstpointer unused)
@@ -329,7 +331,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     CASE(a_sweep_has_a_curve_per_variant_in_percent);
     CASE(a_title_is_drawn_on_request);
-    CASE(a_caption_explains_figures_for_screens);
+    CASE(the_caption_stands_next_to_the_figure);
     CASE(durations_of_a_sweep_become_numbers_with_a_unit);
     CASE(curves_that_cover_each_other_have_panels);
     CASE(a_single_replication_has_no_interval);

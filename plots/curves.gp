@@ -1,0 +1,33 @@
+# Draws curves in the panels that frame.gp has read.
+#
+# data:   a header, then a block per curve, two blank lines between: curve, x, mean, low, high, panel.  One blank line
+#         interrupts a curve.
+# labels: marked = 1 marks the points; bands = 1 fills from low to high; steps = 1 draws a histogram, 2 a curve in steps
+# before: `others`: draw the curves of the other panels in grey; `thin`: draw thin lines
+if (!exists("others")) { others = 0 }
+if (!exists("thin")) { thin = 0 }
+steps = number("steps", 1); marked = number("marked", 1) == 1; bands = number("bands", 1) == 1
+line_ = "with ".(steps > 0 ? "steps" : "lines")
+pen(b) = look_of[b]
+# Marks have a white edge, and later ones are smaller, so that marks at the same place remain visible.
+shrink(b, p) = (panels > 1 ? 0.85 : 1)*(last_[p] > first_[p] + 1 ? 1.2 - 0.35*(b - first_[p])/(last_[p] - first_[p]) : 1)
+set clip two
+set multiplot
+do for [p = 1:panels] {
+    eval place(p)
+    each = "for [b = first_[p]:last_[p]] data index b using "
+    command = "plot NaN"
+    if (others) { command = command.", for [b = 1:blocks] data index b using 2:3 ".line_." linecolor rgb faint linewidth 0.6" }
+    if (bands) { command = command.", ".each."2:4:5 with filledcurves linecolor rgb tint[pen(b)] ".\
+        "fillstyle transparent solid band noborder" }
+    if (steps == 1) { command = command.", ".each."2:3 with fillsteps linecolor rgb tint[pen(b)] ".\
+        "fillstyle solid 0.35 noborder" }
+    command = command.", ".each."2:3 ".line_.(steps == 1 ? " linewidth 1" : thin ? " linewidth 0.6" : \
+        " linestyle dash_[pen(b)]")." linecolor rgb tint[pen(b)]"
+    if (marked) { command = command.", ".each."2:3 with points pointtype 7 linecolor rgb '#ffffff' ".\
+        "pointsize shrink(b, p)*dot_size[pen(b)] + 0.15, ".each."2:3 with points pointtype dot[pen(b)] ".\
+        "pointsize shrink(b, p)*dot_size[pen(b)] linecolor rgb tint[pen(b)]" }
+    eval command
+    if (p == 1) { unset label; do for [i = 1:arrows] { unset arrow 5000 + i } }
+}
+unset multiplot

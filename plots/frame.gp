@@ -1,0 +1,75 @@
+# Reads where the texts and panels of a figure stand.  The scripts of all figures with axes load it after style.gp.
+#
+# reads: NAME.layout.tsv next to the data; tab-separated: kind, six numbers, text, the same text for TeX.
+#        Lengths are in mm from the top left corner.
+#   look   number of a variant or curve, from 0; text: its colours for line and name, or "-" for those of style.gp
+#   block  look, hollow: how the next block of the data is drawn; looks count from 1
+#   panel  left, top, width, height, first block, last block
+#   text   x, y, anchor (0: the text starts at x, 1: its middle is there, 2: it ends there), colour
+#   line   x, y, x, y, colour
+#   mark   x, y, look
+#   xtick, ytick   a value with a line of the grid
+#        A colour is a look, or 0 black, -1 grey, -2 red, -3 white, -4 light grey, -5 black and dashed.
+# sets:  labels and arrows for all texts, marks and lines; panels; place(p): the command that puts the plot at panel p;
+#        first_[p], last_[p]; look_of[block], hollow_[block]; tint[look], dash_[look], dot[look], dot_size[look]
+layout = data[1:strlen(data)-4].".layout.tsv"
+unset logscale                                 # stats would skip values of 0
+stats [*:*][*:*] layout using 0 nooutput
+items = STATS_records
+array kind_[items]; array words_[items]
+array a_[items]; array b_[items]; array c_[items]; array d_[items]; array e_[items]; array f__[items]
+array tint[items]; array name_tint[items]; array dash_[items]; array dot[items]; array dot_size[items]
+array look_of[items]; array hollow_[items]; array box_[items]; array first_[items]; array last_[items]
+n = 0
+take(t) = (n = n + 1, kind_[n] = strcol(1), a_[n] = $2, b_[n] = $3, c_[n] = $4, d_[n] = $5, e_[n] = $6, f__[n] = $7, \
+           words_[n] = plain(strcol(t)), 0)
+stats [*:*][*:*] layout using (take(ending eq "tex" ? 9 : 8)) nooutput
+
+paper = 1.0*number("width", 1); depth = 1.0*number("height", 1)
+across(x) = x/paper
+upwards(y) = (under + depth - y)/height
+array more_shapes[4] = [8, 12, 10, 14]
+array greys[6] = [ink, soft, down_ink, "#ffffff", faint, ink]
+text_tint(c) = c > 0 ? name_tint[int(c)] : greys[int(1 - c)]
+
+unset label 98; unset label 99
+if (number("xlog", 1) == 1) { set logscale x }
+if (number("ylog", 1) == 1) { set logscale y }
+set xtics (); set ytics (); unset mxtics; unset mytics; set format xy ""
+looks = 0; blocks = 0; panels = 0; arrows = 0
+do for [i = 1:items] {
+    if (kind_[i] eq "look") {
+        k = int(a_[i]); looks = looks + 1; s = k % 12; own = words_[i] ne "-"
+        tint[looks] = own ? word(words_[i], 1) : colour[k + 1]
+        name_tint[looks] = own ? word(words_[i], 2) : named[k + 1]
+        dash_[looks] = (k + 3*(k/8)) % 8 + 1
+        dot[looks] = s < 8 ? shape[s + 1] : more_shapes[s - 7]
+        dot_size[looks] = s < 8 ? size_[s + 1] : 0.62
+    }
+    if (kind_[i] eq "block") { blocks = blocks + 1; look_of[blocks] = int(a_[i]); hollow_[blocks] = int(b_[i]) }
+    if (kind_[i] eq "panel") {
+        panels = panels + 1; box_[panels] = i; first_[panels] = int(e_[i]); last_[panels] = int(f__[i])
+    }
+    if (kind_[i] eq "text") {
+        set label 5000 + i words_[i] at screen across(a_[i]), screen upwards(b_[i]) textcolor rgb text_tint(d_[i]) front
+        if (c_[i] == 1) { set label 5000 + i center }
+        if (c_[i] == 2) { set label 5000 + i right }
+    }
+    if (kind_[i] eq "mark") {
+        k = int(c_[i])
+        set label 5000 + i "" at screen across(a_[i]), screen upwards(b_[i]) \
+            point pointtype dot[k] pointsize 0.85*dot_size[k] linecolor rgb tint[k] front
+    }
+    if (kind_[i] eq "line") {
+        k = int(e_[i]); arrows = i
+        ends = sprintf("from screen %f, screen %f to screen %f, screen %f nohead back ", \
+                       across(a_[i]), upwards(b_[i]), across(c_[i]), upwards(d_[i]))
+        eval "set arrow 5000 + i ".ends.(k > 0 ? "linestyle dash_[k] linecolor rgb tint[k]" : \
+            "linecolor rgb greys[1 - k] linewidth ".(k == -4 ? "0.5" : k == -5 ? "0.8 dashtype (4, 3)" : "0.8"))
+    }
+    if (kind_[i] eq "xtick") { set xtics add ("" a_[i]) }
+    if (kind_[i] eq "ytick") { set ytics add ("" a_[i]) }
+}
+
+place(p) = (j_ = box_[p], sprintf("set lmargin at screen %f; set rmargin at screen %f; set tmargin at screen %f; ".\
+    "set bmargin at screen %f", across(a_[j_]), across(a_[j_] + c_[j_]), upwards(b_[j_]), upwards(b_[j_] + d_[j_])))

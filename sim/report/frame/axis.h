@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* An axis of a figure: its title, unit, range and ticks. */
+#pragma once
+#include "report/figure/plot_sheet.h"
+#include "scenario/look.h"
+
+/* What [plot] says about an axis. */
+typedef struct {
+    const char *label;          /* NULL: the default */
+    const char *range_key;      /* "x-range" or "y-range"; NULL: no range is given */
+    LookRange range;
+    enum { AXIS_AUTO, AXIS_LINEAR, AXIS_LOG } scale;
+} AxisWish;
+
+typedef struct {
+    const char *title;          /* such as "nodes reached (%)" */
+    Scale scale;                /* unit of the axis, and the factor that converts values to it */
+    bool is_share;              /* by default, the axis goes from 0 to 100 % */
+    bool unit_at_tick;          /* the title does not name the unit, so the last tick does */
+    const SweepKey *key;        /* the swept key on this axis, or NULL */
+    AxisWish wish;
+    double low, high;           /* the ends, in the unit of the axis; set by axis_fit() or axis_span() */
+    bool log;
+} PlotAxis;
+
+/* The least and the greatest of some values. */
+typedef struct { double least, most, least_positive; } Extent;
+#define EXTENT_EMPTY ((Extent){ NAN, NAN, NAN })
+void extent_add(Extent *extent, double value);
+
+/* The axis of a metric, series or histogram.  `most` is the greatest value; it determines the unit, such as ms or s. */
+PlotAxis axis_of_metric(const char *name, double most, const AxisWish *wish);
+PlotAxis axis_of_key(const SweepKey *key, const AxisWish *wish);
+PlotAxis axis_new(const char *title, Scale scale, const AxisWish *wish);
+
+/* Sets round ends that include 0 and all `values`, which have the unit of the axis.  If `prefers_log` is true and the
+ * values are positive, the ends are powers of ten.  What the scenario says about the axis comes first.  If a value is
+ * then outside the axis, adds a note to the sheet.  If the scenario's range does not suit the axis, sets
+ * samples->error. */
+void axis_fit(PlotAxis *axis, const Extent *values, bool prefers_log, PlotSheet *sheet, Samples *samples);
+
+/* Like axis_fit(), but the ends are `low` and `high` unless the scenario says otherwise. */
+void axis_span(PlotAxis *axis, double low, double high, bool log, const Extent *values, PlotSheet *sheet,
+               Samples *samples);
+
+/* The position of a value: 0 at the low end, 1 at the high end. */
+double axis_share(const PlotAxis *axis, double value);
+
+typedef struct { double at; char text[48]; } AxisTick;
+
+/* Returns ticks (an array of AxisTick) whose texts do not touch on an axis that is `length` mm long. */
+GArray *axis_ticks(const PlotAxis *axis, double length, bool horizontal);
+double axis_widest(const GArray *ticks);        /* width of the widest text, mm */
