@@ -115,9 +115,10 @@ static void read_scenario(Samples *samples)
 {
     Faults *ignored = faults_new("");
     g_autoptr(Ini) file = ini_parse(samples->text, strlen(samples->text), ignored);
+    bool valid = file && !faults_count(ignored);
     faults_free(ignored);
-    g_autoptr(GString) plain = g_string_new("");
-    for (guint i = 0; file && i < file->sections->len; i++) {
+    g_autoptr(GString) plain = g_string_new(valid ? "" : samples->text);
+    for (guint i = 0; valid && i < file->sections->len; i++) {
         const Section *section = file->sections->pdata[i];
         g_string_append_printf(plain, "[%s]\n", section->title);
         for (guint k = 0; k < section->entries->len; k++) {

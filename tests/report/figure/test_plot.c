@@ -221,7 +221,7 @@ static void failures_are_bands_in_time(Made *made, gconstpointer unused)
                     "(0, 5, 'storm', 'up', 1, NULL), (0, 6, 'storm', 'up', 2, NULL),"
                     "(0, 9, 'cut', 'part', NULL, NULL)");
     g_autofree char *svg = drawn_file(made, "p.svg"), *labels = made_text(made, "data/p.labels.tsv");
-    assert_text(svg, "2 nodes crash");
+    assert_text(svg, "red: 2 nodes crash, then network partitioned");    /* no room above the lines */
     g_assert_nonnull(strstr(labels, "from\t\t\t2\t0\nuntil\t\t\t6\t0\n"));
     g_assert_nonnull(strstr(labels, "from\t\t\t9\t0\nuntil\t\t\t9\t0\n"));          /* it does not end */
 }
