@@ -37,7 +37,7 @@ double frame_legend(PlotSheet *sheet, const GArray *names, double top, bool mark
 
 static double ends_room(const PlotSheet *sheet, const GArray *names)
 {
-    return fmin(widest_of(names), fmin(0.32 * sheet->width, 42));
+    return fmin(widest_of(names), 0.32 * sheet->width);
 }
 
 double frame_ends_width(const PlotSheet *sheet, const GArray *names)
