@@ -3,6 +3,7 @@
 
 #include "core/memory.h"
 #include "world/live/detection.h"
+#include "world/modules.h"
 #include "world/publications.h"
 #include "world/transport/access.h"
 
@@ -43,7 +44,7 @@ static void outages_fill(const World *world)
     }
 }
 
-void availability_prepare(World *world)
+static void availability_prepare(World *world)
 {
     const Changes *changes = world->changes;
     Availability *availability = world->availability = g_new0(Availability, 1);
@@ -59,7 +60,7 @@ void availability_prepare(World *world)
     outages_fill(world);
 }
 
-void availability_free(World *world)
+static void availability_free(World *world)
 {
     Availability *availability = world->availability;
     if (!availability) return;
@@ -151,3 +152,5 @@ uint32_t members_up(const World *world, uint32_t group, const uint64_t *up)
         count += (uint32_t)__builtin_popcountll(members ? up[i] & members[i] : up[i]);
     return count;
 }
+
+const Module module_availability = { .prepare = availability_prepare, .free = availability_free };

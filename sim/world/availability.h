@@ -17,9 +17,6 @@ typedef struct Availability {
     uint32_t count;             /* number of outages */
 } Availability;
 
-void availability_prepare(World *world);                    /* call after the failures are planned */
-void availability_free(World *world);
-
 /* Stops or starts a node at the planned time.  Does nothing if the change has no effect on the node. */
 void node_change(World *world, const Change *change);
 

@@ -4,6 +4,7 @@
 #include "world/availability.h"
 #include "world/host/models.h"
 #include "world/host/overlay_route.h"
+#include "world/modules.h"
 #include "world/shard.h"
 #include "world/transport/cut.h"
 #include "world/transport/disturbance.h"
@@ -33,10 +34,13 @@ void changes_schedule(World *world)
     }
 }
 
-void changes_free(World *world)
+static void changes_free(World *world)
 {
     Changes *changes = world->changes;
     if (!changes) return;
+    link_cuts_free(world);
+    partitions_free(world);
+    disturbances_free(world);
     g_array_unref(changes->list);
     g_array_unref(changes->absences);
     g_ptr_array_unref(changes->controls);
@@ -64,3 +68,12 @@ void changes_apply(World *world, uint32_t index)
     }
     overlay_route_changed(world);
 }
+
+static Needs changes_needs(const World *world)
+{
+    const Disturbances *disturbances = world->disturbances;
+    return (Needs){ .channel = world->link_cuts || world->partitions || disturbances->list->len,
+                    .one_thread = disturbances->lose_bursts ? "a failure loses messages in bursts" : NULL };
+}
+
+const Module module_changes = { .prepare = failures_plan, .needs = changes_needs, .free = changes_free };

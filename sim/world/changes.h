@@ -32,7 +32,6 @@ void failures_plan(World *world);
 
 void changes_schedule(World *world);                    /* call it just before the run starts */
 void changes_apply(World *world, uint32_t index);       /* carries out a change at its planned time */
-void changes_free(World *world);
 
 /* Adds a row to the table `event`. */
 void changes_record(World *world, SimTime time, const char *failure, const char *kind, NodeId node, NodeId other);

@@ -8,6 +8,7 @@
 #include "core/memory.h"
 #include "world/availability.h"
 #include "world/coding.h"
+#include "world/modules.h"
 #include "world/real/real.h"
 #include "world/recorder.h"
 #include "world/recording.h"
@@ -21,7 +22,7 @@ Deliveries *deliveries_part(const World *world, const PublicationState *publicat
     return *cell;
 }
 
-void deliveries_prepare(World *world)
+static void deliveries_prepare(World *world)
 {
     Subtotals *subtotals = world->subtotals = g_new0(Subtotals, 1);
     subtotals->workloads = world->scenario->workloads->len + world->protocol->publishes;
@@ -38,7 +39,7 @@ static void clear(Deliveries *part)
     histogram_clear(&part->stretch);
 }
 
-void deliveries_free(World *world)
+static void deliveries_free(World *world)
 {
     Subtotals *subtotals = world->subtotals;
     if (!subtotals) return;
@@ -254,7 +255,7 @@ static void add(Deliveries *to, const Deliveries *from)
     histogram_merge(&to->stretch, &from->stretch);
 }
 
-void deliveries_add(World *world, const World *shard)
+static void deliveries_add(World *world, const World *shard)
 {
     const Subtotals *subtotals = world->subtotals;
     for (size_t i = 0; i < (size_t)subtotals->workloads * world->group_count; i++)
@@ -335,3 +336,8 @@ void deliveries_report(World *world)
         part_report(world, &class, 1, 1, "class", world->scenario->network.class_list[c].name);
     }
 }
+
+static void deliveries_divide(World *whole, World *shard) { deliveries_prepare(shard); }
+
+const Module module_deliveries = { .prepare = deliveries_prepare, .divide = deliveries_divide,
+                                   .add_last = deliveries_add, .free_shard = deliveries_free, .free = deliveries_free };

@@ -9,9 +9,6 @@ typedef struct Subtotals {
     Deliveries *classes;        /* counts for each class of nodes; NULL if the network has no classes */
 } Subtotals;
 
-void deliveries_prepare(World *world);                      /* call after access_prepare(), which sets the classes */
-void deliveries_free(World *world);
-
 /* The counts of the publication's workload and group. */
 Deliveries *deliveries_part(const World *world, const PublicationState *publication);
 
@@ -22,7 +19,6 @@ void deliveries_evaluate(World *world, const PublicationState *publication);
 /* Adds up the deliveries of the whole run in world->seen.all.  Call it after world->seen.counters is set. */
 void deliveries_end(World *world);
 
-void deliveries_add(World *world, const World *shard);      /* adds the counts of one thread to the whole run */
 void deliveries_report(World *world);                       /* adds the metrics of each group, workload and class */
 
 /* Adds sent messages to the counters of the sender's class of nodes. */

@@ -7,7 +7,7 @@
 bool ignored_can_remove(const World *world)
 {
     bool ignores = world->protocol->once || world->protocol->announcements;
-    return ignores && !world->queued && !world->trace && !world->class_of && !world->real;
+    return ignores && !world->every_copy;
 }
 
 static void counters_count(World *world, uint32_t copies)

@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The event loop: takes the next event from the engine, and passes it to the module that handles it. */
+#include <errno.h>
+
+#include "core/error.h"
 #include "world/availability.h"
 #include "world/changes.h"
+#include "world/modules.h"
 #include "world/prefetch.h"
 #include "world/publications.h"
 #include "world/recorder.h"
@@ -80,3 +84,24 @@ void world_advance(World *world, SimTime until)
     case PREFETCH_ALL: advance(world, until, PREFETCH_ALL); break;
     }
 }
+
+static bool trace_open(World *world, GError **error)
+{
+    if (!world->recording.trace) return true;
+    world->trace = fopen(world->recording.trace, "w");
+    if (world->trace) return true;
+    return error_set(error, SIM_ERROR_MACHINE, "cannot write '%s': %s", world->recording.trace, g_strerror(errno));
+}
+
+static Needs trace_needs(const World *world)
+{
+    return (Needs){ .every_copy = world->trace != NULL,
+                    .time_order = world->trace ? "a trace must list all events in the order of time" : NULL };
+}
+
+static void trace_close(World *world)
+{
+    if (world->trace) fclose(world->trace);
+}
+
+const Module module_trace = { .open = trace_open, .needs = trace_needs, .free = trace_close };

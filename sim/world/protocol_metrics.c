@@ -5,6 +5,7 @@
 
 #include "registry/plugins.h"
 #include "world/availability.h"
+#include "world/modules.h"
 
 uint32_t protocol_metrics_count(const MetricName *names)
 {
@@ -13,13 +14,13 @@ uint32_t protocol_metrics_count(const MetricName *names)
     return count;
 }
 
-void protocol_metrics_prepare(World *world)
+static void protocol_metrics_prepare(World *world)
 {
     world->protocol_counters = g_new0(uint64_t, protocol_metrics_count(world->protocol->counters));
     world->protocol_values = g_new0(double, protocol_metrics_count(world->protocol->values));
 }
 
-void protocol_metrics_free(World *world)
+static void protocol_metrics_free(World *world)
 {
     g_free(world->protocol_counters);
     g_free(world->protocol_values);
@@ -31,7 +32,7 @@ void protocol_metrics_warmup(World *world)
     if (count) memset(world->protocol_counters, 0, count * sizeof *world->protocol_counters);
 }
 
-void protocol_metrics_add(World *world, World *shard)
+static void protocol_metrics_add(World *world, World *shard)
 {
     uint32_t count = protocol_metrics_count(world->protocol->counters);
     for (uint32_t i = 0; i < count; i++) world->protocol_counters[i] += shard->protocol_counters[i];
@@ -76,3 +77,10 @@ void metric_rows_yield(World *world, const Metric *metric, guint first)
             g_array_remove_index(rows, i);
     }
 }
+
+static void protocol_metrics_divide(World *whole, World *shard) { protocol_metrics_prepare(shard); }
+
+const Module module_protocol_metrics = {
+    .prepare = protocol_metrics_prepare, .divide = protocol_metrics_divide, .add = protocol_metrics_add,
+    .free_shard = protocol_metrics_free, .free = protocol_metrics_free,
+};

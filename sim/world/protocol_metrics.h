@@ -3,9 +3,6 @@
 #pragma once
 #include "world/world_private.h"
 
-void protocol_metrics_prepare(World *world);
-void protocol_metrics_free(World *world);
-void protocol_metrics_add(World *world, World *shard);      /* moves the counters of one thread to the whole run */
 void protocol_metrics_warmup(World *world);                 /* the warm-up ends now: sets the counters to 0 */
 void protocol_metrics_report(World *world, Report *report);
 

@@ -85,8 +85,6 @@ void workloads_plan(World *world);
 
 void publications_sort(World *world);                       /* sorts `planned` by time and lists the sources */
 /* Adds an event for each planned publication.  Call this after failures_plan(). */
-void publications_schedule(World *world);
-void publications_free(World *world);
 
 void publication_make(World *world, uint32_t index);        /* makes a publication at its planned time, and sends it */
 /* Makes a publication at its planned time, but does not send it.  Returns false if its source is down. */
@@ -136,3 +134,6 @@ static inline void copy_end(World *world, uint32_t body)
 {
     if (--world->bodies.list[body].copies == 0) body_end(world, body);
 }
+
+/* Frees one thread's data about a publication. */
+void publication_forget_own(PublicationState *own);

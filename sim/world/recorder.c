@@ -2,12 +2,15 @@
 #include "world/recorder.h"
 
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "core/memory.h"
 #include "world/availability.h"
 #include "world/breakdown.h"
 #include "world/deliveries.h"
 #include "world/host/models.h"
+#include "world/modules.h"
 #include "world/protocol_metrics.h"
 #include "world/recording.h"
 #include "world/shard.h"
@@ -47,7 +50,7 @@ void recorder_note(World *world, const char *name, double value, double denomina
     else report_value(&report, name, value);
 }
 
-void recorder_prepare(World *world)
+static void recorder_prepare(World *world)
 {
     world->recorder = g_new0(Recorder, 1);
     world->recorder->notes = g_array_new(FALSE, FALSE, sizeof(MetricRow));
@@ -57,7 +60,7 @@ void recorder_prepare(World *world)
     }
 }
 
-void recorder_free(World *world)
+static void recorder_free(World *world)
 {
     if (!world->recorder) return;
     g_array_unref(world->recorder->notes);
@@ -250,3 +253,25 @@ void recorder_end(World *world)
     world->result->event_count = seen->counters.reached + seen->counters.timers + seen->counters.publications +
                                  world->packets.arrived;
 }
+
+static void recorder_divide(World *whole, World *shard) { shard->recorder = own_lines_new(sizeof(Recorder)); }
+static void recorder_free_shard(World *shard) { free(shard->recorder); }
+
+static void recorder_add(World *whole, World *shard)
+{
+    counters_add(&whole->counters, &shard->counters, 1);
+    shard->counters = (Counters){ 0 };
+    whole->recorder->deliveries += shard->recorder->deliveries;
+    whole->link_changes += shard->link_changes;
+    shard->recorder->deliveries = shard->link_changes = 0;
+}
+
+const Module module_recorder = { .prepare = recorder_prepare, .divide = recorder_divide, .add = recorder_add,
+                                 .free_shard = recorder_free_shard, .free = recorder_free };
+
+static void warmup_schedule(World *world)
+{
+    if (world->warmup > 0) engine_at(world->engine, MIN(world->warmup, world->end), EVENT_MARK, 0, 0, MARK_WARMUP);
+}
+
+const Module module_warmup = { .prepare = warmup_schedule };

@@ -14,8 +14,6 @@ typedef struct Recorder {
     uint64_t last_deliveries, last_detections;          /* number of deliveries and of detections at the last sample */
 } Recorder;
 
-void recorder_prepare(World *world);                        /* schedules the sampling of the time series */
-void recorder_free(World *world);
 void recorder_warmup(World *world);                         /* call it at the end of the warm-up */
 void recorder_sample(World *world);
 void recorder_end(World *world);                            /* writes all results; call it at the end of the run */

@@ -5,6 +5,7 @@
 
 #include "world/changes.h"
 #include "world/live/live_overlay.h"
+#include "world/modules.h"
 
 typedef struct { SimTime begin, end; } Span;
 
@@ -42,7 +43,7 @@ static bool is_during_failure(World *world, SimTime time)
     return false;
 }
 
-void recording_prepare(World *world)
+static void recording_prepare(World *world)
 {
     if (world->recording.deliveries != DELIVERIES_LAST) return;
     world->choice = g_new0(Choice, 1);
@@ -54,7 +55,7 @@ void recording_prepare(World *world)
         engine_at(world->engine, world->publications[last - 1].public.published, EVENT_MARK, 0, 0, MARK_OVERLAY);
 }
 
-void recording_free(World *world)
+static void recording_free(World *world)
 {
     if (world->choice) g_array_unref(world->choice->failures);
     g_free(world->choice);
@@ -94,7 +95,7 @@ void recording_delivery(World *world, const PublicationState *publication, NodeI
     g_array_append_val(world->result->deliveries, row);
 }
 
-void recording_divide(World *shard)
+static void recording_divide(World *whole, World *shard)
 {
     const GPtrArray *parts = shard->scenario->workloads;
     /* Store the names of all workloads now.  Later, several threads use the table of texts, and must not change it. */
@@ -107,7 +108,7 @@ void recording_divide(World *shard)
     g_array_ref(shard->choice->failures);
 }
 
-void recording_add(World *world, const World *shard)
+static void recording_add(World *world, const World *shard)
 {
     const GArray *own = shard->result->deliveries;
     if (!own->len) return;
@@ -176,3 +177,6 @@ void recording_end(World *world)
     if (world->node_order) g_array_sort(world->result->deliveries, by_time);
     if (world->recording.overlay && !world->result->nodes->len) recording_overlay(world);
 }
+
+const Module module_recording = { .prepare = recording_prepare, .divide = recording_divide, .add_last = recording_add,
+                                  .free_shard = recording_free, .free = recording_free };

@@ -9,11 +9,7 @@
 
 enum { MARK_WARMUP, MARK_OVERLAY };         /* values of Event.word for events of class EVENT_MARK */
 
-void recording_prepare(World *world);       /* call after publications and failures are planned */
-void recording_free(World *world);
 void recording_overlay(World *world);       /* writes nodes and links as they are now */
-void recording_divide(World *shard);        /* gives a thread its own list of deliveries */
-void recording_add(World *world, const World *shard);       /* adds the deliveries of one thread to the whole run */
 void recording_end(World *world);           /* writes the publications; call after publications_evaluate() */
 
 /* Sets *x and *y to the position of a node.  If it has none, they are NaN, and the function returns false. */

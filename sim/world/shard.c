@@ -5,15 +5,9 @@
 
 #include "core/memory.h"
 #include "world/deliveries.h"
-#include "world/live/detection.h"
-#include "world/live/live_overlay.h"
-#include "world/protocol_metrics.h"
-#include "world/recorder.h"
-#include "world/recording.h"
+#include "world/modules.h"
 #include "world/stress.h"
-#include "world/transport/access.h"
 #include "world/transport/channel.h"
-#include "world/transport/pair_table.h"
 
 /* Nodes are assigned to threads in blocks.  Returns log2 of the number of nodes per block.  Small blocks divide the
  * work more evenly, but the threads then write to the same cache lines more often. */
@@ -35,47 +29,6 @@ static Division *division_new(const World *world, uint32_t count)
     division->block_bits = bits;
     division->shards = g_new0(World *, division->count);
     return division;
-}
-
-/* Allocates the random streams of all nodes in advance, because the threads share these arrays. */
-static void randoms_reserve(World *world)
-{
-    node_streams_reserve(world, &world->randoms);
-    node_streams_reserve(world, &world->channel->randoms);
-    if (world->access) node_streams_reserve(world, &world->access->processing);
-    if (world->live_nodes) node_streams_reserve(world, &world->live_nodes->randoms);
-}
-
-static Publications *publishing_new(const World *world)
-{
-    Publications *publishing = g_memdup2(world->publishing, sizeof *publishing);
-    publishing->running = g_array_new(FALSE, FALSE, sizeof(uint32_t));
-    publishing->restarts = g_array_new(FALSE, FALSE, sizeof(NodeId));
-    return publishing;
-}
-
-static Channel *channel_new(const World *world)
-{
-    Channel *channel = g_memdup2(world->channel, sizeof *channel);
-    if (channel->other_losses) channel->other_losses = pair_table_new();
-    if (channel->other_arrivals) channel->other_arrivals = pair_table_new();
-    return channel;
-}
-
-static Access *access_new(const World *world)
-{
-    Access *access = memcpy(own_lines_new(sizeof *access), world->access, sizeof *access);
-    access->waiting = (WaitingPool){ 0 };
-    return access;
-}
-
-/* Frees one thread's data about a publication. */
-static void forget(PublicationState *own)
-{
-    for (int i = 0; own->latency && i < 2; i++) histogram_clear(&own->latency[i]);
-    g_clear_pointer(&own->latency, free);
-    own->seen = own->had = NULL;
-    own->evaluated = true;
 }
 
 static Shard *shard_new(const World *world, uint32_t index)
@@ -103,34 +56,23 @@ static void calendars_choose(World *world)
     }
 }
 
-static World *world_of_shard(const World *whole, uint32_t index)
+static World *world_of_shard(World *whole, uint32_t index)
 {
     World *world = own_lines_new(sizeof *whole);
     *world = *whole;
-    size_t bytes = ((size_t)whole->publication_count + 1) * sizeof *whole->publications;
     world->self.world = world;
     world->shard = shard_new(whole, index);
     world->engine = world_engine(whole, whole->division->count);
     world->calendar = engine_calendar(world->engine);
     calendars_choose(world);
     world->bodies.replaced = g_ptr_array_new_with_free_func(g_free);
-    world->publications = memcpy(own_lines_new(bytes), whole->publications, bytes);
-    world->publishing = publishing_new(whole);
-    world->recorder = own_lines_new(sizeof(Recorder));
-    world->channel = channel_new(whole);
-    if (whole->access) world->access = access_new(whole);
-    if (whole->stretches) stress_prepare(world);
-    protocol_metrics_prepare(world);
-    deliveries_prepare(world);
-    recording_divide(world);
-    detection_divide(world);
+    modules_divide(whole, world);
     return world;
 }
 
 void shards_new(World *world, uint32_t count)
 {
     world->division = division_new(world, count);
-    randoms_reserve(world);
     for (uint32_t i = 0; i < world->division->count; i++) world->division->shards[i] = world_of_shard(world, i);
 }
 
@@ -138,28 +80,12 @@ void shards_new(World *world, uint32_t count)
 static void shard_free(World *world)
 {
     Shard *shard = world->shard;
+    modules_free_shard(world);
     for (uint32_t i = 0; i < world->division->count; i++) mail_clear(&shard->mail[i]);
-    for (uint32_t i = 0; i < world->publication_count; i++) forget(&world->publications[i]);
     free(shard->mail);
     free(world->calendars);
     g_array_unref(shard->unused);
     free(shard);
-    deliveries_free(world);
-    stress_free(world);
-    recording_free(world);
-    detection_free(world);
-    free(world->publications);
-    g_array_unref(world->publishing->running);
-    g_array_unref(world->publishing->restarts);
-    g_free(world->publishing);
-    free(world->recorder);
-    g_clear_pointer(&world->channel->other_losses, g_hash_table_unref);
-    g_clear_pointer(&world->channel->other_arrivals, g_hash_table_unref);
-    g_free(world->channel);
-    if (world->access) g_free(world->access->waiting.list);
-    free(world->access);
-    protocol_metrics_free(world);
-    g_clear_pointer(&world->next_hops, g_hash_table_unref);
     engine_free(world->engine);
     bodies_clear(&world->bodies);
     free(world);
@@ -230,29 +156,17 @@ void shards_finish(World *world, uint32_t index)
     if (!whole->in_use) publication_use(world, index);      /* a node has sent it again after `in_use` reached 0 */
     publication_release(world, index);
     if (!whole->evaluated) return;
-    for (uint32_t i = 0; i < division->count; i++) forget(&division->shards[i]->publications[index]);
+    for (uint32_t i = 0; i < division->count; i++) publication_forget_own(&division->shards[i]->publications[index]);
 }
 
 void shards_add_counters(World *whole)
 {
-    for (uint32_t i = 0; i < whole->division->count; i++) {
-        World *own = whole->division->shards[i];
-        counters_add(&whole->counters, &own->counters, 1);
-        own->counters = (Counters){ 0 };
-        protocol_metrics_add(whole, own);
-        detection_add(whole, own);
-        whole->recorder->deliveries += own->recorder->deliveries;
-        whole->link_changes += own->link_changes;
-        own->recorder->deliveries = own->link_changes = 0;
-    }
+    for (uint32_t i = 0; i < whole->division->count; i++) modules_add(whole, whole->division->shards[i]);
 }
 
 void shards_add_all(World *world)
 {
     shards_add_counters(world);
     for (uint32_t i = 0; i < world->publication_count; i++) publication_collect(world, i);
-    for (uint32_t i = 0; i < world->division->count; i++) {
-        deliveries_add(world, world->division->shards[i]);
-        recording_add(world, world->division->shards[i]);
-    }
+    for (uint32_t i = 0; i < world->division->count; i++) modules_add_last(world, world->division->shards[i]);
 }

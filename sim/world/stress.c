@@ -2,6 +2,7 @@
 #include "world/stress.h"
 
 #include "core/memory.h"
+#include "world/modules.h"
 
 typedef struct Stretches {
     SimTime **direct;           /* direct[s][v]: latency from source s to node v, ns; 0 or NULL: not computed yet */
@@ -14,7 +15,7 @@ bool stress_recorded(const Scenario *scenario, int when)
     return when == RECORD_ALWAYS || (when == RECORD_SMALL && scenario->nodes <= SMALL);
 }
 
-void stress_prepare(World *world)
+static void stress_prepare(World *world)
 {
     const Record *record = &world->scenario->record;
     if (stress_recorded(world->scenario, record->stretch)) {
@@ -26,7 +27,7 @@ void stress_prepare(World *world)
         world->physical_links = world->network->links(world->network_state);
 }
 
-void stress_free(World *world)
+static void stress_free(World *world)
 {
     if (!world->stretches) return;
     for (NodeId v = 0; v < world->nodes; v++) big_free(world->stretches->direct[v], world->nodes, sizeof(SimTime));
@@ -86,3 +87,9 @@ void stress_count_publication(World *world, PublicationState *publication)
     }
     big_free(g_steal_pointer(&publication->copies), world->physical_links, sizeof(uint32_t));
 }
+
+static Needs stress_needs(const World *world) { return (Needs){ .channel = world->physical_links > 0 }; }
+static void stress_divide(World *whole, World *shard) { stress_prepare(shard); }
+
+const Module module_stress = { .prepare = stress_prepare, .needs = stress_needs, .divide = stress_divide,
+                               .free_shard = stress_free, .free = stress_free };

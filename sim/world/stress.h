@@ -13,9 +13,6 @@
 /* Returns true if stretch or stress is measured.  `when` is the value of the key `stretch` or `stress` in [record]. */
 bool stress_recorded(const Scenario *scenario, int when);
 
-void stress_prepare(World *world);
-void stress_free(World *world);
-
 /* Records the stretch of a delivery: `latency` divided by the direct latency from `source` to `node`. */
 void stretch_count(World *world, Deliveries *part, NodeId source, NodeId node, SimTime latency);
 

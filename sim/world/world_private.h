@@ -2,7 +2,7 @@
 /* The state of one run.  Only the files of world/ include this header.
  *
  * World has the fields that the event loop uses for most events, and one pointer per module.
- * The header of a module declares the module's state and functions.
+ * The header of a module declares the module's state and functions; modules.h lists the modules.
  */
 #pragma once
 #include <stdio.h>
@@ -116,6 +116,7 @@ struct World {
 
     Bodies bodies;              /* messages in flight */
     bool direct;                /* true if there are no losses, queues or other effects on messages except latency */
+    bool every_copy;            /* true if copies that the protocol ignores must arrive, too (ignored.h) */
     bool queued;                /* true if messages can wait at access links or for processing */
 
     uint64_t *up;               /* one bit per node: set if the node is up */

@@ -7,6 +7,7 @@
 #include "world/host/overlay_route.h"
 #include "world/host/packets.h"
 #include "world/host/sequence.h"
+#include "world/modules.h"
 #include "world/recorder.h"
 
 typedef struct { const char *kind, *target; void (*call)(void *subject, const char *value); void *subject; } Control;
@@ -56,7 +57,7 @@ static Models *models_new(void)
     return state;
 }
 
-void models_build(World *world)
+static void models_build(World *world)
 {
     const GPtrArray *parts = world->scenario->models;
     if (!parts->len && !world->scenario->protocol_settings.over) return;
@@ -257,11 +258,12 @@ void models_report(World *world)
     }
 }
 
-void models_free(World *world)
+static void models_free(World *world)
 {
     Models *state = world->models;
     if (!state) return;
     ipc_free(world->ipc);
+    overlay_route_free(world);
     g_ptr_array_unref(state->built);
     g_array_unref(state->controls);
     g_hash_table_unref(state->outlets);
@@ -271,3 +273,11 @@ void models_free(World *world)
     g_clear_pointer(&world->models, g_free);
     world->ipc = NULL;
 }
+
+static Needs models_needs(const World *world)
+{
+    return (Needs){ .channel = world->carrier != NULL,
+                    .time_order = world->ipc ? "the scenario has communication models" : NULL };
+}
+
+const Module module_models = { .prepare = models_build, .needs = models_needs, .free = models_free };

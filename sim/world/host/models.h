@@ -3,9 +3,7 @@
 #pragma once
 #include "world/changes.h"
 
-void models_build(World *world);                            /* creates all models; call it after failures_plan() */
 void models_report(World *world);                           /* adds the metrics of the models to the recorder */
-void models_free(World *world);
 void models_control(World *world, const Change *change);    /* applies a failure to a process, broker or similar */
 
 /* Returns a new array with the nodes that `target` names.  `target` is a node such as "n3", or the name of a

@@ -63,7 +63,6 @@ void protocol_carrier_prepare(World *world)
                                 .persistent = settings->persistent };
     CarrierUser user = { world, delivered, lost };
     world->carrier = carrier_new(world->ipc, &carrier, &user);
-    world->direct = false;
 }
 
 void protocol_carrier_send(World *world, const Hop *hop, uint32_t body)

@@ -7,6 +7,7 @@
 #include "core/memory.h"
 #include "world/availability.h"
 #include "world/live/live_overlay.h"
+#include "world/modules.h"
 #include "world/real/real.h"
 
 typedef struct Detection {
@@ -21,7 +22,7 @@ typedef struct Detection {
 /* One detection of a crash.  `outage` is an index in Availability.outages.  `took` is the time since the crash, ns. */
 typedef struct { uint32_t outage; SimTime took; } Found;
 
-void detection_prepare(World *world)
+static void detection_prepare(World *world)
 {
     const DetectorSettings *settings = &world->scenario->overlay_settings.detector;
     Detection *detection = world->detection = g_new0(Detection, 1);
@@ -42,14 +43,14 @@ void detection_prepare(World *world)
     detection->randoms.key = random_key(world->seed, "overlay/detector");
 }
 
-void detection_divide(World *shard)
+static void detection_divide(World *whole, World *shard)
 {
     if (shard->detector) node_streams_reserve(shard, &shard->detection->randoms);
     shard->detection = g_memdup2(shard->detection, sizeof *shard->detection);
     shard->detection->found = g_array_new(FALSE, FALSE, sizeof(Found));
 }
 
-void detection_free(World *world)
+static void detection_free(World *world)
 {
     Detection *detection = world->detection;
     if (!detection) return;
@@ -121,7 +122,7 @@ void detections_add(Detections *sum, const Detections *more)
     sum->repair_longest = MAX(sum->repair_longest, more->repair_longest);
 }
 
-void detection_add(World *whole, World *shard)
+static void detection_add(World *whole, World *shard)
 {
     Detections *to = &whole->seen.detections, *from = &shard->seen.detections;
     GArray *found = shard->detection->found;
@@ -201,3 +202,12 @@ void detector_down(Node *self, NodeId other)
     detection_count(world, other);
     if (world->live && world->live->unreachable) world->live->unreachable(self, other, &nothing);
 }
+
+/* With a detector, connection_reset() reads the neighbor lists of other nodes, which must be up to date. */
+static Needs detection_needs(const World *world)
+{
+    return (Needs){ .time_order = world->live && world->detector ? "a live overlay has a failure detector" : NULL };
+}
+
+const Module module_detection = { .prepare = detection_prepare, .needs = detection_needs, .divide = detection_divide,
+                                  .add = detection_add, .free_shard = detection_free, .free = detection_free };

@@ -3,10 +3,6 @@
 #pragma once
 #include "world/world_private.h"
 
-void detection_prepare(World *world);
-void detection_free(World *world);
-void detection_divide(World *shard);                    /* gives a thread its own list of detections */
-void detection_add(World *world, World *shard);         /* moves the detections of one thread to the whole run */
 /* Adds the counts of detector messages and of repairs in `more` to `sum`.  Does not change the other fields. */
 void detections_add(Detections *sum, const Detections *more);
 void detector_start(World *world, NodeId node);

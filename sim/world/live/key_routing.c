@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "graph/tree.h"
+#include "world/modules.h"
 
 /* Sends a message to the next hop.  Inserts the key before the data of the message. */
 static void forward(Node *self, NodeId next, uint64_t key, const Message *message)
@@ -84,3 +85,7 @@ NodeId node_next_hop(Node *self, NodeId of, NodeId to)
     if (world->live) return world->live->next_hop(self, of, to);
     return world->graph ? next_hops_to(world, to)[of] : to;
 }
+
+static void routing_free(World *world) { g_clear_pointer(&world->next_hops, g_hash_table_unref); }
+
+const Module module_routing = { .free_shard = routing_free, .free = routing_free };

@@ -8,6 +8,7 @@
 #include "core/compare.h"
 #include "core/memory.h"
 #include "world/availability.h"
+#include "world/modules.h"
 
 size_t live_state_size(const LiveOverlay *live, const void *config)
 {
@@ -16,7 +17,7 @@ size_t live_state_size(const LiveOverlay *live, const void *config)
     return size_round_up(live->state_size + (live->list_size ? live->list_size(config) : 0), CACHE_LINE);
 }
 
-void live_prepare(World *world)
+static void live_prepare(World *world)
 {
     const LiveOverlay *live = world->live;
     if (!live) return;
@@ -34,7 +35,7 @@ void live_prepare(World *world)
     live->prepare(config, &(LiveScope){ .nodes = world->nodes, .seed = seed, .up = world->up }, nodes->shared);
 }
 
-void live_free(World *world)
+static void live_free(World *world)
 {
     LiveNodes *nodes = world->live_nodes;
     if (!nodes) return;
@@ -274,3 +275,10 @@ void overlay_neighbors_set(Node *self, NodeId *nodes, uint32_t count)
     nodes_sort(nodes, added);
     for (uint32_t i = 0; i < added; i++) overlay_neighbor_add(self, nodes[i]);
 }
+
+static void live_divide(World *whole, World *shard)
+{
+    if (whole->live_nodes) node_streams_reserve(whole, &whole->live_nodes->randoms);
+}
+
+const Module module_live = { .prepare = live_prepare, .divide = live_divide, .free = live_free };

@@ -37,8 +37,6 @@ static inline Link *links_of(const World *world, NodeId node, uint32_t *count, u
 }
 
 size_t live_state_size(const LiveOverlay *live, const void *config);    /* bytes of overlay state per node */
-void live_prepare(World *world);
-void live_free(World *world);
 void live_start(World *world, NodeId node);
 void live_stop(World *world, NodeId node);
 void view_reserve(View *view, uint32_t size);       /* makes space for at least `size` neighbors */

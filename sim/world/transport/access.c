@@ -2,8 +2,10 @@
 #include "world/transport/access.h"
 
 #include <math.h>
+#include <stdlib.h>
 
 #include "core/memory.h"
+#include "world/modules.h"
 #include "world/publications.h"
 #include "world/transport/channel.h"
 
@@ -79,7 +81,7 @@ bool access_queues(const World *world)
            network->class_count || !is_always_zero(&network->processing);
 }
 
-void access_prepare(World *world)
+static void access_prepare(World *world)
 {
     if (!world->queued) return;
     Access *access = world->access = g_new0(Access, 1);
@@ -102,7 +104,7 @@ void access_prepare(World *world)
     }
 }
 
-void access_free(World *world)
+static void access_free(World *world)
 {
     Access *access = world->access;
     if (!access) return;
@@ -197,3 +199,25 @@ void access_node_down(World *world, NodeId node)
     for (size_t i = 0; i < G_N_ELEMENTS(lost); i++)
         if (world->access->stages[lost[i]].stations) station_empty(world, lost[i], node);
 }
+
+static Needs access_needs(const World *world)
+{
+    return (Needs){ .channel = world->queued, .every_copy = world->queued };
+}
+
+static void access_divide(World *whole, World *shard)
+{
+    if (!whole->access) return;
+    node_streams_reserve(whole, &whole->access->processing);
+    shard->access = memcpy(own_lines_new(sizeof(Access)), whole->access, sizeof(Access));
+    shard->access->waiting = (WaitingPool){ 0 };
+}
+
+static void access_free_shard(World *shard)
+{
+    if (shard->access) g_free(shard->access->waiting.list);
+    free(shard->access);
+}
+
+const Module module_access = { .prepare = access_prepare, .needs = access_needs, .divide = access_divide,
+                               .free_shard = access_free_shard, .free = access_free };

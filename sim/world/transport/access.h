@@ -68,8 +68,6 @@ typedef struct Access {
 } Access;
 
 bool access_queues(const World *world);         /* true if messages can wait in a queue of a node */
-void access_prepare(World *world);
-void access_free(World *world);
 
 void access_send(World *world, const Hop *hop, uint32_t body);
 void access_arrive(World *world, const Event *event);       /* handles an arriving message, or an event of a queue */

@@ -3,6 +3,7 @@
 
 #include "core/memory.h"
 #include "world/host/packets.h"
+#include "world/modules.h"
 #include "world/stress.h"
 #include "world/transport/access.h"
 #include "world/transport/cut.h"
@@ -10,15 +11,13 @@
 #include "world/transport/link_rules.h"
 #include "world/transport/pair_table.h"
 
-void channel_prepare(World *world)
+static void channel_prepare(World *world)
 {
     const NetworkSettings *network = &world->scenario->network;
     Channel *channel = world->channel = g_new0(Channel, 1);
     bool jitter = !is_always_zero(&network->jitter), loss = loss_any(&network->loss);
     channel->is_random = jitter || loss;
     channel->randoms.key = random_key(world->seed, "network/channel");
-    world->direct = !channel->is_random && !world->queued && !world->link_rules && !world->link_cuts &&
-                    !world->partitions && !world->disturbances->list->len && !world->physical_links;
     size_t links = world->graph ? (size_t)world_links(world) + 1 : 0;
     if (loss_bursts(&network->loss)) {
         if (links) channel->losses = big_new(links, sizeof(uint8_t));
@@ -29,7 +28,7 @@ void channel_prepare(World *world)
     channel->other_arrivals = pair_table_new();
 }
 
-void channel_free(World *world)
+static void channel_free(World *world)
 {
     Channel *channel = world->channel;
     if (!channel) return;
@@ -143,3 +142,27 @@ SimTime least_latency(const World *world)
     for (NodeId v = 0; world->access_latency && v < world->nodes; v++) access = MIN(access, world->access_latency[v]);
     return world->access_latency ? least + 2 * MIN(access, SIM_NEVER / 4) : least;
 }
+
+static Needs channel_needs(const World *world)
+{
+    return (Needs){ .channel = world->channel->is_random,
+                    .time_order = least_latency(world) <= 0 ? "the network has no minimum latency" : NULL };
+}
+
+static void channel_divide(World *whole, World *shard)
+{
+    node_streams_reserve(whole, &whole->channel->randoms);
+    Channel *channel = shard->channel = g_memdup2(whole->channel, sizeof *channel);
+    if (channel->other_losses) channel->other_losses = pair_table_new();
+    if (channel->other_arrivals) channel->other_arrivals = pair_table_new();
+}
+
+static void channel_free_shard(World *shard)
+{
+    g_clear_pointer(&shard->channel->other_losses, g_hash_table_unref);
+    g_clear_pointer(&shard->channel->other_arrivals, g_hash_table_unref);
+    g_free(shard->channel);
+}
+
+const Module module_channel = { .prepare = channel_prepare, .needs = channel_needs, .divide = channel_divide,
+                                .free_shard = channel_free_shard, .free = channel_free };

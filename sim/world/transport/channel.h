@@ -12,8 +12,6 @@ typedef struct Channel {
     GHashTable *other_arrivals; /* like `arrivals`, but for pairs of nodes that have no link */
 } Channel;
 
-void channel_prepare(World *world);
-void channel_free(World *world);
 Random *channel_random(World *world, NodeId from);
 
 /* Sends one copy of a message.  `body` is the index of the message in World.bodies. */

@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "world/modules.h"
 #include "world/recorder.h"
 #include "world/transport/channel.h"
 #include "world/transport/pair_table.h"
@@ -25,7 +26,7 @@ static void direction_add(World *world, const LinkRule *rule, NodeId from, NodeI
                               .rate = limited ? fmax(distribution_draw(&rule->bandwidth, &random), 1) : INFINITY };
 }
 
-void link_rules_prepare(World *world)
+static void link_rules_prepare(World *world)
 {
     const NetworkSettings *network = &world->scenario->network;
     if (!network->link_count) return;
@@ -52,7 +53,7 @@ void link_rules_report(World *world)
     recorder_note(world, "link_messages", all, 0);
 }
 
-void link_rules_free(World *world) { g_clear_pointer(&world->link_rules, g_hash_table_unref); }
+static void link_rules_free(World *world) { g_clear_pointer(&world->link_rules, g_hash_table_unref); }
 
 bool link_rules_pass(World *world, Hop *hop, const Message *message, bool *own_loss)
 {
@@ -78,3 +79,7 @@ bool link_rules_pass(World *world, Hop *hop, const Message *message, bool *own_l
         lost |= loss_next(&rule->loss, &direction->loss, channel_random(world, hop->from));
     return !lost || message->flags & MESSAGE_CONNECTED;
 }
+
+static Needs link_rules_needs(const World *world) { return (Needs){ .channel = world->link_rules != NULL }; }
+
+const Module module_link_rules = { .prepare = link_rules_prepare, .needs = link_rules_needs, .free = link_rules_free };

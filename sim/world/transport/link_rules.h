@@ -3,8 +3,6 @@
 #pragma once
 #include "world/world_private.h"
 
-void link_rules_prepare(World *world);
-void link_rules_free(World *world);
 void link_rules_report(World *world);       /* adds the metric link_messages for each section [link] */
 
 /* If the link has a section [link], applies its settings to a message.  Returns false if the message is lost; otherwise

@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The modules of a run.  Each owns a part of the World.  world.c and shard.c only loop over this table.
+ *
+ * A thread begins with a copy of the World of the whole run, so it shares all memory that the World points to.  A
+ * module may leave arrays with one item per node shared.  It must replace everything else that changes in divide().
+ */
+#pragma once
+#include "world/world_private.h"
+
+/* The shortcuts that a module rules out for a run.  All zero: none. */
+typedef struct {
+    bool channel;               /* messages must pass through transport/, not only take their latency */
+    bool every_copy;            /* copies that the protocol ignores must arrive, too (ignored.h) */
+    const char *time_order;     /* why all events must be handled in the order of time, and so by one thread */
+    const char *one_thread;     /* another reason why the run cannot use several threads */
+} Needs;
+
+/* Each function may be NULL. */
+typedef struct {
+    void (*prepare)(World *world);                      /* called in the order of the table */
+    bool (*open)(World *world, GError **error);         /* like prepare(), for a module that can fail */
+    Needs (*needs)(const World *world);                 /* called when all modules are prepared */
+    void (*divide)(World *whole, World *shard);         /* gives a thread its own state */
+    void (*add)(World *whole, World *shard);            /* moves the counts of a thread, whenever they are needed */
+    void (*add_last)(World *whole, const World *shard); /* adds the other results of a thread, after the last event */
+    void (*free_shard)(World *shard);                   /* frees what divide() allocated */
+    void (*free)(World *world);                         /* called in reverse order, also if prepare() was not */
+} Module;
+
+/* A module can use those before it. */
+#define MODULES(X) \
+    X(recorder) \
+    X(changes) \
+    X(availability) \
+    X(publications) \
+    X(recording) \
+    X(access) \
+    X(deliveries) \
+    X(stress) \
+    X(link_rules) \
+    X(channel) \
+    X(warmup) \
+    X(live) \
+    X(routing) \
+    X(detection) \
+    X(protocol_metrics) \
+    X(protocol) \
+    X(trace) \
+    X(models)
+
+#define MODULE_DECLARE(name) extern const Module module_##name;
+MODULES(MODULE_DECLARE)
+#undef MODULE_DECLARE
+
+bool modules_prepare(World *world, GError **error);
+Needs modules_needs(const World *world);                /* of several reasons, returns that of the last module */
+void modules_divide(World *whole, World *shard);
+void modules_add(World *whole, World *shard);
+void modules_add_last(World *whole, const World *shard);
+void modules_free_shard(World *shard);
+void modules_free(World *world);
