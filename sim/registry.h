@@ -129,6 +129,7 @@
     X(load) \
     X(order) \
     X(drops) \
+    X(connections) \
     X(availability) \
     X(recovery) \
     X(detection) \

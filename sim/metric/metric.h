@@ -132,6 +132,16 @@ typedef struct {
     Measurement measurement;
     uint32_t components;                /* number of components of the overlay at the start of the run */
     uint32_t largest;                   /* number of nodes in the largest of these components */
+    bool resends;                       /* true if the next two members are counted */
+    uint64_t retransmissions;           /* times that a connection sent lost segments again */
+    uint64_t connections_broken;        /* times that a sender gave up a connection after a timeout */
+    bool queues;                        /* true if connections have queues, which the next six members describe */
+    uint64_t queue_left;                /* messages that began to leave a queue */
+    unsigned __int128 queue_wait;       /* sum of the times that they had waited, ns */
+    SimTime queue_wait_longest;
+    uint64_t queue_longest;             /* most messages in one queue */
+    uint64_t queue_longest_bytes;
+    uint64_t taken_back;                /* copies that the protocol removed from a queue */
 } Observation;
 
 typedef struct Report Report;           /* collects the metrics of a run */

@@ -21,7 +21,12 @@ const Param network_params[] = {
     { "loss", PARAM_LOSS, KEY(loss), "0", 0, 0,
       "share of the messages that are lost on each overlay hop; gilbert-elliott(P, R, GOOD, BAD): loss in bursts.  "
       "In this model, each direction of a link loses the share GOOD in its good state, and BAD in its bad state.  "
-      "After each message, the good state ends with probability P, and the bad state with probability R", NULL },
+      "After each message, the good state ends with probability P, and the bad state with probability R.  "
+      "A connection loses segments of 1,448 bytes instead, and sends them again; see `connection-timeout`", NULL },
+    { "connection-timeout", PARAM_DURATION, KEY(connection_timeout), "30 s", 1, 0x1p61,
+      "a connection breaks when nothing has come through for this time; until then, loss, cut links and partitions "
+      "only delay its messages.  Connections carry the messages between neighbors in hyparview, chord and pastry, "
+      "messages that are routed by key, and all messages of a protocol with over = connection", NULL },
     { "reorder", PARAM_BOOL, KEY(reorder), "no", 0, 0,
       "messages on the same link can overtake each other", NULL },
     { "upload", PARAM_BANDWIDTH_LAW, KEY(upload), "unlimited", 0, 0,

@@ -95,9 +95,9 @@ void        overlay_send(Node *self, NodeId to, const Message *message);
 /* Sends a datagram to each node in the list except this one. */
 void        overlay_send_each(Node *self, const NodeId *to, uint32_t count, const Message *message);
 
-/* Sends a message over a connection, without loss or reordering.  If `to` is down or the link is cut, the simulator
- * calls unreachable() on this node after one round trip.  With a failure detector, the call comes when the detector
- * declares `to` failed. */
+/* Sends a message over a connection, without loss or reordering.  If `to` is down, the simulator calls unreachable() on
+ * this node after one round trip; if nothing comes through the network, after [network] connection-timeout.  With a
+ * failure detector, the call comes when the detector declares `to` failed. */
 void        overlay_send_connected(Node *self, NodeId to, const Message *message);
 
 /* Returns true for a message of the protocol, and false for a message of the overlay.  For use in unreachable(). */

@@ -296,9 +296,10 @@ static void neighbor_up(Node *self, NodeId other)
 {
     State *state = node_state(self);
     uint32_t at, degree = node_degree(self);
+    bool added = degree != state->degree;       /* false on a static overlay, whose connection has come back */
     neighbor_find(self, other, &at);
     lazy_grow(state, degree);
-    for (uint32_t i = degree - 1; i > at; i--) set_lazy(state, i, is_lazy(state, i - 1));
+    for (uint32_t i = degree - 1; added && i > at; i--) set_lazy(state, i, is_lazy(state, i - 1));
     set_lazy(state, at, false);
 }
 
@@ -306,10 +307,13 @@ static void neighbor_down(Node *self, NodeId other)
 {
     State *state = node_state(self);
     uint32_t at, degree = node_degree(self);
-    neighbor_find(self, other, &at);
-    for (uint32_t i = at; i < degree; i++) set_lazy(state, i, is_lazy(state, i + 1));
-    set_lazy(state, degree, false);
-    state->degree = degree;
+    if (neighbor_find(self, other, &at)) {      /* a static overlay keeps the neighbor, whose connection has broken */
+        set_lazy(state, at, true);
+    } else {
+        for (uint32_t i = at; i < degree; i++) set_lazy(state, i, is_lazy(state, i + 1));
+        set_lazy(state, degree, false);
+        state->degree = degree;
+    }
     missing_from(self, other);
 }
 

@@ -59,8 +59,14 @@ typedef struct {
     char *trace;                /* file in the results directory with one line per event; NULL: off */
 } Record;
 
+enum { OVER_CONNECTION = 5 };   /* the value of ProtocolSettings.over that follows those of CarrierKind */
+typedef enum { START_COLD, START_WARM } ConnectionStart;
+typedef enum { IDLE_KEEP, IDLE_RESTART } ConnectionIdle;
+
 typedef struct {
-    int over;                   /* a value of CarrierKind: the communication model that carries the messages */
+    int over;                   /* what carries the messages: a value of CarrierKind, or OVER_CONNECTION */
+    int start, idle;            /* values of ConnectionStart and ConnectionIdle */
+    uint32_t queue;             /* most messages that wait for a connection, per priority; PARAM_NO_COUNT: no limit */
     int congestion;             /* a value of CongestionControl; used only if `over` is stream */
     uint32_t hwm;               /* high-water mark, in messages; 0: unlimited; used only if `over` is zeromq */
     SimTime deadline, retry;    /* used only if `over` is rpc */

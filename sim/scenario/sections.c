@@ -82,7 +82,16 @@ const Param record_params[] = {
 
 const Param protocol_params[] = {
     { "over", PARAM_CHOICE, offsetof(ProtocolSettings, over), "datagram", 0, 0,
-      "communication model that carries the messages", "datagram|stream|zeromq|queue|rpc" },
+      "what carries the messages; connection: like TCP or QUIC, with a queue for each neighbor, equal shares of the "
+      "bandwidth, and slow start; stream, zeromq, queue, rpc: that communication model, packet by packet",
+      "datagram|stream|zeromq|queue|rpc|connection" },
+    { "over-start", PARAM_CHOICE, offsetof(ProtocolSettings, start), "cold", 0, 0,
+      "cold: a new connection starts with a window of 10 segments; warm: as after a long transfer", "cold|warm" },
+    { "over-idle", PARAM_CHOICE, offsetof(ProtocolSettings, idle), "keep", 0, 0,
+      "what an idle connection does with its window; keep: as QUIC does; restart: slow start again, as Linux does",
+      "keep|restart" },
+    { "over-queue", PARAM_COUNT, offsetof(ProtocolSettings, queue), "unlimited", 1, 1e9,
+      "maximum number of messages that wait for one neighbor, for each priority; further messages are dropped", NULL },
     { "over-congestion", PARAM_CHOICE, offsetof(ProtocolSettings, congestion), "none", 0, 0,
       "if `over` is stream: congestion control; none: only the buffers limit the rate", "none|reno|cubic" },
     { "over-hwm", PARAM_COUNT, offsetof(ProtocolSettings, hwm), "1000", 0, 1e9,

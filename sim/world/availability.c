@@ -6,6 +6,8 @@
 #include "world/modules.h"
 #include "world/publications.h"
 #include "world/transport/access.h"
+#include "world/transport/connection.h"
+#include "world/transport/resend.h"
 
 /* Sets Change.effective for the changes of nodes.  If failures of a node overlap, only the first failure and the last
  * repair are effective.  Also stores the number of outages of node v in first[v + 1]. */
@@ -82,6 +84,8 @@ static void node_down(World *world, NodeId node, bool graceful)
     world->incarnations[node]++;
     if (world->ipc) ipc_host_down(world->ipc, node);
     if (world->queued) access_node_down(world, node);
+    if (world->hosts) connections_node_down(world, node, graceful);
+    resend_node_down(world, node);
 }
 
 /* Starts a node with an empty state and without publications. */
@@ -89,6 +93,7 @@ static void node_up(World *world, NodeId node)
 {
     bit_set(world->up, node);
     publications_restart(world, node);
+    if (world->hosts) connections_node_up(world, node);
     world_start(world, node);
     if (world->ipc) ipc_host_up(world->ipc, node);
 }

@@ -284,7 +284,8 @@ static double unfinished_guess(const Scenario *scenario, const RunSize *run, boo
 static double carrier_guess(const Scenario *scenario)
 {
     static const double per_link[] = {
-        [CARRIER_STREAM] = 3000, [CARRIER_ZEROMQ] = 6000, [CARRIER_RPC] = 11000, [CARRIER_QUEUE] = 16000
+        [CARRIER_STREAM] = 3000, [CARRIER_ZEROMQ] = 6000, [CARRIER_RPC] = 11000, [CARRIER_QUEUE] = 16000,
+        [OVER_CONNECTION] = 250,
     };
     return links_guess(scenario) * per_link[scenario->protocol_settings.over];
 }

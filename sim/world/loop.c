@@ -11,6 +11,8 @@
 #include "world/recorder.h"
 #include "world/recording.h"
 #include "world/shard.h"
+#include "world/transport/resend.h"
+#include "world/transport/signal.h"
 
 void world_timer_fire(World *world, const Event *event)
 {
@@ -24,13 +26,15 @@ void world_timer_fire(World *world, const Event *event)
     if (owner == TIMER_PROTOCOL) world->protocol->timer(world_node(world, event->to), own);
     else if (owner == TIMER_OVERLAY) world->live->timer(world_node(world, event->to), own);
     else if (owner == TIMER_IPC) ipc_timer(world->ipc, own);
+    else if (own >= TAG_RESEND) resend_timer(world, event->to, own - TAG_RESEND);
     else world->detector->timer(world_node(world, event->to), own);
 }
 
 static void trace_event(World *world, const Event *event)
 {
     static const char *const names[] = { "mark", "down", "up", "node", "publish", "timer", "message", "sample" };
-    bool message = event->class == EVENT_MESSAGE && event->to != event->from;
+    bool message = event->class == EVENT_MESSAGE && event->to != event->from &&
+                   world->bodies.list[event->word].message.flags != MESSAGE_SIGNAL;
     const char *name = event->class == EVENT_MESSAGE && !message ? "turn" : names[event->class];
     fprintf(world->trace, "%" G_GINT64_FORMAT "\t%s\t%u\t%u", event->time, name, event->to, event->from);
     if (message) {

@@ -41,6 +41,8 @@ typedef struct {
     X(channel) \
     X(warmup) \
     X(live) \
+    X(resend) \
+    X(connections) \
     X(routing) \
     X(detection) \
     X(protocol_metrics) \

@@ -190,7 +190,7 @@ static void ledger_fill(World *world)
         engine_pending(shard->engine, count_in_flight, &ledger->in_flight);
         for (uint32_t s = 0; shard->shard && s < shard_count(world); s++)
             calendar_visit(shard->shard->mail[s].calendar, count_in_flight, &ledger->in_flight);
-        ledger->in_flight += (shard->access ? shard->access->waiting.count : 0) - shard->resets;
+        ledger->in_flight += (shard->access ? shard->access->waiting.count : 0) + shard->parked - shard->resets;
     }
     ledger->in_flight += world->in_flight_elsewhere;
     if (!world->ipc) return;

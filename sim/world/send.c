@@ -2,8 +2,10 @@
 /* The neighbors of a node, and the functions with which protocols and live overlays send messages. */
 #include "core/memory.h"
 #include "world/deliveries.h"
+#include "world/host/packets.h"
 #include "world/live/live_overlay.h"
-#include "world/transport/channel.h"
+#include "world/transport/access.h"
+#include "world/transport/resend.h"
 
 uint32_t node_degree(const Node *self)
 {
@@ -45,7 +47,16 @@ static ALWAYS_INLINE uint32_t body_take(World *world, const Message *message, ui
 /* Returns the flags of a message to a neighbor.  They include MESSAGE_CONNECTED if the links are connections. */
 static inline uint8_t over_link(const World *world, const Message *message)
 {
-    return message->flags | (world->connected ? MESSAGE_CONNECTED : 0);
+    return (message->flags & ~MESSAGE_CONNECTED) | (world->connected || world->hosts ? MESSAGE_CONNECTED : 0);
+}
+
+/* Returns the flags of a message to any node.  Whether it uses a connection never depends on an earlier hop. */
+static inline uint8_t over_hop(const World *world, const Message *message, bool linked)
+{
+    uint8_t flags = message->flags & ~MESSAGE_CONNECTED;
+    bool connected = flags & MESSAGE_ROUTED || world->hosts || (linked && world->connected);
+    if (flags & MESSAGE_IPC) connected = flags & MESSAGE_ROUTED && world->connected;    /* models repair losses */
+    return flags | (connected && !(flags & MESSAGE_DETECTOR) ? MESSAGE_CONNECTED : 0);
 }
 
 /* Plans the arrival of one copy of a message.  The caller must update Body.copies. */
@@ -67,10 +78,19 @@ void message_add(World *world, SimTime arrival, NodeId to, NodeId from, uint32_t
     copy_add(world, arrival, to, from, body);
 }
 
+/* Passes one copy of a message to the first stage of transport/ that it needs. */
+static G_GNUC_NO_INLINE void transport_send(World *world, const Hop *hop, uint32_t body)
+{
+    bool of_protocol = !(world->bodies.list[body].message.flags & MESSAGE_SPECIAL);
+    if (world->carrier && of_protocol) protocol_carrier_send(world, hop, body);
+    else if (world->queued) access_send(world, hop, body);
+    else network_send(world, hop, body);
+}
+
 static inline void copy_send(World *world, NodeId from, NodeId to, uint32_t link, SimTime latency, uint32_t body)
 {
     if (G_LIKELY(world->direct)) copy_add(world, world->now + latency, to, from, body);
-    else channel_send(world, &(Hop){ from, to, link, latency }, body);
+    else transport_send(world, &(Hop){ from, to, link, latency }, body);
 }
 
 /* Returns the latency of a link.  If it is not known yet, computes it and stores it in the link. */
@@ -99,7 +119,7 @@ void node_send(Node *self, NodeId to, const Message *message)
     bool searches = of_protocol && link_matters(world, self->id);
     Link *link = at != LINK_NONE ? &world->graph->links[at] : searches ? live_link(world, self->id, to) : NULL;
     SimTime latency = link ? link_latency(world, self->id, link) : world_latency(world, self->id, to);
-    uint32_t body = body_take(world, message, link ? over_link(world, message) : message->flags);
+    uint32_t body = body_take(world, message, over_hop(world, message, link != NULL));
     count_sent(world, self->id, message, 1);
     copy_send(world, self->id, to, at, latency, body);
     if (!world->bodies.list[body].copies) body_end(world, body);
@@ -227,6 +247,7 @@ void node_send_either(Node *self, NodeId except, const uint64_t *second, const M
 
 void connection_reset(World *world, NodeId from, NodeId to, SimTime delay, const Message *message)
 {
+    if (!world->live && !(message->flags & MESSAGE_IPC)) return;            /* see transport/connection.c */
     if (world->detector && live_is_neighbor(world, from, to)) return;       /* the detector reports the failure */
     uint32_t body = body_take(world, message, message->flags | MESSAGE_RESET);
     world->resets++;

@@ -47,7 +47,7 @@ typedef struct {
 /* Further values for Message.flags, in addition to MESSAGE_PAYLOAD. */
 enum {
     MESSAGE_OVERLAY = 2,        /* a message of the live overlay */
-    MESSAGE_CONNECTED = 4,      /* sent over a connection: never lost, but the connection can break (MESSAGE_RESET) */
+    MESSAGE_CONNECTED = 4,      /* this hop is a connection: it repairs losses, but can break (MESSAGE_RESET) */
     MESSAGE_RESET = 8,          /* notifies a sender that its connection broke; not counted in any metric */
     MESSAGE_JUNK = 16,          /* spam: the receiver counts the message and discards it */
     MESSAGE_ROUTED = 32,        /* the live overlay chooses each next hop of the message */
@@ -62,6 +62,7 @@ enum { RESET_HOPS = 2 };        /* a lost message returns to its sender with Mes
 
 /* The module that has set a timer.  The highest two bits of the timer's tag store this value. */
 enum { TIMER_PROTOCOL = 0, TIMER_OVERLAY = 1, TIMER_DETECTOR = 2, TIMER_IPC = 3, TIMER_OWNER_SHIFT = 30 };
+enum { TAG_RESEND = 64 };       /* TIMER_DETECTOR with the tag TAG_RESEND + v: send to node v again (resend.h) */
 
 typedef struct PublicationState PublicationState;
 
@@ -131,6 +132,8 @@ struct World {
     PacketCounts packets;       /* packets of the communication models; `counters` does not include them */
     NodeLoad *load;             /* load of each node since the end of the warm-up */
     uint64_t resets;            /* number of messages in flight that have the flag MESSAGE_RESET */
+    uint64_t parked;            /* number of messages in flight that wait in a connection, without an event */
+    uint8_t priority;           /* Priority of the message that is being sent */
     uint64_t in_flight_elsewhere;       /* messages that other processes had in flight when the run ended */
     Observation seen;
     const uint32_t *class_of;   /* for each node: index of its class in the network settings; NULL: no classes */
@@ -149,6 +152,8 @@ struct World {
     struct Breakdown *breakdown;        /* deliveries by hop count and by uptime of the node */
     struct Channel *channel;
     struct Access *access;              /* queues of the nodes; NULL if `queued` is false */
+    struct Host *hosts;                 /* connections of each node; NULL without [protocol] over = connection */
+    struct Resends *resends;            /* NULL: no connection can lose a segment */
     GHashTable *link_rules;             /* settings from sections such as [link 3-7]; NULL if there are none */
     struct LinkCuts *link_cuts;         /* NULL: no link is ever cut */
     GArray *partitions;                 /* array of Partition; NULL: the network is never partitioned */

@@ -60,7 +60,7 @@ static Models *models_new(void)
 static void models_build(World *world)
 {
     const GPtrArray *parts = world->scenario->models;
-    if (!parts->len && !world->scenario->protocol_settings.over) return;
+    if (!parts->len && !protocol_has_carrier(world->scenario)) return;
     packets_open(world);
     sequence_open(world);                           /* must come before the first packet */
     overlay_route_prepare(world);

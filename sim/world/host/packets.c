@@ -3,6 +3,7 @@
 
 #include "world/host/overlay_route.h"
 #include "world/publications.h"
+#include "world/transport/drop.h"
 
 static uint64_t timer(void *user, NodeId host, SimTime delay, uint32_t tag)
 {
@@ -48,15 +49,19 @@ static void delivered(void *user, NodeId from, NodeId to, uint32_t body) { node_
 
 static void lost(void *user, NodeId from, NodeId to, uint32_t body)
 {
-    World *world = user;
-    world->counters.dropped[DROP_CARRIER]++;
-    copy_end(world, body);
+    copy_drop(user, from, to, body, DROP_CARRIER);
+}
+
+bool protocol_has_carrier(const Scenario *scenario)
+{
+    G_STATIC_ASSERT(OVER_CONNECTION == CARRIER_RPC + 1);
+    return scenario->protocol_settings.over != CARRIER_NONE && scenario->protocol_settings.over != OVER_CONNECTION;
 }
 
 void protocol_carrier_prepare(World *world)
 {
     const ProtocolSettings *settings = &world->scenario->protocol_settings;
-    if (!settings->over) return;
+    if (!protocol_has_carrier(world->scenario)) return;
     CarrierSettings carrier = { .kind = (CarrierKind)settings->over,
                                 .congestion = (CongestionControl)settings->congestion, .hwm = settings->hwm,
                                 .deadline = settings->deadline, .retry = settings->retry,

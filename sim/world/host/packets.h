@@ -9,5 +9,6 @@ void packet_arrive(World *world, NodeId node, const Message *message);  /* handl
 void packet_dropped(World *world, const Message *message);              /* tells the sender that a packet was lost */
 
 /* Creates world->carrier if [protocol] has the key `over`.  Call this after packets_open(). */
+bool protocol_has_carrier(const Scenario *scenario);    /* true if [protocol] over names a communication model */
 void protocol_carrier_prepare(World *world);
 void protocol_carrier_send(World *world, const Hop *hop, uint32_t body);

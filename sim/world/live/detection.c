@@ -31,7 +31,7 @@ static void detection_prepare(World *world)
     if (world->detector) *by = DETECTED_BY_DETECTOR;
     else if (world->connected) *by = DETECTED_BY_CONNECTION;
     else if (world->protocol->detects) *by = DETECTED_BY_PROTOCOL;
-    else *by = DETECTED_BY_NOTHING;
+    else *by = world->hosts ? DETECTED_BY_CONNECTION : DETECTED_BY_NOTHING;
     if (*by != DETECTED_BY_NOTHING) {
         uint32_t outages = world->availability->count;
         detection->first = g_new(SimTime, outages + 1);

@@ -17,7 +17,7 @@ static void forward(Node *self, NodeId next, uint64_t key, const Message *messag
     Message wrapped = *message;
     wrapped.data = data ? (const void *)data : &key;
     wrapped.data_size += (uint32_t)sizeof key;
-    wrapped.flags = (message->flags & MESSAGE_PAYLOAD) | MESSAGE_ROUTED | MESSAGE_CONNECTED;
+    wrapped.flags = (message->flags & MESSAGE_PAYLOAD) | MESSAGE_ROUTED;
     node_send(self, next, &wrapped);
 }
 

@@ -135,7 +135,7 @@ static bool report(World *world)
     real->tally.notes = real->notes->len;
     real->tally.samples = real->samples->len;
     engine_pending(world->engine, count_in_flight, &real->tally.in_flight);
-    real->tally.in_flight -= world->resets;
+    real->tally.in_flight += world->parked - world->resets;
     protocol_values_add(world);
     return control_write(control, &real->tally, sizeof real->tally) && control_write_histogram(control, &real->late) &&
            control_write(control, real->notes->data, real->notes->len * sizeof(Noted)) &&

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "world/real/real_private.h"
+#include "world/transport/drop.h"
 
 struct sockaddr_in agent_address(const Real *real, NodeId node)
 {
@@ -88,7 +89,7 @@ void sockets_send(World *world, const Event *event)
     if (world->real->transport->transmit(world, event)) {
         world->real->tally.datagrams++;
     } else {                                    /* the node has just gone down, or a buffer is full */
-        world->counters.dropped[DROP_QUEUE_FULL]++;
+        message_dropped(world, &(Drop){ event->from, event->to, &message, DROP_QUEUE_FULL, false });
         if (message.flags & MESSAGE_CONNECTED)
             connection_reset(world, event->from, event->to, world_latency(world, event->to, event->from), &message);
     }

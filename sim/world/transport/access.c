@@ -7,7 +7,10 @@
 #include "core/memory.h"
 #include "world/modules.h"
 #include "world/publications.h"
-#include "world/transport/channel.h"
+#include "world/transport/connection.h"
+#include "world/transport/drop.h"
+#include "world/transport/resend.h"
+#include "world/transport/signal.h"
 
 static bool is_limited(const Distribution *rate) { return rate->kind != LAW_ABSENT; }
 
@@ -78,7 +81,8 @@ bool access_queues(const World *world)
 {
     const NetworkSettings *network = &world->scenario->network;
     return is_limited(&network->rate) || is_limited(&network->upload) || is_limited(&network->download) ||
-           network->class_count || !is_always_zero(&network->processing);
+           network->class_count || !is_always_zero(&network->processing) ||
+           world->scenario->protocol_settings.over == OVER_CONNECTION;
 }
 
 static void access_prepare(World *world)
@@ -123,47 +127,46 @@ SimTime access_processing_time(World *world, NodeId node)
 }
 
 /* Whether messages can wait at this stage of this node. */
-static bool waits(const World *world, Stage stage, NodeId node)
-{
-    const Station *stations = world->access->stages[stage].stations;
-    return stations && stations[node].rate != INFINITY;
-}
+static bool waits(const World *world, Stage stage, NodeId node) { return access_rate(world, stage, node) != INFINITY; }
 
-static void drop(World *world, uint32_t body, DropReason reason)
+/* Whether a message uses the connections of connection.h, which replace the queues for upload and download. */
+static bool is_connected(const World *world, uint32_t body)
 {
-    const Message message = world->bodies.list[body].message;
-    drop_count(world, &message, reason);
-    copy_end(world, body);
+    return world->hosts && world->bodies.list[body].message.flags & MESSAGE_CONNECTED;
 }
 
 /* Puts a message into the next queue of its sender, beginning with the queue of `stage`.  If no queue is left, sends
  * the message through the network. */
 static void upload(World *world, Stage stage, NodeId node, const Waiting *waiting)
 {
+    Hop hop = { node, waiting->other, waiting->link, waiting->latency };
     for (; stage <= STAGE_UPLOAD; stage++) {
+        if (stage == STAGE_UPLOAD && is_connected(world, waiting->body)) {
+            connection_enter(world, &hop, waiting->body, (Priority)waiting->priority);
+            return;
+        }
         if (!waits(world, stage, node)) continue;
-        if (!station_enter(world, stage, node, waiting)) drop(world, waiting->body, DROP_QUEUE_FULL);
+        if (!station_enter(world, stage, node, waiting)) copy_drop(world, node, hop.to, waiting->body, DROP_QUEUE_FULL);
         return;
     }
-    Hop hop = { node, waiting->other, waiting->link, waiting->latency };
     network_send(world, &hop, waiting->body);
     copy_end(world, waiting->body);
 }
 
 void access_send(World *world, const Hop *hop, uint32_t body)
 {
-    Waiting waiting = { .latency = hop->latency, .other = hop->to, .link = hop->link, .body = body };
+    Waiting waiting = { .latency = hop->latency, .other = hop->to, .link = hop->link, .body = body,
+                        .priority = world->priority };
     world->bodies.list[body].copies += 2;       /* one for this copy, and one that keeps the body during upload() */
     upload(world, STAGE_SHAPER, hop->from, &waiting);
     world->bodies.list[body].copies--;
 }
 
-/* Handles a message that has passed the download queue. */
-static void downloaded(World *world, NodeId to, const Waiting *waiting)
+void access_downloaded(World *world, NodeId to, NodeId from, uint32_t body)
 {
     if (bit_get(world->up, to) && world->access->stages[STAGE_PROCESSING].stations)
-        (void)station_enter(world, STAGE_PROCESSING, to, waiting);
-    else node_receive(world, to, waiting->other, waiting->body);
+        (void)station_enter(world, STAGE_PROCESSING, to, &(Waiting){ .other = from, .link = LINK_NONE, .body = body });
+    else node_receive(world, to, from, body);
 }
 
 void access_leave(World *world, Stage stage, NodeId node, const Waiting *waiting)
@@ -171,9 +174,9 @@ void access_leave(World *world, Stage stage, NodeId node, const Waiting *waiting
     switch (stage) {
     case STAGE_SHAPER: case STAGE_UPLOAD:
         if (bit_get(world->up, node)) upload(world, stage + 1, node, waiting);
-        else drop(world, waiting->body, DROP_NODE_DOWN);
+        else copy_drop(world, node, waiting->other, waiting->body, DROP_NODE_DOWN);
         break;
-    case STAGE_DOWNLOAD: downloaded(world, node, waiting); break;
+    case STAGE_DOWNLOAD: access_downloaded(world, node, waiting->other, waiting->body); break;
     case STAGE_PROCESSING: node_receive(world, node, waiting->other, waiting->body); break;
     case STAGES: g_assert_not_reached();
     }
@@ -181,16 +184,19 @@ void access_leave(World *world, Stage stage, NodeId node, const Waiting *waiting
 
 void access_arrive(World *world, const Event *event)
 {
-    NodeId to = event->to;
-    if (event->from == to) {
-        station_event(world, to, event->word);
+    NodeId to = event->to, from = event->from;
+    if (from == to) {
+        if (event->word >= TURN_UPLINK) (void)connection_arrive(world, event);
+        else station_event(world, to, event->word);
         return;
     }
-    Waiting waiting = { .other = event->from, .link = LINK_NONE, .body = event->word };
-    if (world->bodies.list[event->word].message.flags & MESSAGE_RESET)
-        node_receive(world, to, event->from, event->word);
-    else if (!waits(world, STAGE_DOWNLOAD, to)) downloaded(world, to, &waiting);
-    else if (!station_enter(world, STAGE_DOWNLOAD, to, &waiting)) drop(world, waiting.body, DROP_QUEUE_FULL);
+    uint32_t body = event->word, flags = world->bodies.list[body].message.flags;
+    if (flags & MESSAGE_RESET && flags != MESSAGE_SIGNAL) node_receive(world, to, from, body);
+    else if (flags == MESSAGE_SIGNAL || is_connected(world, body)) {
+        if (!connection_arrive(world, event)) access_downloaded(world, to, from, body);
+    } else if (!waits(world, STAGE_DOWNLOAD, to)) access_downloaded(world, to, from, body);
+    else if (!station_enter(world, STAGE_DOWNLOAD, to, &(Waiting){ .other = from, .link = LINK_NONE, .body = body }))
+        copy_drop(world, from, to, body, DROP_QUEUE_FULL);
 }
 
 void access_node_down(World *world, NodeId node)

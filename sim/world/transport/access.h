@@ -7,7 +7,8 @@
  *
  * A station is the queue of one node at one stage.  There are three ways to serve it:
  *     first in, first out     one message after the other
- *     processor sharing       all messages at the same time, each with an equal share of the rate
+ *     processor sharing       all messages at the same time, each with an equal share of the rate; one that
+ *                             would overtake on its link leaves behind the earlier message instead
  *     token bucket            the first message leaves when there are enough tokens for its bytes
  *
  * Each station has only one pending event in the engine: the next message leaves.  This event
@@ -17,6 +18,8 @@
  * J. Turner, "New directions in communications", 1986 (token bucket).
  */
 #pragma once
+#include <math.h>
+
 #include "world/world_private.h"
 
 /* The stages, in the order in which a message passes them; the network is between upload and download. */
@@ -30,6 +33,9 @@ typedef struct {
     uint32_t link;          /* index of the link in the graph, or LINK_NONE */
     uint32_t body;          /* index of the message in World.bodies */
     uint32_t next;          /* index + 1 of the next message in the queue; 0 for the last message */
+    uint32_t behind;        /* index + 1 of the last message that leaves directly behind this one; 0: none */
+    uint8_t priority;       /* for a message that goes on to a connection */
+    bool shadow;            /* true if it only takes a share of the rate, for a message that waits behind another */
 } Waiting;
 
 typedef struct {
@@ -71,7 +77,15 @@ bool access_queues(const World *world);         /* true if messages can wait in 
 
 void access_send(World *world, const Hop *hop, uint32_t body);
 void access_arrive(World *world, const Event *event);       /* handles an arriving message, or an event of a queue */
+void access_downloaded(World *world, NodeId to, NodeId from, uint32_t body);    /* it has passed the downlink */
 void access_node_down(World *world, NodeId node);
+
+/* The rate of a node's link at one stage in bit/s; INFINITY: unlimited. */
+static inline double access_rate(const World *world, Stage stage, NodeId node)
+{
+    const Station *stations = world->access->stages[stage].stations;
+    return stations ? stations[node].rate : INFINITY;
+}
 
 /* Adds a message to the queue of a node.  The rate of the queue must be finite.  Returns false if the queue is full. */
 bool station_enter(World *world, Stage stage, NodeId node, const Waiting *waiting);

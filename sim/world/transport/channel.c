@@ -2,12 +2,11 @@
 #include "world/transport/channel.h"
 
 #include "core/memory.h"
-#include "world/host/packets.h"
 #include "world/modules.h"
 #include "world/stress.h"
-#include "world/transport/access.h"
 #include "world/transport/cut.h"
 #include "world/transport/disturbance.h"
+#include "world/transport/drop.h"
 #include "world/transport/link_rules.h"
 #include "world/transport/pair_table.h"
 
@@ -23,7 +22,9 @@ static void channel_prepare(World *world)
         if (links) channel->losses = big_new(links, sizeof(uint8_t));
         channel->other_losses = pair_table_new();
     }
-    if ((!jitter && !world->disturbances->change_latency) || network->reorder) return;
+    bool over = world->scenario->protocol_settings.over == OVER_CONNECTION;
+    bool varies = jitter || world->disturbances->change_latency || (over && world->link_rules);
+    if (!varies || (network->reorder && !over && !world->live)) return;     /* connections always keep the order */
     if (links) channel->arrivals = big_new(links, sizeof(SimTime));
     channel->other_arrivals = pair_table_new();
 }
@@ -42,80 +43,73 @@ static void channel_free(World *world)
 
 Random *channel_random(World *world, NodeId from) { return node_stream(world, &world->channel->randoms, from); }
 
-static bool is_lost(World *world, const Hop *hop)
+bool attempt_survives(Attempt *attempt, const Loss *loss, LossState *state, Random *random)
+{
+    for (uint32_t left = attempt->segments - attempt->lost; left > 0; left--)
+        attempt->lost += loss_next(loss, state, random);
+    return attempt->lost < attempt->segments;
+}
+
+static bool loss_pass(World *world, const Hop *hop, Attempt *attempt)
 {
     const Loss *loss = &world->scenario->network.loss;
     Channel *channel = world->channel;
     Random *random = channel_random(world, hop->from);
-    LossState state = LOSS_GOOD;
-    if (!loss_bursts(loss)) return loss_next(loss, &state, random);
-    if (!channel->losses || hop->link == LINK_NONE)
-        return loss_next(loss, pair_table_get(channel->other_losses, hop->from, hop->to, sizeof state), random);
-    state = (LossState)channel->losses[hop->link];
-    bool lost = loss_next(loss, &state, random);
-    channel->losses[hop->link] = (uint8_t)state;
-    return lost;
+    LossState own = LOSS_GOOD, *state = &own;
+    bool linked = channel->losses && hop->link != LINK_NONE;
+    if (linked) own = (LossState)channel->losses[hop->link];
+    else if (loss_bursts(loss)) state = pair_table_get(channel->other_losses, hop->from, hop->to, sizeof *state);
+    bool passed = attempt_survives(attempt, loss, state, random);
+    if (linked) channel->losses[hop->link] = (uint8_t)own;
+    return passed;
 }
 
-/* Applies failures, loss and jitter to a message.  If they drop it, returns false and sets *reason.  Otherwise, returns
- * true and updates hop->latency. */
-static bool pass(World *world, Hop *hop, const Message *message, DropReason *reason)
+/* Returns false if no segment comes through. */
+static bool pass(World *world, const Hop *hop, const Message *message, Attempt *attempt)
 {
     bool own_loss = false;
-    if (!disturbances_pass(world, hop, message, reason)) return false;
-    *reason = DROP_PARTITION;
+    if (!disturbances_pass(world, hop, message, attempt)) return false;
+    attempt->reason = DROP_PARTITION;
     if (partition_divides(world, hop->from, hop->to)) return false;
-    *reason = DROP_LINK_CUT;
+    attempt->reason = DROP_LINK_CUT;
     if (link_is_cut(world, hop->from, hop->to, hop->link)) return false;
-    *reason = DROP_LOSS;
-    if (world->link_rules && !link_rules_pass(world, hop, message, &own_loss)) return false;
+    attempt->reason = DROP_LOSS;
+    if (world->link_rules && !link_rules_pass(world, hop, message, attempt, &own_loss)) return false;
     if (!world->channel->is_random) return true;
-    if (!own_loss && loss_any(&world->scenario->network.loss) && is_lost(world, hop) &&
-        !(message->flags & MESSAGE_CONNECTED))
-        return false;
-    hop->latency += distribution_time(&world->scenario->network.jitter, channel_random(world, hop->from));
+    if (!own_loss && loss_any(&world->scenario->network.loss) && !loss_pass(world, hop, attempt)) return false;
+    attempt->latency += distribution_time(&world->scenario->network.jitter, channel_random(world, hop->from));
     return true;
 }
 
-void drop_count(World *world, const Message *message, DropReason reason)
+void channel_attempt(World *world, const Hop *hop, const Message *message, Attempt *attempt)
 {
-    if (!(message->flags & MESSAGE_IPC)) {
-        world->counters.dropped[reason]++;
-        return;
-    }
-    world->packets.dropped++;
-    packet_dropped(world, message);
+    if (world->physical_links && attempt->first) stress_count(world, hop, message);
+    attempt->latency = hop->latency;
+    if (!pass(world, hop, message, attempt)) attempt->lost = attempt->segments;
+}
+
+SimTime channel_in_order(World *world, const Hop *hop, SimTime arrival)
+{
+    const Channel *channel = world->channel;
+    if (!channel->other_arrivals) return arrival;
+    SimTime *last = channel->arrivals && hop->link != LINK_NONE
+                        ? &channel->arrivals[hop->link]
+                        : pair_table_get(channel->other_arrivals, hop->from, hop->to, sizeof *last);
+    return *last = MAX(arrival, *last);
 }
 
 void channel_send(World *world, const Hop *hop, uint32_t body)
 {
-    bool of_protocol = !(world->bodies.list[body].message.flags & MESSAGE_SPECIAL);
-    if (world->carrier && of_protocol) protocol_carrier_send(world, hop, body);
-    else if (world->queued) access_send(world, hop, body);
-    else network_send(world, hop, body);
-}
-
-void network_send(World *world, const Hop *hop, uint32_t body)
-{
-    DropReason reason;
-    Hop passed = *hop;
-    Message message = world->bodies.list[body].message;
-    if (world->physical_links) stress_count(world, hop, &message);
-    if (!pass(world, &passed, &message, &reason)) {
-        drop_count(world, &message, reason);
-        bool breaks = message.flags & MESSAGE_CONNECTED && (reason == DROP_LINK_CUT || reason == DROP_PARTITION);
-        if (!breaks) return;
-        connection_reset(world, hop->from, hop->to, hop->latency + world_latency(world, hop->to, hop->from), &message);
+    const NetworkSettings *network = &world->scenario->network;
+    const Message message = world->bodies.list[body].message;
+    Attempt attempt = { .bytes = message.size + network->header, .segments = 1, .first = true };
+    channel_attempt(world, hop, &message, &attempt);
+    if (attempt.lost) {
+        message_dropped(world, &(Drop){ hop->from, hop->to, &message, attempt.reason, false });
         return;
     }
-    SimTime arrival = world->now + passed.latency;
-    if (world->channel->other_arrivals) {
-        bool linked = world->channel->arrivals && hop->link != LINK_NONE;
-        SimTime *last = linked ? &world->channel->arrivals[hop->link]
-                               : pair_table_get(world->channel->other_arrivals, hop->from, hop->to, sizeof *last);
-        arrival = *last = MAX(arrival, *last);
-    }
-    message_add(world, arrival, hop->to, hop->from, body);
+    SimTime arrival = world->now + attempt.latency;
+    message_add(world, network->reorder ? arrival : channel_in_order(world, hop, arrival), hop->to, hop->from, body);
 }
 
 /* Returns a lower bound for the latency between any two nodes, including nodes at the same place in the network. */

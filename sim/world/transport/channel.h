@@ -1,5 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The path of a message between two nodes: upload queue of the sender, failures, loss, latency, jitter. */
+/* The network between two nodes: failures, loss, latency, jitter.  It is the last stage of a message at its sender:
+ *
+ *     send.c → access.c (token bucket, upload) → connection_send.c → resend.c → channel.c
+ *
+ * A datagram skips the two stages before this one. */
 #pragma once
 #include "world/world_private.h"
 
@@ -14,15 +18,28 @@ typedef struct Channel {
 
 Random *channel_random(World *world, NodeId from);
 
-/* Sends one copy of a message.  `body` is the index of the message in World.bodies. */
-void channel_send(World *world, const Hop *hop, uint32_t body);
+/* One attempt to send a datagram, or some segments of a connection. */
+typedef struct {
+    uint64_t bytes;
+    uint32_t segments;          /* each can be lost by itself; 1 for a datagram */
+    bool first;                 /* false if an earlier attempt has carried a part of this message, or tried to */
+    uint32_t lost;              /* result: number of segments that were lost */
+    DropReason reason;          /* result, if a segment was lost */
+    SimTime latency;            /* result, if a segment came through; ns */
+} Attempt;
 
-/* Sends one copy through the network, after it has left the queues of the sender. */
-void network_send(World *world, const Hop *hop, uint32_t body);
+/* Applies failures, loss and jitter. */
+void channel_attempt(World *world, const Hop *hop, const Message *message, Attempt *attempt);
+
+/* Applies `loss` to the segments that are not lost yet.  Returns false if none is left. */
+bool attempt_survives(Attempt *attempt, const Loss *loss, LossState *state, Random *random);
+
+/* Returns `arrival`, or the arrival of the previous message on this hop if that is later. */
+SimTime channel_in_order(World *world, const Hop *hop, SimTime arrival);
+
+/* Sends one copy of a message as a datagram.  `body` is the index of the message in World.bodies. */
+void channel_send(World *world, const Hop *hop, uint32_t body);
 
 /* Returns a lower bound for the latency of all messages, ns.  Returns 0 if none is known.  Within this time, nodes
  * cannot affect each other. */
 SimTime least_latency(const World *world);
-
-/* Counts a dropped message. */
-void drop_count(World *world, const Message *message, DropReason reason);

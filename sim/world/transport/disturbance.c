@@ -4,7 +4,6 @@
 #include <math.h>
 
 #include "world/deliveries.h"
-#include "world/transport/channel.h"
 #include "world/transport/pair_table.h"
 
 static void disturbance_clear(gpointer data)
@@ -34,6 +33,7 @@ uint32_t disturbance_add(World *world, const Disturbance *what)
     Disturbances *all = world->disturbances;
     all->change_latency |= what->factor > 0 || what->delay;
     all->shorten_latency |= what->factor > 0 && what->factor < 1;
+    all->lose |= what->loss != NULL;
     all->lose_bursts |= added.losses != NULL;
     g_array_append_val(all->list, added);
     return all->list->len - 1;
@@ -79,24 +79,24 @@ static SimTime scaled(SimTime latency, double factor)
 }
 
 static bool drops(World *world, const ActiveDisturbance *disturbance, const Hop *hop, const Message *message,
-                  DropReason *reason)
+                  Attempt *attempt)
 {
     const Disturbance *what = &disturbance->what;
     Random *random = channel_random(world, hop->from);
-    *reason = DROP_WITHHELD;
-    if (what->withheld > 0 && random_unit(random) < what->withheld) {
+    attempt->reason = DROP_WITHHELD;
+    if (what->withheld > 0 && attempt->first && random_unit(random) < what->withheld) {
         /* The message was already counted as sent, but the node does not send it. */
         if (!(message->flags & MESSAGE_IPC)) count_sent(world, hop->from, message, -1);
         return true;
     }
-    *reason = DROP_LOSS;
+    attempt->reason = DROP_LOSS;
     LossState none = LOSS_GOOD, *state = &none;
     if (!what->loss) return false;
     if (disturbance->losses) state = pair_table_get(disturbance->losses, hop->from, hop->to, sizeof *state);
-    return loss_next(what->loss, state, random) && !(message->flags & MESSAGE_CONNECTED);
+    return !attempt_survives(attempt, what->loss, state, random);
 }
 
-bool disturbances_pass(World *world, Hop *hop, const Message *message, DropReason *reason)
+bool disturbances_pass(World *world, const Hop *hop, const Message *message, Attempt *attempt)
 {
     if (!world->disturbances->active) return true;
     for (guint i = 0; i < world->disturbances->list->len; i++) {
@@ -104,10 +104,10 @@ bool disturbances_pass(World *world, Hop *hop, const Message *message, DropReaso
         const Disturbance *what = &disturbance->what;
         int ends = disturbance->active ? affected_ends(world, disturbance, hop, message) : 0;
         if (!ends) continue;
-        if (drops(world, disturbance, hop, message, reason)) return false;
+        if (drops(world, disturbance, hop, message, attempt)) return false;
         if (what->factor > 0)
-            hop->latency = scaled(hop->latency, ends == 2 ? what->factor * what->factor : what->factor);
-        if (what->delay) hop->latency += distribution_time(what->delay, channel_random(world, hop->from));
+            attempt->latency = scaled(attempt->latency, ends == 2 ? what->factor * what->factor : what->factor);
+        if (what->delay) attempt->latency += distribution_time(what->delay, channel_random(world, hop->from));
     }
     return true;
 }

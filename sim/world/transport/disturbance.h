@@ -3,6 +3,7 @@
 #pragma once
 #include "failure/failure.h"
 #include "world/changes.h"
+#include "world/transport/channel.h"
 
 typedef struct {
     Disturbance what;           /* the effect on messages; what.nodes is always NULL */
@@ -20,6 +21,7 @@ typedef struct Disturbances {
     uint32_t active;            /* number of disturbances that are active now */
     bool change_latency;        /* true if a planned disturbance changes the latency of messages */
     bool shorten_latency;       /* true if a planned disturbance makes messages faster than usual */
+    bool lose;                  /* true if a planned disturbance loses messages */
     bool lose_bursts;           /* true if a planned disturbance loses messages in bursts */
 } Disturbances;
 
@@ -33,6 +35,5 @@ void disturbance_change(World *world, const Change *change);
 /* Sends one spam message and plans the next one.  `index` is the position of `change` in the list of changes. */
 void spam_send(World *world, const Change *change, uint32_t index);
 
-/* Applies the active disturbances to a message.  If they drop it, returns false and sets *reason.  Otherwise, returns
- * true and updates hop->latency. */
-bool disturbances_pass(World *world, Hop *hop, const Message *message, DropReason *reason);
+/* Applies the active disturbances to an attempt.  Returns false if no segment comes through. */
+bool disturbances_pass(World *world, const Hop *hop, const Message *message, Attempt *attempt);

@@ -5,7 +5,6 @@
 
 #include "world/modules.h"
 #include "world/recorder.h"
-#include "world/transport/channel.h"
 #include "world/transport/pair_table.h"
 
 /* One direction of a link. */
@@ -55,29 +54,31 @@ void link_rules_report(World *world)
 
 static void link_rules_free(World *world) { g_clear_pointer(&world->link_rules, g_hash_table_unref); }
 
-bool link_rules_pass(World *world, Hop *hop, const Message *message, bool *own_loss)
+bool link_rules_pass(World *world, const Hop *hop, const Message *message, Attempt *attempt, bool *own_loss)
 {
     Direction *direction = pair_table_find(world->link_rules, hop->from, hop->to);
     if (!direction) return true;
     const LinkRule *rule = direction->rule;
-    if (world->now >= world->warmup) direction->messages++;
-    uint64_t header = world->scenario->network.header, bytes = message->size + header, packets = 1;
+    if (attempt->first && world->now >= world->warmup) direction->messages++;
+    uint64_t header = world->scenario->network.header, bytes = attempt->bytes, packets = 1;
     if (rule->mtu != UINT64_MAX && bytes > rule->mtu) {
-        uint64_t payload = MAX(rule->mtu, header + 1) - header;
-        packets = (message->size + payload - 1) / payload;
-        bytes = message->size + packets * header;
+        uint64_t payload = MAX(rule->mtu, header + 1) - header, size = bytes - MIN(bytes, header);
+        packets = (size + payload - 1) / payload;
+        bytes = size + packets * header;
     }
     if (direction->rate != INFINITY) {
         SimTime begins = MAX(world->now, direction->free_at);
         direction->free_at = begins + (SimTime)((double)bytes * 8e9 / direction->rate + 0.5);
-        hop->latency += direction->free_at - world->now;
+        attempt->latency += direction->free_at - world->now;
     }
     *own_loss = rule->loses;
     if (!*own_loss) return true;
+    if (message->flags & MESSAGE_CONNECTED)
+        return attempt_survives(attempt, &rule->loss, &direction->loss, channel_random(world, hop->from));
     bool lost = false;
     for (uint64_t i = 0; i < packets; i++)
         lost |= loss_next(&rule->loss, &direction->loss, channel_random(world, hop->from));
-    return !lost || message->flags & MESSAGE_CONNECTED;
+    return !lost;
 }
 
 static Needs link_rules_needs(const World *world) { return (Needs){ .channel = world->link_rules != NULL }; }

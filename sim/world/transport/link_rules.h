@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Links with their own loss, bandwidth or packet size, from sections such as [link 3-7]. */
 #pragma once
-#include "world/world_private.h"
+#include "world/transport/channel.h"
 
 void link_rules_report(World *world);       /* adds the metric link_messages for each section [link] */
 
-/* If the link has a section [link], applies its settings to a message.  Returns false if the message is lost; otherwise
- * updates hop->latency.  Sets *own_loss to true if the section sets a loss, which replaces that of [network]. */
-bool link_rules_pass(World *world, Hop *hop, const Message *message, bool *own_loss);
+/* If the link has a section [link], applies its settings to an attempt.  Returns false if no segment comes through.
+ * Sets *own_loss to true if the section sets a loss, which replaces that of [network]. */
+bool link_rules_pass(World *world, const Hop *hop, const Message *message, Attempt *attempt, bool *own_loss);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/publications.h"
 #include "world/transport/access.h"
 
-enum { SERIAL_BITS = 30, SERIAL_MASK = (1u << SERIAL_BITS) - 1, POOL_FIRST = 1024 };
+enum { SERIAL_BITS = 28, SERIAL_MASK = (1u << SERIAL_BITS) - 1, POOL_FIRST = 1024 };
 
 #define LONGEST 0x1p60          /* 36 years in ns, longer than any run */
 
@@ -41,20 +42,38 @@ static void event_expect(World *world, Stage stage, NodeId node, SimTime at)
     engine_at(world->engine, at, EVENT_MESSAGE, node, node, (uint32_t)stage << SERIAL_BITS | station->serial);
 }
 
+static Waiting pool_give(WaitingPool *pool, uint32_t number)
+{
+    Waiting waiting = pool->list[number - 1];
+    pool->list[number - 1].next = pool->free;
+    pool->free = number;
+    pool->count -= !waiting.shadow;
+    return waiting;
+}
+
+/* Passes on the messages that wait behind one that has left.  They form a ring, of which `last` is the last. */
+static void followers_leave(World *world, Stage stage, NodeId node, uint32_t last)
+{
+    for (uint32_t number = world->access->waiting.list[last - 1].next;;) {
+        Waiting waiting = pool_give(&world->access->waiting, number);
+        access_leave(world, stage, node, &waiting);
+        if (number == last) return;
+        number = waiting.next;
+    }
+}
+
 /* Removes the first message from the queue and passes it to the next stage. */
 static void leave(World *world, Stage stage, NodeId node)
 {
     Station *station = &world->access->stages[stage].stations[node];
-    uint32_t number = station->head;
-    Waiting waiting = world->access->waiting.list[number - 1];
+    Waiting waiting = pool_give(&world->access->waiting, station->head);
     station->head = waiting.next;
     if (!station->head) station->tail = 0;
     station->count--;
     station->bytes -= bytes_of(world, &waiting);
-    world->access->waiting.list[number - 1].next = world->access->waiting.free;
-    world->access->waiting.free = number;
-    world->access->waiting.count--;
-    access_leave(world, stage, node, &waiting);
+    if (waiting.shadow) copy_end(world, waiting.body);
+    else access_leave(world, stage, node, &waiting);
+    if (waiting.behind) followers_leave(world, stage, node, waiting.behind);
 }
 
 /* Returns how long the first message must wait until the bucket has `cost` tokens.  If the bucket has them now, takes
@@ -124,6 +143,25 @@ static void shared_insert(World *world, Station *station, uint32_t number)
     if (!waiting->next) station->tail = number;
 }
 
+/* If a message that was just inserted would overtake one on the same link, puts it behind that one.  Its shadow keeps
+ * its place, so that all messages get the same shares as before. */
+static void order_keep(World *world, uint32_t number)
+{
+    WaitingPool *pool = &world->access->waiting;
+    Waiting waiting = pool->list[number - 1];
+    uint32_t earlier = 0;
+    for (uint32_t i = waiting.next; i; i = pool->list[i - 1].next)
+        if (pool->list[i - 1].other == waiting.other && !pool->list[i - 1].shadow) earlier = i;
+    if (!earlier) return;
+    uint32_t added = pool_take(pool, &waiting), last = pool->list[earlier - 1].behind;
+    pool->list[added - 1].next = last ? pool->list[last - 1].next : added;
+    if (last) pool->list[last - 1].next = added;
+    pool->list[earlier - 1].behind = added;
+    pool->list[number - 1].shadow = true;
+    pool->count--;
+    world->bodies.list[waiting.body].copies++;
+}
+
 static void shared_enter(World *world, Stage stage, NodeId node, uint32_t number)
 {
     Station *station = &world->access->stages[stage].stations[node];
@@ -131,6 +169,8 @@ static void shared_enter(World *world, Stage stage, NodeId node, uint32_t number
     shared_advance(world, station);
     waiting->due = station->served + (double)bytes_of(world, waiting) * 8e9 / station->rate;
     shared_insert(world, station, number);
+    bool connected = world->bodies.list[waiting->body].message.flags & MESSAGE_CONNECTED;
+    if (connected || !world->scenario->network.reorder) order_keep(world, number);
     station->count++;
     SimTime due = shared_due(world, station);
     if (station->count == 1 || due < station->event_time) event_expect(world, stage, node, due);

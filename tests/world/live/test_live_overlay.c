@@ -138,20 +138,23 @@ static void messages_of_the_protocol_use_connections(void)
     g_assert_cmpfloat(metric_value(result, "payload_messages"), ==, 3);
 }
 
+/* The two messages on connections are tried at 100, 320 and 600 ms, and the datagram once. */
 static void a_cut_link_breaks_its_connection(void)
 {
-    g_autoptr(RunResult) result = run_tested("[failure f]\nkind = link-cut\nprobability = 1\nat = 20 ms\n");
-    g_assert_nonnull(strstr(calls->str, "120 0 lost its message to 1\n"));
-    g_assert_nonnull(strstr(calls->str, "120 0 lost its message to 2\n"));
-    g_assert_cmpfloat(metric_value(result, "dropped_link_cut"), ==, 3);
+    g_autoptr(RunResult) result =
+        run_tested_on("connection-timeout = 500 ms", "", "[failure f]\nkind = link-cut\nprobability = 1\nat = 20 ms\n");
+    g_assert_nonnull(strstr(calls->str, "600 0 lost its message to 1\n"));
+    g_assert_nonnull(strstr(calls->str, "600 0 lost its message to 2\n"));
+    g_assert_cmpfloat(metric_value(result, "dropped_link_cut"), ==, 7);
 }
 
-static void connections_have_no_loss(void)
+/* The messages at 100 ms are lost.  Those on connections are sent again a round trip and 200 ms later. */
+static void connections_repair_loss(void)
 {
-    g_autoptr(RunResult) result = run_tested_on("loss = 100 %", "", NEWS);
-    g_assert_nonnull(strstr(calls->str, "110 1 receives from 0\n110 2 receives from 0\n"));
-    g_assert_cmpfloat(metric_value(result, "dropped_loss"), ==, 1);         /* the datagram */
-    g_assert_cmpfloat(metric_value(result, "deliveries"), ==, 2);
+    g_autoptr(RunResult) result = run_tested("[failure f]\nkind = loss\nloss = 100 %\nuntil = 200 ms\n");
+    g_assert_nonnull(strstr(calls->str, "330 1 receives from 0\n330 2 receives from 0\n"));
+    g_assert_cmpfloat(metric_value(result, "dropped_loss"), ==, 3);
+    g_assert_cmpfloat(metric_value(result, "control_messages"), ==, 5);
 }
 
 static void a_bootstrap_contact_is_another_node_that_has_joined(void)
@@ -218,7 +221,7 @@ int main(int argc, char **argv)
     g_test_add_func("/live/a_sender_learns_of_a_broken_connection", a_sender_learns_of_a_broken_connection);
     g_test_add_func("/live/messages_of_the_protocol_use_connections", messages_of_the_protocol_use_connections);
     g_test_add_func("/live/a_cut_link_breaks_its_connection", a_cut_link_breaks_its_connection);
-    g_test_add_func("/live/connections_have_no_loss", connections_have_no_loss);
+    g_test_add_func("/live/connections_repair_loss", connections_repair_loss);
     g_test_add_func("/live/nodes_can_join_later", nodes_can_join_later);
     g_test_add_func("/live/a_bootstrap_contact_is_another_node_that_has_joined", a_bootstrap_contact_is_another_node_that_has_joined);
     g_test_add_func("/live/all_neighbors_can_be_replaced", all_neighbors_can_be_replaced);

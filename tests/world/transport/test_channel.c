@@ -74,12 +74,32 @@ static void equal_shares_depend_on_the_number_of_messages(void)
 
 /* A message of 10 kB is sent at 0 ms, one of 1 kB at 10 ms.  The small one is complete at 30 ms, the large one
  * at 110 ms. */
-static void a_small_message_overtakes_a_large_one(void)
+static void a_small_message_overtakes_only_with_reorder(void)
 {
-    g_autoptr(RunResult) result = pair("latency = 0 s\nupload = 800 kbit/s\nsharing = equal", 1, "1 s\nsize = 10 kB",
-                                       "[workload x]\nkind = publish\npublications = 1\nstart = 10 ms\n");
+    const char *small = "[workload x]\nkind = publish\npublications = 1\nstart = 10 ms\n";
+    g_autoptr(RunResult) result =
+        pair("latency = 0 s\nupload = 800 kbit/s\nsharing = equal\nreorder = yes", 1, "1 s\nsize = 10 kB", small);
     g_assert_cmpint(delivered(result, 0), ==, 30 * SIM_MS);
     g_assert_cmpint(delivered(result, 1), ==, 110 * SIM_MS);
+    g_autoptr(RunResult) kept =
+        pair("latency = 0 s\nupload = 800 kbit/s\nsharing = equal", 1, "1 s\nsize = 10 kB", small);
+    g_assert_cmpint(delivered(kept, 0), ==, 110 * SIM_MS);
+    g_assert_cmpint(delivered(kept, 1), ==, 110 * SIM_MS);
+    g_autoptr(RunResult) many = pair("latency = 1 ms\nupload = 800 kbit/s\ndownload = 700 kbit/s\nsharing = equal", 200,
+                                     "exponential(12 ms)\nsize = exponential(1 kB)", "");
+    g_assert_cmpuint(many->deliveries->len, ==, 200);
+    g_assert_cmpfloat(metric_value(many, "out_of_order_ratio"), ==, 0);
+}
+
+/* Announcements that overtake the block would cause requests and further copies.  100 * 200 kB take 8 s. */
+static void announcements_stay_behind_their_block(void)
+{
+    g_autoptr(RunResult) result = run_text(
+        "[scenario]\ndrain = 30 s\n[network]\nlatency = 10 ms\nupload = 20 Mbit/s\nsharing = equal\n[overlay]\n"
+        "kind = star\nnodes = 101\n[protocol]\nkind = gossipsub\n[workload w]\nkind = publish\npublications = 1\n"
+        "start = 5 s\nsize = 200 kB\n", 0);
+    g_assert_cmpfloat(metric_value(result, "payload_messages"), ==, 100);
+    g_assert_cmpfloat_with_epsilon(metric_value(result, "latency_max_ms"), 8010, 30);
 }
 
 static void a_full_queue_drops_new_messages(void)
@@ -313,7 +333,8 @@ int main(int argc, char **argv)
     CASE(a_download_is_fifo_or_shared);
     CASE(a_node_processes_one_message_at_a_time);
     CASE(equal_shares_depend_on_the_number_of_messages);
-    CASE(a_small_message_overtakes_a_large_one);
+    CASE(a_small_message_overtakes_only_with_reorder);
+    CASE(announcements_stay_behind_their_block);
     CASE(a_full_queue_drops_new_messages);
     CASE(a_named_link_counts_its_messages);
     CASE(a_crash_deletes_the_upload_queue);

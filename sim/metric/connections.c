@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Connections: their queues, and what loss costs on them. */
+#include "metric/metric.h"
+
+static const MetricName names[] = {
+    { "queue_wait_mean_ms", "ms", "mean wait in a send queue", BETTER_LOWER, 0,
+      "mean time until a message begins to leave its sender, with [protocol] over = connection" },
+    { "queue_wait_max_ms", "ms", "longest wait in a send queue", BETTER_LOWER, 0,
+      "longest time until a message began to leave its sender, with [protocol] over = connection" },
+    { "queue_longest", "messages", "longest send queue", BETTER_LOWER, 0,
+      "largest number of messages that waited for one connection and had not begun to leave" },
+    { "queue_longest_bytes", "B", "bytes in the fullest send queue", BETTER_LOWER, 0,
+      "largest number of bytes that waited for one connection" },
+    { "copies_taken_back", "messages", "copies taken back", BETTER_NEITHER, 0,
+      "copies that the protocol removed from a send queue; they do not count as sent" },
+    { "retransmissions", "messages", "retransmissions", BETTER_LOWER, 0,
+      "times that a connection sent lost segments again; each also counts as one message dropped and one more sent" },
+    { "connections_broken", "1", "connections that timed out", BETTER_LOWER, 0,
+      "times that a sender gave up a connection, because nothing came through for [network] connection-timeout" },
+    METRIC_END
+};
+
+static void report(const Observation *seen, Report *out)
+{
+    if (seen->queues) {
+        report_ratio(out, "queue_wait_mean_ms", (double)seen->queue_wait / 1e6, (double)seen->queue_left);
+        report_value(out, "queue_wait_max_ms", (double)seen->queue_wait_longest / 1e6);
+        report_value(out, "queue_longest", (double)seen->queue_longest);
+        report_value(out, "queue_longest_bytes", (double)seen->queue_longest_bytes);
+        report_value(out, "copies_taken_back", (double)seen->taken_back);
+    }
+    if (!seen->resends) return;
+    report_value(out, "retransmissions", (double)seen->retransmissions);
+    report_value(out, "connections_broken", (double)seen->connections_broken);
+}
+
+const Metric metric_connections = {
+    .variant = { .name = "connections", .summary = "queues and retransmissions of connections",
+                 .source = "counters at the sending end of each connection" },
+    .names = names, .report = report,
+};

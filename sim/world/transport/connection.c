@@ -1,0 +1,198 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The connections of each node, and how they break and come back.
+ *
+ * A live overlay gets back the messages of a broken connection, and decides itself who its neighbors are.  On a static
+ * overlay, this file calls neighbor_down() and neighbor_up() of the protocol. */
+#include "core/memory.h"
+#include "world/availability.h"
+#include "world/live/detection.h"
+#include "world/live/live_overlay.h"
+#include "world/modules.h"
+#include "world/publications.h"
+#include "world/transport/channel.h"
+#include "world/transport/connection_private.h"
+#include "world/transport/cut.h"
+
+#define DIAL_EVERY SIM_S
+
+Peer *peer_find(const World *world, NodeId node, NodeId other)
+{
+    const Host *host = &world->hosts[node];
+    uint32_t at = list_place(host->peers, host->count, node, other);
+    return at < host->count && host->peers[at].node == other ? &host->peers[at] : NULL;
+}
+
+Peer *peer_get(World *world, NodeId node, NodeId other)
+{
+    enum { FEW = 16 };
+    Host *host = &world->hosts[node];
+    uint32_t at = list_place(host->peers, host->count, node, other), degree, first;
+    if (at < host->count && host->peers[at].node == other) return &host->peers[at];
+    if (host->count == host->room) {
+        (void)links_of(world, node, &degree, &first);
+        uint32_t room = MAX(2 * host->room, FEW);
+        host->room = degree > host->count ? MIN(room, degree) : host->room + host->room / 2 + 1;
+        host->peers = g_renew(Peer, host->peers, host->room);
+    }
+    memmove(&host->peers[at + 1], &host->peers[at], (host->count++ - at) * sizeof(Peer));
+    host->peers[at] = (Peer){ .node = other };
+    return &host->peers[at];
+}
+
+static void tell(World *world, NodeId from, NodeId to, SimTime delay, SignalKind kind)
+{
+    SimTime arrival = world_after(world, delay + world_latency(world, from, to));
+    signal_send(world, arrival, to, from, &(Signal){ .kind = kind });
+}
+
+static bool is_static_neighbor(const World *world, NodeId node, NodeId other)
+{
+    return !world->live && (!world->graph || graph_find(world->graph, node, other) != LINK_NONE);
+}
+
+/* Tells the protocol that a neighbor is down, or up again.  Returns false if it knows this already. */
+static bool neighbor_report(World *world, NodeId node, NodeId other, bool down)
+{
+    if (!is_static_neighbor(world, node, other)) return false;
+    Peer *peer = peer_get(world, node, other);
+    if (peer->down == down) return false;
+    peer->down = down;
+    void (*call)(Node *, NodeId) = down ? world->protocol->neighbor_down : world->protocol->neighbor_up;
+    world->sender = NODE_NONE;
+    if (call) call(world_node(world, node), other);
+    return true;
+}
+
+static void dial_later(World *world, NodeId node, NodeId other, bool started)
+{
+    signal_send(world, world_after(world, DIAL_EVERY), node, other,
+                &(Signal){ .kind = SIGNAL_DIAL, .sent = world->now, .detail = started });
+}
+
+/* Opens a new connection as soon as the network allows it.  `started` is true if the node has just come up.  Then
+ * only a cut or a partition delays it, because a late SIGNAL_OPEN would end a connection that works. */
+static void dial(World *world, NodeId node, NodeId other, bool started)
+{
+    Attempt attempt = { .segments = 1 };
+    Message probe = { .publication = PUBLICATION_NONE, .flags = MESSAGE_CONNECTED };
+    if (started) attempt.lost = partition_divides(world, node, other) || link_is_cut(world, node, other, LINK_NONE);
+    else channel_attempt(world, &(Hop){ node, other, LINK_NONE, 0 }, &probe, &attempt);
+    if (attempt.lost) dial_later(world, node, other, started);
+    else tell(world, node, other, 0, SIGNAL_OPEN);
+}
+
+static void connection_break(World *world, NodeId node, NodeId other, DropReason reason)
+{
+    flow_break(world, peer_get(world, node, other), reason, true);
+    if (!neighbor_report(world, node, other, true)) return;
+    if (world->seen.detections.by == DETECTED_BY_CONNECTION) detection_count(world, other);
+    if (reason != DROP_NODE_DOWN) dial_later(world, node, other, false);        /* a node that restarts dials itself */
+}
+
+static void signal_receive(World *world, NodeId node, NodeId from, const Signal *signal)
+{
+    if (signal->kind != SIGNAL_PIECE && !bit_get(world->up, node)) return;
+    switch (signal->kind) {
+    case SIGNAL_PIECE: piece_arrive(world, node, from, signal); break;
+    case SIGNAL_ACK: flow_acknowledge(world, node, from, signal); break;
+    case SIGNAL_RESET: {
+        const Flow *flow = flow_find(world, node, from);
+        if (flow && signal->sent >= flow->opened) connection_break(world, node, from, (DropReason)signal->detail);
+        break;
+    }
+    case SIGNAL_CLOSE: connection_break(world, node, from, DROP_NODE_DOWN); break;
+    case SIGNAL_DIAL:
+        if (up_during(world, node, signal->sent, world->now) && (signal->detail || peer_get(world, node, from)->down))
+            dial(world, node, from, signal->detail);
+        break;
+    case SIGNAL_OPEN: {                         /* so the old connection has ended, even if this node has not noticed */
+        Peer *peer = peer_get(world, node, from);
+        if (!peer->sends) peer->window = (Window){ 0 };
+        tell(world, node, from, 0, SIGNAL_OPENED);
+        (void)neighbor_report(world, node, from, true);
+        (void)neighbor_report(world, node, from, false);
+        break;
+    }
+    case SIGNAL_OPENED: (void)neighbor_report(world, node, from, false); break;
+    }
+}
+
+bool connection_arrive(World *world, const Event *event)
+{
+    if (event->from == event->to) {
+        (event->word == TURN_UPLINK ? uplink_turn : downlink_turn)(world, event->to);
+        return true;
+    }
+    const Message *message = &world->bodies.list[event->word].message;
+    if (message->flags != MESSAGE_SIGNAL) return message_waits(world, event);
+    Signal signal = signal_of(message);
+    world->resets--;
+    copy_end(world, event->word);
+    signal_receive(world, event->to, event->from, &signal);
+    return true;
+}
+
+/* The nodes that have a connection to `node` on a static overlay: its neighbors, or, if all nodes are neighbors, those
+ * with which it has exchanged messages.  Returns number i, or NODE_NONE after the last one. */
+static NodeId connected_node(const World *world, NodeId node, uint32_t i)
+{
+    const Host *host = &world->hosts[node];
+    if (world->live) return NODE_NONE;
+    if (!world->graph) return i < host->count ? host->peers[i].node : NODE_NONE;
+    uint32_t link = world->graph->first[node] + i;
+    return link < world->graph->first[node + 1] ? world->graph->links[link].to : NODE_NONE;
+}
+
+void connections_node_down(World *world, NodeId node, bool graceful)
+{
+    const Host *host = &world->hosts[node];
+    for (uint32_t i = 0; i < host->count; i++) {
+        flow_break(world, &host->peers[i], DROP_NODE_DOWN, false);
+        host->peers[i].down = false;
+    }
+    /* A neighbor that sends nothing notices a crash only when its keep-alives have had no answer for long. */
+    SimTime silence = graceful ? 0 : world->scenario->network.connection_timeout;
+    const Outage *outage = outage_at(world, node, world->now);
+    if (!outage || outage->end - world->now <= silence) return;
+    NodeId other;
+    for (uint32_t i = 0; (other = connected_node(world, node, i)) != NODE_NONE; i++)
+        tell(world, node, other, silence, SIGNAL_CLOSE);
+}
+
+void connections_node_up(World *world, NodeId node)
+{
+    NodeId other;
+    for (uint32_t i = 0; (other = connected_node(world, node, i)) != NODE_NONE; i++) dial(world, node, other, true);
+}
+
+static void connections_prepare(World *world)
+{
+    world->seen.queues = world->scenario->protocol_settings.over == OVER_CONNECTION;
+    if (world->seen.queues) world->hosts = big_new(world->nodes, sizeof(Host));
+}
+
+static void connections_add(World *whole, const World *shard)
+{
+    Observation *sum = &whole->seen;
+    const Observation *more = &shard->seen;
+    sum->queue_left += more->queue_left;
+    sum->queue_wait += more->queue_wait;
+    sum->taken_back += more->taken_back;
+    sum->queue_wait_longest = MAX(sum->queue_wait_longest, more->queue_wait_longest);
+    sum->queue_longest = MAX(sum->queue_longest, more->queue_longest);
+    sum->queue_longest_bytes = MAX(sum->queue_longest_bytes, more->queue_longest_bytes);
+}
+
+static void connections_free(World *world)
+{
+    if (!world->hosts) return;
+    for (Host *host = world->hosts; host < world->hosts + world->nodes; host++) {
+        flows_free(host);
+        for (uint32_t i = 0; i < host->count; i++) incoming_free(host->peers[i].in);
+        g_free(host->peers);
+    }
+    big_free(world->hosts, world->nodes, sizeof(Host));
+}
+
+const Module module_connections = { .prepare = connections_prepare, .add_last = connections_add,
+                                    .free = connections_free };

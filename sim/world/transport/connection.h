@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Connections with bandwidth: [protocol] over = connection.
+ *
+ * A node has one queue for each other node that it sends to.  Messages leave in pieces of at most 64 kB.  The
+ * connections take turns on the sender's uplink, and again on the receiver's downlink.  The receiver acknowledges each
+ * piece, and a window limits the bytes that are not acknowledged yet.  resend.h repairs losses.
+ *
+ * Each event changes one node only.  The other end learns of it by a signal (signal.h), at least one latency later.
+ */
+#pragma once
+#include "protocol/connection.h"
+#include "world/world_private.h"
+
+/* Puts one copy of a message into the queue of its connection.  Takes over the caller's count in Body.copies. */
+void connection_enter(World *world, const Hop *hop, uint32_t body, Priority priority);
+
+/* Handles an EVENT_MESSAGE.  Returns false if it is a message that the node can have now. */
+bool connection_arrive(World *world, const Event *event);
+
+/* Event.word of the events from a node to itself; those of access.h are lower. */
+enum { TURN_UPLINK = 0x7ffffffe, TURN_DOWNLINK };
+
+void connections_node_down(World *world, NodeId node, bool graceful);
+void connections_node_up(World *world, NodeId node);

@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The functions of protocol/connection.h. */
+#include "world/transport/connection_private.h"
+
+bool node_has_connections(const Node *self) { return self->world->hosts != NULL; }
+
+bool node_send_priority(Node *self, NodeId to, const Message *message, Priority priority)
+{
+    World *world = self->world;
+    uint64_t dropped = world->counters.dropped[DROP_QUEUE_FULL];
+    world->priority = (uint8_t)MIN((unsigned)priority, PRIORITY_URGENT);
+    node_send(self, to, message);
+    world->priority = PRIORITY_NORMAL;
+    return world->counters.dropped[DROP_QUEUE_FULL] == dropped;
+}
+
+static Flow *flow_of(const Node *self, NodeId to)
+{
+    return self->world->hosts ? flow_find(self->world, self->id, to) : NULL;
+}
+
+uint64_t node_waiting_bytes(const Node *self, NodeId to)
+{
+    const Flow *flow = flow_of(self, to);
+    return flow ? flow->waiting : 0;
+}
+
+uint32_t node_waiting_messages(const Node *self, NodeId to)
+{
+    const Flow *flow = flow_of(self, to);
+    uint32_t count = 0;
+    for (int p = 0; flow && p < PRIORITIES; p++) count += flow->queues[p].count;
+    return count;
+}
+
+uint32_t node_take_back(Node *self, NodeId to, uint32_t publication)
+{
+    World *world = self->world;
+    if (to != NODE_NONE) {
+        Flow *flow = flow_of(self, to);
+        return flow ? flow_take_back(world, flow, publication) : 0;
+    }
+    const Host *host = world->hosts ? &world->hosts[self->id] : NULL;
+    uint32_t taken = 0;
+    for (uint32_t i = 0; host && host->waiting && i < host->count; i++)
+        if (host->peers[i].sends) taken += flow_take_back(world, host->peers[i].out, publication);
+    return taken;
+}
+
+SimTime node_round_trip(const Node *self, NodeId other)
+{
+    const World *world = self->world;
+    g_assert(other < world->nodes);
+    return other == self->id ? 0 : world_latency(world, self->id, other) + world_latency(world, other, self->id);
+}
+
+bool node_opened_connection(const Node *self, NodeId other)
+{
+    uint64_t pair = (uint64_t)MIN(self->id, other) << 32 | MAX(self->id, other);
+    Random random = random_keyed(random_key(self->world->seed, "network/opened"), pair);
+    return (random_below(&random, 2) == 0) == (self->id < other);
+}
+
+bool node_connection_is_up(const Node *self, NodeId other)
+{
+    const Peer *peer = self->world->hosts ? peer_find(self->world, self->id, other) : NULL;
+    return !peer || !peer->down;
+}

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The end of every message that does not arrive. */
+#pragma once
+#include "world/world_private.h"
+
+typedef struct {
+    NodeId from, to;            /* sender and receiver on the hop where the message was dropped */
+    const Message *message;
+    DropReason reason;
+    bool resent;                /* true if only one attempt was lost, and a connection sends the message again */
+} Drop;
+
+/* Counts a dropped message.  The caller still ends the copy, with copy_end(). */
+void message_dropped(World *world, const Drop *drop);
+
+/* Drops a copy that has been waiting, and ends it. */
+void copy_drop(World *world, NodeId from, NodeId to, uint32_t body, DropReason reason);
+
+/* Like copy_drop(), for a copy whose connection has broken.  A live overlay gets the message back at the sender. */
+void copy_return(World *world, NodeId from, NodeId to, uint32_t body, DropReason reason);

@@ -1,0 +1,251 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/transport/resend.h"
+
+#include "core/memory.h"
+#include "world/deliveries.h"
+#include "world/modules.h"
+#include "world/transport/cut.h"
+#include "world/transport/disturbance.h"
+#include "world/transport/drop.h"
+#include "world/transport/signal.h"
+
+#define TIMEOUT_MOST (120 * SIM_S)
+
+/* A parcel that has lost segments, or that waits behind such a parcel. */
+typedef struct Held {
+    struct Held *next;
+    Parcel parcel;
+    uint32_t missing;           /* segments that have not come through yet */
+    DropReason reason;          /* why they were lost */
+    SimTime sent, tried;        /* time of the first and of the last attempt */
+    SimTime arrival;            /* when the segments that came through have all arrived */
+} Held;
+
+/* One direction of a connection, while it repairs a loss. */
+typedef struct {
+    Hop hop;
+    Held *head, *tail;          /* the first one has missing segments */
+    SimTime round_trip;
+    SimTime timeout;            /* doubles while nothing comes through */
+    SimTime begun;              /* time of the first loss */
+    SimTime through;            /* last time at which a segment came through; -1: none has */
+    SimTime due;                /* time of `timer` */
+    TimerId timer;
+} Stall;
+
+typedef struct Resends {
+    GHashTable **stalls;        /* for each node: maps a receiver to its Stall; NULL: the node has none */
+} Resends;
+
+static Stall *stall_find(const World *world, NodeId from, NodeId to)
+{
+    GHashTable *table = world->resends ? world->resends->stalls[from] : NULL;
+    return table ? g_hash_table_lookup(table, GUINT_TO_POINTER(to)) : NULL;
+}
+
+static void stall_free(gpointer data)
+{
+    Stall *stall = data;
+    for (Held *held = stall->head, *next; held; held = next) {
+        next = held->next;
+        g_free(held);
+    }
+    g_free(stall);
+}
+
+static Stall *stall_new(World *world, const Hop *hop)
+{
+    GHashTable **table = &world->resends->stalls[hop->from];
+    Stall *stall = g_new(Stall, 1);
+    SimTime round_trip = MAX(hop->latency + world_latency(world, hop->to, hop->from), SIM_MS);
+    *stall = (Stall){ .hop = *hop, .round_trip = round_trip, .timeout = resend_timeout(round_trip),
+                      .begun = world->now, .through = -1, .due = SIM_NEVER };
+    if (!*table) *table = g_hash_table_new_full(NULL, NULL, NULL, stall_free);
+    g_hash_table_insert(*table, GUINT_TO_POINTER(hop->to), stall);
+    return stall;
+}
+
+static void stall_end(World *world, const Stall *stall)
+{
+    GHashTable **table = &world->resends->stalls[stall->hop.from];
+    g_hash_table_remove(*table, GUINT_TO_POINTER(stall->hop.to));
+    if (!g_hash_table_size(*table)) g_clear_pointer(table, g_hash_table_unref);
+}
+
+/* Time from now until the connection breaks, if nothing comes through. */
+static SimTime patience(const World *world, const Stall *stall)
+{
+    return world->scenario->network.connection_timeout - (world->now - MAX(stall->begun, stall->through));
+}
+
+/* Plans the next attempt after `delay`, unless an earlier one is planned.  The last is made as patience runs out. */
+static void attempt_plan(World *world, Stall *stall, SimTime delay)
+{
+    delay = MAX(MIN(delay, patience(world, stall)), 0);
+    if (world_after(world, delay) >= stall->due) return;
+    if (stall->timer) (void)engine_cancel(world->engine, stall->timer);
+    stall->due = world_after(world, delay);
+    stall->timer = world_timer(&(Node){ world, stall->hop.from }, delay, TAG_RESEND + stall->hop.to, TIMER_DETECTOR);
+}
+
+static void deliver(World *world, const Hop *hop, const Parcel *parcel, SimTime sent, SimTime arrival)
+{
+    arrival = channel_in_order(world, hop, arrival);
+    if (parcel->announced)
+        signal_send(world, arrival, hop->to, hop->from, &(Signal){ SIGNAL_PIECE, sent, (uint32_t)parcel->bytes, 0 });
+    if (parcel->last) message_add(world, arrival, hop->to, hop->from, parcel->body);
+}
+
+static void attempt_note(const World *world, Stall *stall, Held *held, const Attempt *attempt)
+{
+    held->missing = attempt->lost;
+    held->reason = attempt->reason;
+    held->tried = world->now;
+    if (attempt->lost == attempt->segments) return;
+    held->arrival = MAX(held->arrival, world_after(world, attempt->latency));
+    stall->through = world->now;
+    stall->timeout = resend_timeout(stall->round_trip);
+}
+
+ParcelFate resend_send(World *world, const Hop *hop, const Parcel *parcel)
+{
+    const Message message = world->bodies.list[parcel->body].message;
+    Attempt attempt = { .bytes = parcel->bytes, .segments = segments_of(parcel->bytes), .first = parcel->first };
+    channel_attempt(world, hop, &message, &attempt);
+    if (attempt.lost && attempt.reason == DROP_WITHHELD) {
+        message_dropped(world, &(Drop){ hop->from, hop->to, &message, DROP_WITHHELD, false });
+        return PARCEL_WITHHELD;
+    }
+    attempt.latency += parcel->lead;
+    Stall *stall = stall_find(world, hop->from, hop->to);
+    if (!stall && !attempt.lost) {
+        deliver(world, hop, parcel, world->now, world_after(world, attempt.latency));
+        return PARCEL_SENT;
+    }
+    if (!stall) stall = stall_new(world, hop);
+    Held *held = g_new(Held, 1);
+    *held = (Held){ .parcel = *parcel, .sent = world->now };
+    *(stall->head ? &stall->tail->next : &stall->head) = held;
+    stall->tail = held;
+    world->bodies.list[parcel->body].copies++;
+    world->parked += parcel->last;
+    attempt_note(world, stall, held, &attempt);
+    attempt_plan(world, stall, attempt.lost < attempt.segments ? stall->round_trip : stall->timeout);
+    return attempt.lost ? PARCEL_LOST : PARCEL_SENT;
+}
+
+/* Sends the missing segments of a parcel again.  This counts as one message lost, and one more sent. */
+static void attempt_repeat(World *world, Stall *stall, Held *held)
+{
+    const Hop *hop = &stall->hop;
+    Message message = world->bodies.list[held->parcel.body].message;
+    uint64_t bytes = MIN(held->parcel.bytes, (uint64_t)held->missing * SEGMENT);
+    Attempt attempt = { .bytes = bytes, .segments = held->missing };
+    message_dropped(world, &(Drop){ hop->from, hop->to, &message, held->reason, true });
+    message.size = (uint32_t)(bytes - MIN(bytes, world->scenario->network.header));
+    count_sent(world, hop->from, &message, 1);
+    world->seen.retransmissions += world->now >= world->warmup;
+    channel_attempt(world, hop, &message, &attempt);
+    attempt_note(world, stall, held, &attempt);
+}
+
+static Held held_take(World *world, Stall *stall)
+{
+    Held held = *stall->head;
+    g_free(stall->head);
+    stall->head = held.next;
+    world->parked -= held.parcel.last;
+    return held;
+}
+
+/* Drops what the connection holds.  If `returned` is true, the sender is told. */
+static void stall_drop(World *world, Stall *stall, DropReason reason, bool returned)
+{
+    while (stall->head) {
+        Parcel parcel = held_take(world, stall).parcel;
+        if (!parcel.last) copy_end(world, parcel.body);
+        else (returned ? copy_return : copy_drop)(world, stall->hop.from, stall->hop.to, parcel.body, reason);
+    }
+}
+
+static void stall_break(World *world, Stall *stall)
+{
+    DropReason reason = stall->head->reason;
+    Signal reset = { SIGNAL_RESET, stall->tail->sent, 0, (uint16_t)reason };
+    if (stall->tail->parcel.announced) signal_send(world, world->now, stall->hop.from, stall->hop.to, &reset);
+    world->seen.connections_broken += world->now >= world->warmup;
+    stall_drop(world, stall, reason, true);
+    stall_end(world, stall);
+}
+
+void resend_timer(World *world, NodeId node, NodeId to)
+{
+    Stall *stall = stall_find(world, node, to);
+    stall->due = SIM_NEVER;
+    stall->timer = 0;
+    uint32_t missing = stall->head->missing;
+    attempt_repeat(world, stall, stall->head);
+    if (stall->head->missing == missing) {      /* nothing came through: do not try the others */
+        bool timed_out = stall->through < 0 || world->now - stall->through > stall->round_trip;
+        if (timed_out) stall->timeout = MAX(stall->timeout, 2 * MIN(stall->timeout, TIMEOUT_MOST / 2));
+        if (patience(world, stall) <= 0) stall_break(world, stall);
+        else attempt_plan(world, stall, stall->timeout);
+        return;
+    }
+    for (Held *held = stall->head->next; held; held = held->next)
+        if (held->missing && world->now - held->tried >= stall->round_trip) attempt_repeat(world, stall, held);
+    SimTime arrival = world_after(world, stall->hop.latency);
+    while (stall->head && !stall->head->missing) {
+        Held held = held_take(world, stall);
+        arrival = MAX(arrival, held.arrival);
+        deliver(world, &stall->hop, &held.parcel, held.sent, arrival);
+        copy_end(world, held.parcel.body);
+    }
+    if (stall->head) attempt_plan(world, stall, stall->round_trip - (world->now - stall->head->tried));
+    else stall_end(world, stall);
+}
+
+void resend_node_down(World *world, NodeId node)
+{
+    g_autoptr(GHashTable) table = world->resends ? g_steal_pointer(&world->resends->stalls[node]) : NULL;
+    if (!table) return;
+    GHashTableIter all;
+    gpointer stall;
+    g_hash_table_iter_init(&all, table);
+    while (g_hash_table_iter_next(&all, NULL, &stall)) stall_drop(world, stall, DROP_NODE_DOWN, false);
+}
+
+static bool can_lose(const World *world)
+{
+    const NetworkSettings *network = &world->scenario->network;
+    bool loses = loss_any(&network->loss) || world->partitions || world->link_cuts || world->disturbances->lose;
+    for (uint32_t i = 0; i < network->link_count; i++) loses |= network->links[i].loses;
+    return loses;
+}
+
+static void resend_prepare(World *world)
+{
+    bool over = world->scenario->protocol_settings.over == OVER_CONNECTION;
+    bool loses = (over || world->live) && can_lose(world);
+    world->seen.resends = !world->real && (over || (loses && (world->connected || world->live->route)));
+    if (!loses) return;
+    world->resends = g_new(Resends, 1);
+    world->resends->stalls = big_new(world->nodes, sizeof(GHashTable *));
+}
+
+static void resend_add(World *whole, const World *shard)
+{
+    whole->seen.retransmissions += shard->seen.retransmissions;
+    whole->seen.connections_broken += shard->seen.connections_broken;
+}
+
+static void resend_free(World *world)
+{
+    if (!world->resends) return;
+    for (NodeId v = 0; v < world->nodes; v++)
+        if (world->resends->stalls[v]) g_hash_table_unref(world->resends->stalls[v]);
+    big_free(world->resends->stalls, world->nodes, sizeof(GHashTable *));
+    g_free(world->resends);
+}
+
+const Module module_resend = { .prepare = resend_prepare, .add_last = resend_add, .free = resend_free };

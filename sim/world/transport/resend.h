@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The rule for loss on connections: it costs time and messages.
+ *
+ * Each segment can be lost.  The sender sends it again after one round trip if other segments have come through.
+ * Otherwise it waits for a timeout of a round trip and 200 ms, which doubles each time.  Later messages to the same
+ * node wait behind it.  If nothing comes through for [network] connection-timeout, the connection breaks.
+ *
+ * The sender knows at once which segments are lost, but acts only when it would have noticed.  So a connection without
+ * loss needs no state and no timer.
+ *
+ * Sources: RFC 6298 (timeout), RFC 8985 (a later segment reveals a loss). */
+#pragma once
+#include "world/transport/channel.h"
+
+/* A message, or a piece of one, that is given to a connection. */
+typedef struct {
+    uint32_t body;              /* index of the message in World.bodies */
+    uint64_t bytes;
+    bool first, last;           /* true if the parcel begins, and if it ends the message */
+    bool announced;             /* true if the receiver gets a SIGNAL_PIECE for it */
+    SimTime lead;               /* ns that are added to its latency, for the time on the sender's link */
+} Parcel;
+
+typedef enum {
+    PARCEL_SENT,
+    PARCEL_LOST,                /* at least one segment must be sent again */
+    PARCEL_WITHHELD,            /* a misbehaving node does not send the message, which is counted as dropped */
+} ParcelFate;
+
+ParcelFate resend_send(World *world, const Hop *hop, const Parcel *parcel);
+void resend_timer(World *world, NodeId node, NodeId to);
+void resend_node_down(World *world, NodeId node);
+
+/* The timeout of a connection with this round trip, before it doubles. */
+static inline SimTime resend_timeout(SimTime round_trip) { return MIN(round_trip, SIM_NEVER / 4) + 200 * SIM_MS; }
+
+/* Sends one copy through the network, after it has left the queues of the sender. */
+static inline void network_send(World *world, const Hop *hop, uint32_t body)
+{
+    const Message *message = &world->bodies.list[body].message;
+    if (!(message->flags & MESSAGE_CONNECTED)) {
+        channel_send(world, hop, body);
+        return;
+    }
+    uint64_t bytes = message->size + world->scenario->network.header;
+    (void)resend_send(world, hop, &(Parcel){ .body = body, .bytes = bytes, .first = true, .last = true });
+}
