@@ -16,10 +16,11 @@ set multiplot
 do for [p = 1:panels] {
     eval place(p)
     each = "for [b = first_[p]:last_[p]] data index b using "
+    pale = last_[p] > first_[p] + 2 ? 3.0/(last_[p] - first_[p] + 1) : 1       # many bands must not hide the curves
     command = "plot NaN"
     if (others) { command = command.", for [b = 1:blocks] data index b using 2:3 ".line_." linecolor rgb faint linewidth 0.6" }
     if (bands) { command = command.", ".each."2:4:5 with filledcurves linecolor rgb tint[pen(b)] ".\
-        "fillstyle transparent solid band noborder" }
+        "fillstyle transparent solid band*pale noborder" }
     if (steps == 1) { command = command.", ".each."2:3 with fillsteps linecolor rgb tint[pen(b)] ".\
         "fillstyle solid 0.35 noborder" }
     command = command.", ".each."2:3 ".line_.(steps == 1 ? " linewidth 1" : thin ? " linewidth 0.6" : \

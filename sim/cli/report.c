@@ -3,16 +3,20 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/cli.h"
+#include "cli/plugin.h"
 #include "report/page/page.h"
+#include "report/source.h"
 
-static char *file, *format;
+static char *file, *format, *results;
 
 static const GOptionEntry options[] = {
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &file,
       "file to write (default: report.html next to the results)", "FILE" },
     { "format", 0, 0, G_OPTION_ARG_STRING, &format, "html, md or tex (default: by the extension of FILE, else html)",
       "FORMAT" },
+    { "results", 0, 0, G_OPTION_ARG_FILENAME, &results,
+      "with a scenario: the directory of its results (default: results/<scenario>)", "DIR" },
+    PLUGIN_OPTION,
     { 0 }
 };
 
@@ -26,11 +30,16 @@ static bool run(char **arguments, GError **error)
     TableStyle chosen = TABLE_HTML;
     for (guint i = 0; endings[i]; i++)
         if (strcmp(endings[i], ending) == 0) chosen = (TableStyle)i;
-    g_autofree char *text = page_text(arguments[0], chosen, error);
-    if (!text) return false;
+    g_auto(Source) source = { 0 };
+    if (!plugins_load(error) || !source_find(&source, arguments[0], results, error)) return false;
     g_autofree char *name = g_strdup_printf("report.%s", endings[chosen]);
-    g_autofree char *beside = g_file_test(arguments[0], G_FILE_TEST_IS_DIR) ? g_strdup(arguments[0])
-                                                                            : g_path_get_dirname(arguments[0]);
+    g_autofree char *beside = file ? g_path_get_dirname(file)
+                              : g_file_test(source.results, G_FILE_TEST_IS_DIR) ? g_strdup(source.results)
+                                                                                : g_path_get_dirname(source.results);
+    if (file && !g_file_test(beside, G_FILE_TEST_IS_DIR))
+        return error_set(error, SIM_ERROR_FILE, "%s: the directory %s does not exist; create it", file, beside);
+    g_autofree char *text = page_report(&(PageOrder){ source.results, source.scenario, beside, chosen }, error);
+    if (!text) return false;
     g_autofree char *path = file ? g_strdup(file) : g_build_filename(beside, name, NULL);
     if (!g_file_set_contents(path, text, -1, error)) return false;
     puts(path);
@@ -39,15 +48,17 @@ static bool run(char **arguments, GError **error)
 
 const Command command_report = {
     .name = "report",
-    .usage = "RESULTS [-o FILE] [--format html|md|tex]",
+    .usage = "SCENARIO|RESULTS [-o FILE] [--format html|md|tex]",
     .summary = "write a self-contained report: results, plots, replay, commands to reproduce it",
     .details =
-        "RESULTS is the directory that 'banyan run' wrote, or its results.db.\n"
+        "With a SCENARIO, the report shows its stored results with the labels, colours and [plot] sections that the "
+        "file has now. RESULTS is the directory that 'banyan run' wrote, or its results.db.\n"
         "\n"
         "The HTML page has everything in one file and makes no network requests, so you can send, print and archive "
         "it. Use the slider or the arrow keys to choose the variant or sweep point that the page shows. The first "
         "comment of the scenario appears as a question at the top.\n"
         "\n"
-        "The formats md and tex are for the appendix of a paper. They use the figures in plots/ next to the results.",
+        "The formats md and tex are for the appendix of a paper. Their figures are written into plots/ next to the "
+        "report. Compile report.tex with pdflatex, or load it with \\input.",
     .options = options, .least = 1, .most = 1, .run = run,
 };

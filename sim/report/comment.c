@@ -33,15 +33,28 @@ char *comment_question(const char *scenario)
     return g_strdup(first && !first->is_table && !g_str_has_prefix(first->text->str, "Expect") ? first->text->str : "");
 }
 
+/* Returns the start of the line before `line`. */
+static const char *line_before(const char *scenario, const char *line)
+{
+    for (line--; line > scenario && line[-1] != '\n';) line--;
+    return line;
+}
+
 char *comment_above(const char *scenario, const char *section)
 {
-    g_auto(GStrv) lines = g_strsplit(scenario, "\n", -1);
     g_autofree char *head = g_strdup_printf("[%s]", section);
-    guint end = 0;
-    while (lines[end] && strcmp(g_strstrip(lines[end]), head) != 0) end++;
-    guint first = end;
-    while (lines[end] && first > 0 && *lines[first - 1] == '#') first--;
     GString *text = g_string_new(NULL);
-    for (guint i = first; i < end; i++) g_string_append_printf(text, " %s", g_strstrip(lines[i] + 1));
+    const char *line = NULL;
+    for (const char *at = scenario; !line && (at = strstr(at, head)); at++) {
+        line = line_before(scenario, at + 1);
+        if (line + strspn(line, " \t") != at) line = NULL;
+    }
+    while (line && line > scenario) {
+        line = line_before(scenario, line);
+        g_autofree char *words = g_strstrip(g_strndup(line, strcspn(line, "\n")));
+        if (*words != '#') break;
+        g_string_prepend(text, g_strchug(words + 1));
+        g_string_prepend_c(text, ' ');
+    }
     return g_strstrip(g_string_free(text, FALSE));
 }

@@ -5,7 +5,7 @@
 
 #define LIGHTEST 125.0          /* greatest brightness of a text on white, from 0 to 255 */
 
-/* The first eight are also in plots/style.gp and page/base.css. */
+/* page/base.css has the same colours, and plots/style.gp the first eight. */
 static const uint32_t colours[PAINTS][2] = {
     { 0x2b5fae, 0x23528f }, { 0x12a08f, 0x08756a }, { 0x8a63b8, 0x6c469b }, { 0x8b5e3c, 0x6f4a2e },
     { 0x1d2f4f, 0x1d2f4f }, { 0x7f8c1d, 0x5d6812 }, { 0xc0589a, 0x9a3c78 }, { 0x4fa9d8, 0x1f6f9c },

@@ -39,6 +39,7 @@ typedef struct {
     GHashTable *cells;                  /* a GArray of Sample for each combination of variant, point and metric */
     GPtrArray *keys;                    /* the swept keys: array of SweepKey * (report/sweep.h) */
     guint *order;                       /* indices of the sweep points, sorted by the values of their keys */
+    GHashTable *recorded;               /* the answers of plot_recorded_run(); NULL before its first call */
 } Samples;
 
 /* Reads runs from `path`, which is results.db or its directory.  On failure returns NULL and sets *error. */

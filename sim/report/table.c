@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "report/latex.h"
 #include "report/layout.h"
 
 struct Table {
@@ -80,29 +81,6 @@ guint table_rows(const Table *table) { return table->texts->len / columns_of(tab
 
 /* ---- documents and plain text ---- */
 
-/* What to write for characters that have a special meaning in LaTeX, or that its default fonts lack. */
-static const struct { const char *plain, *latex; } specials[] = {
-    { "\\", "\\textbackslash{}" }, { "{", "\\{" }, { "}", "\\}" }, { "$", "\\$" }, { "&", "\\&" }, { "#", "\\#" },
-    { "%", "\\%" }, { "_", "\\_" }, { "^", "\\textasciicircum{}" }, { "~", "\\textasciitilde{}" },
-    { "<", "\\textless{}" }, { ">", "\\textgreater{}" }, { "|", "\\textbar{}" }, { "`", "\\textasciigrave{}" },
-    { "\"", "{\\ttfamily\\symbol{34}}" }, { "±", "\\ensuremath{\\pm}" }, { "−", "\\ensuremath{-}" },
-    { "×", "\\ensuremath{\\times}" }, { "→", "\\ensuremath{\\rightarrow}" }, { "≥", "\\ensuremath{\\geq}" },
-    { "≤", "\\ensuremath{\\leq}" }, { "≠", "\\ensuremath{\\neq}" }, { "µ", "\\ensuremath{\\mu}" }, { "…", "\\ldots{}" },
-    { "–", "--" },
-};
-
-static void append_latex(GString *out, const char *text)
-{
-    while (*text) {
-        size_t i = 0;
-        while (i < G_N_ELEMENTS(specials) && !g_str_has_prefix(text, specials[i].plain)) i++;
-        const char *next = g_utf8_next_char(text);
-        if (i < G_N_ELEMENTS(specials)) g_string_append(out, specials[i].latex);
-        else g_string_append_len(out, text, next - text);
-        text = next;
-    }
-}
-
 /* Escapes all characters that Markdown could read as markup, HTML or a formula.  Also escapes a first character that
  * would begin a list, and web addresses, because some programs turn them into links. */
 static void append_markdown(GString *out, const char *text)
@@ -123,7 +101,7 @@ char *table_escape(const char *text, TableStyle style)
     if (style == TABLE_HTML) return g_markup_escape_text(clean, -1);
     if (style == TABLE_PLAIN) return g_steal_pointer(&clean);
     GString *out = g_string_new("");
-    if (style == TABLE_LATEX) append_latex(out, clean);
+    if (style == TABLE_LATEX) latex_append(out, clean);
     else append_markdown(out, clean);
     return g_string_free(out, FALSE);
 }

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The output of --format latex compiles as it is and inside another document, whatever the names contain.
+# The output of `run --format latex`, the LaTeX report and the figures for LaTeX compile as they are and inside another document, whatever the names contain.
 set -u
 banyan=$(realpath "${BANYAN:-./banyan}")
 command -v pdflatex > /dev/null || { echo "1..0 # SKIP pdflatex is not installed"; exit; }
@@ -23,6 +23,20 @@ kind = publish
 protocol.kind = flood
 [variant c&d%]
 protocol.kind = gossip
+[variant *mesh]
+label = [α Ωμέγα] 漢字 Жук Łódź ąőşț þ «x» 🙂 "q" ?` ~ \\
+protocol.kind = flood
+[variant α]
+protocol.kind = tree
+[sweep]
+network.loss = 0 %, 90 %
+overlay.nodes = 5 .. 43 step 2
+[plot heat]
+x = network.loss, overlay.nodes
+variants = a_b, α
+[plot rows]
+x = variant
+y-label = 100 % of $x$ & <y>
 [expect e_1]
 metric = delivery_ratio
 op = ge
@@ -36,4 +50,22 @@ echo '\documentclass{article}\usepackage[utf8]{inputenc}\usepackage[T1]{fontenc}
 \input{names}
 More text.\end{document}' > outer.tex
 compiles outer.tex && echo "ok 2 - in a document" || echo "not ok 2 - in a document"
-echo "1..2"
+command -v gnuplot > /dev/null || { echo "1..2"; exit; }
+
+check() { if "${@:2}"; then echo "ok $1"; else echo "not ok $1"; fi; }
+mkdir paper
+"$banyan" report names.ini -o paper/report.tex > /dev/null && "$banyan" plot names.ini --format tex -o paper > /dev/null
+cd paper || exit 1
+check "3 - the report alone" compiles report.tex
+has_captions() {
+    local floats
+    floats=$(grep -c '^\\begin{\(figure\|table\)}' report.tex)
+    [ "$(grep -c '^\\caption{.*\\label{\(fig\|tab\):' report.tex)" = "$floats" ] && grep -q 'label{fig:heat}' report.tex &&
+        grep -q '(continued)' report.tex && ! grep 'Float too large\|multiply defined' report.log
+}
+check "4 - each figure and table has a caption and a label, and fits on a page" has_captions
+echo '\documentclass{article}\usepackage{graphicx,color}\begin{document}\input{report}
+\begin{figure}\input{rows-tex}\input{rows.caption}\end{figure}\input{heat-tex}\end{document}' > outer.tex
+check "5 - the report, a figure and its caption in a document" compiles outer.tex
+check "6 - '<' in a cell is not printed as another character" grep -q 'textless{}1' heat-tex.tex
+echo "1..6"

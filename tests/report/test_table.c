@@ -7,7 +7,8 @@ static void tables_align_and_escape(void)
         { TABLE_PLAIN, "name      a|b_c\nGrüße     1 ± 2\n日本       50 %\nesc?[2J?     −3\n" },
         { TABLE_MARKDOWN, "| name | a\\|b\\_c |\n| --- | ---: |\n| Grüße | 1 ± 2 |\n| 日本 | 50 % |\n| esc?\\[2J? | −3 |\n" },
         { TABLE_LATEX, "\\begin{tabular}{lr}\n\\hline\nname & a\\textbar{}b\\_c \\\\\n\\hline\nGrüße & 1 \\ensuremath{\\pm} 2 \\\\\n"
-                       "日本 & 50 \\% \\\\\nesc?[2J? & \\ensuremath{-}3 \\\\\n\\hline\n\\end{tabular}\n" },
+                       "\\ifdefined\\Umathcode 日\\else{[}U+65E5{]}\\fi{}\\ifdefined\\Umathcode 本\\else{[}U+672C{]}\\fi{}"
+                       " & 50 \\% \\\\\nesc?[2J? & \\ensuremath{-}3 \\\\\n\\hline\n\\end{tabular}\n" },
     };
     static const char *const cells[] = { "name", "a|b_c", "Grüße", "1 ± 2", "日本", "50 %", "esc\x1b[2J\n", "−3" };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {

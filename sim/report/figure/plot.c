@@ -31,7 +31,7 @@ static char *directory_of(const PlotOrder *order, GError **error)
     if (order->directory) return g_strdup(order->directory);
     bool is_directory = g_file_test(order->results, G_FILE_TEST_IS_DIR);
     g_autofree char *base = is_directory ? g_strdup(order->results) : g_path_get_dirname(order->results);
-    g_autofree char *plots = g_build_filename(base, "plots", NULL);
+    g_autofree char *plots = g_build_filename(order->beside ? order->beside : base, "plots", NULL);
     if (!g_file_test(plots, G_FILE_TEST_IS_SYMLINK)) return g_steal_pointer(&plots);
     return error_set(error, SIM_ERROR_FILE, "%s is a symbolic link; remove it, or use -o DIR", plots), NULL;
 }
@@ -68,6 +68,7 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     if (!directory) return false;
     if (order->columns) ask->width = order->columns == 2 ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN, ask->height = 0;
     if (order->captions) ask->caption = false;          /* a report prints the caption itself */
+    ask->brief = order->captions && order->captions->len;
     g_autoptr(PlotSheet) sheet = sheet_of(samples, ask, error);
     if (!sheet) return false;
     g_auto(GStrv) paragraphs = plot_caption(samples, ask, sheet->key->str);
@@ -86,7 +87,11 @@ bool plot_results(const PlotOrder *order, GPtrArray *drawn, GError **error)
     SampleRange range = SAMPLES_ALL;
     range.finished = true;
     g_autoptr(Samples) samples = samples_read_as(order->results, order->scenario, range, error);
-    if (!samples) return false;
+    return samples && plot_samples(order, samples, drawn, error);
+}
+
+bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GError **error)
+{
     if (!samples->variants->len)
         return error_set(error, SIM_ERROR_RESULT, "%s: contains no finished run; start 'banyan run' first",
                          sqlite3_db_filename(samples->db, "main"));

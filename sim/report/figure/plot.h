@@ -8,6 +8,8 @@
 #include <glib.h>
 #include <stdbool.h>
 
+#include "report/samples.h"
+
 typedef struct {
     const char *results;        /* a directory of results, or its results.db */
     const char *directory;      /* directory for the figures; NULL: plots/ next to the database */
@@ -15,6 +17,7 @@ typedef struct {
     const char *style;          /* a file that replaces plots/style.gp; NULL: the built-in style */
     bool animate;               /* draw only one figure: a film of how a publication spreads */
     unsigned columns;           /* 1: as wide as one text column of a paper; 2: two columns; 0: automatic */
+    const char *beside;         /* without `directory`: use plots/ in this directory; NULL: next to the database */
     const char *scenario;       /* text of the scenario as it is now (report/source.h); NULL: the stored text */
     GPtrArray *advice;          /* if not NULL: gets a line (char *) for each thing that a figure cannot show */
     GPtrArray *captions;        /* if not NULL: gets the caption (char *) of each image */
@@ -25,3 +28,6 @@ typedef struct {
  * sets *error: SIM_ERROR_RESULT or SIM_ERROR_FILE if the results cannot be used, SIM_ERROR_UNKNOWN if a [plot] section
  * names something that the results do not have, SIM_ERROR_MACHINE if gnuplot is missing. */
 bool plot_results(const PlotOrder *order, GPtrArray *drawn, GError **error);
+
+/* Like plot_results(), for results that are already read. */
+bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GError **error);

@@ -28,6 +28,7 @@ struct PlotAsk {
     bool transport;             /* a sequence chart also shows packets that set up, acknowledge or close connections */
     const char *title;          /* title above the figure; NULL or "": none */
     bool caption;               /* draw the caption below the figure */
+    bool brief;                 /* the caption does not repeat the question and the comments on the variants */
     const char *about;          /* the comment above the [plot] section of the scenario; NULL or "": none */
     enum { PLOT_CDF, PLOT_CCDF, PLOT_HISTOGRAM, PLOT_BOX } form;    /* how to draw a distribution */
 };

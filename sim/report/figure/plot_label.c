@@ -25,9 +25,9 @@ char **plot_caption(Samples *samples, const PlotAsk *ask, const char *key)
     g_autofree char *question = comment_question(samples->text);
     g_autofree char *title = g_key_file_get_value(samples->scenario, "scenario", "title", NULL);
     bool has_own = ask->about && *ask->about;
-    add(paragraphs, has_own ? ask->about : *question || !title ? question : g_strstrip(title));
+    add(paragraphs, has_own ? ask->about : ask->brief ? "" : *question || !title ? question : g_strstrip(title));
     add(paragraphs, key);
-    g_autoptr(GArray) variants = has_own ? NULL : plot_variants_of(samples, ask);
+    g_autoptr(GArray) variants = has_own || (ask->brief && !ask->of) ? NULL : plot_variants_of(samples, ask);
     for (guint i = 0; variants && i < variants->len && (ask->of || i < PLOT_MOST_CURVES); i++) {
         guint v = g_array_index(variants, guint, i);
         if (ask->of && strcmp(ask->of, samples_variant(samples, v)) != 0) continue;

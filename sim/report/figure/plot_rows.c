@@ -253,6 +253,7 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     if (metric < 0 || !rows_begin(&rows, samples, ask, rules)) return NULL;
     set_metric_axis(&rows, (guint)metric);
     g_autofree Finding *findings = comparison_findings(samples, rows.roles->first, (guint)metric);
+    bool corrected = false;             /* an interval without 0 is not significant, which needs a word */
     for (guint i = 0; i < rows.roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(rows.roles, i);
         const Finding *finding = &findings[cell->variant * points + cell->point];
@@ -262,6 +263,7 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
         row.hollow = finding_kind(finding) != FINDING_DIFFERENT;
         row.words = finding_kind(finding) == FINDING_UNCLEAR ? "not significant"
                     : keep(&rows, estimate_text(&rows.frame.axis, &finding->paired.difference, true));
+        corrected = corrected || (finding_kind(finding) == FINDING_UNCLEAR && mean.low * mean.high > 0);
         add_row(&rows, row);
     }
     name_difference(&rows);
@@ -269,6 +271,9 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     plot_sheet_explain(rows.sheet, "A hollow mark: the difference is not significant at the 5\u00a0%% level.");
     if (tests > 1)
         plot_sheet_explain(rows.sheet, "The test has Holm's correction for %u comparisons; the intervals do not.", tests);
+    if (corrected)
+        g_string_append_printf(rows.sheet->omitted, "%sSignificance is corrected for %u comparisons.",
+                               rows.sheet->omitted->len ? " " : "", tests);
     double least = fmin(rows.extent.least, 0), most = fmax(rows.extent.most, 0);
     double room = most > least ? 0.08 * (most - least) : 1;
     axis_span(&rows.frame.axis, least - room, most + room, false, &rows.extent, rows.sheet, samples);

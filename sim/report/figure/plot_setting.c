@@ -26,13 +26,28 @@ char **plot_names(Samples *samples, const char *table)
     return g_strv_builder_end(names);
 }
 
+/* Finds the run of each variant at each point with one query, because a report asks for all of them. */
+static void read_recorded(Samples *samples, const char *table)
+{
+    g_autofree char *sql = g_strdup_printf("SELECT id, variant, point FROM run "
+                                           "ORDER BY id NOT IN (SELECT run FROM %s), replication", table);
+    g_autoptr(sqlite3_stmt) rows = query_new(samples, sql, "");
+    g_hash_table_insert(samples->recorded, g_strdup(table), NULL);
+    while (query_next(samples, rows)) {
+        g_autofree char *key = g_strjoin("\n", table, query_text(rows, 1), query_text(rows, 2), NULL);
+        gint64 id = sqlite3_column_int64(rows, 0);
+        if (!g_hash_table_contains(samples->recorded, key))
+            g_hash_table_insert(samples->recorded, g_steal_pointer(&key), g_memdup2(&id, sizeof id));
+    }
+}
+
 gint64 plot_recorded_run(Samples *samples, guint variant, guint point, const char *table)
 {
-    g_autofree char *sql = g_strdup_printf("SELECT id FROM run WHERE variant = ? AND point = ? "
-                                           "ORDER BY id NOT IN (SELECT run FROM %s), replication LIMIT 1", table);
-    g_autoptr(sqlite3_stmt) rows = query_new(samples, sql, "ss", samples_variant(samples, variant),
-                                             samples_point(samples, point));
-    return query_next(samples, rows) ? sqlite3_column_int64(rows, 0) : -1;
+    if (!samples->recorded) samples->recorded = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    if (!g_hash_table_contains(samples->recorded, table)) read_recorded(samples, table);
+    g_autofree char *key = g_strjoin("\n", table, samples_variant(samples, variant), samples_point(samples, point), NULL);
+    const gint64 *id = g_hash_table_lookup(samples->recorded, key);
+    return id ? *id : -1;
 }
 
 sqlite3_stmt *plot_cell_query(Samples *samples, guint variant, guint point, const char *sql, const char *name)

@@ -124,7 +124,8 @@ void grid_place(PlotSheet *sheet, const Grid *grid)
         placing.over = fmax(placing.over, frame_height(panel_at(grid, i)->title, placing.width) + 2.8);
     double top = write_head(&placing), each = placing.over + FRAME_TICKS - 1;
     double rest = top + placing.down * each + 1 + frame_foot_height(sheet, grid->x->title);
-    double usual = grid->panels->len == 1 ? CLAMP(0.3 * sheet->width, 39, 51) : CLAMP(0.85 * placing.width, 16, 40);
+    double usual = grid->panels->len == 1 ? CLAMP(0.3 * sheet->width, 39, 51)
+                                          : CLAMP(0.85 * placing.width, 16, placing.down > 1 ? 24 : 40);
     double least = fmax(LOWEST, placing.at_ends ? frame_ends_height(sheet, grid->names) - 1 : 0);
     placing.height = frame_share_height(sheet, rest, placing.down, usual, least);
     placing.y_ticks = axis_ticks(grid->y, placing.height, false);

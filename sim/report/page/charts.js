@@ -7,8 +7,7 @@
 
 /* Returns the upper end of the value axis: 100 % for shares, else a little more than the greatest value. */
 function topOf(spec) {
-    const most = Math.max(0, ...spec.lines.flatMap((line) => line.points).filter(Boolean).map((p) => Math.max(p[0],
-        Math.min(p[2], p[0] * 2))));
+    const most = Math.max(0, ...spec.lines.flatMap((line) => line.points).filter(Boolean).map((p) => Math.max(p[0], p[2])));
     return spec.unit === "%" ? 100 : most * 1.04 || 1;
 }
 const tickText = (value, unit, full) => `${group(+value.toPrecision(4))}${full && unit ? `\u00a0${unit}` : ""}`;
@@ -60,14 +59,17 @@ function sweepChart(box, spec) {
         if (spec.placed) spec.placed(xs);
     }
     function drawLine(line) {
-        const g = el(svg, "g", { class: `v${line.color % 8}` });
-        const at = line.points.map((p, i) => p && [xs[i], y(p[0]), y(p[1]), y(Math.min(p[2], topOf(spec)))]).filter(Boolean);
-        if (!at.length) return;
-        const upper = at.map((p) => `${p[0]},${p[3]}`), lower = at.map((p) => `${p[0]},${p[2]}`).reverse();
-        el(g, "path", { d: `M${upper.join("L")}L${lower.join("L")}Z`, fill: "var(--c)", "fill-opacity": .17 });
-        el(g, "path", { d: `M${at.map((p) => `${p[0]},${p[1]}`).join("L")}`, fill: "none", stroke: "var(--c)", "stroke-width": big ? 3
-            : 2,
-            "stroke-dasharray": dash(line.color), "stroke-linejoin": "round" });
+        const g = el(svg, "g", { class: `v${line.color}` });
+        const all = line.points.map((p, i) => p && [xs[i], y(p[0]), y(p[1]), y(Math.min(p[2], topOf(spec)))]);
+        const at = all.filter(Boolean), parts = [];             /* no line joins names, or passes a setting without a value */
+        all.forEach((p, i) => { if (p) all[i - 1] && !axis.names ? parts.at(-1).push(p) : parts.push([p]); });
+        for (const part of parts) {
+            const wide = part.length > 1 ? part : [-4, 4].map((dx) => [part[0][0] + dx, ...part[0].slice(1)]);
+            const upper = wide.map((p) => `${p[0]},${p[3]}`), lower = wide.map((p) => `${p[0]},${p[2]}`).reverse();
+            el(g, "path", { d: `M${upper.join("L")}L${lower.join("L")}Z`, fill: "var(--c)", "fill-opacity": .17 });
+            el(g, "path", { d: `M${part.map((p) => `${p[0]},${p[1]}`).join("L")}`, fill: "none", stroke: "var(--c)",
+                "stroke-width": big ? 3 : 2, "stroke-dasharray": dash(line.color), "stroke-linejoin": "round" });
+        }
         for (const p of at) el(g, "path", { d: shape(line.color, big ? 4 : 2.6), fill: "var(--c)",
             transform: `translate(${p[0]},${p[1]})` });
     }
@@ -78,7 +80,7 @@ function sweepChart(box, spec) {
         apart(texts, size + 3, y(0) + size * .4);
         for (const { line, y: at } of texts) {
             const style = `font-size:${size}px;font-weight:640;fill:var(--t)`;
-            shorten(el(svg, "text", { class: `v${line.color % 8}`, x, y: at + size * .36, style }, line.name), room);
+            shorten(el(svg, "text", { class: `v${line.color}`, x, y: at + size * .36, style }, line.name), room);
         }
     }
     function drawMarker() {
@@ -88,7 +90,7 @@ function sweepChart(box, spec) {
         el(marker, "line", { x1: cx, x2: cx, y1: y(0) + (big ? 24 : 0), y2: big ? 34 : 16, stroke: "var(--ink)", "stroke-width": big
             ? 1.5 : 1 });
         for (const line of lines) {
-            const p = line.points[chosen], g = el(marker, "g", { class: `v${line.color % 8}` });
+            const p = line.points[chosen], g = el(marker, "g", { class: `v${line.color}` });
             if (!p) continue;
             drawRuns(g, spec, line, chosen, (value, i) => [cx + (i % 2 ? 7 : -7), y(value)]);
             el(g, "path", { d: shape(line.color, big ? 7.5 : 4.5), transform: `translate(${cx},${y(p[0])})`, fill: "var(--c)",
@@ -111,7 +113,7 @@ function sweepChart(box, spec) {
         }
         apart(labels, size + 2, y(0) - 6);
         for (const { line, text, y: at } of labels) {
-            const attributes = { class: `halo value ${line ? `v${line.color % 8}` : ""}`, x: cx + (left ? -14 : 14), y: at,
+            const attributes = { class: `halo value ${line ? `v${line.color}` : ""}`, x: cx + (left ? -14 : 14), y: at,
                 "text-anchor": left ? "end" : "start" };
             el(marker, "text", { ...attributes, style: `${style};fill:var(${line ? "--t" : "--ink"})` }, text);
         }
@@ -185,7 +187,7 @@ function rowChart(box, spec) {
         const half = Math.min(big ? 9 : 6, step * .3);
         const away = Math.min(15, step * .36);
         const radio = big ? { role: "radio", "aria-label": `${line.name}: ${p ? p[3] : "no data"}` } : {};
-        const g = el(svg, "g", { class: `v${line.color % 8}`, ...radio });
+        const g = el(svg, "g", { class: `v${line.color}`, ...radio });
         const back = el(g, "rect", { x: 0, y: step * i + 1, width: w, height: step - 2, rx: 7, fill: "transparent" });
         if (p) {
             drawRuns(g, spec, line, 0, (value, k) => [x(value), y + (k % 2 ? away : -away)]);

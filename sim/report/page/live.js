@@ -98,13 +98,13 @@ function select(box, name, values, chosen, change) {
     list.addEventListener("change", () => { if (list.value) change(list.value); });
 }
 function makePanel(variant, i) {
-    const { nodes, source, choices } = live.world, box = el($("#pair"), "div", { class: `overlay v${i % 8}` });
+    const { nodes, source, choices } = live.world, box = el($("#pair"), "div", { class: `overlay v${i % 12}` });
     el(box, "h3", {}, variant.name);
     const kinds = el(box, "div", { class: "kinds" });
     for (const section of ["overlay", "protocol"])
         select(kinds, "", choices[section], variant[section], (value) => choose({ variant: variant.name, section, key: "kind", value }));
     const counts = el(box, "ul", { class: "counts" }), canvas = el(box, "div", { class: "canvas" });
-    const overlay = new Overlay(canvas, { nodes, source, links: variant.links }, variant.by, `v${i % 8}`);
+    const overlay = new Overlay(canvas, { nodes, source, links: variant.links }, variant.by, `v${i % 12}`);
     overlay.canvas.addEventListener("pointermove", (event) => hover(overlay.pick(event), overlay));
     overlay.canvas.addEventListener("pointerleave", () => hover(-1));
     overlay.canvas.addEventListener("click", (event) => strike(overlay, event));
@@ -192,7 +192,7 @@ function say() {
     box.replaceChildren(`With ${group(outcome(live.panels[0]).down)} of ${group(live.world.nodes)} nodes down, `);
     live.panels.forEach((panel, i) => {
         const { others, reached } = outcome(panel), last = i === live.panels.length - 1;
-        el(box, "span", { class: `t v${i % 8}` }, panel.name);
+        el(box, "span", { class: `t v${i % 12}` }, panel.name);
         box.append(` reaches ${reached === others ? "all" : `${group(reached)} of the`} ${group(others)} others${last ? "." : i === live.panels.length - 2 ? " and " : ", "}`);
     });
 }
@@ -214,10 +214,10 @@ function draw() {
     el(svg, "line", { x1: x(+slider.value), x2: x(+slider.value), y1: 10, y2: h, stroke: "var(--ink)", "stroke-width": 1.5 });
     const ends = live.panels.map((panel, i) => drawDots(svg, panel, i, x, y)).filter(Boolean);
     apart(ends, 18, y(0));
-    for (const end of ends) el(svg, "text", { class: `v${end.i % 8}`, x: w - names + 8, y: end.y + 5, style: "font-size:15px;font-weight:640;fill:var(--t)" }, end.name);
+    for (const end of ends) el(svg, "text", { class: `v${end.i % 12}`, x: w - names + 8, y: end.y + 5, style: "font-size:15px;font-weight:640;fill:var(--t)" }, end.name);
 }
 function drawDots(svg, { name, dots }, i, x, y) {
-    const g = el(svg, "g", { class: `v${i % 8}` }), bins = new Map();
+    const g = el(svg, "g", { class: `v${i % 12}` }), bins = new Map();
     for (const [a, b] of dots) {
         const bin = Math.round(a * 20);
         bins.set(bin, [...(bins.get(bin) || []), [a, b]]);

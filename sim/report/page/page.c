@@ -4,7 +4,6 @@
 #include "experiment/history.h"
 #include "report/answer/answer.h"
 #include "report/comment.h"
-#include "report/figure/plot.h"
 #include "report/figure/plot_figure.h"
 #include "report/figure/plot_gnuplot.h"
 #include "report/layout.h"
@@ -88,25 +87,20 @@ static void write_details(Page *page)
 }
 
 /* Writes the report as Markdown or LaTeX. */
-static bool write_document(Page *page, const char *results, const char *question, const char *answer, GError **error)
+static bool write_document(Page *page, const PageOrder *order, const char *question, const char *answer,
+                           GError **error)
 {
-    g_autoptr(GError) why = NULL;
-    g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
     g_autofree char *plain = layout_print(answer, false);
-    PlotOrder order = { .results = results, .format = page->format == TABLE_LATEX ? "pdf" : "svg" };
-    if (page->format == TABLE_LATEX)
-        g_string_append(page->out, "% \\input this file; it needs \\usepackage[utf8]{inputenc} and graphicx\n");
+    if (page->format == TABLE_LATEX) g_string_append(page->out, page_latex_begin);
     page_heading(page, 1, page->samples->title);
     if (*question) page_paragraph(page, question);
     page_section(page, "Answer", "");
     page_paragraph(page, plain);
     write_remarks(page);
     page_sections(page);
-    page_section(page, "Figures", "");
-    if (!plot_gnuplot_ready(&why)) page_paragraph(page, why->message);
-    else if (!plot_results(&order, drawn, error)) return false;
-    for (guint i = 0; i < drawn->len; i++) page_figure(page, drawn->pdata[i]);
+    if (!page_figure_files(page, order, error)) return false;
     write_details(page);
+    if (page->format == TABLE_LATEX) g_string_append(page->out, page_latex_end);
     return true;
 }
 
@@ -139,7 +133,8 @@ static void write_html(Page *page, const char *question, const char *answer)
 {
     GString *out = page->out;
     const char *title = page->samples->title;
-    g_autofree char *script = join(".js", "report.js"), *style = join(".css", "report.css");
+    g_autofree char *script = join(".js", "report.js"), *rules = join(".css", "report.css");
+    g_autofree char *colours = page_colours(page->samples), *style = g_strconcat(rules, colours, NULL);
     g_autofree char *safe = table_escape(*question ? question : title, TABLE_HTML);
     write_head(out, title, script, style, "");
     g_string_append_printf(out, "<main>\n<p class=\"question\">%s</p>\n", safe);
@@ -150,6 +145,7 @@ static void write_html(Page *page, const char *question, const char *answer)
     page_sections(page);
     g_string_append_printf(out, "</div>\n%s", plot_script_text("stage.html"));
     write_still(page);
+    page_figures_inline(page);
     g_string_append(out, "<section id=\"details\" aria-label=\"Details\">\n");
     write_details(page);
     g_autofree char *json = page_data(page);
@@ -168,9 +164,11 @@ static void move_subject(const Samples *samples, GArray *chosen)
     g_array_prepend_val(chosen, subject);
 }
 
-char *page_text(const char *path, TableStyle format, GError **error)
+char *page_report(const PageOrder *order, GError **error)
 {
-    g_autoptr(Samples) samples = samples_read(path, SAMPLES_ALL, error);
+    const char *path = order->results;
+    TableStyle format = order->format;
+    g_autoptr(Samples) samples = samples_read_as(path, order->scenario, SAMPLES_ALL, error);
     if (!samples) return NULL;
     phases_add(samples);
     g_autoptr(GArray) chosen = choice_key_metrics(samples);
@@ -182,7 +180,7 @@ char *page_text(const char *path, TableStyle format, GError **error)
     Page page = { .format = format, .out = out, .samples = samples, .chosen = chosen,
                   .start = choice_point(samples, g_array_index(chosen, guint, 0)) };
     if (format == TABLE_HTML) write_html(&page, question, answer);
-    else if (!write_document(&page, path, question, answer, error)) return NULL;
+    else if (!write_document(&page, order, question, answer, error)) return NULL;
     if (!samples->error) return g_string_free(g_steal_pointer(&out), FALSE);
     return g_propagate_error(error, g_steal_pointer(&samples->error)), NULL;
 }

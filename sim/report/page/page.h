@@ -10,11 +10,22 @@
 #include "report/query.h"
 #include "report/table.h"
 
-/* Returns the report on the results at `path`, a directory or its results.db.  Markdown and LaTeX refer to figures,
- * which are written into plots/ next to the results; without gnuplot, the report has a message instead.  On failure
- * returns NULL and sets *error: SIM_ERROR_FILE or SIM_ERROR_RESULT for unusable results, SIM_ERROR_MACHINE if a figure
- * cannot be written.  Free the text. */
-char *page_text(const char *path, TableStyle format, GError **error);
+typedef struct {
+    const char *results;        /* a directory of results, or its results.db */
+    const char *scenario;       /* text of the scenario as it is now (report/source.h); NULL: the stored text */
+    const char *directory;      /* where the report will stand; NULL: next to the results */
+    TableStyle format;
+} PageOrder;
+
+/* Returns a report.  Markdown and LaTeX refer to figures, which are written into plots/ next to the report; without
+ * gnuplot, the report has a message instead.  On failure returns NULL and sets *error: SIM_ERROR_FILE or
+ * SIM_ERROR_RESULT for unusable results, SIM_ERROR_MACHINE if a figure cannot be written.  Free the text. */
+char *page_report(const PageOrder *order, GError **error);
+
+static inline char *page_text(const char *results, TableStyle format, GError **error)
+{
+    return page_report(&(PageOrder){ .results = results, .format = format }, error);
+}
 
 /* Returns the HTML text of the live page, which connects to the server that sent it.  Free it. */
 char *page_live(void);

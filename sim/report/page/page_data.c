@@ -2,7 +2,7 @@
 /* Writes the data of the figures on the HTML page, as JSON for report.js.
  *
  * { "variants": [{ "name", "about" }], "points": N, "order": [point, …],   the points in the order of the sweep
- *   "axis": { "heading", "texts", "values", "log" },        the main swept key; null without a sweep
+ *   "axis": { "heading", "texts", "values", "log", "names" },   the main swept key; null without a sweep
  *   "combos": [{ "name", "points": [point or -1, …] }],     one per combination of the other swept keys
  *   "start": point,                                         the setting that is shown first
  *   "metrics": [{ "label", "unit", "cells": [cell, …] }],   the metric of the answer first
@@ -23,6 +23,7 @@
 #include "report/answer/answer.h"
 #include "report/comment.h"
 #include "report/comparison.h"
+#include "report/figure/plot_private.h"
 #include "report/page/page_private.h"
 
 enum { MOST_DOTS = 100 };       /* maximum number of runs that are drawn as single dots */
@@ -82,7 +83,7 @@ static void add_variants(JsonBuilder *json, const Samples *samples)
     json_add(json, "variants: [");
     for (guint v = 0; v < samples->variants->len; v++) {
         g_autofree char *about = about_variant(samples, v, section);
-        json_add(json, "{ name: %s, about: %s }", samples_variant(samples, v), about);
+        json_add(json, "{ name: %s, about: %s }", samples_label(samples, v), about);
     }
     json_add(json, "]");
 }
@@ -105,35 +106,57 @@ static char *combo_of(const Samples *samples, guint point, guint main)
 static void add_combos(JsonBuilder *json, const Samples *samples, guint main)
 {
     const SweepKey *axis = sweep_key(samples, main);
-    g_autoptr(GPtrArray) combos = g_ptr_array_new_with_free_func(g_free);
-    for (guint p = 0; p < samples->points->len; p++) g_ptr_array_add(combos, combo_of(samples, p, main));
-    for (guint first = 0; first < combos->len; first++) {
-        if (samples_find(combos, combos->pdata[first]) != (int)first) continue;
-        json_add(json, "{ name: %s, points: [", combos->pdata[first]);
-        for (guint i = 0; i < axis->count; i++) {
-            int point = -1;
-            for (guint p = 0; p < combos->len; p++)
-                if (axis->places[p] == i && strcmp(combos->pdata[p], combos->pdata[first]) == 0) point = (int)p;
-            json_add(json, "%d", point);
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GHashTable) points = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free);    /* + 1; 0: none */
+    for (guint p = 0; p < samples->points->len; p++) {
+        g_autofree char *name = combo_of(samples, p, main);
+        guint *own = g_hash_table_lookup(points, name);
+        if (!own) {
+            g_hash_table_insert(points, name, own = g_new0(guint, axis->count));
+            g_ptr_array_add(names, g_steal_pointer(&name));
         }
+        own[axis->places[p]] = p + 1;
+    }
+    for (guint c = 0; c < names->len; c++) {
+        const guint *own = g_hash_table_lookup(points, names->pdata[c]);
+        json_add(json, "{ name: %s, points: [", names->pdata[c]);
+        for (guint i = 0; i < axis->count; i++) json_add(json, "%d", (int)own[i] - 1);
         json_add(json, "]}");
     }
 }
 
-static void add_settings(JsonBuilder *json, const Samples *samples)
+/* Returns the first [plot] section that draws the metric as curves or rows, or else an empty one.  The large figure of
+ * the page follows it. */
+static PlotAsk leading_plot(Samples *samples, const char *metric)
 {
-    guint main = 0;             /* the swept key with the most values becomes the x axis */
-    for (guint key = 1; key < samples->keys->len; key++)
-        if (sweep_key(samples, key)->count > sweep_key(samples, main)->count) main = key;
+    g_autoptr(GPtrArray) asked = g_ptr_array_new_with_free_func(g_free);
+    if (!samples->error) {
+        plot_choice_asked(asked, samples);
+        g_clear_error(&samples->error);         /* the section of the figures reports it */
+    }
+    for (guint i = 0; i < asked->len; i++) {
+        const PlotAsk *ask = asked->pdata[i];
+        if ((ask->make == plot_sweep || ask->make == plot_variants) && strcmp(ask->y, metric) == 0) return *ask;
+    }
+    return (PlotAsk){ .x = "" };
+}
+
+static void add_settings(JsonBuilder *json, Samples *samples, const PlotAsk *lead)
+{
+    int asked = sweep_find(samples, lead->x);
+    guint main = (guint)MAX(asked >= 0 ? asked : plot_default_x(samples, &(PlotAsk){ 0 }), 0);
     const SweepKey *axis = samples->keys->len ? sweep_key(samples, main) : NULL;
     json_add(json, "axis:");
     if (axis) {
-        json_add(json, "{ heading: %s, texts: [", axis->heading);
+        json_add(json, "{ heading: %s, texts: [", asked >= 0 && lead->x_axis.label ? lead->x_axis.label : axis->heading);
         for (guint i = 0; i < axis->count; i++) json_add(json, "%s", axis->values[i].mark);
         json_add(json, "], values: [");
         for (guint i = 0; i < axis->count; i++) json_add(json, "%f", axis->numeric ? axis->values[i].at : i);
         json_add(json, "], log:");
-        json_builder_add_boolean_value(json, axis->logarithmic);
+        json_builder_add_boolean_value(json, asked >= 0 && lead->x_axis.scale ?
+                                       lead->x_axis.scale == AXIS_LOG && axis->values[0].at > 0 : axis->logarithmic);
+        json_add(json, "names:");
+        json_builder_add_boolean_value(json, plot_key_is_names(axis));
         json_add(json, "}");
     } else json_builder_add_null_value(json);
     json_add(json, "combos: [");
@@ -145,7 +168,8 @@ static void add_settings(JsonBuilder *json, const Samples *samples)
 
 /* ---- metrics ---- */
 
-static void add_cell(JsonBuilder *json, const Samples *samples, guint cell, guint metric, Scale scale)
+static void add_cell(JsonBuilder *json, const Samples *samples, guint cell, guint metric, Scale scale,
+                     const Finding *findings)
 {
     guint variant = cell / samples->points->len, point = cell % samples->points->len;
     Estimate mean = samples_mean(samples, variant, point, metric);
@@ -161,14 +185,14 @@ static void add_cell(JsonBuilder *json, const Samples *samples, guint cell, guin
     g_string_replace(brief, "more than ", ">", 1);
     json_add(json, "[%f, %f, %f, %s", mean.value * scale.factor, (mean.value >= 0 ? fmax(low, 0) : low) * scale.factor,
              high * scale.factor, brief->str);
-    if (variant && samples->variants->len == 2) {
-        g_autofree char *verdict = comparison_verdict(samples, variant, 0, point, metric);
+    if (variant && findings) {
+        g_autofree char *verdict = finding_verdict(&findings[cell]);
         json_add(json, "%s", verdict);
     }
     json_add(json, "]");
 }
 
-static void add_metrics(JsonBuilder *json, const Page *page)
+static void add_metrics(JsonBuilder *json, const Page *page, const PlotAsk *lead)
 {
     const Samples *samples = page->samples;
     guint cells = samples->variants->len * samples->points->len;
@@ -177,8 +201,10 @@ static void add_metrics(JsonBuilder *json, const Page *page)
         guint metric = g_array_index(page->chosen, guint, i);
         Scale scale = samples_scale(samples, metric);
         g_autofree char *label = page_label(samples_metric(samples, metric));
-        json_add(json, "{ label: %s, unit: %s, cells: [", label, scale.unit);
-        for (guint cell = 0; cell < cells; cell++) add_cell(json, samples, cell, metric, scale);
+        json_add(json, "{ label: %s, unit: %s, cells: [", !i && lead->y_axis.label ? lead->y_axis.label : label,
+                 scale.unit);
+        g_autofree Finding *findings = samples->variants->len == 2 ? comparison_findings(samples, 0, metric) : NULL;
+        for (guint cell = 0; cell < cells; cell++) add_cell(json, samples, cell, metric, scale, findings);
         json_add(json, "]}");
     }
     json_add(json, "]");
@@ -244,9 +270,10 @@ char *page_data(const Page *page)
     JsonBuilder *json = json_builder_new();
     json_add(json, "{");
     add_variants(json, page->samples);
-    add_settings(json, page->samples);
+    PlotAsk lead = leading_plot(page->samples, samples_metric(page->samples, g_array_index(page->chosen, guint, 0)));
+    add_settings(json, page->samples, &lead);
     json_add(json, "points: %d, start: %d", page->samples->points->len, page->start);
-    add_metrics(json, page);
+    add_metrics(json, page, &lead);
     add_runs(json, page);
     page_spreads(json, page);
     page_charts(json, page->samples);

@@ -5,47 +5,47 @@
 #include "report/comparison.h"
 #include "report/page/page_private.h"
 
-enum { MOST_ROWS = 60, MOST_COMPARED = 4 };
+enum { MOST_ROWS = 60, MOST_COMPARED = 4, PAPER_COLUMNS = 8 };
 
 static guint metric_at(const Page *page, guint i) { return g_array_index(page->chosen, guint, i); }
 
-/* Starts a table with a column for each variant.  If `compared` is true, adds a column that compares two variants. */
-static Table *table_of(const Samples *samples, const char *corner, bool compared)
+/* Starts a table with a column for each variant from `first` to `end` - 1.  If `compared` is true, adds a column that
+ * compares two variants. */
+static Table *table_of(const Samples *samples, const char *corner, guint first, guint end, bool compared)
 {
-    guint variants = samples->variants->len;
     Table *table = table_new("");
     table_column(table, 'l', corner, "");
-    for (guint v = 0; v < variants; v++)
-        table_column(table, 'r', variants > 1 ? samples_variant(samples, v) : "mean", "");
+    for (guint v = first; v < end; v++)
+        table_column(table, 'r', samples->variants->len > 1 ? samples_label(samples, v) : "mean", "");
     if (!compared) return table;
-    g_autofree char *both = g_strdup_printf("%s against %s", samples_variant(samples, 1), samples_variant(samples, 0));
+    g_autofree char *both = g_strdup_printf("%s against %s", samples_label(samples, 1), samples_label(samples, 0));
     table_column(table, 'l', both, "");
     return table;
 }
 
 /* Writes a table with a row per metric.  If there is a sweep, writes a table per metric, with a row per setting. */
-static void write_tables(Page *page)
+static void write_tables(Page *page, guint first, guint end, const Scale *scales)
 {
     const Samples *samples = page->samples;
-    bool swept = samples->points->len > 1, compared = swept && samples->variants->len == 2;
+    guint points = samples->points->len;
+    bool swept = points > 1, compared = swept && samples->variants->len == 2;
     Table *table = NULL;
     for (guint i = 0; i < page->chosen->len; i++) {
-        Scale scale = samples_scale(samples, metric_at(page, i));
         g_autofree char *label = page_label(samples_metric(samples, metric_at(page, i)));
-        g_autofree char *heading = *scale.unit ? g_strdup_printf("%s (%s)", label, scale.unit) : g_strdup(label);
-        if (!table) table = table_of(samples, swept ? "setting" : "metric", compared);
-        for (guint p = 0; p < MIN(samples->points->len, MOST_ROWS); p++) {
+        g_autofree char *heading = *scales[i].unit ? g_strdup_printf("%s (%s)", label, scales[i].unit) : g_strdup(label);
+        g_autofree Finding *findings = compared ? comparison_findings(samples, 0, metric_at(page, i)) : NULL;
+        if (!table) table = table_of(samples, swept ? "setting" : "metric", first, end, compared);
+        for (guint p = 0; p < MIN(points, MOST_ROWS); p++) {
             guint point = samples->order[p];
             table_take(table, swept ? sweep_phrase(samples, point) : g_strdup(heading));
-            for (guint v = 0; v < samples->variants->len; v++) {
+            for (guint v = first; v < end; v++) {
                 Estimate mean = samples_mean(samples, v, point, metric_at(page, i));
-                table_estimate(table, &mean, scale);
+                table_estimate(table, &mean, scales[i]);
             }
-            if (compared) table_take(table, comparison_verdict(samples, 1, 0, point, metric_at(page, i)));
+            if (compared) table_take(table, finding_verdict(&findings[points + point]));
         }
-        if (!swept && i + 1 < page->chosen->len) continue;
-        if (swept) page_heading(page, 3, heading);
-        page_table(page, g_steal_pointer(&table));
+        if (swept) page_titled_table(page, g_steal_pointer(&table), heading);
+        else if (i + 1 == page->chosen->len) page_table(page, g_steal_pointer(&table));
     }
 }
 
@@ -62,7 +62,10 @@ void page_numbers(Page *page)
     g_autofree char *about = g_strdup_printf("%u metric%s%s", count, count == 1 ? "" : "s",
                                              points > 1 ? " at each setting" : "");
     page_section(page, "All numbers", about);
-    write_tables(page);
+    g_autofree Scale *scales = g_new(Scale, count);
+    for (guint i = 0; i < count; i++) scales[i] = samples_scale(page->samples, metric_at(page, i));
+    guint variants = page->samples->variants->len, step = page->format == TABLE_LATEX ? PAPER_COLUMNS : variants;
+    for (guint v = 0; v < variants; v += step) write_tables(page, v, MIN(v + step, variants), scales);
     g_autofree char *how = runs > 1 ?
         g_strdup_printf("Mean of %u runs ± 95 %% confidence interval.  Intervals below 5 %% of the mean are left out.",
                         runs) :
@@ -75,15 +78,19 @@ void page_differences(Page *page)
 {
     const Samples *samples = page->samples;
     if (samples->variants->len < 2 || (samples->variants->len == 2 && samples->points->len > 1)) return;
-    g_autofree char *title = g_strdup_printf("Differences to %s", samples_variant(samples, 0));
+    g_autofree char *title = g_strdup_printf("Differences to %s", samples_label(samples, 0));
     g_autofree char *phrase = sweep_phrase(samples, page->start), *where = g_strconcat("with ", phrase, NULL);
     Table *table = table_new("lll");
     table_row(table, "variant", "metric", "difference", NULL);
+    g_autoptr(GPtrArray) findings = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < MIN(page->chosen->len, MOST_COMPARED); i++)
+        g_ptr_array_add(findings, comparison_findings(samples, 0, metric_at(page, i)));
     for (guint v = 1; v < samples->variants->len; v++)
-        for (guint i = 0; i < MIN(page->chosen->len, MOST_COMPARED); i++) {
-            table_add(table, i ? "" : samples_variant(samples, v));
+        for (guint i = 0; i < findings->len; i++) {
+            const Finding *all = findings->pdata[i];
+            table_add(table, i ? "" : samples_label(samples, v));
             table_take(table, page_label(samples_metric(samples, metric_at(page, i))));
-            table_take(table, comparison_verdict(samples, v, 0, page->start, metric_at(page, i)));
+            table_take(table, finding_verdict(&all[v * samples->points->len + page->start]));
         }
     page_section(page, title, *phrase ? where : "their size and significance");
     page_table(page, table);

@@ -11,6 +11,8 @@ typedef struct {
     Samples *samples;
     const GArray *chosen;       /* array of guint: indices of the metrics to show, the most important first */
     guint start;                /* index of the sweep point that the page shows first */
+    const char *subject;        /* only for LaTeX: the last heading, which becomes the caption of a table */
+    guint floats, tables;       /* only for LaTeX: number of figures and tables so far; of the tables alone */
 } Page;
 
 /* ---- elements of a report (page_write.c); all functions escape their texts ---- */
@@ -24,7 +26,26 @@ void page_paragraph(Page *page, const char *text);
 void page_code(Page *page, const char *text);                       /* keeps the line breaks */
 void page_list(Page *page, const GPtrArray *texts);                 /* texts: array of char * */
 void page_table(Page *page, Table *table);                          /* also frees the table */
-void page_figure(Page *page, const char *file);                     /* an image from plots/; not for HTML */
+
+/* Like page_table(), with a title of its own: a heading, or the caption in LaTeX. */
+void page_titled_table(Page *page, Table *table, const char *title);
+
+/* ---- the figures of `banyan plot` (page_figures.c) ---- */
+
+/* Draws the figures into plots/ and refers to them; not for HTML. */
+bool page_figure_files(Page *page, const PageOrder *order, GError **error);
+
+/* Puts the figures of [plot] sections, or those with panels, into the HTML page. */
+void page_figures_inline(Page *page);
+
+/* Returns the style rules for the colours of the variants.  Free the text. */
+char *page_colours(const Samples *samples);
+
+/* ---- LaTeX (page_latex.c) ---- */
+
+extern const char page_latex_begin[], page_latex_end[];
+void page_latex_figure(Page *page, const char *name, const char *caption);
+void page_latex_table(Page *page, Table *table, const char *caption);       /* also frees the table */
 
 /* ---- sections of the report, in the order of the page ---- */
 

@@ -36,6 +36,7 @@ void page_section_end(Page *page)
 void page_section(Page *page, const char *title, const char *about)
 {
     page_section_end(page);
+    page->subject = g_intern_string(title);
     if (page->format != TABLE_HTML) {
         page_heading(page, 2, title);
         return;
@@ -73,16 +74,14 @@ void page_list(Page *page, const GPtrArray *texts)
 
 void page_table(Page *page, Table *table)
 {
-    table_end(table, page->format, page->out);
-    if (page->format != TABLE_HTML) g_string_append_c(page->out, '\n');
+    if (page->format == TABLE_LATEX) page_latex_table(page, table, page->subject ? page->subject : "");
+    else table_end(table, page->format, page->out);
+    if (page->format == TABLE_MARKDOWN) g_string_append_c(page->out, '\n');
 }
 
-void page_figure(Page *page, const char *file)
+void page_titled_table(Page *page, Table *table, const char *title)
 {
-    g_autofree char *name = g_path_get_basename(file), *path = g_build_filename("plots", name, NULL);
-    if (page->format == TABLE_LATEX)
-        g_string_append_printf(
-            page->out, "\\noindent\\includegraphics[width=\\linewidth,height=.9\\textheight,keepaspectratio]{%s}\n\n",
-            path);
-    else g_string_append_printf(page->out, "![%s](%s)\n\n", name, path);
+    page->subject = g_intern_string(title);
+    if (page->format != TABLE_LATEX) page_heading(page, 3, title);
+    page_table(page, table);
 }

@@ -1,7 +1,6 @@
 /* The report page: the chosen setting or variant determines the sentence, the figures, the overlays and the tables. */
 "use strict";
 const data = JSON.parse($("#data").textContent), { variants, axis, combos, metrics } = data, MOST_COMBOS = 5;
-if (axis && axis.values[0] > 0 && axis.values.at(-1) > 20 * axis.values[0]) axis.log = true;
 const runs = data.runs > 1 ? `Mean of ${data.runs} runs with 95\u00a0% confidence interval. Dots are single runs.` : "One run.";
 for (const spread of data.spreads) if (spread) spread.at = spread.at.map((t) => t < 0 ? -1 : t / 1000);
 
@@ -119,7 +118,7 @@ function makeMultiples() {
 /* If something fails in the middle of the runs, draws a figure per variant: how many nodes each publication reached. */
 function makeSeries() {
     lines.forEach((line, i) => {
-        const points = data.series[i] || [], box = points.length > 1 && el($("#series"), "figure", { class: `v${line.color % 8}` });
+        const points = data.series[i] || [], box = points.length > 1 && el($("#series"), "figure", { class: `v${line.color}` });
         if (!box) return;
         $("#over").hidden = false;
         el(box, "h3", { class: "t" }, line.name === "default" ? "" : line.name);
@@ -171,14 +170,14 @@ function listen(overlay) {
 }
 function showPanel(panel, line) {
     const spread = data.spreads[indexOf(line, state.place)];
-    panel.box.className = `overlay v${line.color % 8}`, panel.box.hidden = !spread, panel.line = line;
+    panel.box.className = `overlay v${line.color}`, panel.box.hidden = !spread, panel.line = line;
     if (panel.choice) panel.choice.selectedIndex = lines.indexOf(line) - 1;
     else panel.head.textContent = line.name === "default" ? "" : line.name;
     panel.about.textContent = line.about;
     if (!spread) { panel.overlay = null; return; }
     if (!panel.overlay || panel.world !== spread.world || panel.color !== line.color) {
         panel.canvas.replaceChildren(), panel.canvas.className = "canvas";
-        panel.overlay = new Overlay(panel.canvas, data.worlds[spread.world], layoutBy(spread.world), `v${line.color % 8}`);
+        panel.overlay = new Overlay(panel.canvas, data.worlds[spread.world], layoutBy(spread.world), `v${line.color}`);
         panel.world = spread.world, panel.color = line.color;
         listen(panel.overlay);
     }
@@ -269,7 +268,7 @@ function compare({ metric, values, verdict }) {
     values.replaceChildren();
     if (kind === "sweep") shown.forEach((line, i) => {
         const name = lines.length > 1 ? `${line.name} ` : "";
-        if (cells[i]) el(values, "span", { class: `t v${line.color % 8}` }, `${name}${cells[i][3]}`);
+        if (cells[i]) el(values, "span", { class: `t v${line.color}` }, `${name}${cells[i][3]}`);
     });
     const words = variants.length === 2 && cells[1] ? cells[1][4] : "", other = variants.at(-1).name;
     verdict.textContent = !words || words.startsWith(other) || /^(no|only|equal)/.test(words) ? words : `${other}: ${words}`;

@@ -65,7 +65,7 @@ static void other_formats_have_the_same_parts(Made *made, gconstpointer unused)
     g_assert_nonnull(strstr(markdown, "![nodes-reached.svg](plots/nodes-reached.svg)"));
     g_assert_nonnull(strstr(markdown, "    banyan run storms.ini --seed 7 --replications "));
     g_assert_nonnull(strstr(tex, "\\section{Storms}\n\nWho is reached?\n\n\\subsection{Answer}\n\n"));
-    g_assert_nonnull(strstr(tex, "\\includegraphics[width=\\linewidth,height=.9\\textheight,keepaspectratio]{plots/nodes-reached.pdf}"));
+    g_assert_nonnull(strstr(tex, "\\includegraphics{plots/nodes-reached.pdf}}\n\\caption{Who is reached? Nodes"));
 }
 
 static void texts_are_escaped(void)
@@ -78,7 +78,7 @@ static void texts_are_escaped(void)
         { "\\input{x} $1$ 5 %", "\\input{x} $1$ 5 %", "\\\\input\\{x\\} \\$1\\$ 5 %",
           "\\textbackslash{}input\\{x\\} \\$1\\$ 5 \\%" },
         { "[a](b) `c` *d* #", "[a](b) `c` *d* #", "\\[a\\](b) \\`c\\` \\*d\\* \\#",
-          "[a](b) \\textasciigrave{}c\\textasciigrave{} *d* \\#" },
+          "{}[a](b) \\textasciigrave{}c\\textasciigrave{} *d* \\#" },
         { "a\033[2Jb", "a?[2Jb", "a?\\[2Jb", "a?[2Jb" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {

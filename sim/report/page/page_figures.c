@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Puts the figures of `banyan plot` into a report, with their captions. */
+#include <string.h>
+
+#include "report/figure/plot.h"
+#include "report/figure/plot_gnuplot.h"
+#include "report/page/page_private.h"
+#include "report/paint.h"
+
+/* Returns the name of a figure, such as "spread" for "plots/spread.svg".  Free it. */
+static char *name_of(const char *file)
+{
+    char *name = g_path_get_basename(file);
+    name[strcspn(name, ".")] = '\0';
+    return name;
+}
+
+bool page_figure_files(Page *page, const PageOrder *report, GError **error)
+{
+    g_autoptr(GError) why = NULL;
+    g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) captions = g_ptr_array_new_with_free_func(g_free);
+    PlotOrder order = { .results = report->results, .scenario = report->scenario, .beside = report->directory,
+                        .format = page->format == TABLE_LATEX ? "pdf" : "svg", .captions = captions };
+    page_section(page, "Figures", "");
+    if (!plot_gnuplot_ready(&why)) return page_paragraph(page, why->message), true;
+    if (!plot_results(&order, drawn, error)) return false;
+    for (guint i = 0; i < drawn->len; i++) {
+        g_autofree char *name = name_of(drawn->pdata[i]);
+        if (page->format == TABLE_LATEX) {
+            page_latex_figure(page, name, captions->pdata[i]);
+            continue;
+        }
+        g_autofree char *caption = g_strdup_printf("Figure %u: %s", i + 1, (char *)captions->pdata[i]);
+        g_string_append_printf(page->out, "![%s.svg](plots/%s.svg)\n\n", name, name);
+        page_paragraph(page, caption);
+    }
+    return true;
+}
+
+/* Appends an image of gnuplot as an element of the page.  Leaves out its titles, which a browser shows as tooltips. */
+static void append_image(Page *page, const char *file, const char *caption)
+{
+    g_autofree char *svg = NULL;
+    const char *start = g_file_get_contents(file, &svg, NULL, NULL) ? strstr(svg, "<svg") : NULL;
+    if (!start) return;
+    g_autoptr(GRegex) titles = g_regex_new("<(title|desc)>[^<]*</\\1>", 0, 0, NULL);
+    g_autofree char *plain = g_regex_replace_literal(titles, start + strlen("<svg"), -1, 0, "", 0, NULL);
+    g_autofree char *safe = table_escape(caption, TABLE_HTML);
+    const char *box = strstr(start, "viewBox=\"0 0 ");
+    int width = box ? (int)(1.4 * g_ascii_strtod(box + strlen("viewBox=\"0 0 "), NULL)) : 0;
+    g_string_append_printf(page->out, "<figure style=\"width:%dpx\"><svg font-family=\"Arial\" role=\"img\"%s"
+                           "<figcaption>%s</figcaption></figure>\n", width, plain ? plain : "></svg>", safe);
+}
+
+static bool has_plots(const Samples *samples)
+{
+    g_auto(GStrv) sections = g_key_file_get_groups(samples->scenario, NULL);
+    for (guint i = 0; sections[i]; i++)
+        if (g_str_has_prefix(sections[i], "plot ")) return true;
+    return false;
+}
+
+void page_figures_inline(Page *page)
+{
+    if (page->samples->error || (page->samples->keys->len < 2 && !has_plots(page->samples))) return;
+    g_autoptr(GError) why = NULL;
+    g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) captions = g_ptr_array_new_with_free_func(g_free);
+    g_autofree char *work = plot_gnuplot_ready(&why) ? g_dir_make_tmp("banyan-XXXXXX", &why) : NULL;
+    PlotOrder order = { .directory = work, .format = "svg", .captions = captions, .for_page = true };
+    if (work) (void)plot_samples(&order, page->samples, drawn, &why);
+    if (drawn->len || why) {
+        g_string_append(page->out, "<section class=\"more\" id=\"figures\">\n<h2>Figures</h2>\n<div>\n");
+        for (guint i = 0; i < drawn->len; i++) append_image(page, drawn->pdata[i], captions->pdata[i]);
+        if (why) page_paragraph(page, why->message);
+        g_string_append(page->out, "</div>\n</section>\n");
+    }
+    if (!work) return;
+    g_autofree char *data = g_build_filename(work, "data", NULL);
+    plot_gnuplot_remove(data);
+    plot_gnuplot_remove(work);
+}
+
+char *page_colours(const Samples *samples)
+{
+    GString *style = g_string_new("");
+    for (guint v = 0; v < samples->variants->len; v++) {
+        Paint paint = paint_of_variant(samples, v);
+        if (paint.own)
+            g_string_append_printf(style, ".v%u { --c: color-mix(in srgb, %s, #ffffff var(--lighter)); "
+                                   "--t: color-mix(in srgb, %s, #ffffff var(--lighter)); }\n", v, paint.line, paint.name);
+        else if (v >= PAINTS)
+            g_string_append_printf(style, ".v%u { --c: var(--v%u); --t: var(--v%u-ink); }\n", v, v % PAINTS, v % PAINTS);
+    }
+    return g_string_free(style, FALSE);
+}
