@@ -150,7 +150,9 @@
     X(report) \
     X(run) \
     X(topology) \
-    X(verify)
+    X(tune) \
+    X(verify) \
+    X(worst)
 
 /* Each array has the built-in kinds, then the kinds from plug-ins, and ends with NULL. */
 extern const Network *networks[];

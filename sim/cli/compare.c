@@ -23,17 +23,6 @@ static const GOptionEntry options[] = {
     { 0 }
 };
 
-/* True if `path` is a directory or an SQLite database, not a scenario file. */
-static bool is_results(const char *path)
-{
-    char head[16] = "";
-    if (g_file_test(path, G_FILE_TEST_IS_DIR)) return true;
-    FILE *file = fopen(path, "rb");
-    size_t got = file ? fread(head, 1, sizeof head, file) : 0;
-    if (file) fclose(file);
-    return got == sizeof head && memcmp(head, "SQLite format 3", sizeof head) == 0;
-}
-
 /* Does the runs that are not yet stored for this scenario, then reads all results. */
 static Samples *run_and_read(const char *path, GError **error)
 {

@@ -22,6 +22,26 @@ char **overrides_new(const char *first, char *const *sets, const char *seed, con
     return (char **)g_ptr_array_free(list, FALSE);
 }
 
+bool option_count(const char *option, const char *text, unsigned least, unsigned most, unsigned *count, GError **error)
+{
+    uint64_t number = 0;
+    if (!text) return true;
+    if (!parse_count(text, &number, NULL) || number < least || number > most)
+        return error_set(error, SIM_ERROR_RANGE, "%s: '%s' is out of range; use %u to %u", option, text, least, most);
+    *count = (unsigned)number;
+    return true;
+}
+
+bool is_results(const char *path)
+{
+    char head[16] = "";
+    if (g_file_test(path, G_FILE_TEST_IS_DIR)) return true;
+    FILE *file = fopen(path, "rb");
+    size_t got = file ? fread(head, 1, sizeof head, file) : 0;
+    if (file) fclose(file);
+    return got == sizeof head && memcmp(head, "SQLite format 3", sizeof head) == 0;
+}
+
 Samples *run_to_samples(const Experiment *experiment, GError **error)
 {
     g_auto(Outcome) outcome = { 0 };

@@ -16,6 +16,12 @@ typedef struct {
  * --replications.  Each argument can be NULL.  Free the list with g_strfreev(). */
 char **overrides_new(const char *first, char *const *sets, const char *seed, const char *replications);
 
+/* Reads a number from `least` to `most`.  If the option was not given (`text` is NULL), *count does not change. */
+bool option_count(const char *option, const char *text, unsigned least, unsigned most, unsigned *count, GError **error);
+
+/* True if `path` is a directory or an SQLite database, not a scenario file. */
+bool is_results(const char *path);
+
 /* Does the missing runs of an experiment and reads its results.  If any run fails, returns NULL and sets *error. */
 Samples *run_to_samples(const Experiment *experiment, GError **error);
 

@@ -41,25 +41,14 @@ static const GOptionEntry options[] = {
 
 static const char *const formats[] = { "table", "json", "csv", "markdown", "latex", "none", NULL };
 
-/* Reads a number from 1 to `most`.  If the option was not given (`text` is NULL), *count does not change. */
-static bool read_count(const char *option, const char *text, unsigned most, unsigned *count, GError **error)
-{
-    uint64_t number = 0;
-    if (!text) return true;
-    if (!parse_count(text, &number, NULL) || number < 1 || number > most)
-        return error_set(error, SIM_ERROR_RANGE, "%s: '%s' is out of range; use 1 to %u", option, text, most);
-    *count = (unsigned)number;
-    return true;
-}
-
 static bool check_options(Experiment *experiment, GError **error)
 {
     if (format && !find_named(formats, sizeof *formats, "format", format, error))
         return g_prefix_error(error, "--format: "), false;
     if (trace && !only)
         return error_set(error, SIM_ERROR_SYNTAX, "--trace: no run selected; add --only VARIANT:POINT:REPLICATION");
-    return read_count("-j", jobs, 4096, &experiment->workers, error) &&
-           read_count("--threads", threads, THREADS_MOST, &experiment->threads, error);
+    return option_count("-j", jobs, 1, 4096, &experiment->workers, error) &&
+           option_count("--threads", threads, 1, THREADS_MOST, &experiment->threads, error);
 }
 
 /* Prints the number of runs and their time.  This goes to standard error, so that standard output is reproducible. */

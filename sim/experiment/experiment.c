@@ -98,6 +98,7 @@ static bool is_needed(const Course *course, uint64_t run)
     uint64_t group = run % course->group_count;
     if (course->repeats)
         return lacks_details(course->plan->scenarios[group], numbering_key(course->plan, run).replication);
+    if (course->experiment->wanted && run / course->group_count >= course->experiment->wanted[group]) return false;
     return run == course->only || (course->runs[run].state == TO_DO && !course->groups[group].enough);
 }
 
@@ -188,8 +189,7 @@ static void add_finished(void *data, uint64_t id, double value)
     if (numbering_run(course->plan, id, &run)) course->runs[run] = (Run){ RESUMED, value, NULL };
 }
 
-/* Chooses the number of workers so that their runs fit into the free memory. */
-static bool choose_workers(const Experiment *experiment, unsigned *workers, GError **error)
+bool experiment_workers(const Experiment *experiment, unsigned *workers, GError **error)
 {
     unsigned by_cores = MAX(g_get_num_processors() / MAX(experiment->threads, 1), 1);
     *workers = experiment->workers ? experiment->workers : by_cores;
@@ -304,10 +304,13 @@ static bool record_drawn(Course *course, const Pool *pool, GError **error)
 static bool run_all(Course *course, GError **error)
 {
     unsigned workers;
-    if (!choose_workers(course->experiment, &workers, error)) return false;
+    if (!experiment_workers(course->experiment, &workers, error)) return false;
     bool all = course->only == UINT64_MAX;
     course->progress = progress_start(all ? course->total : 1, all ? count_states(course, RESUMED) : 0,
                                       course->experiment->progress);
+    if (course->experiment->wanted) course->progress.total = 0;
+    for (uint64_t g = 0; course->experiment->wanted && g < course->group_count; g++)
+        course->progress.total += course->experiment->wanted[g];
     Pool pool = { workers, course, work, next, done, tick, NULL };
     if (ranks_count() > 1) pool.workers = (unsigned)ranks_count() - 1, pool.ranks = course->plan->hash;
     PoolVerdict verdict = POOL_CONTINUE;
@@ -318,7 +321,7 @@ static bool run_all(Course *course, GError **error)
             return false;
     }
     if (verdict != POOL_ENOUGH && !pool_run(&pool, error)) return false;
-    return trim(course, error) && record_drawn(course, &pool, error);
+    return trim(course, error) && (course->experiment->wanted || record_drawn(course, &pool, error));
 }
 
 /* Returns an error that lists the failed runs with numbers below `limit`; NULL if there are none.  `runs` is the number

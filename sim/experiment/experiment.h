@@ -21,6 +21,9 @@ typedef struct {
     bool adds_variants;                 /* true for `verify`, which adds variants to those of the scenario file */
     const char *trace;                  /* file to which the run `only` writes one line per event; NULL: none */
     bool progress;                      /* show the progress on standard error */
+    /* For each variant and point: the number of its replications to run; NULL: those of the plan.  If this is set, no
+     * run is repeated for figures. */
+    const uint32_t *wanted;
 
     /* For tests: a function that replaces world_run(); NULL: none. */
     RunResult *(*work)(const Scenario *scenario, uint64_t seed, const Recording *recording, GError **error);
@@ -45,6 +48,9 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Outcome, outcome_clear)
 /* Does all runs and sets *outcome.  Failed runs are only reported in *outcome.  Returns false and sets *error if the
  * experiment cannot start or continue, for example because the disk is full or the user presses Ctrl-C. */
 bool experiment_run(const Experiment *experiment, Outcome *outcome, GError **error);
+
+/* Chooses the number of workers so that their runs fit into the free memory.  Fails if not even one run does. */
+bool experiment_workers(const Experiment *experiment, unsigned *workers, GError **error);
 
 /* Does runs for MPI rank 0 until it ends.  All other ranks call this function.  `failure` is the error from reading the
  * scenario, or NULL. */

@@ -26,7 +26,7 @@ static bool equal(double a, double b)
     return fabs(a - b) <= 1e-9 * MAX(fabs(a), fabs(b));
 }
 
-static bool holds_for(const Expect *expect, double value)
+bool expectation_holds(const Expect *expect, double value)
 {
     switch (expect->op) {
     case EXPECT_EQ:     return equal(value, expect->value);
@@ -64,6 +64,13 @@ static bool point_matches(const Plan *plan, const Point *point, char **where)
     return true;
 }
 
+bool expectation_applies(const Expect *expect, const Plan *plan, uint32_t variant, uint32_t point)
+{
+    const char *name = plan->variants[variant];
+    return (!expect->of || strcmp(expect->of, name) == 0) && g_strcmp0(expect->against, name) != 0 &&
+           point_matches(plan, &plan->points[point], expect->where);
+}
+
 static Estimate observed_in(const Expect *expect, const Samples *samples, const char *variant, const char *point)
 {
     int v = samples_find(samples->variants, variant), p = samples_find(samples->points, point);
@@ -80,19 +87,17 @@ static Estimate observed_in(const Expect *expect, const Samples *samples, const 
 static bool is_met(const Expect *expect, const Estimate *observed)
 {
     if (!expect->against || expect->op == EXPECT_EQ || expect->op == EXPECT_NE)
-        return holds_for(expect, observed->value);
-    return holds_for(expect, observed->low) && holds_for(expect, observed->high);
+        return expectation_holds(expect, observed->value);
+    return expectation_holds(expect, observed->low) && expectation_holds(expect, observed->high);
 }
 
 static Verdict judge(const Expect *expect, const Plan *plan, const Samples *samples)
 {
     Verdict verdict = { .expect = expect, .observed = NAN, .low = NAN, .high = NAN };
     for (uint32_t v = 0; v < plan->variant_count; v++) {
-        if (expect->of && strcmp(expect->of, plan->variants[v]) != 0) continue;
-        if (g_strcmp0(expect->against, plan->variants[v]) == 0) continue;
         for (uint32_t p = 0; p < plan->point_count; p++) {
             const Point *point = &plan->points[p];
-            if (!point_matches(plan, point, expect->where)) continue;
+            if (!expectation_applies(expect, plan, v, p)) continue;
             Estimate observed = observed_in(expect, samples, plan->variants[v], point->json);
             bool holds = is_met(expect, &observed);
             if (verdict.variant && holds) continue;

@@ -17,6 +17,12 @@ typedef struct {
  * count as equal if their relative difference is at most 1e-9.  Free the array with g_array_unref(). */
 GArray *expectation_judge(const Plan *plan, const Samples *samples);
 
+/* True if the expectation is about this variant at this sweep point. */
+bool expectation_applies(const Expect *expect, const Plan *plan, uint32_t variant, uint32_t point);
+
+/* True if the value meets the condition of the expectation. */
+bool expectation_holds(const Expect *expect, double value);
+
 /* Returns the sign of a comparison for users: "≥ " for "ge"; "" if it has none. */
 const char *expectation_sign(const char *comparison);
 

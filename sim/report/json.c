@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/json.h"
 
+#include <math.h>
 #include <string.h>
 
 void json_add(JsonBuilder *json, const char *format, ...)
@@ -25,6 +26,12 @@ void json_add(JsonBuilder *json, const char *format, ...)
         if (*c == '%') c++;
     }
     va_end(values);
+}
+
+void json_add_number(JsonBuilder *json, double value)
+{
+    if (isfinite(value)) json_builder_add_double_value(json, value);
+    else json_builder_add_null_value(json);
 }
 
 char *json_end(JsonBuilder *json)

@@ -8,5 +8,8 @@
  * becomes null).  Spaces and commas are ignored. */
 void json_add(JsonBuilder *json, const char *format, ...);
 
+/* Adds a number; null if it is NaN or infinite. */
+void json_add_number(JsonBuilder *json, double value);
+
 /* Frees `json` and returns its text.  Free the text. */
 char *json_end(JsonBuilder *json);

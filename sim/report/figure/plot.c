@@ -98,6 +98,7 @@ bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GE
     g_autoptr(GPtrArray) requests = g_ptr_array_new_with_free_func(g_free);
     if (order->animate) plot_choice_add(requests, "film", plot_film, "", "");
     else plot_choice_asked(requests, samples);
+    if (!order->animate) plot_choice_tune(requests, samples);
     if (!requests->len && !samples->error) plot_choice_default(requests, samples);
     if (samples->error) return g_propagate_error(error, g_steal_pointer(&samples->error)), false;
     for (guint i = 0; i < requests->len; i++) {

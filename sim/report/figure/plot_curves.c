@@ -205,5 +205,11 @@ void plot_curves_finish(PlotCurves *chart, PlotSheet *sheet)
         plot_sheet_explain(sheet, "Grey: the curves of the other panels.");
         if (!*heading) grid.where = "grey: other curves";
     }
+    const PlotGuides *guides = chart->ask->guides;
+    g_autofree char *noted = guides ? g_strconcat(heading, *heading ? "; " : "", guides->note, NULL) : NULL;
+    double lines[3];
+    for (int i = 0; guides && i < 3; i++)
+        lines[i] = i ? guides->y[i - 1] * chart->y.scale.factor : guides->x * chart->x.scale.factor;
+    if (guides) grid.guides = lines, grid.where = noted;
     grid_place(sheet, &grid);
 }

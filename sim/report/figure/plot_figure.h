@@ -11,6 +11,9 @@ typedef struct PlotAsk PlotAsk;
 /* Makes the data and labels of a figure.  If the results lack the data, returns NULL and sets samples->error. */
 typedef PlotSheet *PlotMaker(Samples *samples, const PlotAsk *ask);
 
+/* Lines across a figure of one metric against another.  The values have the units of the database; NaN: no line. */
+typedef struct { double x, y[2]; const char *note; } PlotGuides;
+
 /* What to draw.  The texts have the same form as in [plot]. */
 struct PlotAsk {
     const char *name;           /* name of the image files, without extension: letters, digits, - and _ */
@@ -22,6 +25,7 @@ struct PlotAsk {
     const char *at;             /* values of swept keys; NULL or "": the default */
     const char *variants;       /* list of the variants to show; NULL: all */
     AxisWish x_axis, y_axis;
+    const PlotGuides *guides;   /* NULL: none */
     const char *of;             /* variant to show in a sequence chart; NULL or "": the first */
     double width, height;       /* size on paper, mm; 0: automatic */
     SimTime from, until;        /* time span of a sequence chart; both -1: the time around the first failure */

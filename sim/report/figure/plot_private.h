@@ -22,6 +22,9 @@ void plot_choice_asked(GPtrArray *requests, Samples *samples);
 /* Adds the default figures, which depend on what the scenario varies; the most important figure is first. */
 void plot_choice_default(GPtrArray *requests, Samples *samples);
 
+/* Adds the figure of benefit against cost if `banyan tune` made the results. */
+void plot_choice_tune(GPtrArray *requests, Samples *samples);
+
 /* ---- the caption (plot_label.c) ---- */
 
 /* Returns the caption of a figure as paragraphs: comments from the scenario, and `key`, which says what the figure

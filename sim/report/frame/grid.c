@@ -91,6 +91,18 @@ static double write_head(const Placing *placing)
     return top + frame_text(sheet, FRAME_EDGE, top, sheet->width - 2 * FRAME_EDGE, FRAME_LEFT, FRAME_DOWN, list->str);
 }
 
+static void write_guides(const Placing *placing, const FrameBox *box)
+{
+    const Grid *grid = placing->grid;
+    for (int i = 0; grid->guides && i < 3; i++) {
+        double share = axis_share(i ? grid->y : grid->x, grid->guides[i]);
+        double x = box->left + share * box->width, y = box->top + (1 - share) * box->height;
+        if (!(share >= 0 && share <= 1)) continue;
+        if (i) frame_line(placing->sheet, box->left, y, box->left + box->width, y, FRAME_DASHED);
+        else frame_line(placing->sheet, x, box->top, x, box->top + box->height, FRAME_SOFT);
+    }
+}
+
 static void write_panels(const Placing *placing, double top)
 {
     const Grid *grid = placing->grid;
@@ -103,6 +115,7 @@ static void write_panels(const Placing *placing, double top)
         frame_panel(placing->sheet, &box, panel->first, panel->last);
         frame_text(placing->sheet, box.left, box.top - 1.4 - frame_height(panel->title, box.width), box.width,
                    FRAME_LEFT, panel->colour, panel->title);
+        write_guides(placing, &box);
         frame_x_ticks(placing->sheet, &box, grid->x, placing->x_ticks);
         if (!column) frame_y_ticks(placing->sheet, &box, grid->y, placing->y_ticks);
     }

@@ -18,6 +18,7 @@ typedef struct {
     GArray *names;              /* array of FrameName; `end` is the last value in the last panel, or NaN */
     GArray *failures;           /* array of GridFailure, or NULL */
     bool marks;                 /* the curves have marks */
+    const double *guides;       /* a vertical and two horizontal lines, in the units of the axes (NaN: none), or NULL */
 } Grid;
 
 void grid_place(PlotSheet *sheet, const Grid *grid);

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "cli/question.h"
+
+#include <stdio.h>
+#include <unistd.h>
+
+#include "core/suggest.h"
+#include "report/layout.h"
+
+QuestionOptions question_options;
+
+bool question_begin(Experiment *experiment, char ***overrides, GError **error)
+{
+    static const char *const formats[] = { "table", "json", NULL };
+    const QuestionOptions *given = &question_options;
+    *overrides = overrides_new(NULL, given->sets, given->seed, NULL);
+    *experiment = (Experiment){ .overrides = (const char *const *)*overrides, .progress = isatty(STDERR_FILENO),
+                                .plugins = (const char *const *)plugin_paths };
+    if (given->format && !find_named(formats, sizeof *formats, "format", given->format, error))
+        return g_prefix_error(error, "--format: "), false;
+    return option_count("-j", given->jobs, 1, 4096, &experiment->workers, error) && plugins_load(error);
+}
+
+Plan *question_plan(Experiment *experiment, const char *path, GError **error)
+{
+    g_autoptr(Plan) plan = plan_read(path, experiment->overrides, error);
+    if (!plan || !warnings_of_plan(plan, error)) return NULL;
+    for (guint i = 0; i < plan->notes->len; i++) g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
+    experiment->plan = plan;
+    return g_steal_pointer(&plan);
+}
+
+bool question_can_repeat(const Plan *plan, const Scenario *scenario, GError **error)
+{
+    if (!scenario->workloads->len && !scenario_protocol(scenario)->publishes)
+        return error_set(error, SIM_ERROR_RESULT, "%s: the scenario has no publications, so no node can miss one; add "
+                         "a [workload NAME] section", plan->path);
+    return scenario->settings.run_on != RUN_ON_SOCKETS ||
+           error_set(error, SIM_ERROR_RESULT, "%s: a run on sockets cannot be repeated exactly; use a variant that "
+                     "runs in the simulator", plan->path);
+}
+
+bool question_wants_json(void) { return g_strcmp0(question_options.format, "json") == 0; }
+
+void question_print(char *answer)
+{
+    g_autofree char *shown = question_wants_json() ? g_strconcat(answer, "\n", NULL)
+                                                   : layout_print(answer, print_colored());
+    fputs(shown, stdout);
+    g_free(answer);
+}

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What the commands `why`, `tune` and `worst` share. */
+#pragma once
+#include "cli/plugin.h"
+#include "cli/print.h"
+#include "cli/warnings.h"
+
+typedef struct { char **sets, *seed, *format, *jobs; } QuestionOptions;
+extern QuestionOptions question_options;
+
+#define QUESTION_OPTIONS \
+    { "set", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &question_options.sets, \
+      "set a key of the scenario; may be repeated", "section.key=value" }, \
+    { "seed", 0, 0, G_OPTION_ARG_STRING, &question_options.seed, "the same as --set scenario.seed=N", "N" }, \
+    { "jobs", 'j', 0, G_OPTION_ARG_STRING, &question_options.jobs, \
+      "number of worker processes (default: one per core, fewer if memory is short)", "N" }, \
+    { "format", 0, 0, G_OPTION_ARG_STRING, &question_options.format, "output format: table (default) or json", \
+      "FORMAT" }, \
+    PLUGIN_OPTION
+
+/* Checks the options, loads the plug-ins, and sets *experiment from them, without its plan.  Free *overrides. */
+bool question_begin(Experiment *experiment, char ***overrides, GError **error);
+
+/* Reads the scenario into experiment->plan, and prints its notes and warnings.  Free the plan. */
+Plan *question_plan(Experiment *experiment, const char *path, GError **error);
+
+/* Refuses a scenario without publications, and one that runs on sockets. */
+bool question_can_repeat(const Plan *plan, const Scenario *scenario, GError **error);
+
+bool question_wants_json(void);
+
+/* Prints an answer, which is JSON or has the marks of report/layout.h, and frees it. */
+void question_print(char *answer);

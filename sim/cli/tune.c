@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* `tune`: finds the cheapest variant and sweep point that meets the [expect] sections. */
+#include <stdio.h>
+
+#include "cli/question.h"
+#include "report/export.h"
+#include "report/layout.h"
+#include "report/question/tuning.h"
+
+static char *metric, *directory;
+static gboolean fresh;
+
+static const GOptionEntry options[] = {
+    { "minimize", 0, 0, G_OPTION_ARG_STRING, &metric, "the cost that should be lowest (default: messages)", "METRIC" },
+    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
+      "directory for the results (default: results/<scenario>-tune)", "DIR" },
+    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results of this directory first", NULL },
+    QUESTION_OPTIONS,
+    { 0 }
+};
+
+static bool run(char **arguments, GError **error)
+{
+    Experiment experiment;
+    g_auto(GStrv) overrides = NULL;
+    if (!question_begin(&experiment, &overrides, error)) return false;
+    g_autoptr(Plan) plan = question_plan(&experiment, arguments[0], error);
+    if (!plan) return false;
+    g_autofree char *place = directory ? g_strdup(directory) : g_strconcat("results/", plan->stem, "-tune", NULL);
+    experiment.directory = place;
+    experiment.fresh = fresh;
+    g_auto(Tuning) tuning = { 0 };
+    if (!tuning_search(&experiment, plan, metric ? metric : "messages", &tuning, error) ||
+        !export_write(tuning.samples, place, NULL, error)) return false;
+    g_autofree char *answer = question_wants_json() ? tuning_json(&tuning) : tuning_text(&tuning, print_width());
+    g_clear_pointer(&tuning.samples, samples_free);
+    if (!tuning_store(&tuning, place, error)) return false;
+    question_print(g_steal_pointer(&answer));
+    g_autofree char *quoted = layout_shell(place);
+    if (!question_wants_json()) printf("Benefit against cost: banyan plot %s\n", quoted);
+    (void)fflush(stdout);
+    return tuning.best || error_set(error, SIM_ERROR_EXPECTATION, "no setting meets the [expect] sections; sweep more "
+                                    "values, or lower the goal");
+}
+
+const Command command_tune = {
+    .name = "tune",
+    .usage = "SCENARIO --minimize METRIC [options]",
+    .summary = "find the cheapest setting that meets the expectations",
+    .details = "Searches the variants and the [sweep].  A setting meets an [expect] section if its whole 95 % "
+               "confidence interval does.  A goal of exactly 0 or 100 % is met if no run misses it.  An [expect] with "
+               "`of` or `where` applies only to these settings, and a setting without any goal cannot win.\n\n"
+               "Each setting gets 3 runs; then only the cheapest that can still win get more, up to replications-max.  "
+               "The winner is confirmed with new seeds.  The runs are stored, so the same command continues after "
+               "Ctrl-C, and `banyan plot` draws benefit against cost.\n\n"
+               "Exit status: 0 a setting was found; 3 no setting meets the goals; otherwise as for `run`.",
+    .options = options, .least = 1, .most = 1, .run = run,
+};

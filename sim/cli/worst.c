@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* `worst`: searches for the crashes or cut links that hurt each variant most. */
+#include <stdio.h>
+
+#include "cli/question.h"
+#include "report/question/worst_text.h"
+
+enum { RUNS_USUAL = 300, RUNS_MOST = 1000000, FAILURES_MOST = 1000 };
+
+static char *crashes, *cuts, *runs, *at, *point, *replication, *directory;
+
+static const GOptionEntry options[] = {
+    { "crash", 0, 0, G_OPTION_ARG_STRING, &crashes, "number of nodes that crash", "K" },
+    { "cut", 0, 0, G_OPTION_ARG_STRING, &cuts, "number of links that are cut", "K" },
+    { "runs", 0, 0, G_OPTION_ARG_STRING, &runs, "largest number of runs for each variant (default: 300)", "N" },
+    { "at", 0, 0, G_OPTION_ARG_STRING, &at,
+      "time of the failures (default: 0 s; on a live overlay, the first publication)", "TIME" },
+    { "point", 0, 0, G_OPTION_ARG_STRING, &point, "number of the sweep point, from 0 (default: 0)", "N" },
+    { "replication", 0, 0, G_OPTION_ARG_STRING, &replication,
+      "replication whose overlay and seed are used (default: the first)", "N" },
+    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
+      "directory for the picture (default: results/<scenario>-worst)", "DIR" },
+    QUESTION_OPTIONS,
+    { 0 }
+};
+
+static bool read_options(WorstAnswer *answer, Trials *trials, unsigned *budget, GError **error)
+{
+    if (!crashes == !cuts) return error_set(error, SIM_ERROR_SYNTAX, "worst: use either --crash K or --cut K");
+    if (at && !parse_duration(at, &trials->at, error)) return g_prefix_error(error, "--at: "), false;
+    answer->links = cuts != NULL;
+    answer->replication = answer->plan->first_replication;
+    return option_count(cuts ? "--cut" : "--crash", cuts ? cuts : crashes, 1, FAILURES_MOST, &answer->size, error) &&
+           option_count("--runs", runs, WORST_RUNS_LEAST, RUNS_MOST, budget, error) &&
+           option_count("--point", point, 0, answer->plan->point_count - 1, &answer->point, error) &&
+           option_count("--replication", replication, 0, G_MAXINT32, &answer->replication, error);
+}
+
+static bool search(const Experiment *experiment, WorstAnswer *answer, GArray *found, GError **error)
+{
+    const Plan *plan = answer->plan;
+    unsigned budget = RUNS_USUAL;
+    Trials trials = { .at = -1 };
+    if (!read_options(answer, &trials, &budget, error) || !experiment_workers(experiment, &trials.workers, error))
+        return false;
+    Progress progress = progress_start((uint64_t)budget * plan->variant_count, 0, experiment->progress);
+    trials = (Trials){ NULL, random_replication_seed(plan->seed, answer->replication), trials.at, answer->links,
+                       answer->size, trials.workers, &progress };
+    bool done = true;
+    for (uint32_t v = 0; done && v < plan->variant_count; v++) {
+        trials.scenario = plan->scenarios[v * plan->point_count + answer->point];
+        if (trials.scenario->end >= 0 && trials.at > trials.scenario->end)
+            done = error_set(error, SIM_ERROR_RANGE, "--at %s: the run ends before this time; use an earlier one", at);
+        else done = question_can_repeat(plan, trials.scenario, error) &&
+                    worst_search(&trials, budget, &g_array_index(found, Worst, v), error);
+        progress.total -= budget - g_array_index(found, Worst, v).runs;
+    }
+    progress_wipe(&progress);
+    return done;
+}
+
+static bool run(char **arguments, GError **error)
+{
+    Experiment experiment;
+    g_auto(GStrv) overrides = NULL;
+    if (!question_begin(&experiment, &overrides, error)) return false;
+    g_autoptr(Plan) plan = question_plan(&experiment, arguments[0], error);
+    if (!plan) return false;
+    g_autoptr(GArray) found = g_array_set_size(g_array_new(FALSE, TRUE, sizeof(Worst)), plan->variant_count);
+    g_array_set_clear_func(found, (GDestroyNotify)worst_clear);
+    WorstAnswer answer = { .plan = plan, .found = &g_array_index(found, Worst, 0) };
+    if (!search(&experiment, &answer, found, error)) return false;
+    question_print(question_wants_json() ? worst_json(&answer) : worst_text(&answer, print_width()));
+    g_autofree char *place = directory ? g_strdup(directory) : g_strconcat("results/", plan->stem, "-worst", NULL);
+    g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
+    (void)fflush(stdout);
+    if (!worst_draw(&answer, place, drawn, error)) return false;
+    if (!question_wants_json()) printf("# Picture: %s\n", (const char *)drawn->pdata[0]);
+    return true;
+}
+
+const Command command_worst = {
+    .name = "worst",
+    .usage = "SCENARIO --crash K|--cut K [options]",
+    .summary = "search for the crashes or cut links that hurt most",
+    .details = "For each variant, searches for the K failures that lower the share of nodes reached most, in one "
+               "replication.  Sources are spared, and the failures of the scenario stay.  Prints the result next to "
+               "that of K random failures, and a [failure] section that repeats it; draws the overlay as worst.svg.\n\n"
+               "If --runs allows it, all choices are tried.  Otherwise the candidates come from minimum cuts of the "
+               "overlay and of the paths that delivered.  Each is judged by a run, and the best are improved by "
+               "exchanging one failure at a time.  Then a worse choice may exist.",
+    .options = options, .least = 1, .most = 1, .run = run,
+};

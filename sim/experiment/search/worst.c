@@ -1,0 +1,270 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "experiment/search/worst.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/error.h"
+
+enum { RANDOM_RUNS = 20, FROM_CUTS = 8, EXCHANGES = 32 };
+enum { RECORDED_RUNS = 2 };     /* the run without added failures, and the run that shows the result */
+
+typedef struct {
+    Trials trials;
+    uint32_t budget;            /* number of trials that may be done */
+    uint32_t nodes;
+    GArray *sources;            /* array of NodeId */
+    bool *spared, *counts;      /* for each node: it is a source; it received a publication */
+    Graph *overlay;             /* NULL: every two nodes are neighbors */
+    Graph *paths;               /* the links over which first copies came */
+    GArray *spots;              /* array of Spot: all that can fail; NULL: every pair of nodes */
+    uint64_t spot_count;
+    GArray *done;               /* array of Trial; those from `ran` on wait for their run */
+    uint32_t ran;
+    GHashTable *known;          /* the spots of all trials, as GBytes */
+    Random random;
+} Search;
+
+static Trial *trial_at(const Search *search, guint i) { return &g_array_index(search->done, Trial, i); }
+
+/* ---- what the run without added failures shows ---- */
+
+static Graph *overlay_of(const RunResult *result, uint32_t nodes)
+{
+    guint count = result->links->len;
+    g_autofree NodeId *a = g_new(NodeId, count + 1), *b = g_new(NodeId, count + 1);
+    for (guint i = 0; i < count; i++)
+        a[i] = g_array_index(result->links, LinkRow, i).a, b[i] = g_array_index(result->links, LinkRow, i).b;
+    return count ? graph_new(nodes, a, b, count) : NULL;
+}
+
+static Graph *paths_of(const RunResult *result, uint32_t nodes)
+{
+    guint count = result->deliveries->len;
+    g_autofree NodeId *a = g_new(NodeId, count + 1), *b = g_new(NodeId, count + 1);
+    for (guint i = 0; i < count; i++) {
+        const DeliveryRow *row = &g_array_index(result->deliveries, DeliveryRow, i);
+        a[i] = row->node, b[i] = row->sender == NODE_NONE ? row->node : row->sender;
+    }
+    return graph_new(nodes, a, b, count);
+}
+
+static void links_list(const Graph *graph, const Graph *except, GArray *spots)
+{
+    for (NodeId v = 0; v < graph->nodes; v++)
+        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++)
+            if (graph->links[i].to > v && (!except || graph_find(except, v, graph->links[i].to) == UINT32_MAX))
+                g_array_append_vals(spots, &(Spot){ v, graph->links[i].to }, 1);
+}
+
+static void learn(Search *search, const RunResult *plain)
+{
+    uint32_t nodes = search->nodes = plain->nodes->len;
+    search->spared = g_new0(bool, nodes);
+    search->counts = g_new0(bool, nodes);
+    for (guint i = 0; i < plain->publications->len; i++)
+        search->spared[g_array_index(plain->publications, PublicationRow, i).source] = true;
+    for (guint i = 0; i < plain->deliveries->len; i++)
+        search->counts[g_array_index(plain->deliveries, DeliveryRow, i).node] = true;
+    for (NodeId v = 0; v < nodes; v++)
+        if (search->spared[v]) g_array_append_val(search->sources, v);
+    search->overlay = overlay_of(plain, nodes);
+    search->paths = paths_of(plain, nodes);
+    search->spot_count = (uint64_t)nodes * (nodes - 1) / 2;
+    if (search->trials.links && !search->overlay && search->spot_count > search->budget) return;
+    search->spots = g_array_new(FALSE, FALSE, sizeof(Spot));
+    for (NodeId v = 0; !search->trials.links && v < nodes; v++)
+        if (!search->spared[v]) g_array_append_vals(search->spots, &(Spot){ v, NODE_NONE }, 1);
+    if (search->trials.links && !search->overlay) search->overlay = graph_new_complete(nodes);
+    if (search->trials.links) links_list(search->overlay, NULL, search->spots);
+    if (search->trials.links) links_list(search->paths, search->overlay, search->spots);
+    search->spot_count = search->spots->len;
+}
+
+/* ---- trials ---- */
+
+/* Plans a trial, unless it was planned before, names a spot twice or a source, or the budget is used up. */
+static void propose(Search *search, const Spot *spots)
+{
+    size_t size = search->trials.size, bytes = size * sizeof *spots;
+    if (search->done->len >= search->budget) return;
+    g_autofree Spot *sorted = g_memdup2(spots, bytes);
+    qsort(sorted, size, sizeof *sorted, spot_compare);
+    for (size_t i = 0; i < size; i++)
+        if ((i && !spot_compare(&sorted[i], &sorted[i - 1])) || (!search->trials.links && search->spared[sorted[i].a]))
+            return;
+    if (!g_hash_table_add(search->known, g_bytes_new(sorted, bytes))) return;
+    g_array_append_vals(search->done, &(Trial){ .spots = g_steal_pointer(&sorted) }, 1);
+}
+
+static bool run_proposed(Search *search, GError **error)
+{
+    uint32_t first = search->ran;
+    search->ran = search->done->len;
+    return first == search->ran || trials_run(&search->trials, trial_at(search, first), search->ran - first, error);
+}
+
+/* True if `a` hurts more.  With equal delivery ratios, later deliveries hurt more: they are a step towards a cut. */
+static bool is_worse(const Trial *a, const Trial *b)
+{
+    if (isnan(a->ratio) || isnan(b->ratio)) return !isnan(a->ratio);
+    return a->ratio != b->ratio ? a->ratio < b->ratio : a->latency > b->latency;
+}
+
+/* Returns the index of the trial that hurts most, among those that are not `used`; G_MAXUINT if there is none. */
+static guint worst_of(const Search *search, const bool *used)
+{
+    guint worst = G_MAXUINT;
+    for (guint i = 0; i < search->ran; i++)
+        if (!(used && used[i]) && (worst == G_MAXUINT || is_worse(trial_at(search, i), trial_at(search, worst))))
+            worst = i;
+    return worst;
+}
+
+static void propose_all(Search *search)
+{
+    uint32_t size = search->trials.size;
+    g_autofree uint32_t *chosen = g_new(uint32_t, size);
+    g_autofree Spot *spots = g_new(Spot, size);
+    for (uint32_t i = 0; i < size; i++) chosen[i] = i;
+    do {
+        for (uint32_t i = 0; i < size; i++) spots[i] = g_array_index(search->spots, Spot, chosen[i]);
+        propose(search, spots);
+    } while (choice_next(chosen, size, search->spots->len));
+}
+
+static void propose_random(Search *search, uint32_t count)
+{
+    uint32_t size = search->trials.size;
+    g_autofree uint32_t *chosen = g_new(uint32_t, MAX(size, 2));
+    g_autofree Spot *spots = g_new(Spot, size);
+    for (uint32_t tries = 0; search->done->len < count && tries < 20 * count; tries++) {
+        if (search->spots) random_sample(&search->random, search->spots->len, size, chosen);
+        for (uint32_t i = 0; i < size; i++) {
+            if (!search->spots) random_sample(&search->random, search->nodes, 2, chosen);
+            spots[i] = search->spots ? g_array_index(search->spots, Spot, chosen[i]) : (Spot){ chosen[0], chosen[1] };
+        }
+        propose(search, spots);
+    }
+}
+
+static bool propose_cuts(Search *search, const Graph *graph, uint32_t most, GError **error)
+{
+    if (!graph) return true;
+    g_autoptr(GArray) sets = g_array_new(FALSE, FALSE, sizeof(Spot));
+    WeakSearch weak = { graph, (const NodeId *)(void *)search->sources->data, search->sources->len, search->spared,
+                        search->counts, search->trials.links, search->trials.size, search->trials.seed };
+    if (!weak_spots_find(&weak, most, sets, error)) return false;
+    for (guint i = 0; i < sets->len; i += weak.size) propose(search, &g_array_index(sets, Spot, i));
+    return true;
+}
+
+/* Proposes the trials that replace one failure of trial `from` by a busy carrier of its run.  Returns false if all of
+ * them were tried before. */
+static bool propose_exchanges(Search *search, guint from)
+{
+    uint32_t size = search->trials.size, before = search->done->len;
+    Trial trial = *trial_at(search, from);
+    g_autofree Spot *spots = g_new(Spot, size);
+    for (uint32_t k = 0; k < trial.carrier_count * size && search->done->len < before + EXCHANGES; k++) {
+        memcpy(spots, trial.spots, size * sizeof *spots);
+        spots[k % size] = trial.carriers[k / size];
+        propose(search, spots);
+    }
+    return search->done->len > before;
+}
+
+static bool improve(Search *search, GError **error)
+{
+    g_autofree bool *used = g_new0(bool, search->budget);
+    for (guint from; search->ran < search->budget && (from = worst_of(search, used)) != G_MAXUINT;) {
+        if (trial_at(search, from)->ratio == 0) break;
+        used[from] = !propose_exchanges(search, from);
+        if (!run_proposed(search, error)) return false;
+    }
+    return true;
+}
+
+static bool explore(Search *search, Worst *out, GError **error)
+{
+    uint32_t from_cuts = CLAMP(search->budget / 4, 1, FROM_CUTS);
+    out->complete = choices_count(search->spot_count, search->trials.size) < search->budget + 0.5 && search->spots;
+    if (out->complete) propose_all(search);
+    else propose_random(search, MIN(RANDOM_RUNS, search->budget / 3));
+    if (!run_proposed(search, error)) return false;
+    double sum = 0;
+    for (guint i = 0; i < search->ran; i++)
+        if (!isnan(trial_at(search, i)->ratio)) sum += trial_at(search, i)->ratio, out->random_runs++;
+    out->random = out->random_runs ? sum / out->random_runs : NAN;
+    return out->complete ||
+           (propose_cuts(search, search->overlay, from_cuts, error) &&
+            propose_cuts(search, search->paths, from_cuts, error) && run_proposed(search, error) &&
+            improve(search, error));
+}
+
+/* ---- the whole search ---- */
+
+static bool has_enough(const Search *search, GError **error)
+{
+    uint32_t size = search->trials.size;
+    if (search->trials.links && size > search->spot_count)
+        return error_set(error, SIM_ERROR_RANGE, "--cut %u: the overlay has only %" G_GUINT64_FORMAT " links; "
+                         "use fewer", size, search->spot_count);
+    if (search->trials.links || size < search->spot_count + (search->sources->len > 1)) return true;
+    return error_set(error, SIM_ERROR_RANGE, "--crash %u: %u of the %u nodes publish and are spared, and a receiver "
+                     "must stay up; crash fewer nodes, or use fewer sources", size, search->sources->len,
+                     search->nodes);
+}
+
+static bool search_all(Search *search, Worst *out, GError **error)
+{
+    g_autoptr(RunResult) plain = trial_record(&search->trials, NULL, error);
+    if (!plain) return false;
+    out->plain = result_metric(plain, "delivery_ratio");
+    if (isnan(out->plain) || !plain->publications->len)
+        return error_set(error, SIM_ERROR_RESULT, "no publication of this run has a receiver, so no failure can hurt; "
+                         "see what 'banyan run' says about the scenario");
+    if (search->trials.at < 0)
+        search->trials.at = scenario_overlay(search->trials.scenario)->live
+                                ? g_array_index(plain->publications, PublicationRow, 0).published : 0;
+    learn(search, plain);
+    if (!has_enough(search, error) || !explore(search, out, error)) return false;
+    const Trial *worst = trial_at(search, worst_of(search, NULL));
+    out->spots = g_memdup2(worst->spots, search->trials.size * sizeof(Spot));
+    out->ratio = worst->ratio;
+    out->members = g_steal_pointer(&search->counts);
+    out->at = search->trials.at;
+    out->runs = search->ran + RECORDED_RUNS;
+    out->result = trial_record(&search->trials, out->spots, error);
+    return out->result != NULL;
+}
+
+static void trial_clear(gpointer trial) { g_free(((Trial *)trial)->spots); }
+
+bool worst_search(const Trials *trials, uint32_t budget, Worst *out, GError **error)
+{
+    g_autoptr(GArray) sources = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    g_autoptr(GArray) done = g_array_new(FALSE, FALSE, sizeof(Trial));
+    g_autoptr(GHashTable) known = g_hash_table_new_full(g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref,
+                                                        NULL);
+    g_array_set_clear_func(done, trial_clear);
+    Search search = { .trials = *trials, .budget = budget - RECORDED_RUNS, .sources = sources, .done = done,
+                      .known = known, .random = random_stream(trials->seed, "search/worst", 0) };
+    *out = (Worst){ 0 };
+    bool found = search_all(&search, out, error);
+    g_free(search.spared);
+    g_free(search.counts);
+    g_clear_pointer(&search.overlay, graph_free);
+    g_clear_pointer(&search.paths, graph_free);
+    g_clear_pointer(&search.spots, g_array_unref);
+    if (!found) worst_clear(out);
+    return found;
+}
+
+void worst_clear(Worst *worst)
+{
+    g_clear_pointer(&worst->spots, g_free);
+    g_clear_pointer(&worst->members, g_free);
+    g_clear_pointer(&worst->result, result_free);
+}

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Searches for the crashes or cut links that lower the delivery ratio of one run most.
+ *
+ * If the budget allows it, all choices are tried.  Otherwise the candidates come from the cuts of the overlay and of
+ * the paths that delivered (graph/weak_spots.h).  Each candidate is judged by a run, and the best ones are improved by
+ * exchanging one failure at a time.  The result does not depend on the number of workers.
+ */
+#pragma once
+#include "experiment/search/trial.h"
+
+enum { WORST_RUNS_LEAST = 10 };
+
+typedef struct {
+    Spot *spots;                /* the worst failures that were found */
+    SimTime at;                 /* their time */
+    double ratio;               /* delivery ratio with these failures */
+    double random;              /* mean delivery ratio with as many random failures */
+    double plain;               /* delivery ratio without added failures */
+    uint32_t random_runs;       /* number of runs in `random` */
+    uint32_t runs;              /* number of all runs */
+    bool complete;              /* all choices were tried */
+    bool *members;              /* for each node: true if it gets a publication without the added failures */
+    RunResult *result;          /* the run with these failures, with overlay and deliveries */
+} Worst;
+
+/* Searches with at most `budget` runs, which must be at least WORST_RUNS_LEAST.  If trials->at is negative, the
+ * failures happen at 0 s; on a live overlay, which needs time to form, they happen at the first publication.  Returns
+ * false and sets *error if there is nothing to search, if a run fails, or after Ctrl-C. */
+bool worst_search(const Trials *trials, uint32_t budget, Worst *out, GError **error);
+
+void worst_clear(Worst *worst);

@@ -1,0 +1,259 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/question/tuning.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/error.h"
+#include "core/suggest.h"
+#include "experiment/numbering.h"
+#include "report/expectation.h"
+#include "scenario/metrics.h"
+
+enum { FIRST_RUNS = 3, LEAST_RUNS = 6, EXACT_RUNS = 30 };
+
+/* A setting is looked at many times, and one wrong look would drop it for good.  So dropping needs more confidence. */
+#define CONFIDENCE_TO_DROP 0.999
+
+typedef struct {
+    Tuning *tuning;
+    Experiment experiment;
+    uint32_t *wanted;           /* for each variant and point: number of replications to run */
+    uint32_t most;              /* largest number of replications for the search, and again for the confirmation */
+    uint32_t exact_runs;        /* number of runs in which a goal of exactly 0 or 100 % must not be missed */
+} Tuner;
+
+bool tuning_is_exact(const Expect *goal)
+{
+    if (goal->against || !measure_is_share(goal->metric)) return false;
+    if (goal->op == EXPECT_EQ) return goal->value == 0 || goal->value == 1;
+    if (goal->op == EXPECT_WITHIN) return goal->value == 1 || goal->high == 0;
+    return (goal->op == EXPECT_GE && goal->value == 1) || (goal->op == EXPECT_LE && goal->value == 0);
+}
+
+/* ---- judging one setting ---- */
+
+/* Returns the estimate of a metric from the replications `from` to setting->runs - 1.  `goal` may be NULL. */
+static Estimate estimate_of(const Tuning *tuning, const Setting *setting, const char *metric, const Expect *goal,
+                            uint32_t from, double confidence)
+{
+    const Samples *samples = tuning->samples;
+    const Plan *plan = tuning->plan;
+    int v = samples_find(samples->variants, plan->variants[setting->variant]);
+    int m = samples_find(samples->metrics, metric);
+    int p = samples_find(samples->points, plan->points[setting->point].json);
+    int base = goal && goal->against ? samples_find(samples->variants, goal->against) : -1;
+    guint count = 0, used = 0;
+    const Sample *list = v < 0 || p < 0 || m < 0 ? NULL : samples_of(samples, (guint)v, (guint)p, (guint)m, &count);
+    g_autofree double *a = g_new(double, count + 1), *b = g_new(double, count + 1);
+    bool pooled = goal && goal->pooled;
+    for (guint i = 0; i < count; i++) {
+        uint32_t number = list[i].replication - plan->first_replication;
+        a[used] = pooled ? list[i].numerator : list[i].value;
+        b[used] = pooled ? list[i].denominator
+                : base >= 0 ? samples_at(samples, (guint)base, (guint)p, (guint)m, list[i].replication) : 0;
+        used += number >= from && number < setting->runs && !isnan(a[used]) && !isnan(b[used]);
+    }
+    if (base >= 0) return statistics_paired(a, b, used, confidence).difference;
+    Estimate found = pooled ? statistics_ratio(a, b, used, confidence) : statistics_mean(a, used, confidence);
+    return measure_is_share(metric) ? estimate_of_share(found, confidence) : found;
+}
+
+/* True if no value from `low` to `high` meets the goal. */
+static bool excludes(const Expect *goal, double low, double high)
+{
+    if (isnan(low) || expectation_holds(goal, low) || expectation_holds(goal, high)) return false;
+    return (goal->op != EXPECT_EQ && goal->op != EXPECT_WITHIN) || goal->value < low || goal->value > high;
+}
+
+static SettingState judge_goal(const Tuner *tuner, const Setting *setting, const Expect *goal)
+{
+    uint32_t from = setting->unseen, runs = setting->runs - from;
+    Estimate usual = estimate_of(tuner->tuning, setting, goal->metric, goal, from, SAMPLES_CONFIDENCE);
+    if (!usual.count) return runs >= LEAST_RUNS ? SETTING_MISSES : SETTING_OPEN;
+    if (tuning_is_exact(goal))
+        return !expectation_holds(goal, usual.value) ? SETTING_MISSES
+             : runs >= tuner->exact_runs ? SETTING_MEETS : SETTING_OPEN;
+    bool straddles = goal->op == EXPECT_NE && usual.low <= goal->value && goal->value <= usual.high;
+    if (expectation_holds(goal, usual.low) && expectation_holds(goal, usual.high) && !straddles)
+        return runs >= MIN(LEAST_RUNS, tuner->most) ? SETTING_MEETS : SETTING_OPEN;
+    Estimate wide = estimate_of(tuner->tuning, setting, goal->metric, goal, 0, CONFIDENCE_TO_DROP);
+    return excludes(goal, wide.low, wide.high) ? SETTING_MISSES : SETTING_OPEN;
+}
+
+static void judge(const Tuner *tuner, Setting *setting)
+{
+    const Plan *plan = tuner->tuning->plan;
+    setting->cost = estimate_of(tuner->tuning, setting, tuner->tuning->metric, NULL, 0, SAMPLES_CONFIDENCE);
+    setting->state = SETTING_WITHOUT_GOAL;
+    for (guint i = 0; i < plan->expects->len && setting->state != SETTING_MISSES; i++) {
+        const Expect *goal = plan->expects->pdata[i];
+        if (!expectation_applies(goal, plan, setting->variant, setting->point)) continue;
+        SettingState state = judge_goal(tuner, setting, goal);
+        if (state == setting->state || (state == SETTING_MEETS && setting->state == SETTING_OPEN)) continue;
+        setting->state = state;
+        setting->goal = goal;
+    }
+    if (setting->state == SETTING_OPEN && setting->runs - setting->unseen >= tuner->most)
+        setting->state = SETTING_CLOSE;
+    if (setting->goal)
+        setting->value = estimate_of(tuner->tuning, setting, setting->goal->metric, setting->goal, 0,
+                                     SAMPLES_CONFIDENCE);
+}
+
+/* ---- spending runs ---- */
+
+static int by_cost(const void *a, const void *b)
+{
+    const Setting *x = a, *y = b;
+    double first = isnan(x->cost.value) ? INFINITY : x->cost.value;
+    double second = isnan(y->cost.value) ? INFINITY : y->cost.value;
+    if (first != second) return first < second ? -1 : 1;
+    if (x->variant != y->variant) return x->variant < y->variant ? -1 : 1;
+    return (x->point > y->point) - (x->point < y->point);
+}
+
+/* Plans the runs of a setting, and those of the variants that its goals compare it with. */
+static void want(Tuner *tuner, Setting *setting, uint32_t runs)
+{
+    const Plan *plan = tuner->tuning->plan;
+    setting->runs = runs;
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        bool needed = v == setting->variant;
+        for (guint i = 0; !needed && i < plan->expects->len; i++) {
+            const Expect *goal = plan->expects->pdata[i];
+            needed = g_strcmp0(goal->against, plan->variants[v]) == 0 &&
+                     expectation_applies(goal, plan, setting->variant, setting->point);
+        }
+        uint32_t *wanted = &tuner->wanted[v * plan->point_count + setting->point];
+        if (needed) *wanted = MAX(*wanted, runs);
+    }
+}
+
+static void want_more(Tuner *tuner, Setting *setting)
+{
+    uint32_t judged = setting->runs - setting->unseen;
+    uint32_t most = judged < tuner->exact_runs ? tuner->exact_runs : tuner->most;
+    want(tuner, setting, setting->unseen + MIN(MAX(judged + FIRST_RUNS, judged * 3 / 2), most));
+}
+
+static bool can_win(const Setting *setting)
+{
+    return (setting->state == SETTING_OPEN || setting->state == SETTING_MEETS) && !isnan(setting->cost.value);
+}
+
+/* Gives a dearer setting more runs if its cost may in truth be lower than that of the best, and is less well known. */
+static bool check_rivals(Tuner *tuner, const Setting *best)
+{
+    bool more = false;
+    const Tuning *tuning = tuner->tuning;
+    for (Setting *rival = tuning->settings + (best - tuning->settings) + 1; rival < tuning->settings + tuning->count;
+         rival++) {
+        if (!can_win(rival) || !(rival->cost.low < best->cost.high) || rival->runs >= MIN(best->runs, tuner->most))
+            continue;
+        want_more(tuner, rival);
+        more = true;
+    }
+    return more;
+}
+
+/* Plans the next runs.  Returns false if the search is over. */
+static bool plan_round(Tuner *tuner)
+{
+    Tuning *tuning = tuner->tuning;
+    uint32_t open = 0, at_once = 2 + tuning->count / 16;
+    Setting *meeting[2] = { NULL, NULL };
+    for (Setting *s = tuning->settings; s < tuning->settings + tuning->count && !meeting[1]; s++) {
+        if (open + (meeting[0] != NULL) == at_once) break;
+        if (!can_win(s)) continue;
+        if (s->state == SETTING_MEETS) meeting[meeting[0] != NULL] = s;
+        else want_more(tuner, s), open++;
+    }
+    tuning->best = meeting[0];
+    tuning->second = meeting[1];
+    if (open || !meeting[0]) return open;
+    if (check_rivals(tuner, meeting[0])) return true;
+    if (meeting[0]->unseen) return false;
+    meeting[0]->unseen = meeting[0]->runs;
+    want(tuner, meeting[0], 2 * meeting[0]->runs);
+    return true;
+}
+
+static bool run_round(Tuner *tuner, GError **error)
+{
+    Tuning *tuning = tuner->tuning;
+    g_auto(Outcome) outcome = { 0 };
+    g_clear_pointer(&tuning->samples, samples_free);
+    if (!experiment_run(&tuner->experiment, &outcome, error)) return false;
+    if (outcome.problem) return g_propagate_error(error, g_steal_pointer(&outcome.problem)), false;
+    tuning->samples = samples_read(tuner->experiment.directory,
+                                   (SampleRange){ .first = outcome.first, .last = outcome.last, .finished = true },
+                                   error);
+    if (!tuning->samples) return false;
+    if (samples_find(tuning->samples->metrics, tuning->metric) < 0) {
+        g_autofree char *hint = suggest_from(tuning->metric, tuning->samples->metrics);
+        return error_set(error, SIM_ERROR_UNKNOWN, "--minimize: no run of this scenario measures '%s'%s",
+                         tuning->metric, hint);
+    }
+    for (uint32_t i = 0; i < tuning->count; i++) judge(tuner, &tuning->settings[i]);
+    qsort(tuning->settings, tuning->count, sizeof(Setting), by_cost);
+    return true;
+}
+
+/* ---- the whole search ---- */
+
+static bool can_search(const Plan *plan, const char *metric, GError **error)
+{
+    if (!metric_find(metric)) {
+        g_autoptr(GPtrArray) all = metrics_declared(true), names = g_ptr_array_new();
+        for (guint i = 0; i < all->len; i++) g_ptr_array_add(names, (char *)((const MetricName *)all->pdata[i])->name);
+        g_autofree char *hint = suggest_from(metric, names);
+        return error_set(error, SIM_ERROR_UNKNOWN, "--minimize: unknown metric '%s'%s", metric, hint);
+    }
+    if (samples_measures_machine(metric))
+        return error_set(error, SIM_ERROR_RANGE, "--minimize: '%s' measures this machine, not the setting; use a "
+                         "metric such as messages", metric);
+    if (!plan->expects->len)
+        return error_set(error, SIM_ERROR_RESULT, "%s: there is no goal to meet; add one, for example\n"
+                         "  [expect goal]\n  metric = delivery_ratio\n  op = ge\n  value = 99 %%", plan->path);
+    for (uint64_t i = 0; i < numbering_groups(plan); i++)
+        if (plan->scenarios[i]->settings.run_on == RUN_ON_SOCKETS)
+            return error_set(error, SIM_ERROR_RESULT, "%s: runs on sockets take real time and do not repeat; tune in "
+                             "the simulator, with --set scenario.run-on=simulator", plan->path);
+    return true;
+}
+
+bool tuning_search(const Experiment *experiment, Plan *plan, const char *metric, Tuning *out, GError **error)
+{
+    enum { REPLICATIONS_MOST = 100000 };
+    uint32_t count = plan->variant_count * plan->point_count;
+    *out = (Tuning){ .plan = plan, .metric = metric };
+    if (!can_search(plan, metric, error)) return false;
+    g_autofree uint32_t *wanted = g_new0(uint32_t, count);
+    Tuner tuner = { out, *experiment, wanted, CLAMP(plan->replications_max, FIRST_RUNS, REPLICATIONS_MOST), 0 };
+    tuner.exact_runs = MIN(MAX(plan->replications, EXACT_RUNS), tuner.most);
+    tuner.experiment.wanted = wanted;
+    plan->precision = NAN;
+    out->settings = g_new0(Setting, count);
+    out->count = count;
+    for (uint32_t i = 0; i < count; i++) {
+        out->settings[i] = (Setting){ .variant = i / plan->point_count, .point = i % plan->point_count };
+        want(&tuner, &out->settings[i], FIRST_RUNS);
+    }
+    do {
+        out->runs = plan->replications = 0;
+        for (uint32_t i = 0; i < count; i++) {
+            out->runs += wanted[i];
+            plan->replications = MAX(plan->replications, wanted[i]);
+        }
+        if (!run_round(&tuner, error)) return false;
+    } while (plan_round(&tuner));
+    return true;
+}
+
+void tuning_clear(Tuning *tuning)
+{
+    g_clear_pointer(&tuning->settings, g_free);
+    g_clear_pointer(&tuning->samples, samples_free);
+}

@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Searches the variants and sweep points for the cheapest setting that meets the [expect] sections.
+ *
+ * Every setting gets a few runs.  After that only the cheapest settings that can still win get more, until their
+ * confidence intervals lie on one side of each goal.  The winner must meet the goals again in replications that the
+ * search has not seen.  Decisions depend only on the values of the runs, so a resumed search ends as an unbroken one.
+ */
+#pragma once
+#include "experiment/experiment.h"
+#include "report/samples.h"
+
+typedef enum {
+    SETTING_OPEN,               /* needs more runs, or is too dear to be worth them */
+    SETTING_MEETS,              /* the whole interval meets each goal */
+    SETTING_MISSES,
+    SETTING_CLOSE,              /* too close to a goal to decide within replications-max */
+    SETTING_WITHOUT_GOAL,       /* no [expect] section applies to it */
+} SettingState;
+
+typedef struct {
+    uint32_t variant, point;
+    SettingState state;
+    uint32_t runs;              /* its replications 0 to runs - 1 are judged, counted from first-replication */
+    uint32_t unseen;            /* the replications from this one on confirm it; 0: it is not being confirmed */
+    Estimate cost;
+    const Expect *goal;         /* the goal that it misses; else one that is undecided; else its first; may be NULL */
+    Estimate value;             /* its value for that goal, in all its runs */
+} Setting;
+
+typedef struct {
+    const Plan *plan;
+    const char *metric;         /* the cost */
+    Setting *settings;          /* the cheapest first */
+    uint32_t count;
+    const Setting *best;        /* NULL: no setting meets the goals */
+    const Setting *second;      /* the next cheapest that meets them; may be NULL */
+    uint64_t runs;
+    Samples *samples;
+} Tuning;
+
+/* Does the search.  `plan` is experiment->plan; its number of replications is changed.  Returns false and sets *error
+ * if there is no goal, if `metric` is unknown, if a run fails, or after Ctrl-C. */
+bool tuning_search(const Experiment *experiment, Plan *plan, const char *metric, Tuning *out, GError **error);
+
+void tuning_clear(Tuning *tuning);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Tuning, tuning_clear)
+
+/* True if the goal asks for exactly 0 or 100 %.  No interval can prove it; it is met if no run misses it. */
+bool tuning_is_exact(const Expect *goal);
+
+/* Stores what `banyan plot` needs to draw the result.  The key `tune` of the table `meta` gets six lines: the metrics
+ * of cost and benefit, the goal and its upper end, and the cost and name of the best setting.  Unknown ones are "". */
+bool tuning_store(const Tuning *tuning, const char *directory, GError **error);
+
+/* The answer for a terminal of this width, in at most 24 lines, with the marks of report/layout.h.  Free it. */
+char *tuning_text(const Tuning *tuning, guint width);
+char *tuning_json(const Tuning *tuning);

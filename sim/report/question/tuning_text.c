@@ -1,0 +1,236 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The answer of `tune`, as text and as JSON. */
+#include <math.h>
+#include <string.h>
+
+#include "experiment/store.h"
+#include "report/expectation.h"
+#include "report/json.h"
+#include "report/layout.h"
+#include "report/question/tuning.h"
+#include "report/table.h"
+
+enum { LINES_MOST = 22, GOALS_NAMED = 2, ROWS_MOST = 10 };
+
+/* Returns a name such as "mesh with fanout = 5". */
+static char *name_of(const Tuning *tuning, const Setting *setting)
+{
+    const Plan *plan = tuning->plan;
+    const char *label = plan->points[setting->point].label;
+    bool named = plan->variant_count > 1 || !*label;
+    g_autofree char *variant = layout_variant(plan->variants[setting->variant], setting->variant);
+    g_autofree char *point = table_clean(label);
+    return g_strconcat(named ? variant : "", named && *label ? " with " : "", point, NULL);
+}
+
+/* Returns a value of a goal exactly, because "99.95 %" must not become ">99.9 %". */
+static char *goal_value(const Expect *goal, double value)
+{
+    const MetricName *metric = measure_find(goal->metric);
+    bool share = measure_is_share(goal->metric);
+    bool timed = metric && (!strcmp(metric->unit, "ms") || !strcmp(metric->unit, "s"));
+    g_autofree char *number = digits_format("%.10g", share ? 100 * value : value);
+    return g_strconcat(number, share || timed ? NO_BREAK : "", share ? "%" : timed ? metric->unit : "", NULL);
+}
+
+/* Returns a text such as "nodes reached ≥ 99 %". */
+static char *goal_text(const Expect *goal)
+{
+    static const char *const signs[] = { "=", "≠", "<", "≤", ">", "≥", "from" };
+    g_autofree char *label = measure_label(goal->metric), *low = goal_value(goal, goal->value);
+    g_autofree char *high = goal_value(goal, goal->high);
+    GString *text = g_string_new(label);
+    if (goal->against) g_string_append_printf(text, ", minus that of %s,", goal->against);
+    g_string_append_printf(text, " %s" NO_BREAK "%s", signs[goal->op], low);
+    if (goal->op == EXPECT_WITHIN) g_string_append_printf(text, " to %s", high);
+    return g_string_free(text, FALSE);
+}
+
+/* Returns the goals that apply to a setting, or all if it is NULL: "the goal (nodes reached ≥ 99 %)". */
+static char *goals_text(const Tuning *tuning, const Setting *setting)
+{
+    g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < tuning->plan->expects->len; i++) {
+        const Expect *goal = tuning->plan->expects->pdata[i];
+        if (!setting || expectation_applies(goal, tuning->plan, setting->variant, setting->point))
+            g_ptr_array_add(texts, goal_text(goal));
+    }
+    if (texts->len > GOALS_NAMED) return g_strdup_printf("the %u goals", texts->len);
+    g_autofree char *list = layout_list(texts);
+    return g_strdup_printf("the goal%s (%s)", texts->len > 1 ? "s" : "", list);
+}
+
+static uint32_t count_in(const Tuning *tuning, SettingState state, const Setting *before)
+{
+    uint32_t count = 0;
+    for (const Setting *s = tuning->settings; s < (before ? before : tuning->settings + tuning->count); s++)
+        count += s->state == state;
+    return count;
+}
+
+static void add_headline(GString *text, const Tuning *tuning)
+{
+    const Setting *best = tuning->best, *second = tuning->second;
+    g_autofree char *goals = goals_text(tuning, best), *cost = measure_label(tuning->metric);
+    uint32_t close = count_in(tuning, SETTING_CLOSE, best);
+    if (best) {
+        g_autofree char *name = name_of(tuning, best), *value = measure_text(tuning->metric, &best->cost);
+        g_string_append_printf(text, "%s is the cheapest setting that %s %s.  Its cost (%s) is %s.", name,
+                               close ? "is known to meet" : "meets", goals, cost, value);
+    } else {
+        g_string_append_printf(text, "No setting %s %s.", close ? "is known to meet" : "meets", goals);
+    }
+    if (second) {
+        g_autofree char *name = name_of(tuning, second), *value = measure_text(tuning->metric, &second->cost);
+        bool alike = !(second->cost.low > best->cost.high);
+        g_string_append_printf(text, "  The runner-up is %s, with %s%s.", name, value,
+                               alike ? "; the intervals of the two costs overlap" : "");
+    } else if (best) {
+        g_string_append(text, "  There is no runner-up.");
+    }
+    if (close)
+        g_string_append_printf(text, "  %u %ssetting%s too close to a goal to decide; a larger replications-max may "
+                               "decide it.", close, best ? "cheaper " : "", close > 1 ? "s are" : " is");
+}
+
+static const char *verdict_of(const Tuning *tuning, const Setting *setting)
+{
+    static const char *const words[] = { "not needed", "meets", "misses", "too close", "has no goal" };
+    if (isnan(setting->cost.value)) return "cost unknown";
+    return setting == tuning->best ? "best" : setting == tuning->second ? "runner-up" : words[setting->state];
+}
+
+/* Returns the value for a goal with enough digits to see on which side of the goal it lies. */
+static char *value_text(const Setting *setting)
+{
+    bool share = setting->goal && measure_is_share(setting->goal->metric);
+    if (!setting->goal || !setting->value.count) return g_strdup("–");
+    Estimate scaled = digits_scaled(setting->value, share ? 100 : 1);
+    g_autofree char *number = digits_estimate(&scaled);
+    return g_strconcat(number, share ? " %" : "", NULL);
+}
+
+static void add_table(GString *out, const Tuning *tuning, guint rows, guint width)
+{
+    uint32_t center = tuning->best ? (uint32_t)(tuning->best - tuning->settings) : tuning->count;
+    uint32_t shown = MIN(rows, tuning->count), first = MIN(center - MIN(center, shown / 2), tuning->count - shown);
+    bool one = tuning->plan->expects->len == 1;
+    double largest = 0;
+    for (uint32_t i = first; i < first + shown; i++) largest = fmax(largest, fabs(tuning->settings[i].cost.value));
+    Scale scale = measure_scale(tuning->metric, largest);
+    g_autofree char *cost = measure_heading(tuning->metric, scale);
+    g_autofree char *label = one ? measure_label(((const Expect *)tuning->plan->expects->pdata[0])->metric) : NULL;
+    g_autoptr(Table) table = table_new("lrlrr");
+    table_row(table, "", cost, "verdict", one ? label : "deciding goal", "runs", NULL);
+    for (const Setting *s = tuning->settings + first; s < tuning->settings + first + shown; s++) {
+        g_autofree char *value = value_text(s);
+        table_take(table, name_of(tuning, s));
+        table_estimate(table, &s->cost, scale);
+        table_add(table, verdict_of(tuning, s));
+        table_take(table, one || !s->goal ? g_strdup(value) : g_strdup_printf("%s: %s", s->goal->name, value));
+        table_take(table, g_strdup_printf("%u", s->runs));
+    }
+    g_autofree char *text = table_screen(table, shown, width);
+    g_string_append(out, text);
+    if (shown < tuning->count)
+        g_string_append_printf(out, "(%u of %u settings; --format json lists all)\n", shown, tuning->count);
+}
+
+/* The share of runs that may miss a goal although none of `runs` did, with 95 % confidence. */
+static double miss_bound(uint32_t runs) { return 1 - pow(1 - SAMPLES_CONFIDENCE, 1.0 / runs); }
+
+static bool has_exact_goal(const Tuning *tuning, const Setting *setting)
+{
+    for (guint i = 0; i < tuning->plan->expects->len; i++) {
+        const Expect *goal = tuning->plan->expects->pdata[i];
+        if (tuning_is_exact(goal) && expectation_applies(goal, tuning->plan, setting->variant, setting->point))
+            return true;
+    }
+    return false;
+}
+
+static void add_method(GString *text, const Tuning *tuning)
+{
+    const Setting *best = tuning->best;
+    g_string_append_printf(text, "%" G_GUINT64_FORMAT " runs in all.  A goal is met if the whole 95" NO_BREAK
+                           "%% confidence interval meets it.", tuning->runs);
+    if (!best) return;
+    g_string_append_printf(text, "  The best setting was confirmed in %u runs with new seeds.",
+                           best->runs - best->unseen);
+    if (!has_exact_goal(tuning, best)) return;
+    g_autofree char *bound = digits_format("%.2g", 100 * miss_bound(best->runs));
+    g_string_append_printf(text, "  A goal of exactly 0 or 100" NO_BREAK "%% cannot be proved: none of its %u runs "
+                           "missed, so at most %s" NO_BREAK "%% of all runs would.", best->runs, bound);
+}
+
+char *tuning_text(const Tuning *tuning, guint width)
+{
+    g_autoptr(GString) headline = g_string_new(""), method = g_string_new("");
+    add_headline(headline, tuning);
+    add_method(method, tuning);
+    for (guint rows = ROWS_MOST;; rows--) {
+        g_autoptr(GString) out = g_string_new("");
+        layout_paragraph(out, headline->str, width);
+        g_string_append_c(out, '\n');
+        add_table(out, tuning, rows, width);
+        g_string_append_c(out, '\n');
+        layout_paragraph(out, method->str, width);
+        if (rows == 1 || layout_lines(out->str) <= LINES_MOST) return g_strdup(out->str);
+    }
+}
+
+bool tuning_store(const Tuning *tuning, const char *directory, GError **error)
+{
+    const Setting *best = tuning->best;
+    const Expect *goal = best ? best->goal : tuning->plan->expects->pdata[0];
+    g_autofree char *low = goal->against ? NULL : format_number(goal->value);
+    g_autofree char *high = low && goal->op == EXPECT_WITHIN ? format_number(goal->high) : NULL;
+    g_autofree char *cost = best ? format_number(best->cost.value) : NULL;
+    g_autofree char *marked = best ? name_of(tuning, best) : NULL;
+    g_autofree char *name = layout_print(marked ? marked : "", false);
+    g_autofree char *text = g_strjoin("\n", tuning->metric, goal->metric, low ? low : "", high ? high : "",
+                                      cost ? cost : "", name, NULL);
+    return store_set_meta(directory, "tune", text, error);
+}
+
+/* ---- JSON ---- */
+
+static void add_estimate(JsonBuilder *json, const Estimate *estimate)
+{
+    json_add(json, "{ mean:"), json_add_number(json, estimate->value);
+    json_add(json, "low:"), json_add_number(json, estimate->low);
+    json_add(json, "high:"), json_add_number(json, estimate->high);
+    json_add(json, "}");
+}
+
+static void add_setting(JsonBuilder *json, const Tuning *tuning, const Setting *setting, bool details)
+{
+    static const char *const states[] = { "open", "meets", "misses", "close", "without_goal" };
+    if (!setting) {
+        json_builder_add_null_value(json);
+        return;
+    }
+    json_add(json, "{ variant: %s, point:", tuning->plan->variants[setting->variant]);
+    json_builder_add_value(json, json_from_string(tuning->plan->points[setting->point].json, NULL));
+    if (details) {
+        json_add(json, "verdict: %s, runs: %d, confirming_runs: %d, cost:", states[setting->state], setting->runs,
+                 setting->unseen ? setting->runs - setting->unseen : 0);
+        add_estimate(json, &setting->cost);
+        if (setting->goal) json_add(json, "goal: %s, value:", setting->goal->name), add_estimate(json, &setting->value);
+    }
+    json_add(json, "}");
+}
+
+char *tuning_json(const Tuning *tuning)
+{
+    JsonBuilder *json = json_builder_new();
+    json_add(json, "{ best:"), add_setting(json, tuning, tuning->best, false);
+    json_add(json, "runs: %t, minimize: %s, runner_up:", (gint64)tuning->runs, tuning->metric);
+    add_setting(json, tuning, tuning->second, false);
+    if (tuning->best && has_exact_goal(tuning, tuning->best))
+        json_add(json, "miss_bound: %f", miss_bound(tuning->best->runs));
+    json_add(json, "settings: [");
+    for (uint32_t i = 0; i < tuning->count; i++) add_setting(json, tuning, &tuning->settings[i], true);
+    json_add(json, "]}");
+    return json_end(json);
+}

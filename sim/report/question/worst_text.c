@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/question/worst_text.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "report/json.h"
+#include "report/layout.h"
+#include "report/table.h"
+
+enum { LINES_MOST = 22, SENTENCES_MOST = 3, SPOTS_WIDTH = 26 };
+
+static void add_node(GString *text, const Worst *worst, NodeId node, bool named)
+{
+    const char *name = named ? g_array_index(worst->result->nodes, NodeRow, node).name : NULL;
+    g_autofree char *clean = name ? table_clean(name) : g_strdup_printf("%u", node);
+    g_string_append(text, clean);
+}
+
+/* Returns the failures as a list.  With names it is for people, and short; with numbers it is for a scenario. */
+static char *spots_text(const WorstAnswer *answer, const Worst *worst, bool named)
+{
+    GString *text = g_string_new("");
+    for (uint32_t i = 0; i < answer->size; i++) {
+        gsize before = text->len;
+        if (i) g_string_append(text, ", ");
+        add_node(text, worst, worst->spots[i].a, named);
+        if (answer->links) g_string_append(text, named ? "–" : "-"), add_node(text, worst, worst->spots[i].b, named);
+        if (named && i && layout_width(text->str) > SPOTS_WIDTH)
+            return g_string_free(g_string_append(g_string_truncate(text, before), ", …"), FALSE);
+    }
+    return g_string_free(text, FALSE);
+}
+
+/* Returns a name that no [failure] section of the variant has. */
+static char *unused_name(const WorstAnswer *answer, uint32_t variant)
+{
+    const GPtrArray *parts = answer->plan->scenarios[variant * answer->plan->point_count + answer->point]->failures;
+    for (guint number = 1;; number++) {
+        g_autofree char *name = number > 1 ? g_strdup_printf("worst%u", number) : g_strdup("worst");
+        bool used = false;
+        for (guint i = 0; i < parts->len; i++) used |= strcmp(((const Part *)parts->pdata[i])->name, name) == 0;
+        if (!used) return g_steal_pointer(&name);
+    }
+}
+
+static char *section_text(const WorstAnswer *answer, uint32_t variant)
+{
+    const Worst *worst = &answer->found[variant];
+    g_autofree char *name = unused_name(answer, variant), *spots = spots_text(answer, worst, false);
+    g_autofree char *at = worst->at % SIM_S ? g_strdup_printf("%" G_GINT64_FORMAT " ns", worst->at)
+                                            : g_strdup_printf("%" G_GINT64_FORMAT " s", worst->at / SIM_S);
+    return g_strdup_printf("[failure %s]\nkind = %s\nat = %s\n%s = %s\n", name, answer->links ? "link-cut" : "crash",
+                           at, answer->links ? "links" : "nodes", spots);
+}
+
+/* ---- text ---- */
+
+static void add_sentence(GString *text, const WorstAnswer *answer, uint32_t variant)
+{
+    const Worst *worst = &answer->found[variant];
+    g_autofree char *name = layout_variant(answer->plan->variants[variant], variant);
+    g_autofree char *ratio = measure_value("delivery_ratio", worst->ratio);
+    g_autofree char *random = measure_value("delivery_ratio", worst->random);
+    bool one = answer->size == 1;
+    g_string_append_printf(text, "%sWith the worst ", text->len ? "  " : "");
+    if (!one) g_string_append_printf(text, "%u ", answer->size);
+    g_string_append(text, answer->links ? (one ? "cut link" : "cut links") : one ? "crash" : "crashes");
+    if (!worst->complete) g_string_append(text, one ? " that was found" : " that were found");
+    g_string_append_printf(text, ", %s reaches %s of the nodes that are up; with %s, %s.",
+                           answer->plan->variant_count > 1 ? name : "a publication", ratio,
+                           one ? "a random one" : "random ones", random);
+}
+
+static Table *table_of(const WorstAnswer *answer)
+{
+    Table *table = table_new("lrrrrl");
+    Scale scale = measure_scale("delivery_ratio", 1);
+    table_row(table, "reached (%)", "without", "random", "worst", "runs", answer->links ? "cut" : "crashed", NULL);
+    for (uint32_t v = 0; v < answer->plan->variant_count; v++) {
+        const Worst *worst = &answer->found[v];
+        table_take(table, layout_variant(answer->plan->variants[v], v));
+        table_take(table, measure_number(worst->plain, scale));
+        table_take(table, measure_number(worst->random, scale));
+        table_take(table, measure_number(worst->ratio, scale));
+        table_take(table, g_strdup_printf("%u", worst->runs));
+        table_take(table, spots_text(answer, worst, true));
+    }
+    return table;
+}
+
+static char *method_text(const WorstAnswer *answer)
+{
+    const Plan *plan = answer->plan;
+    uint32_t complete = 0, own = 0;
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        complete += answer->found[v].complete;
+        own += plan->scenarios[v * plan->point_count + answer->point]->failures->len;
+    }
+    g_autofree char *label = table_clean(plan->points[answer->point].label);
+    g_autoptr(GString) unbroken = g_string_new(label);
+    g_string_replace(unbroken, " %", NO_BREAK "%", 0);
+    const char *point = unbroken->str;
+    return g_strdup_printf("%s  Replication %u%s%s%s%s.",
+                           complete == plan->variant_count ? "All choices were tried."
+                                                           : "This is the worst that was found; worse may exist.",
+                           answer->replication, *point ? ", " : "", point, answer->links ? "" : "; sources are spared",
+                           own ? "; the scenario's own failures stay" : "");
+}
+
+char *worst_text(const WorstAnswer *answer, guint width)
+{
+    const Plan *plan = answer->plan;
+    g_autoptr(GString) out = g_string_new(""), sentences = g_string_new(""), end = g_string_new("\n");
+    g_autoptr(Table) table = table_of(answer);
+    g_autofree char *method = method_text(answer);
+    for (uint32_t v = 0; v < plan->variant_count && plan->variant_count <= SENTENCES_MOST; v++)
+        add_sentence(sentences, answer, v);
+    if (sentences->len) layout_paragraph(out, sentences->str, width), g_string_append_c(out, '\n');
+    layout_paragraph(end, method, width);
+    enum { SECTION_LINES = 5, OTHER_LINES = 4 };
+    guint used = layout_lines(out->str) + layout_lines(end->str) + SECTION_LINES + OTHER_LINES;
+    guint rows = MIN(plan->variant_count, MAX(LINES_MOST - MIN(used, LINES_MOST), 1));
+    g_autofree char *text = table_screen(table, rows, width);
+    g_string_append(g_string_append(out, text), end->str);
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        g_autofree char *section = section_text(answer, v), *name = table_clean(plan->variants[v]);
+        if (v && layout_lines(out->str) + SECTION_LINES + (v + 1 < plan->variant_count) > LINES_MOST) {
+            g_string_append(out, "# --format json has the results and sections of all variants.\n");
+            break;
+        }
+        g_string_append_printf(out, "%s# This section repeats it%s%s:\n%s", v ? "" : "\n",
+                               plan->variant_count > 1 ? " for " : "", plan->variant_count > 1 ? name : "", section);
+    }
+    return g_strdup(out->str);
+}
+
+/* ---- JSON ---- */
+
+static void add_variant(JsonBuilder *json, const WorstAnswer *answer, uint32_t variant)
+{
+    const Worst *worst = &answer->found[variant];
+    json_add(json, answer->links ? "{ name: %s, links: [" : "{ name: %s, nodes: [", answer->plan->variants[variant]);
+    for (const Spot *spot = worst->spots; spot < worst->spots + answer->size; spot++)
+        json_add(json, answer->links ? "[%d, %d]" : "%d", spot->a, spot->b);
+    json_add(json, "]");
+    if (!answer->links && g_array_index(worst->result->nodes, NodeRow, 0).name) {
+        json_add(json, "names: [");
+        for (uint32_t i = 0; i < answer->size; i++) {
+            g_autoptr(GString) name = g_string_new("");
+            add_node(name, worst, worst->spots[i].a, true);
+            json_add(json, "%s", name->str);
+        }
+        json_add(json, "]");
+    }
+    g_autofree char *section = section_text(answer, variant);
+    json_add(json, "delivery_ratio:"), json_add_number(json, worst->ratio);
+    json_add(json, "random:"), json_add_number(json, worst->random);
+    json_add(json, "without: %f, runs: %d, random_runs: %d, section: %s, tried_all:", worst->plain, worst->runs,
+             worst->random_runs, section);
+    json_builder_add_boolean_value(json, worst->complete);
+    json_add(json, "}");
+}
+
+char *worst_json(const WorstAnswer *answer)
+{
+    JsonBuilder *json = json_builder_new();
+    json_add(json, "{ variants: [");
+    for (uint32_t v = 0; v < answer->plan->variant_count; v++) add_variant(json, answer, v);
+    json_add(json, "], replication: %d, point:", answer->replication);
+    json_builder_add_value(json, json_from_string(answer->plan->points[answer->point].json, NULL));
+    json_add(json, "}");
+    return json_end(json);
+}

@@ -1,0 +1,75 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the tests of why, tune and worst share: a scratch directory, the program, and output in TAP."""
+import json
+import os
+import sqlite3
+import subprocess
+import sys
+import tempfile
+
+BANYAN = os.path.abspath(os.environ.get("BANYAN", "banyan"))
+SLOW = "slow" in sys.argv
+NETWORK = "[network]\nlatency = 50 ms\n"
+IDLE = NETWORK + "[scenario]\nduration = 1 s\n[overlay]\nkind = ring\nnodes = 5\n[protocol]\nkind = flood\n"
+scratch = tempfile.TemporaryDirectory()
+os.chdir(scratch.name)
+outcomes = []
+
+
+def check(holds, what, detail=""):
+    outcomes.append(holds)
+    if not holds:
+        print("\n".join("# " + line for line in str(detail).splitlines()))
+    print(f"{'ok' if holds else 'not ok'} {len(outcomes)} - {what}", flush=True)
+
+
+def equal(got, wanted, what):
+    check(got == wanted, what, f"got    {got}\nwanted {wanted}")
+
+
+def end():
+    print(f"1..{len(outcomes)}")
+
+
+def write(name, text):
+    with open(name, "w", encoding="utf-8") as file:
+        file.write(text)
+    return name
+
+
+def banyan(*words):
+    return subprocess.run([BANYAN, *map(str, words)], capture_output=True, encoding="utf-8", check=False)
+
+
+def text(*words):
+    """Returns the output of a command that must succeed."""
+    done = banyan(*words)
+    if done.returncode:
+        sys.exit(f"banyan {words}: status {done.returncode}\n{done.stderr}")
+    return done.stdout
+
+
+def ask(*words):
+    return json.loads(text(*words, "--format", "json"))
+
+
+def says(status, part, what, *words):
+    done = banyan(*words)
+    output = " ".join((done.stdout + done.stderr).split())
+    check(done.returncode == status and part in output and done.stdout.count("\n") <= 24, what,
+          f"status {done.returncode}\n{done.stdout}{done.stderr}")
+
+
+def run(scenario, *words):
+    """Runs a scenario, and returns a function that queries its results."""
+    text("run", scenario, "-o", "out", "--fresh", "--format", "none", *words)
+    return query("out")
+
+
+def query(directory):
+    def rows(sql, *values):
+        db = sqlite3.connect(f"{directory}/results.db")
+        found = db.execute(sql, values).fetchall()
+        db.close()
+        return found
+    return rows
