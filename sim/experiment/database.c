@@ -2,14 +2,16 @@
 #include "experiment/database.h"
 
 #include <errno.h>
+#include <glib/gstdio.h>
+#include <unistd.h>
 
 #include "core/error.h"
-#include "experiment/schema.h"
 #include "experiment/upgrade.h"
 
 bool database_fail(sqlite3 *db, const char *path, GError **error)
 {
     const char *reason = sqlite3_errmsg(db);
+    int cause = sqlite3_system_errno(db);
     switch (sqlite3_errcode(db) & 0xff) {
     case SQLITE_BUSY: case SQLITE_LOCKED:
         return error_set(error, SIM_ERROR_RESULT, "%s: in use by another program; wait until it ends, or choose "
@@ -17,7 +19,12 @@ bool database_fail(sqlite3 *db, const char *path, GError **error)
     case SQLITE_NOTADB: case SQLITE_CORRUPT:
         return error_set(error, SIM_ERROR_RESULT, "%s: %s; move it away, or choose another directory with -o", path,
                          reason);
-    case SQLITE_FULL: case SQLITE_IOERR:
+    case SQLITE_IOERR:
+        if (cause && cause != ENOSPC && cause != EDQUOT && cause != EFBIG)
+            return error_set(error, SIM_ERROR_MACHINE, "%s: %s (%s); check the disk or the network file system, or "
+                             "choose another directory with -o", path, reason, g_strerror(cause));
+        G_GNUC_FALLTHROUGH;
+    case SQLITE_FULL:
         return error_set(error, SIM_ERROR_MACHINE,
                          "%s: %s; finished runs are stored; free some space and repeat the command to continue", path,
                          reason);
@@ -63,62 +70,93 @@ bool database_make_directory(const char *directory, GError **error)
                      "%s: cannot create the directory: %s; choose another with -o", directory, g_strerror(errno));
 }
 
-/* Checks that no table was replaced by a view or a virtual table, because reading these could take forever. */
-static bool has_plain_tables(sqlite3 *db, const char *path, GError **error)
+int database_open(const char *path, const char *parameters, sqlite3 **db)
 {
-    int64_t others;
-    g_autofree char *names = g_strjoinv("', '", (char **)schema_tables);
-    g_autofree char *sql = g_strdup_printf(
-        "SELECT count(*) FROM sqlite_master WHERE lower(name) IN ('%s') "
-        "AND (lower(type) = 'view' OR (lower(type) = 'table' AND sql NOT LIKE 'CREATE TABLE %%'))", names);
-    if (!database_number(db, path, sql, &others, error)) return false;
-    if (!others) return true;
-    return error_set(error, SIM_ERROR_RESULT, "%s: a table was replaced by a view; use results that 'banyan run' wrote",
-                     path);
+    /* Always use a URI, because SQLite would read a path that begins with "file:" as one. */
+    g_autofree char *escaped = g_uri_escape_string(path, "/", FALSE);
+    g_autofree char *uri = g_strconcat(*path == '/' ? "file://" : "file:./", escaped, "?", parameters, NULL);
+    int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_URI | SQLITE_OPEN_NOMUTEX;
+    int code = sqlite3_open_v2(uri, db, flags, NULL);
+    sqlite3_busy_timeout(*db, DATABASE_WAIT_MS);
+    return code;
 }
 
-bool database_is_known(sqlite3 *db, const char *path, GError **error)
+/* The file is read through SQLite, because closing a second descriptor of it would release the locks of the process. */
+static sqlite3_file *file_of(sqlite3 *db)
 {
-    int64_t schema;
-    if (!database_number(db, path, "PRAGMA user_version", &schema, error)) return false;
-    if (schema >= SCHEMA_OLDEST && schema <= BANYAN_SCHEMA) return has_plain_tables(db, path, error);
-    g_autofree char *version = has_plain_tables(db, path, NULL) ? database_meta(db, "version") : NULL;
-    return error_set(error, SIM_ERROR_RESULT, "%s: written by another version of banyan (%s, schema %d; this is %s, "
-                     "schema %d); use that version, or repeat the experiment with -o DIR", path,
-                     version ? version : "unknown", (int)schema, BANYAN_VERSION, BANYAN_SCHEMA);
+    sqlite3_file *file = NULL;
+    sqlite3_file_control(db, "main", SQLITE_FCNTL_FILE_POINTER, &file);
+    return file && file->pMethods ? file : NULL;
+}
+
+bool database_has_locks(sqlite3 *db)
+{
+    sqlite3_file *file = file_of(db);
+    int reserved;
+    return !file || file->pMethods->xCheckReservedLock(file, &reserved) == SQLITE_OK;
+}
+
+bool database_uses_log(sqlite3 *db)
+{
+    enum { READ_VERSION = 19 };         /* offset of this byte in the header; it is 2 in WAL mode */
+    sqlite3_file *file = file_of(db);
+    guint8 version = 0;
+    return file && file->pMethods->xRead(file, &version, 1, READ_VERSION) == SQLITE_OK && version == 2;
+}
+
+static bool exists_next_to(const char *file, const char *ending)
+{
+    g_autofree char *path = g_strconcat(file, ending, NULL);
+    return g_file_test(path, G_FILE_TEST_EXISTS);
+}
+
+static int probe(sqlite3 *db) { return sqlite3_exec(db, "SELECT count(*) FROM sqlite_master", NULL, NULL, NULL); }
+
+/* Opens a file next to other readers and a writer, in a way that neither changes it nor leaves files behind. */
+static int open_shared(const char *file, bool has_log, sqlite3 **db)
+{
+    g_autofree char *directory = g_path_get_dirname(file);
+    bool writable = g_access(file, W_OK) == 0 && g_access(directory, W_OK) == 0;
+    /* A connection that may write would copy the log of a killed run into the file.  One that may not write could not
+     * remove the log that it creates. */
+    int code = database_open(file, has_log ? "mode=ro" : "mode=rw", db);
+    if (code != SQLITE_OK) return code;
+    if (!database_has_locks(*db)) return SQLITE_IOERR;
+    if (!writable && database_uses_log(*db) && !exists_next_to(file, "-shm")) return SQLITE_READONLY;
+    return probe(*db);
+}
+
+/* Opens a file without locks and without shared memory.  The index of the log is then in the memory of this process. */
+static int open_alone(const char *file, bool has_log, sqlite3 **db)
+{
+    int code = database_open(file, has_log ? "mode=ro&vfs=unix-none" : "mode=ro&immutable=1", db);
+    if (code != SQLITE_OK) return code;
+    sqlite3_db_config(*db, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
+    sqlite3_exec(*db, "PRAGMA main.locking_mode = EXCLUSIVE", NULL, NULL, NULL);
+    return probe(*db);
 }
 
 static bool is_readable(sqlite3 *db, const char *path, GError **error)
 {
     int64_t application;
     if (!database_number(db, path, "PRAGMA application_id", &application, error)) return false;
-    if (application == DATABASE_APPLICATION) return database_is_known(db, path, error) && upgrade_view(db, path, error);
-    return error_set(error, SIM_ERROR_RESULT, "%s: not a results database of banyan", path);
-}
-
-char *database_uri(const char *path)
-{
-    g_autofree char *log = g_strconcat(path, "-wal", NULL), *absolute = g_canonicalize_filename(path, NULL);
-    g_autofree char *escaped = g_uri_escape_string(absolute, "/", FALSE);
-    return g_strconcat("file:", escaped, g_file_test(log, G_FILE_TEST_EXISTS) ? NULL : "?immutable=1", NULL);
+    if (application != DATABASE_APPLICATION)
+        return error_set(error, SIM_ERROR_RESULT, "%s: not a results database of banyan", path);
+    return upgrade_check(db, path, error) && upgrade_view(db, path, error);
 }
 
 sqlite3 *database_read(const char *path, GError **error)
 {
     g_autofree char *file = database_path(path);
-    int64_t tables;
     if (!g_file_test(file, G_FILE_TEST_EXISTS))
         return error_set(error, SIM_ERROR_FILE, "%s: file not found", file), NULL;
     sqlite3 *db = NULL;
-    int code = sqlite3_open_v2(file, &db, SQLITE_OPEN_READWRITE, NULL);
-    if (code == SQLITE_OK && !database_number(db, file, "SELECT count(*) FROM sqlite_master", &tables, NULL))
-        code = sqlite3_errcode(db) & 0xff;
-    if (code == SQLITE_CANTOPEN || code == SQLITE_READONLY) {
-        g_autofree char *uri = database_uri(file);
+    int code = open_shared(file, exists_next_to(file, "-wal"), &db);
+    if (code == SQLITE_CANTOPEN || code == SQLITE_READONLY || code == SQLITE_IOERR) {
         sqlite3_close(db);
-        sqlite3_open_v2(uri, &db, SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, NULL);
+        code = open_alone(file, exists_next_to(file, "-wal"), &db);
     }
-    if (is_readable(db, file, error)) return db;
+    if (code == SQLITE_OK ? is_readable(db, file, error) : database_fail(db, file, error)) return db;
     sqlite3_close(db);
     return NULL;
 }

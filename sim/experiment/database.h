@@ -4,6 +4,7 @@
 #include <glib.h>
 #include <sqlite3.h>
 #include <stdbool.h>
+#include <stdint.h>
 
 #include "experiment/version.h"
 
@@ -11,6 +12,9 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(sqlite3_stmt, sqlite3_finalize)
 
 /* The application id that marks an SQLite file as results of banyan: the letters "BANY". */
 #define DATABASE_APPLICATION 0x42414e59
+
+/* The longest time that a reader waits for a lock, ms. */
+enum { DATABASE_WAIT_MS = 10000 };
 
 /* Sets *error to the last error of `db`, and returns false.  The code is SIM_ERROR_MACHINE (disk or memory),
  * SIM_ERROR_FILE (no permission) or SIM_ERROR_RESULT (all others). */
@@ -29,12 +33,15 @@ char *database_meta(sqlite3 *db, const char *key);
  * present ones.  On failure, returns NULL and sets *error.  Close the database with sqlite3_close(). */
 sqlite3 *database_read(const char *path, GError **error);
 
-/* Checks that the database has a released schema, and that no table was replaced by a view.  If not, returns false and
- * sets *error (SIM_ERROR_RESULT). */
-bool database_is_known(sqlite3 *db, const char *path, GError **error);
+/* Opens the file `path` with the parameters of an SQLite URI, such as "mode=ro", and returns SQLite's code.  Close *db
+ * also after a failure. */
+int database_open(const char *path, const char *parameters, sqlite3 **db);
 
-/* Returns a URI for `path` with which SQLite can read the database even if the directory is read-only.  Free it. */
-char *database_uri(const char *path);
+/* False if the file system of an open database refuses file locks. */
+bool database_has_locks(sqlite3 *db);
+
+/* True if the file of an open database is in WAL mode: new rows first go to the log, results.db-wal. */
+bool database_uses_log(sqlite3 *db);
 
 /* Creates a directory for results, and its parents if necessary. */
 bool database_make_directory(const char *directory, GError **error);

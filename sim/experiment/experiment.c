@@ -9,6 +9,7 @@
 #include "experiment/agreement.h"
 #include "experiment/machine.h"
 #include "experiment/numbering.h"
+#include "experiment/pack.h"
 #include "experiment/progress.h"
 #include "experiment/ranks.h"
 #include "experiment/statistics.h"
@@ -47,6 +48,7 @@ typedef struct {
     Run *runs;
     uint64_t only;              /* number of the run that --only selects; UINT64_MAX: do all runs */
     bool repeats;               /* true if the runs are repeated, only to record the data for figures */
+    GError *not_stored;         /* why a commit between two results has failed; else NULL */
 } Course;
 
 static bool adaptive(const Course *course) { return !isnan(course->plan->precision) && course->only == UINT64_MAX; }
@@ -82,7 +84,9 @@ static RunResult *work(void *data, uint64_t job, GError **error)
     }
     recording.trace = trace;
     recording.threads = experiment->threads;
-    return (experiment->work ? experiment->work : world_run)(scenario, key.seed, &recording, error);
+    RunResult *result = (experiment->work ? experiment->work : world_run)(scenario, key.seed, &recording, error);
+    if (result && !(job & JOB_REPEAT)) pack_result(result, course->plan->precision_metric);
+    return result;
 }
 
 /* True if a normal run of this replication does not record all data that figures need. */
@@ -165,6 +169,7 @@ static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const
     /* With MPI, a result can arrive after its job was cancelled and another kind of job has begun.  Ignore it. */
     if ((job & FOR_FIGURES) != course->details) return POOL_CONTINUE;
     if (course->repeats && !result) return POOL_CONTINUE;               /* keep the results of the first attempt */
+    if (course->not_stored) return POOL_FAILED;
     bool stored = result ? store_put(course->store, &key, result, error)
                          : store_fail(course->store, &key, failure->message, error);
     if (!stored) return POOL_FAILED;
@@ -180,7 +185,22 @@ static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const
     return judge(course, run % course->group_count);
 }
 
-static void tick(void *data) { progress_draw(&((Course *)data)->progress); }
+static void tick(void *data)
+{
+    Course *course = data;
+    if (!course->not_stored) store_tick(course->store, &course->not_stored);
+    progress_draw(&course->progress);
+}
+
+/* Does the jobs of the pool, and commits their results, also after Ctrl-C. */
+static bool run_jobs(Course *course, const Pool *pool, GError **error)
+{
+    bool finished = pool_run(pool, error);
+    if (!course->not_stored && store_commit(course->store, &course->not_stored)) return finished;
+    g_clear_error(error);
+    g_propagate_error(error, g_steal_pointer(&course->not_stored));
+    return false;
+}
 
 static void add_finished(void *data, uint64_t id, double value)
 {
@@ -298,7 +318,7 @@ static bool record_drawn(Course *course, const Pool *pool, GError **error)
     course->repeats = true;
     bool recorded = course->details != 0;
     course->details = FOR_FIGURES;
-    return (recorded || pool_run(pool, error)) && store_set_drawn(course->store, drawn, error);
+    return (recorded || run_jobs(course, pool, error)) && store_set_drawn(course->store, drawn, error);
 }
 
 static bool run_all(Course *course, GError **error)
@@ -320,8 +340,9 @@ static bool run_all(Course *course, GError **error)
         if (!agreement_check(course->store, course->plan, &pool, error) || !store_take_over(course->store, error))
             return false;
     }
-    if (verdict != POOL_ENOUGH && !pool_run(&pool, error)) return false;
-    return trim(course, error) && (course->experiment->wanted || record_drawn(course, &pool, error));
+    if (verdict != POOL_ENOUGH && !run_jobs(course, &pool, error)) return false;
+    return trim(course, error) && (course->experiment->wanted || record_drawn(course, &pool, error)) &&
+           store_commit(course->store, error);
 }
 
 /* Returns an error that lists the failed runs with numbers below `limit`; NULL if there are none.  `runs` is the number

@@ -42,46 +42,44 @@ static bool same_origin(char *const *first, char *const *other, GError **error)
                      difference);
 }
 
-/* Returns true and sets *error if at least one run is in both databases, or if the check fails. */
-static bool overlaps(sqlite3 *db, const char *file, GError **error)
+/* Checks that no run of `source` is in `db`. */
+static bool has_new_runs(sqlite3 *db, sqlite3 *source, const char *file, GError **error)
 {
-    g_autoptr(sqlite3_stmt) row = NULL;
-    sqlite3_prepare_v2(db, "SELECT variant, point, replication, count(*) OVER () FROM source.run "
-                       "WHERE id IN (SELECT id FROM main.run) ORDER BY id LIMIT 1", -1, &row, NULL);
-    int code = sqlite3_step(row);
-    if (code == SQLITE_ROW)
-        error_set(error, SIM_ERROR_RESULT, "%s: %d runs are also in an earlier file, for example %s %s, "
-                  "replication %d; use a different first-replication on each machine", file, sqlite3_column_int(row, 3),
-                  (const char *)sqlite3_column_text(row, 0), (const char *)sqlite3_column_text(row, 1),
-                  sqlite3_column_int(row, 2));
-    else if (code != SQLITE_DONE) database_fail(db, file, error);
-    return code != SQLITE_DONE;
+    g_autoptr(sqlite3_stmt) runs = NULL, stored = NULL;
+    g_autofree char *example = NULL;
+    int count = 0, code;
+    sqlite3_prepare_v2(source, "SELECT id, printf('%s %s, replication %d', variant, point, replication) FROM run "
+                       "ORDER BY id", -1, &runs, NULL);
+    sqlite3_prepare_v2(db, "SELECT 1 FROM run WHERE id = ?", -1, &stored, NULL);
+    while ((code = sqlite3_step(runs)) == SQLITE_ROW) {
+        sqlite3_reset(stored);
+        sqlite3_bind_int64(stored, 1, sqlite3_column_int64(runs, 0));
+        if (sqlite3_step(stored) == SQLITE_ROW && !count++) example = g_strdup((char *)sqlite3_column_text(runs, 1));
+    }
+    if (code != SQLITE_DONE) return database_fail(source, file, error);
+    return !count || error_set(error, SIM_ERROR_RESULT, "%s: %d runs are also in an earlier file, for example %s; use a "
+                               "different first-replication on each machine", file, count, example);
 }
 
 /* Copies the runs of the database `file`.  The data for figures is copied only from the first database. */
 static bool copy(sqlite3 *db, const char *file, const char *target, bool first, GError **error)
 {
-    g_autofree char *uri = database_uri(file);          /* contains no quotes, because they are escaped */
-    g_autofree char *attach = g_strdup_printf("ATTACH '%s' AS source", uri);
-    if (!database_exec(db, file, attach, error) || overlaps(db, file, error)) return false;
-    g_autoptr(GString) sql = g_string_new("BEGIN IMMEDIATE;INSERT INTO main.run SELECT * FROM source.run ORDER BY id;");
-    if (first)
-        g_string_append(sql, "INSERT INTO main.meta SELECT * FROM source.meta WHERE key <> 'expectations';"
-                        "REPLACE INTO main.meta VALUES('schema', '" G_STRINGIFY(BANYAN_SCHEMA) "');");
-    for (guint i = 0; schema_run_tables[i]; i++) {
-        const char *table = schema_run_tables[i];
-        g_autofree char *rows = upgrade_query(db, "source", table);
-        bool detail = g_strv_contains(schema_detail_tables, table);
-        g_string_append_printf(sql, "INSERT INTO main.%s %s%s ORDER BY stored.rowid;", table, rows, !first && detail ?
-                               " WHERE (SELECT value FROM meta WHERE key = 'details') IS NOT 'figures'" : "");
-    }
-    g_string_append(sql, "COMMIT; DETACH source");
-    return database_exec(db, target, sql->str, error);
+    sqlite3 *source = database_read(file, error);
+    if (!source) return false;
+    g_autofree char *details = database_meta(source, "details");
+    bool all = first || g_strcmp0(details, "figures") != 0;
+    /* One transaction, because a run may be adding to the source. */
+    bool ok = database_exec(source, file, "BEGIN", error) && has_new_runs(db, source, file, error);
+    for (const char *const *table = schema_tables; ok && *table; table++)
+        if (strcmp(*table, "meta") == 0 ? first : all || !g_strv_contains(schema_detail_tables, *table))
+            ok = upgrade_copy(source, file, db, target, *table, error);
+    sqlite3_close(source);
+    return ok;
 }
 
 static bool fill(sqlite3 *db, const char *const *sources, const char *target, GError **error)
 {
-    if (!database_exec(db, target, "PRAGMA synchronous = NORMAL", error)) return false;
+    if (!database_exec(db, target, "PRAGMA synchronous = NORMAL; BEGIN", error)) return false;
     if (!schema_create(db, target, error)) return false;
     g_auto(GStrv) first = origin_read(sources[0], error);
     if (!first) return false;
@@ -90,7 +88,8 @@ static bool fill(sqlite3 *db, const char *const *sources, const char *target, GE
         if (!origin || !same_origin(first, origin, error)) return false;
         if (!copy(db, origin[PATH], target, i == 0, error)) return false;
     }
-    return true;
+    return database_exec(db, target, "DELETE FROM meta WHERE key = 'expectations';"
+                         "REPLACE INTO meta VALUES('schema', '" G_STRINGIFY(BANYAN_SCHEMA) "'); COMMIT", error);
 }
 
 bool merge_results(const char *const *sources, const char *directory, GError **error)
@@ -103,9 +102,9 @@ bool merge_results(const char *const *sources, const char *directory, GError **e
     g_autofree char *unfinished = g_strconcat(path, ".part", NULL);
     sqlite3 *db = NULL;
     g_unlink(unfinished);
-    int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_URI;
-    bool ok = sqlite3_open_v2(unfinished, &db, flags, NULL) == SQLITE_OK ? fill(db, sources, unfinished, error)
-                                                                         : database_fail(db, unfinished, error);
+    /* No other program knows this file, so it needs no locks, which some file systems lack. */
+    bool opened = database_open(unfinished, "mode=rwc&vfs=unix-none", &db) == SQLITE_OK;
+    bool ok = opened ? fill(db, sources, unfinished, error) : database_fail(db, unfinished, error);
     sqlite3_close(db);
     if (ok && g_rename(unfinished, path) < 0)
         ok = error_set(error, SIM_ERROR_MACHINE, "%s: cannot write: %s", path, g_strerror(errno));

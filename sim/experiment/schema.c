@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "experiment/blocks.h"
+
 #define NAME_OF(table, array, Row, COLUMNS, unique) #table,
 const char *const schema_run_tables[] = { RESULT_TABLES(NAME_OF) "problem", "origin", NULL };
 
@@ -44,7 +46,7 @@ const char *const schema_views[] = { "outcome", "summary", "paired", "latency", 
 
 bool schema_numbers_rows(const ResultTable *table) { return strcmp(table->name, "packet") == 0; }
 
-static const char *type_name(ColumnType type)
+const char *schema_type(ColumnType type)
 {
     if (type == COLUMN_TEXT) return "TEXT";
     return type == COLUMN_REAL || type == COLUMN_TIME ? "REAL" : "INTEGER";
@@ -56,7 +58,7 @@ static void add_table(GString *sql, const ResultTable *table)
     g_string_append_printf(sql, "CREATE TABLE %s(run INTEGER NOT NULL", table->name);
     for (const Column *column = table->columns; column->name; column++)
         g_string_append_printf(sql, ", %s%s %s", column->name, column->type == COLUMN_TIME ? "_s" : "",
-                               type_name(column->type));
+                               schema_type(column->type));
     if (schema_numbers_rows(table)) g_string_append(sql, ", number INTEGER");
     bool unique = *table->unique;
     g_string_append_printf(sql, "); CREATE %sINDEX %s_run ON %s(run%s%s);", unique ? "UNIQUE " : "", table->name,
@@ -67,9 +69,24 @@ bool schema_create(sqlite3 *db, const char *path, GError **error)
 {
     GString *sql = g_string_new("");
     g_string_printf(sql, "PRAGMA application_id = %d; PRAGMA user_version = %d;", DATABASE_APPLICATION, BANYAN_SCHEMA);
-    for (const ResultTable *table = result_tables; table->name; table++) add_table(sql, table);
+    for (const ResultTable *table = result_tables; table->name; table++)
+        if (!pack_is_packed(table)) add_table(sql, table);
+    blocks_schema(sql);
     g_autofree char *text = g_string_free(g_string_append(sql, fixed), FALSE);
     return database_exec(db, path, text, error);
+}
+
+const ResultTable *schema_result_table(const char *name)
+{
+    for (const ResultTable *table = result_tables; table->name; table++)
+        if (strcmp(table->name, name) == 0) return table;
+    return NULL;
+}
+
+const ResultTable *schema_packed_table(const char *name)
+{
+    const ResultTable *table = schema_result_table(name);
+    return table && pack_is_packed(table) ? table : NULL;
 }
 
 char **schema_columns(const char *name)
@@ -80,8 +97,7 @@ char **schema_columns(const char *name)
     };
     for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
         if (strcmp(others[i][0], name) == 0) return g_strsplit(others[i][1], " ", -1);
-    const ResultTable *table = result_tables;
-    while (strcmp(table->name, name) != 0) table++;
+    const ResultTable *table = schema_result_table(name);
     g_autoptr(GString) names = g_string_new("run");
     for (const Column *column = table->columns; column->name; column++)
         g_string_append_printf(names, " %s%s", column->name, column->type == COLUMN_TIME ? "_s" : "");

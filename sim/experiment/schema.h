@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The tables and views of results.db.  world/result.h defines the columns of most tables.
+/* The tables and views of results.db.  world/result.h defines the columns of most tables; blocks.h says how
+ * the large ones are stored.
  *
  * Figures and replays show one replication.  Its number is stored in the table `meta` under the key `drawn`.  Its runs
  * also fill the tables in schema_detail_tables.  The table `delivery` has only the last publication, unless the
@@ -29,3 +30,10 @@ char **schema_columns(const char *name);
 
 /* True if the table has a last column `number`, which counts the rows of each run from 1. */
 bool schema_numbers_rows(const ResultTable *table);
+
+/* Returns the one of result_tables with this name, or NULL.  The second function returns only a packed table. */
+const ResultTable *schema_result_table(const char *name);
+const ResultTable *schema_packed_table(const char *name);
+
+/* Returns the SQL name of a type. */
+const char *schema_type(ColumnType type);

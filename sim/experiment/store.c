@@ -1,34 +1,36 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "experiment/store.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <math.h>
 #include <string.h>
-#include <sys/file.h>
-#include <unistd.h>
 
 #include "core/error.h"
+#include "experiment/rows.h"
 #include "experiment/schema.h"
 #include "experiment/settings.h"
 #include "experiment/upgrade.h"
+#include "experiment/writer.h"
 
-enum { READERS_MS = 10000 };            /* maximum time to wait for programs that read the database, ms */
-enum { TABLES_MOST = 16 };
-enum { GROUP = 16 };                    /* number of rows per INSERT; twice as fast as one INSERT for each row */
+enum { COMMIT_US = 200000 };            /* shortest time between two commits */
 
 struct Store {
-    int directory;              /* file descriptor of the directory, which is locked */
-    sqlite3 *db;
-    char *path;
+    Writer writer;
+    Rows *rows;                 /* NULL: nothing can be stored */
     const Plan *plan;
     char *set;                  /* the values of --set, one per line */
     char *earlier;              /* the other version that wrote the results, until store_take_over(); else NULL */
-    sqlite3_stmt *one[TABLES_MOST];     /* for each table in result_tables: statement that inserts 1 row */
-    sqlite3_stmt *groups[TABLES_MOST];  /* for each table in result_tables: statement that inserts GROUP rows */
+    gint64 commit_due;          /* monotonic time from which new runs are committed, µs */
 };
 
-static bool fail(const Store *store, GError **error) { return database_fail(store->db, store->path, error); }
+static bool fail(const Store *store, GError **error)
+{
+    return database_fail(store->writer.db, store->writer.path, error);
+}
+
+static bool number(const Store *store, const char *sql, int64_t *out, GError **error)
+{
+    return database_number(store->writer.db, store->writer.path, sql, out, error);
+}
 
 /* Runs SQL statements.  `format` is like that of printf(), but %Q inserts a text in SQL quotes. */
 static bool exec(const Store *store, GError **error, const char *format, ...)
@@ -37,7 +39,7 @@ static bool exec(const Store *store, GError **error, const char *format, ...)
     va_start(args, format);
     char *sql = sqlite3_vmprintf(format, args);
     va_end(args);
-    bool done = database_exec(store->db, store->path, sql, error);
+    bool done = database_exec(store->writer.db, store->writer.path, sql, error);
     sqlite3_free(sql);
     return done;
 }
@@ -45,13 +47,9 @@ static bool exec(const Store *store, GError **error, const char *format, ...)
 void store_free(Store *store)
 {
     if (!store) return;
-    for (guint i = 0; i < TABLES_MOST; i++) {
-        sqlite3_finalize(store->one[i]);
-        sqlite3_finalize(store->groups[i]);
-    }
-    sqlite3_close(store->db);
-    if (store->directory >= 0) close(store->directory);
-    g_free(store->path);
+    if (store->rows) store_commit(store, NULL);
+    rows_free(store->rows);
+    writer_close(&store->writer);
     g_free(store->set);
     g_free(store->earlier);
     g_free(store);
@@ -59,46 +57,15 @@ void store_free(Store *store)
 
 static bool refuse(const Store *store, int code, const char *why, GError **error)
 {
-    return error_set(error, code, "%s: %s", store->path, why);
-}
-
-/* Locks the directory, so that two experiments cannot use it at the same time.  If the file system has no flock(),
- * the directory stays unlocked, and only the lock of the database keeps other experiments out. */
-static bool lock_directory(Store *store, const char *directory, GError **error)
-{
-    store->directory = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (store->directory < 0 || flock(store->directory, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK) return true;
-    return refuse(store, SIM_ERROR_RESULT,
-                  "in use by another program; wait until it ends, or choose another directory with -o",
-                  error);
-}
-
-/* Opens and locks the database, and sets *tables to the number of its tables.  Waits for programs that still read it.
- * The exclusive lock also lets SQLite work on network file systems, because then it needs no shared memory. */
-static bool lock(Store *store, int64_t *tables, GError **error)
-{
-    int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
-    if (sqlite3_open_v2(store->path, &store->db, flags, NULL) != SQLITE_OK)
-        return fail(store, error);
-    if (sqlite3_db_readonly(store->db, "main") == 1)
-        return refuse(store, SIM_ERROR_FILE, "is read-only; choose another directory with -o", error);
-    sqlite3_busy_timeout(store->db, READERS_MS);
-    int64_t application;
-    if (!exec(store, error, "PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; COMMIT") ||
-        !database_number(store->db, store->path, "PRAGMA application_id", &application, error) ||
-        !database_number(store->db, store->path, "SELECT count(*) FROM sqlite_master", tables, error))
-        return false;
-    if (!*tables || application == DATABASE_APPLICATION) return true;
-    return refuse(store, SIM_ERROR_RESULT,
-                  "is a database of another program; move it away, or choose another directory with -o", error);
+    return error_set(error, code, "%s: %s", store->writer.path, why);
 }
 
 /* Deletes all tables.  Keeps the file itself, because this program has locked it. */
 static bool reset(Store *store, GError **error)
 {
-    sqlite3_db_config(store->db, SQLITE_DBCONFIG_RESET_DATABASE, 1, NULL);
+    sqlite3_db_config(store->writer.db, SQLITE_DBCONFIG_RESET_DATABASE, 1, NULL);
     bool done = exec(store, error, "VACUUM");
-    sqlite3_db_config(store->db, SQLITE_DBCONFIG_RESET_DATABASE, 0, NULL);
+    sqlite3_db_config(store->writer.db, SQLITE_DBCONFIG_RESET_DATABASE, 0, NULL);
     return done;
 }
 
@@ -120,9 +87,10 @@ static bool put_all_meta(Store *store, const Plan *plan, const char *set, GError
 static bool fits(const Store *store, const Plan *plan, const char *set, GError **error)
 {
     static const char fix[] = "use --fresh to delete the old results, or -o DIR to keep both";
-    g_autofree char *hash = database_meta(store->db, "hash"), *text = database_meta(store->db, "scenario");
-    g_autofree char *old_set = database_meta(store->db, "overrides"), *inputs = database_meta(store->db, "inputs");
-    g_autofree char *version = database_meta(store->db, "version");
+    sqlite3 *db = store->writer.db;
+    g_autofree char *hash = database_meta(db, "hash"), *text = database_meta(db, "scenario");
+    g_autofree char *old_set = database_meta(db, "overrides"), *inputs = database_meta(db, "inputs");
+    g_autofree char *version = database_meta(db, "version");
     bool keys_only = g_strcmp0(version, "0.1.0") == 0;          /* this version did not record the input files */
     if (!hash || !text || !old_set || !version || (!inputs && !keys_only))
         return refuse(store, SIM_ERROR_RESULT, "is damaged: rows missing in table meta; move it away", error);
@@ -135,67 +103,53 @@ static bool fits(const Store *store, const Plan *plan, const char *set, GError *
     return refuse(store, SIM_ERROR_RESULT, why, error);
 }
 
-static bool prepare_insert(const Store *store, const ResultTable *table, guint count, sqlite3_stmt **statement,
-                           GError **error)
-{
-    g_autoptr(GString) sql = g_string_new("INSERT INTO ");
-    g_string_append(sql, table->name);
-    for (guint i = 0; i < count; i++) {
-        g_string_append(sql, i ? "), (?" : " VALUES(?");
-        for (const Column *column = table->columns; column->name; column++) g_string_append(sql, ", ?");
-        if (schema_numbers_rows(table)) g_string_append(sql, ", ?");
-    }
-    g_string_append_c(sql, ')');
-    return sqlite3_prepare_v2(store->db, sql->str, -1, statement, NULL) == SQLITE_OK || fail(store, error);
-}
-
-/* Prepares the INSERT statements.  Also creates a trigger: deleting a run deletes its rows in all other tables. */
-static bool prepare_rows(Store *store, GError **error)
-{
-    for (guint i = 0; result_tables[i].name; i++) {
-        g_assert(i < TABLES_MOST);
-        if (!prepare_insert(store, &result_tables[i], 1, &store->one[i], error) ||
-            !prepare_insert(store, &result_tables[i], GROUP, &store->groups[i], error)) return false;
-    }
-    g_autoptr(GString) sql = g_string_new("CREATE TEMP TRIGGER forget AFTER DELETE ON main.run BEGIN ");
-    for (guint i = 0; schema_run_tables[i]; i++)
-        g_string_append_printf(sql, "DELETE FROM %s WHERE run = OLD.id;", schema_run_tables[i]);
-    return exec(store, error, "%s END", sql->str);
-}
-
-static bool begin_writing(const Store *store, GError **error)
-{
-    return exec(store, error, "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; BEGIN IMMEDIATE");
-}
-
+/* Records the scenario, commits, and prepares the statements that store runs. */
 static bool end_preparing(Store *store, GError **error)
 {
-    return put_all_meta(store, store->plan, store->set, error) && exec(store, error, "COMMIT") &&
-           prepare_rows(store, error);
+    if (!put_all_meta(store, store->plan, store->set, error) || !exec(store, error, "COMMIT")) return false;
+    store->rows = rows_new(store->writer.db, store->writer.path, error);
+    return store->rows != NULL;
 }
 
-static bool prepare(Store *store, const Plan *plan, const char *set, bool fresh, GError **error)
+static bool create(Store *store, bool has_tables, GError **error)
 {
-    int64_t tables, finished = 0;
-    if (!lock(store, &tables, error)) return false;
-    if (tables && !fresh && !database_is_known(store->db, store->path, error)) return false;
-    static const char any[] = "SELECT EXISTS (SELECT 1 FROM run WHERE status = 'done')";
+    return writer_start(&store->writer, error) && (!has_tables || reset(store, error)) &&
+           exec(store, error, "BEGIN IMMEDIATE") && schema_create(store->writer.db, store->writer.path, error) &&
+           end_preparing(store, error);
+}
+
+static bool prepare(Store *store, bool fresh, GError **error)
+{
+    const Plan *plan = store->plan;
+    int64_t application, tables, finished;
+    if (!number(store, "PRAGMA application_id", &application, error) ||
+        !number(store, "SELECT count(*) FROM sqlite_master", &tables, error)) return false;
+    if (tables && application != DATABASE_APPLICATION)
+        return refuse(store, SIM_ERROR_RESULT,
+                      "is a database of another program; move it away, or choose another directory with -o", error);
+    if (!tables || fresh) return create(store, tables, error);
+    if (!upgrade_check(store->writer.db, store->writer.path, error) ||
+        !number(store, "SELECT EXISTS (SELECT 1 FROM run WHERE status = 'done')", &finished, error)) return false;
     /* If all earlier runs failed, delete them, because the scenario was probably corrected. */
-    if (tables && !fresh && database_number(store->db, store->path, any, &finished, NULL))
-        fresh = !finished;
-    if (tables && fresh && !reset(store, error)) return false;
-    if (!tables || fresh)
-        return begin_writing(store, error) && schema_create(store->db, store->path, error) &&
-               end_preparing(store, error);
-    int64_t schema;
-    if (!fits(store, plan, set, error) ||
-        !database_number(store->db, store->path, "PRAGMA user_version", &schema, error)) return false;
-    store->earlier = database_meta(store->db, "version");
-    if (schema == BANYAN_SCHEMA && strcmp(store->earlier, BANYAN_VERSION) == 0) return store_take_over(store, error);
+    if (!finished) return create(store, true, error);
+    if (!fits(store, plan, store->set, error)) return false;
+    store->earlier = database_meta(store->writer.db, "version");
+    if (strcmp(store->earlier, BANYAN_VERSION) == 0) return store_take_over(store, error);
     /* The file keeps its version.  Only [plot], [expect] or the like can have changed. */
-    g_autofree char *text = database_meta(store->db, "scenario");
+    g_autofree char *text = database_meta(store->writer.db, "scenario");
     return strcmp(text, plan->text) == 0 ||
-           exec(store, error, "REPLACE INTO meta VALUES('scenario', %Q), ('title', %Q)", plan->text, plan->title);
+           (writer_start(&store->writer, error) &&
+            exec(store, error, "REPLACE INTO meta VALUES('scenario', %Q), ('title', %Q)", plan->text, plan->title));
+}
+
+Store *store_open(const char *directory, const Plan *plan, const char *const *overrides, bool fresh, GError **error)
+{
+    if (!database_make_directory(directory, error)) return NULL;
+    g_autoptr(Store) store = g_new0(Store, 1);
+    store->plan = plan;
+    store->set = overrides ? g_strjoinv("\n", (char **)overrides) : g_strdup("");
+    if (!writer_open(&store->writer, directory, error) || !prepare(store, fresh, error)) return NULL;
+    return g_steal_pointer(&store);
 }
 
 const char *store_earlier(const Store *store) { return store->earlier; }
@@ -203,26 +157,31 @@ const char *store_earlier(const Store *store) { return store->earlier; }
 bool store_take_over(Store *store, GError **error)
 {
     g_autofree char *earlier = g_steal_pointer(&store->earlier);
-    if (!begin_writing(store, error) || !upgrade_file(store->db, store->path, error)) return false;
+    bool converts = !upgrade_is_done(store->writer.db);
+    if (!writer_start(&store->writer, error) || !exec(store, error, "BEGIN IMMEDIATE")) return false;
+    if (converts && !upgrade_file(store->writer.db, store->writer.path, error)) return false;
     /* 0.1.0 recorded the data for figures in replication 0. */
     if (strcmp(earlier, BANYAN_VERSION) != 0 &&
         !exec(store, error, "INSERT OR IGNORE INTO origin SELECT id, %Q FROM run;"
               "INSERT OR IGNORE INTO meta SELECT 'drawn', '0' FROM run WHERE replication = 0 AND %Q = '0.1.0' LIMIT 1",
               earlier, earlier)) return false;
-    return end_preparing(store, error);
+    if (!end_preparing(store, error)) return false;
+    if (converts) exec(store, NULL, "VACUUM");          /* only makes the file smaller */
+    return true;
 }
 
 bool store_is_mixed(const Store *store)
 {
     int64_t mixed = 0;
-    return database_number(store->db, store->path, "SELECT EXISTS (SELECT 1 FROM origin)", &mixed, NULL) && mixed;
+    return number(store, "SELECT EXISTS (SELECT 1 FROM origin)", &mixed, NULL) && mixed;
 }
 
 RunResult *store_metrics(Store *store, uint64_t id, GError **error)
 {
     g_autoptr(sqlite3_stmt) row = NULL;
     g_autoptr(RunResult) result = result_new();
-    sqlite3_prepare_v2(store->db, "SELECT name, value FROM metric WHERE run = ? AND name NOT NULL", -1, &row, NULL);
+    sqlite3_prepare_v2(store->writer.db, "SELECT name, value FROM metric WHERE run = ? AND name NOT NULL", -1, &row,
+                       NULL);
     sqlite3_bind_int64(row, 1, (int64_t)id);
     int code;
     while ((code = sqlite3_step(row)) == SQLITE_ROW) {
@@ -233,124 +192,69 @@ RunResult *store_metrics(Store *store, uint64_t id, GError **error)
     return code == SQLITE_DONE ? g_steal_pointer(&result) : (fail(store, error), NULL);
 }
 
-Store *store_open(const char *directory, const Plan *plan, const char *const *overrides, bool fresh, GError **error)
+/* Begins a transaction, unless the last one is still open. */
+static bool begin(const Store *store, GError **error)
 {
-    if (!database_make_directory(directory, error)) return NULL;
-    Store *store = g_new0(Store, 1);
-    store->plan = plan;
-    store->set = overrides ? g_strjoinv("\n", (char **)overrides) : g_strdup("");
-    store->path = g_build_filename(directory, "results.db", NULL);
-    if (lock_directory(store, directory, error) && prepare(store, plan, store->set, fresh, error)) return store;
-    store_free(store);
-    return NULL;
+    if (!store->rows) return refuse(store, SIM_ERROR_MACHINE, "cannot store more runs after an error", error);
+    return !sqlite3_get_autocommit(store->writer.db) || exec(store, error, "BEGIN IMMEDIATE");
 }
 
-/* Sets one parameter of a statement.  SQLite stores NaN as NULL. */
-static void bind_cell(sqlite3_stmt *statement, int position, ColumnType type, const void *cell)
+/* Removes all changes since the last commit, so that no run is stored in part.  Returns false. */
+static bool give_up(Store *store)
 {
-    switch (type) {
-    case COLUMN_TEXT: sqlite3_bind_text(statement, position, *(const ResultTEXT *)cell, -1, SQLITE_STATIC); break;
-    case COLUMN_REAL: sqlite3_bind_double(statement, position, *(const ResultREAL *)cell); break;
-    case COLUMN_WHOLE: sqlite3_bind_int64(statement, position, (int64_t)*(const ResultWHOLE *)cell); break;
-    case COLUMN_COUNT: sqlite3_bind_int64(statement, position, *(const ResultCOUNT *)cell); break;
-    case COLUMN_NODE: {
-        NodeId node = *(const ResultNODE *)cell;
-        if (node == NODE_NONE) sqlite3_bind_null(statement, position);
-        else sqlite3_bind_int64(statement, position, node);
-        break;
-    }
-    case COLUMN_TIME: {
-        SimTime time = *(const ResultTIME *)cell;
-        sqlite3_bind_double(statement, position, time < 0 ? NAN : (double)time / 1e9);
-        break;
-    }
-    }
-}
-
-/* Stores `count` rows of one table; `count` must be 1 or GROUP.  `number` is that of the first row in its run. */
-static bool put_rows(Store *store, guint table, uint64_t run, const void *first, guint count, guint number)
-{
-    sqlite3_stmt *statement = count == 1 ? store->one[table] : store->groups[table];
-    int position = 1;
-    for (guint i = 0; i < count; i++) {
-        const char *row = (const char *)first + i * result_tables[table].row_size;
-        sqlite3_bind_int64(statement, position++, (int64_t)run);
-        for (const Column *column = result_tables[table].columns; column->name; column++)
-            bind_cell(statement, position++, column->type, row + column->offset);
-        if (schema_numbers_rows(&result_tables[table])) sqlite3_bind_int64(statement, position++, number + i);
-    }
-    sqlite3_step(statement);
-    return sqlite3_reset(statement) == SQLITE_OK;
-}
-
-static bool put_tables(Store *store, uint64_t run, const RunResult *result)
-{
-    double speed = result->wall_s > 0 ? (double)result->event_count / result->wall_s : NAN;
-    for (guint i = 0; result_tables[i].name; i++) {
-        const GArray *array = result_array(result, &result_tables[i]);
-        for (guint r = 0, count; r < array->len; r += count) {
-            count = array->len - r < GROUP ? 1 : GROUP;
-            if (!put_rows(store, i, run, array->data + r * result_tables[i].row_size, count, r + 1)) return false;
-        }
-    }
-    /* Table number 0 is `metric`.  Add the time and the speed of the run to it. */
-    return put_rows(store, 0, run, &(MetricRow){ "wall_s", result->wall_s, NAN, NAN }, 1, 0) &&
-           put_rows(store, 0, run, &(MetricRow){ "events_per_s", speed, NAN, NAN }, 1, 0);
-}
-
-/* Begins a transaction and replaces the row of a run in the table `run`.  `values` are its status, number of events and
- * duration, in SQL syntax. */
-static bool begin(const Store *store, const RunKey *key, const char *values, GError **error)
-{
-    return exec(store, error, "BEGIN IMMEDIATE; DELETE FROM run WHERE id = %lld;"
-                "INSERT INTO run VALUES(%lld, %Q, %Q, %u, %lld, %s)", key->id, key->id, key->variant, key->point,
-                key->replication, key->seed, values);
-}
-
-/* Ends a transaction: commits if `ok`, else removes its changes. */
-static bool end(const Store *store, bool ok, GError **error)
-{
-    if (ok && exec(store, error, "COMMIT")) return true;
+    g_clear_pointer(&store->rows, rows_free);
     exec(store, NULL, "ROLLBACK");
     return false;
 }
 
+bool store_commit(Store *store, GError **error)
+{
+    enum { PAUSE = 10 };        /* on a slow disk, pause this many times as long as a commit takes */
+    if (sqlite3_get_autocommit(store->writer.db)) return true;
+    gint64 start = g_get_monotonic_time();
+    if (!exec(store, error, "COMMIT")) return give_up(store);
+    gint64 end = g_get_monotonic_time();
+    store->commit_due = end + CLAMP(PAUSE * (end - start), COMMIT_US, PAUSE * COMMIT_US);
+    return true;
+}
+
+bool store_tick(Store *store, GError **error)
+{
+    return g_get_monotonic_time() < store->commit_due || store_commit(store, error);
+}
+
 bool store_put(Store *store, const RunKey *key, const RunResult *result, GError **error)
 {
-    g_autofree char *wall_s = format_number(result->wall_s);
-    g_autofree char *values = g_strdup_printf("'done', %" G_GUINT64_FORMAT ", %s", result->event_count, wall_s);
-    bool ok = begin(store, key, values, error) && (put_tables(store, key->id, result) || fail(store, error));
-    return end(store, ok, error);
+    return begin(store, error) && rows_put(store->rows, key, result, error) ? store_tick(store, error) : give_up(store);
 }
 
 bool store_fail(Store *store, const RunKey *key, const char *why, GError **error)
 {
-    bool ok = begin(store, key, "'failed', NULL, NULL", error) &&
-              exec(store, error, "INSERT INTO problem VALUES(%lld, %Q)", key->id, why);
-    return end(store, ok, error);
+    bool stored = begin(store, error) && rows_put(store->rows, key, NULL, error) &&
+                  exec(store, error, "INSERT INTO problem VALUES(%lld, %Q)", key->id, why);
+    return stored ? store_tick(store, error) : give_up(store);
 }
 
 bool store_forget_after(Store *store, const RunKey *key, uint32_t last, GError **error)
 {
-    return exec(store, error, "DELETE FROM run WHERE variant = %Q AND point = %Q AND replication > %u", key->variant,
-                key->point, last);
+    return (begin(store, error) && rows_forget_after(store->rows, key, last, error)) || give_up(store);
 }
 
 bool store_forget_details(Store *store, uint64_t id, GError **error)
 {
-    bool ok = exec(store, error, "BEGIN IMMEDIATE");
+    bool ok = begin(store, error);
     for (guint i = 0; ok && schema_detail_tables[i]; i++)
         ok = exec(store, error, "DELETE FROM %s WHERE run = %lld", schema_detail_tables[i], id);
-    return end(store, ok, error);
+    return ok || give_up(store);
 }
 
 bool store_finished(Store *store, const char *metric, void (*visit)(void *data, uint64_t id, double value), void *data,
                     GError **error)
 {
-    static const char sql[] = "SELECT id, value FROM run LEFT JOIN metric ON metric.run = run.id AND metric.name = ? "
+    static const char sql[] = "SELECT id, (SELECT value FROM metric WHERE metric.run = run.id AND name = ?) FROM run "
                               "WHERE status = 'done' ORDER BY id";
     g_autoptr(sqlite3_stmt) row = NULL;
-    if (sqlite3_prepare_v2(store->db, sql, -1, &row, NULL) != SQLITE_OK) return fail(store, error);
+    if (sqlite3_prepare_v2(store->writer.db, sql, -1, &row, NULL) != SQLITE_OK) return fail(store, error);
     sqlite3_bind_text(row, 1, metric, -1, SQLITE_STATIC);
     int code;
     while ((code = sqlite3_step(row)) == SQLITE_ROW) {
@@ -367,19 +271,19 @@ bool store_typical(Store *store, uint32_t first, uint64_t replications, uint64_t
     g_autofree char *sql = g_strdup_printf(
         "SELECT ifnull((SELECT replication FROM ("
         "  SELECT replication, value - avg(value) OVER (PARTITION BY variant, point) AS distance"
-        "  FROM run LEFT JOIN metric ON metric.run = run.id AND name = 'delivery_ratio'"
-        "  WHERE status = 'done' AND replication >= %u AND replication < %" G_GUINT64_FORMAT ") "
+        "  FROM (SELECT *, (SELECT value FROM metric WHERE metric.run = run.id AND name = 'delivery_ratio') AS value"
+        "  FROM run WHERE status = 'done' AND replication >= %u AND replication < %" G_GUINT64_FORMAT ")) "
         "GROUP BY replication HAVING count(*) = %" G_GUINT64_FORMAT
         " ORDER BY total(distance * distance), replication LIMIT 1), %u)",
         first, first + replications, groups, UINT32_MAX);
-    if (!database_number(store->db, store->path, sql, &replication, error)) return false;
+    if (!number(store, sql, &replication, error)) return false;
     *found = (uint32_t)replication;
     return true;
 }
 
 uint32_t store_drawn(const Store *store)
 {
-    g_autofree char *text = database_meta(store->db, "drawn");
+    g_autofree char *text = database_meta(store->writer.db, "drawn");
     uint64_t replication;
     if (!text || !parse_count(text, &replication, NULL)) return UINT32_MAX;
     return (uint32_t)MIN(replication, UINT32_MAX);
@@ -393,8 +297,6 @@ bool store_set_drawn(Store *store, uint32_t replication, GError **error)
 bool store_set_meta(const char *directory, const char *key, const char *value, GError **error)
 {
     g_autoptr(Store) store = g_new0(Store, 1);
-    store->path = g_build_filename(directory, "results.db", NULL);
-    if (!lock_directory(store, directory, error)) return false;
-    if (sqlite3_open_v2(store->path, &store->db, SQLITE_OPEN_READWRITE, NULL) != SQLITE_OK) return fail(store, error);
-    return exec(store, error, "REPLACE INTO meta VALUES(%Q, %Q)", key, value);
+    return writer_open(&store->writer, directory, error) && writer_start(&store->writer, error) &&
+           exec(store, error, "REPLACE INTO meta VALUES(%Q, %Q)", key, value);
 }

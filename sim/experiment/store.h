@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Writes the results of an experiment to the SQLite database results.db.
  *
- * Each run is stored in one transaction, so a crash loses only unfinished runs.  Seeds are stored as signed numbers; to
- * show one in a query, use printf('%u', seed). */
+ * A transaction has whole runs: one if runs end seldom, else those of about 0.2 s.  After a crash, the next command
+ * repeats the runs that were not committed.  Seeds are stored as signed numbers; to show one in a query, use
+ * printf('%u', seed). */
 #pragma once
 #include <stdbool.h>
 
@@ -40,9 +41,15 @@ RunResult *store_metrics(Store *store, uint64_t id, GError **error);
 void store_free(Store *store);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Store, store_free)
 
-/* Stores one run in one transaction and replaces earlier rows of the same id.  Adds the metrics `wall_s` and
- * `events_per_s`.  On failure, stores nothing, returns false and sets *error, with the same codes as store_open(). */
+/* Stores one run and replaces earlier rows of the same id.  Adds the metrics `wall_s` and `events_per_s`.  On failure,
+ * removes all runs since the last commit, returns false and sets *error, with the same codes as store_open(). */
 bool store_put(Store *store, const RunKey *key, const RunResult *result, GError **error);
+
+/* Commits the stored runs.  store_free() does this too, but cannot report an error. */
+bool store_commit(Store *store, GError **error);
+
+/* Commits if the last commit was long enough ago.  Call it several times per second. */
+bool store_tick(Store *store, GError **error);
 
 /* Stores that a run failed, and the reason (in table `problem`). */
 bool store_fail(Store *store, const RunKey *key, const char *why, GError **error);

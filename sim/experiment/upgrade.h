@@ -9,12 +9,20 @@
 /* The first schema that was released. */
 enum { SCHEMA_OLDEST = 3 };
 
-/* Lets queries on `db` see the present tables and columns.  Does not change the file. */
+/* Checks that the schema is a released one, and that no table was replaced by another view than that of this schema,
+ * because reading it could take forever.  If not, returns false and sets *error (SIM_ERROR_RESULT). */
+bool upgrade_check(sqlite3 *db, const char *path, GError **error);
+
+/* Lets queries on `db` see the present tables and columns, and `rowid` in each table with a column `run`.  In a table
+ * that is packed or lacks a column, SELECT * also gives `rowid`.  Does not change the file. */
 bool upgrade_view(sqlite3 *db, const char *path, GError **error);
+
+/* True if the file has the present schema. */
+bool upgrade_is_done(sqlite3 *db);
 
 /* Converts the tables in the file to the present schema.  Call it inside a transaction. */
 bool upgrade_file(sqlite3 *db, const char *path, GError **error);
 
-/* Returns a query for the rows of the table `table` in the present form.  The rows come from the attached database
- * `source`, which may have an earlier schema.  The query calls the stored table `stored`.  Free it. */
-char *upgrade_query(sqlite3 *db, const char *source, const char *table);
+/* Adds all rows of the table `name` in `from`, which may have an earlier schema, to `to`. */
+bool upgrade_copy(sqlite3 *from, const char *from_path, sqlite3 *to, const char *to_path, const char *name,
+                  GError **error);

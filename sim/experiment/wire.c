@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The format: a text with the domain of the failure, or NULL.  A failure continues with its code and message.  A result
- * continues with its own fields and then its tables, each with the number of rows and all cells. */
+ * continues with its own fields, its tables, each with the number of rows and all cells, and its packed rows. */
 #include "experiment/wire.h"
 
 #include <string.h>
@@ -40,6 +40,9 @@ void wire_write(GByteArray *bytes, const RunResult *result, const GError *failur
     put_text(bytes, result->one_thread);
     for (const ResultTable *table = result_tables; table->name; table++)
         put_table(bytes, table, result_array(result, table));
+    guint packed = result->packed ? result->packed->len : 0;
+    put(bytes, &packed, sizeof packed);
+    if (packed) put(bytes, result->packed->data, packed);
 }
 
 typedef struct {
@@ -82,6 +85,16 @@ static void take_table(Reader *reader, const ResultTable *table, GArray *array)
     }
 }
 
+static void take_packed(Reader *reader)
+{
+    guint size = 0;
+    take(reader, &size, sizeof size);
+    reader->broken |= (size_t)(reader->end - reader->at) < size;
+    if (reader->broken || !size) return;
+    reader->result->packed = g_byte_array_append(g_byte_array_sized_new(size), reader->at, size);
+    reader->at += size;
+}
+
 RunResult *wire_read(const guint8 *bytes, gsize length, GError **error)
 {
     g_autoptr(RunResult) result = result_new();
@@ -97,6 +110,7 @@ RunResult *wire_read(const guint8 *bytes, gsize length, GError **error)
         result->one_thread = take_text(&reader);
         for (const ResultTable *table = result_tables; table->name; table++)
             take_table(&reader, table, result_array(result, table));
+        take_packed(&reader);
     }
     if (reader.broken || reader.at != reader.end || (domain && !message))
         error_set(error, SIM_ERROR_MACHINE, "a worker process sent a damaged result (%zu bytes)", length);

@@ -96,10 +96,12 @@ bool samples_add(Samples *samples, const char *sql)
 /* Selects the metrics of all runs, sorted by run.  An unfinished run gives one row whose metric is NULL, so that
  * variants and sweep points keep the order of the scenario file. */
 static const char all_metrics[] =
-    "SELECT run.id, variant, point, replication, name, value, numerator, denominator FROM run LEFT JOIN metric "
-    "ON metric.run = run.id AND run.status = 'done' "
-    "WHERE replication BETWEEN ?1 AND ?2 AND (?3 = 0 OR run.id = ?3) "
-    "ORDER BY run.id, metric.rowid";
+    "SELECT run.id, variant, point, replication, name, value, numerator, denominator, metric.rowid "
+    "FROM run CROSS JOIN metric ON metric.run = run.id "
+    "WHERE status = 'done' AND replication BETWEEN ?1 AND ?2 AND (?3 = 0 OR run.id = ?3) "
+    "UNION ALL SELECT id, variant, point, replication, NULL, NULL, NULL, NULL, 0 FROM run "
+    "WHERE (status <> 'done' OR NOT EXISTS (SELECT 1 FROM metric WHERE metric.run = run.id)) "
+    "AND replication BETWEEN ?1 AND ?2 AND (?3 = 0 OR id = ?3) ORDER BY 1, 9";
 
 /* Prints the notes on earlier versions, but not again if a command reads the same results twice. */
 static void print_history(sqlite3 *db)

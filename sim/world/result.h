@@ -154,6 +154,7 @@ typedef struct {
     double wall_s;              /* real time that the event loop took, s */
     const char *one_thread;     /* why the run used one thread although more were requested; else NULL */
     RunCost cost;
+    GByteArray *packed;         /* the rows of the large tables after pack_result() (experiment/pack.h); else NULL */
 } RunResult;
 
 RunResult *result_new(void);

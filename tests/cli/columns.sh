@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The manual names every table, view and column of results.db, and every key of its table meta.
+# The manual names every table, view and column of results.db, and every key of its table meta.  The tables that
+# hold the packed rows are described together.
 set -u
 command -v sqlite3 > /dev/null || { echo "1..0 # SKIP no sqlite3 to look into results.db with"; exit 0; }
 page=$(cd "$(dirname "$0")/../.." && pwd)/sim/docs/results.md
@@ -12,7 +13,8 @@ two_variants 'replications = 1' > two.ini
 outcome $? "there are results"
 ask() { sqlite3 out/results.db "$1"; }
 
-for table in $(ask "SELECT name FROM sqlite_master WHERE type IN ('table', 'view')"); do
+for table in $(ask "SELECT name FROM sqlite_master WHERE type IN ('table', 'view')
+                    AND name NOT GLOB '*_block' AND name NOT GLOB '*_row' AND name <> 'layout'"); do
     row=$(grep -E "^\| \`$table\` \|.*\|.*\|" "$page" | cut -d '|' -f 3-)
     missing=
     for column in $(ask "SELECT name FROM pragma_table_info('$table') WHERE name <> 'run'"); do

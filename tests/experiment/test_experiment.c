@@ -111,13 +111,13 @@ static char *everything(const char *directory)
     sqlite3 *db = database_read(directory, NULL);
     GString *out = g_string_new("");
     append_rows(out, db, "SELECT id, variant, point, replication, seed, status, events FROM run ORDER BY 1");
-    append_rows(out, db, "SELECT * FROM metric WHERE name NOT IN ('wall_s', 'events_per_s') ORDER BY 1, 2, 3, 4, 5");
-    append_rows(out, db, "SELECT * FROM histogram ORDER BY 1, 2, 3, 4, 5");
-    append_rows(out, db, "SELECT * FROM series ORDER BY 1, 2, 3, 4");
+    append_rows(out, db, "SELECT * FROM main.metric WHERE name NOT IN ('wall_s', 'events_per_s') ORDER BY 1, 2, 3, 4, 5");
+    append_rows(out, db, "SELECT * FROM main.histogram ORDER BY 1, 2, 3, 4, 5");
+    append_rows(out, db, "SELECT * FROM main.series ORDER BY 1, 2, 3, 4");
     append_rows(out, db, "SELECT * FROM delivery ORDER BY 1, 2, 3, 4, 5, 6, 7");
     append_rows(out, db, "SELECT * FROM link ORDER BY 1, 2, 3, 4");
     append_rows(out, db, "SELECT * FROM node ORDER BY 1, 2, 3, 4, 5");
-    append_rows(out, db, "SELECT * FROM event ORDER BY 1, 2, 3, 4, 5, 6");
+    append_rows(out, db, "SELECT * FROM main.event ORDER BY 1, 2, 3, 4, 5, 6");
     sqlite3_close(db);
     return g_string_free(out, FALSE);
 }
@@ -407,11 +407,12 @@ static void interrupt(Place *place, int number)
         if (!strstr(error->message, " of 200 runs are stored in ")) _exit(2);
         _exit(sim_error_status(error));
     }
-    g_autofree char *log = g_build_filename(place->directory, "results.db-wal", NULL);
-    GStatBuf about = { 0 };
-    for (int i = 0; i < 1000 && about.st_size < 300000; i++) {      /* until some runs are stored */
+    int64_t stored = 0;
+    for (int i = 0; i < 6000 && !stored; i++) {
         g_usleep(10000);
-        if (g_stat(log, &about) < 0) about.st_size = 0;
+        sqlite3 *db = database_read(place->directory, NULL);
+        if (db) database_number(db, "", "SELECT count(*) FROM run", &stored, NULL);
+        sqlite3_close(db);
     }
     kill(child, number);
     int status;

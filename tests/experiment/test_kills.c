@@ -84,7 +84,7 @@ static void kills_lose_no_finished_run(void)
     Experiment experiment = { .plan = plan, .directory = directory, .workers = 2, .work = work };
     Random random = random_stream(1, "test/kills", 0);
     int64_t kept = 0, ends = 0;
-    int kills = g_test_slow() ? 1000 : 50;
+    int kills = g_test_slow() ? 1000 : 100;
     for (int i = 0; i < kills; i++) {
         bool killed = run_and_kill(&experiment, &random);
         int64_t now = number(directory, "SELECT count(*) FROM run WHERE status = 'done'");

@@ -93,7 +93,7 @@ static void a_stored_run_is_read_back_unchanged(Place *place, gconstpointer unus
     answers(place, "SELECT group_concat(rowid || fate), count(ended_s), count(label) FROM packet", "1arrived,2lost,3under-way|2|1");
     answers(place, "SELECT event, process, message FROM step", "rpc.retransmit|NULL|30064771072");
     answers(place, "SELECT name, x, y FROM node ORDER BY node", "Wien, \"Nord\"\n|1.5|NULL\nNULL|NULL|NULL");
-    answers(place, "SELECT * FROM event", "1|5.25|third|crash|7|NULL");
+    answers(place, "SELECT * FROM main.event", "1|5.25|third|crash|7|NULL");
     answers(place, "SELECT * FROM link", "1|3|4|12.5");
     answers(place, "SELECT high FROM histogram", "9000000000000");
     answers(place, "SELECT published_s FROM delivery WHERE node = 3", "5.0e-09");
@@ -103,7 +103,7 @@ static void a_stored_run_is_read_back_unchanged(Place *place, gconstpointer unus
     answers(place, "SELECT key FROM meta ORDER BY key",
             "details\nhash\ninputs\nlibraries\noverrides\npath\nscenario\nschema\nseed\nstem\ntitle\nversion");
     answers(place, "SELECT value FROM meta WHERE key = 'scenario'", "[gossip]\nfanout = 4\n");
-    answers(place, "PRAGMA journal_mode", "wal");
+    answers(place, "PRAGMA journal_mode", "delete");
     answers(place, "SELECT value LIKE '%sqlite 3.%' AND value LIKE '%igraph %' FROM meta WHERE key = 'libraries'", "1");
 }
 
@@ -126,7 +126,7 @@ static void tables_have_the_documented_columns(Place *place, gconstpointer unuse
         { "delivery", "run,workload,publication,node,sender,published_s,delivered_s,hops" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
-        g_autofree char *sql = g_strdup_printf("SELECT group_concat(name) FROM pragma_table_info('%s')", rows[i].table);
+        g_autofree char *sql = g_strdup_printf("SELECT group_concat(name) FROM pragma_table_info('%s', 'main')", rows[i].table);
         answers(place, sql, rows[i].columns);
     }
 }
@@ -262,8 +262,7 @@ static void a_store_in_use_is_refused_even_with_fresh(Place *place, gconstpointe
             if (!strstr(error->message, "in use by another program")) _exit(3);
         }
         GError *error = NULL;
-        if (database_read(place->directory, &error) || !strstr(error->message, "in use by another program")) _exit(4);
-        _exit(0);
+        _exit(database_read(place->directory, &error) ? 0 : 4);         /* readers are welcome */
     }
     int status;
     waitpid(child, &status, 0);
@@ -277,6 +276,7 @@ static void a_full_disk_keeps_finished_runs(Place *place, gconstpointer unused)
     (void)unused;
     Store *store = open_store(place, false);
     put(store, 1);
+    g_assert_true(store_commit(store, NULL));
     g_autofree char *log = g_strconcat(place->file, "-wal", NULL);
     GStatBuf about;
     struct rlimit before;
@@ -286,12 +286,12 @@ static void a_full_disk_keeps_finished_runs(Place *place, gconstpointer unused)
     setrlimit(RLIMIT_FSIZE, &(struct rlimit){ (rlim_t)about.st_size + 100000, before.rlim_max });
     RunKey key = key_of(2);
     g_autoptr(RunResult) result = synthetic_result(2);
-    for (uint32_t i = 0; i < 20000; i++) {
+    for (uint32_t i = 0; i < 40000; i++) {
         DeliveryRow row = { .workload = "news", .node = i, .sender = 0, .delivered = i, .hops = 1 };
         g_array_append_val(result->deliveries, row);
     }
     g_autoptr(GError) error = NULL;
-    g_assert_false(store_put(store, &key, result, &error));
+    g_assert_false(store_put(store, &key, result, &error) && store_commit(store, &error));
     g_assert_error(error, SIM_ERROR, SIM_ERROR_MACHINE);
     g_assert_cmpint(sim_error_status(error), ==, 1);
     store_free(store);

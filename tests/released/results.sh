@@ -18,8 +18,9 @@ old() { sqlite3 "file:old/results.db?immutable=1" "$@"; }
 # has_all_rows DIR: DIR has each row of `old` exactly once, in each table and view, with all its columns
 has_all_rows() {
     local table columns only sql=
-    for table in $(old "SELECT name FROM sqlite_master WHERE type <> 'index' AND name NOT IN ('meta', 'summary')"); do
-        case $table in *_block | *_layout) continue ;; esac
+    for table in $(old "SELECT name FROM sqlite_master WHERE type IN ('table', 'view')
+                        AND name NOT IN ('meta', 'summary')"); do
+        case $table in *_block | *_row | layout) continue ;; esac
         columns=$(old "SELECT group_concat(name) FROM pragma_table_info('$table')")
         only="run IN (SELECT id FROM old.run)"
         [[ $columns != *replication* ]] || only="replication IN (SELECT replication FROM old.run)"

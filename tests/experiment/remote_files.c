@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* A preloaded library that imitates network file systems.
+ *
+ *   NO_SHARED=1    shared, writable mappings of files fail
+ *   NO_LOCKS=37    flock() and record locks fail with this errno
+ */
+#include <errno.h>
+#include <fcntl.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <sys/file.h>
+#include <sys/mman.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+static int setting(const char *name)
+{
+    const char *text = getenv(name);
+    return text ? (int)strtol(text, NULL, 10) : 0;
+}
+
+void *mmap64(void *at, size_t size, int rights, int flags, int file, off64_t offset)
+{
+    if (file >= 0 && flags & MAP_SHARED && rights & PROT_WRITE && setting("NO_SHARED")) return errno = ENODEV, MAP_FAILED;
+    return mmap(at, size, rights, flags, file, offset);
+}
+
+int flock(int file, int how)
+{
+    return setting("NO_LOCKS") ? errno = setting("NO_LOCKS"), -1 : (int)syscall(SYS_flock, file, how);
+}
+
+int fcntl64(int file, int command, ...)
+{
+    va_list rest;
+    va_start(rest, command);
+    long argument = va_arg(rest, long);
+    va_end(rest);
+    if (setting("NO_LOCKS") && (command == F_SETLK || command == F_SETLKW || command == F_GETLK))
+        return errno = setting("NO_LOCKS"), -1;
+    return (int)syscall(SYS_fcntl, file, command, argument);
+}
