@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "cli/bench.h"
+#include "cli/bench_experiment.h"
 #include "core/compare.h"
 #include "core/suggest.h"
 #include "experiment/machine.h"
@@ -218,6 +219,7 @@ static bool run(char **arguments, GError **error)
         return refuse(error, "--edges writes one graph; use one workload and one --nodes");
     g_autoptr(GPtrArray) loads = g_ptr_array_new();
     for (char **name = arguments; *name; name++) {
+        if (strcmp(*name, "experiment") == 0) continue;
         const BenchLoad *load = find_named(bench_loads, sizeof *load, "workload", *name, error);
         if (!load) return g_prefix_error(error, "bench: "), false;
         g_ptr_array_add(loads, (gpointer)load);
@@ -225,9 +227,12 @@ static bool run(char **arguments, GError **error)
     for (const BenchLoad *load = bench_loads; !*arguments && load->name; load++)
         if (strcmp(load->name, "stream") != 0) g_ptr_array_add(loads, (gpointer)load);
     g_autoptr(JsonArray) results = json_array_new();
-    if (has_format("table")) print_head();
+    if (has_format("table") && loads->len) print_head();
     for (guint i = 0; i < loads->len; i++)
         if (!measure_load(loads->pdata[i], asked, results, error)) return false;
+    for (guint i = 0; g_strv_contains((const char *const *)arguments, "experiment") && i < MAX(asked->len, 1); i++)
+        if (!bench_experiment(asked->len ? g_array_index(asked, uint32_t, i) : 0, (uint32_t)publications,
+                              format ? format : "table", results, error)) return false;
     return !output || write_json(results, error);
 }
 
@@ -243,7 +248,10 @@ const Command command_bench = {
         "scribe, splitstream and kademlia (a broadcast over its buckets) send three publications each.  Most of their "
         "events maintain the overlay.  By default, they are measured with up to 100000 nodes.\n\n"
         "The workloads random-regular, erdos-renyi, barabasi-albert, watts-strogatz, kary-tree and grid measure only "
-        "the set-up.  Without WORKLOAD, all except stream are measured.  Each run has its own process.\n\n"
+        "the set-up.  Without WORKLOAD, all of these except stream are measured, each run in its own process.\n\n"
+        "The workload experiment measures a whole command with many small runs: a tree and a mesh of 1000 nodes at six "
+        "shares of crashes, in 200 replications (-p sets this number).  It runs with one worker, with two, and with "
+        "workers that only replay results, which shows how many runs one process can store.\n\n"
         "An event is a received message, a timer or a publication.  The table shows events per second, for the event "
         "loop and for the whole process.  It also shows the time per event, the memory per pending event and per node, "
         "and the time of each stage of the set-up.  The column `budget` compares the peak memory with the design goal: "

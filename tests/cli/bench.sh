@@ -43,6 +43,11 @@ outcome $? "the header has these numbers"
 od -An -v -tu4 -j8 -w12 "$work/edges" | awk '$1 >= $2 || $2 >= 500 || $3 < 10000 || $3 > 100000 { exit 1 }'
 outcome $? "each link has ascending nodes and a valid latency"
 
+"$banyan" bench experiment -n 30 -p 2 --format lines -o "$work/experiment.json" > "$work/out" &&
+    grep -qE '^peer=banyan workload=experiment nodes=30 runs=24 .*bytes_per_run=[1-9].*stored_per_s=[1-9]' "$work/out" &&
+    grep -q '"times_the_loops"' "$work/experiment.json"
+outcome $? "the workload experiment has 12 runs per replication"
+
 refused() {
     local words=$1
     shift
