@@ -35,6 +35,7 @@ void coding_send(World *world, uint32_t index)
         /* Compute the pointer again for each packet, because publication_send() can move the array. */
         PublicationState *packet = &world->publications[i];
         packet->counted = world->publications[index].counted;
+        packet->restarts = world->publishing->restarts->len;    /* earlier restarts erase nothing */
         packet->seen = packet->had = big_new(world->words, sizeof(uint64_t));
         bit_set(packet->seen, packet->public.source);
         publication_send(world, i);
