@@ -13,21 +13,26 @@
  * refuse a neighbor because its view is full probes its neighbors, once per shuffle-period.  The random walks of a
  * joining node also start at the neighbor that the joining node replaces.
  *
+ * `rejoin` is not in the paper either.  The contact floods a beacon in every period.  A node that misses two beacons is
+ * cut off from the contact, and asks it for a new join.  The contact answers with a beacon, which stops the requests of
+ * the other nodes in that part.
+ *
  * Source: J. Leitao, J. Pereira, L. Rodrigues, "HyParView: a membership protocol for reliable gossip-based broadcast",
  * DSN 2007. */
 #include "core/memory.h"
 #include "overlay/overlay.h"
 
 typedef struct {
-    uint32_t active, passive, arwl, prwl, ka, kp, shuffle_ttl;
-    SimTime shuffle_period, keep_alive;
+    uint32_t active, passive, arwl, prwl, ka, kp, shuffle_ttl, contact;
+    SimTime shuffle_period, keep_alive, rejoin;
     bool resend;
 } Config;
 
-enum { JOIN, FORWARD_JOIN, NEIGHBOR, NEIGHBOR_REPLY, DISCONNECT, SHUFFLE, SHUFFLE_REPLY, KEEP_ALIVE };  /* messages */
+enum { JOIN, FORWARD_JOIN, NEIGHBOR, NEIGHBOR_REPLY, DISCONNECT, SHUFFLE, SHUFFLE_REPLY, KEEP_ALIVE,    /* messages */
+       BEACON, REJOIN };
 enum { LOW, HIGH };                         /* priorities of a NEIGHBOR message */
 enum { REJECTED, ACCEPTED };                /* answers to a NEIGHBOR message */
-enum { TICK_SHUFFLE, TICK_KEEP_ALIVE };     /* timers */
+enum { TICK_SHUFFLE, TICK_KEEP_ALIVE, TICK_REJOIN };    /* timers */
 enum { MESSAGE_BYTES = 26, ENTRY_BYTES = 6, LIST_MOST = 257, UNSENT_MOST = 8 };
 
 static const Param params[] = {
@@ -47,6 +52,11 @@ static const Param params[] = {
       "time between probes of every neighbor; off: only other messages detect failures", NULL },
     { "resend", PARAM_BOOL, FIELD(resend), "yes", 0, 0,
       "send messages that did not reach a failed neighbor to its replacement", NULL },
+    { "contact", PARAM_COUNT, FIELD(contact), "", 0, 1e9,
+      "node through which all others join; default: a random node that has joined", NULL },
+    { "rejoin", PARAM_DURATION, FIELD(rejoin), "off", 1, 1e18,
+      "time between two beacons that `contact` floods; a node that misses two of them joins again through `contact`, "
+      "which mends a split overlay; off: no beacons", NULL },
     PARAM_END
 };
 
@@ -58,6 +68,8 @@ typedef struct {
     uint32_t untried;           /* the first `untried` nodes of `passive` can still be asked to be neighbors */
     Message *unsent;            /* publications that did not reach a failed neighbor, kept for its replacement; owned */
     uint32_t unsent_count;
+    SimTime beacon;             /* time at which the contact made the newest beacon that this node knows */
+    SimTime heard;              /* time at which this beacon arrived, or this node started */
     bool probed;                /* true if this node has probed its neighbors in this shuffle period */
 } State;
 
@@ -67,6 +79,15 @@ static void check(void *data, const Keys *keys)
     if (config->prwl > config->arwl)
         overlay_fault(keys, "arwl prwl", "a random walk has only %u hops ('arwl'), but 'prwl' is %u; use prwl <= arwl",
                       config->arwl, config->prwl);
+    if (config->rejoin > 0 && config->contact == PARAM_NO_COUNT)
+        keys_fault(keys, "rejoin", "needs a node that all nodes know; add for example contact = 0");
+}
+
+static void fits(const void *data, uint32_t nodes, const Keys *keys)
+{
+    const Config *config = data;
+    if (config->contact != PARAM_NO_COUNT && config->contact >= nodes)
+        keys_fault(keys, "contact", "unknown node %u; use 0 to %u", config->contact, nodes - 1);
 }
 
 /* Removes `node` from an unordered list; false if it is not in the list. */
@@ -200,8 +221,9 @@ static void refill_all(Node *self)
 
 static void join(Node *self)
 {
-    NodeId contact = overlay_contact(self);
-    if (contact == NODE_NONE) return;
+    const Config *config = overlay_config(self);
+    NodeId contact = config->contact == PARAM_NO_COUNT ? overlay_contact(self) : config->contact;
+    if (contact == NODE_NONE || contact == node_id(self)) return;
     active_add(self, contact);
     send(self, contact, JOIN, 0);
 }
@@ -222,6 +244,8 @@ static void start(Node *self)
     join(self);
     overlay_after_random(self, config->shuffle_period, TICK_SHUFFLE);
     if (config->keep_alive > 0) overlay_after_random(self, config->keep_alive, TICK_KEEP_ALIVE);
+    state->heard = node_now(self);
+    if (config->rejoin > 0) overlay_after_random(self, config->rejoin, TICK_REJOIN);
 }
 
 static void leave(Node *self) { send_all(self, DISCONNECT); }
@@ -234,6 +258,33 @@ static void receive_join(Node *self, NodeId from)
         if (node != from) send(self, node, FORWARD_JOIN, pack(from, config->arwl));
     }
     active_add(self, from);
+}
+
+/* Passes a new beacon on to all neighbors except `from`. */
+static void receive_beacon(Node *self, NodeId from, SimTime made)
+{
+    State *state = overlay_state(self);
+    if (made <= state->beacon) return;
+    state->beacon = made;
+    state->heard = node_now(self);
+    for (uint32_t i = 0; i < overlay_degree(self); i++)
+        if (overlay_neighbor(self, i) != from) send(self, overlay_neighbor(self, i), BEACON, (uint64_t)made);
+}
+
+static void receive_rejoin(Node *self, NodeId from)
+{
+    receive_join(self, from);
+    send(self, from, NEIGHBOR, HIGH);
+    send(self, from, BEACON, (uint64_t)((const State *)overlay_state(self))->beacon);
+}
+
+static void rejoin_tick(Node *self)
+{
+    const Config *config = overlay_config(self);
+    const State *state = overlay_state(self);
+    if (config->contact == node_id(self)) receive_beacon(self, NODE_NONE, node_now(self));
+    else if (node_now(self) - state->heard > 2 * config->rejoin) send(self, config->contact, REJOIN, 0);
+    overlay_after(self, config->rejoin, TICK_REJOIN);
 }
 
 static void receive_forward_join(Node *self, NodeId from, NodeId joiner, uint32_t ttl)
@@ -334,6 +385,8 @@ static void receive(Node *self, NodeId from, const Message *message)
     case NEIGHBOR: receive_neighbor(self, from, (uint32_t)message->word); break;
     case NEIGHBOR_REPLY: receive_reply(self, from, message->word == ACCEPTED); break;
     case DISCONNECT: receive_disconnect(self, from); break;
+    case BEACON: receive_beacon(self, from, (SimTime)message->word); break;
+    case REJOIN: receive_rejoin(self, from); break;
     case SHUFFLE: receive_shuffle(self, from, message); break;
     case SHUFFLE_REPLY:
         for (uint32_t i = 0; i < message->data_size / sizeof *list; i++)
@@ -356,6 +409,10 @@ static void unreachable(Node *self, NodeId to, const Message *message)
 static void timer(Node *self, uint32_t tag)
 {
     const Config *config = overlay_config(self);
+    if (tag == TICK_REJOIN) {
+        rejoin_tick(self);
+        return;
+    }
     if (tag == TICK_KEEP_ALIVE) {
         send_all(self, KEEP_ALIVE);
         overlay_after(self, config->keep_alive, TICK_KEEP_ALIVE);
@@ -373,8 +430,9 @@ static double control(const void *data, double nodes, double seconds)
 {
     const Config *config = data;
     double keep_alive = config->keep_alive > 0 ? config->active / (double)config->keep_alive : 0;
+    double beacons = config->rejoin > 0 ? config->active / (double)config->rejoin : 0;
     return config->active * config->arwl +
-           seconds * SIM_S * ((config->shuffle_ttl + 3) / (double)config->shuffle_period + keep_alive);
+           seconds * SIM_S * ((config->shuffle_ttl + 3) / (double)config->shuffle_period + keep_alive + beacons);
 }
 
 static const LiveOverlay live = {
@@ -393,5 +451,5 @@ const Overlay overlay_hyparview = {
         .omits = "the cache of open connections to passive nodes",
         .params = params, .config_size = sizeof(Config), .check = check,
     },
-    .live = &live, .degree = degree,
+    .live = &live, .degree = degree, .fits = fits,
 };
