@@ -3,6 +3,7 @@
 
 #include <glib.h>
 #include <gsl/gsl_cdf.h>
+#include <gsl/gsl_statistics_double.h>
 #include <math.h>
 
 #include "core/compare.h"
@@ -14,17 +15,57 @@ double estimate_half_width(const Estimate *estimate)
     return (estimate->high - estimate->low) / 2;
 }
 
+typedef struct { double centre, reach; } Interval;
+
+static Interval wilson(double value, double variance, double count, double t)
+{
+    double spread = value * (1 - value);        /* variance of a value that is either 0 or 1 */
+    double w = t * t * variance / count / spread;
+    return (Interval){ (value + w / 2) / (1 + w), sqrt(w * spread + w * w / 4) / (1 + w) };
+}
+
+/* A skewed sample has probably missed the rarest values, so both its mean and its variance are off.  Extends the
+ * interval to what it would be after one more run, twice as far from the mean as the most extreme run so far. */
+static void extend_skewed(Estimate *estimate, bool down, double t)
+{
+    double n = (double)estimate->count, value = estimate->value;
+    double step = down ? fmax(2 * (estimate->least - value), -value) : fmin(2 * (estimate->most - value), 1 - value);
+    double variance = ((n - 1) * estimate->variance + step * step * n / (n + 1)) / n;
+    Interval wider = wilson(value + step / (n + 1), variance, n + 1, t);
+    if (down) estimate->low = fmin(estimate->low, wider.centre - wider.reach);
+    else estimate->high = fmax(estimate->high, wider.centre + wider.reach);
+    estimate->lopsided = true;
+}
+
 Estimate estimate_of_share(Estimate estimate, double confidence)
 {
-    double value = estimate.value, spread = value * (1 - value);        /* variance of a value that is either 0 or 1 */
-    if (!(estimate.variance > 0) || !(spread > 0) || estimate.least < 0 || estimate.most > 1) return estimate;
+    double value = estimate.value;
+    if (!(estimate.variance > 0) || !(value * (1 - value) > 0) || estimate.least < 0 || estimate.most > 1)
+        return estimate;
     double t = statistics_student((1 + confidence) / 2, (double)estimate.count - 1);
-    double w = t * t * estimate.variance / (double)estimate.count / spread;
-    double centre = (value + w / 2) / (1 + w), reach = sqrt(w * spread + w * w / 4) / (1 + w);
-    estimate.low = centre - reach;
-    estimate.high = centre + reach;
-    estimate.lopsided = value < reach || value + reach > 1;
+    Interval interval = wilson(value, estimate.variance, (double)estimate.count, t);
+    estimate.low = interval.centre - interval.reach;
+    estimate.high = interval.centre + interval.reach;
+    estimate.lopsided = value < interval.reach || value + interval.reach > 1;
     return estimate;
+}
+
+Estimate statistics_share(const double *values, size_t count, double confidence)
+{
+    enum { FEWEST = 5 };                /* the skewness of fewer values is mere chance */
+    Estimate estimate = estimate_of_share(statistics_mean(values, count, confidence), confidence);
+    if (count < FEWEST || !(estimate.variance > 1e-24) || estimate.least < 0 || estimate.most > 1) return estimate;
+    double n = (double)count, unbiased = n * n / (n - 1) / (n - 2);
+    double skewness = gsl_stats_skew_m_sd(values, 1, count, estimate.value, sqrt(estimate.variance)) * unbiased;
+    bool worst_seen = skewness < 0 ? estimate.least == 0 : estimate.most == 1;
+    if (fabs(skewness) <= 1 || worst_seen) return estimate;
+    extend_skewed(&estimate, skewness < 0, statistics_student((1 + confidence) / 2, n - 1));
+    return estimate;
+}
+
+double statistics_without_miss(double trials, double confidence)
+{
+    return exp(log((1 - confidence) / 2) / trials);
 }
 
 Estimate estimate_of_share_difference(Estimate estimate)
@@ -115,8 +156,7 @@ Estimate statistics_ratio(const double *numerators, const double *denominators, 
 
 bool statistics_precise(const double *values, size_t count, bool share, double limit)
 {
-    Estimate mean = statistics_mean(values, count, 0.95);
-    if (share) mean = estimate_of_share(mean, 0.95);
+    Estimate mean = (share ? statistics_share : statistics_mean)(values, count, 0.95);
     double width = estimate_half_width(&mean);
     if (!share) return width == 0 || width < limit * fabs(mean.value);
     /* If all values are 0 or all are 1, the interval has no width, although the next run could differ.  Use the "rule

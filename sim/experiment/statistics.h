@@ -31,6 +31,14 @@ double estimate_half_width(const Estimate *estimate);
  * than the usual symmetric interval.  The method is Wilson's interval with the sample variance and Student's t. */
 Estimate estimate_of_share(Estimate estimate, double confidence);
 
+/* Returns the mean of shares with the interval of estimate_of_share().  If the values are skewed, the interval reaches
+ * further on the side of the rare ones. */
+Estimate statistics_share(const double *values, size_t count, double confidence);
+
+/* Returns the lower end of the confidence interval of a share if all of `trials` independent trials succeeded (Clopper
+ * and Pearson): about 1 - 3.7 / trials. */
+double statistics_without_miss(double trials, double confidence);
+
 /* Limits the confidence interval of a difference between two shares to the range from -1 to 1. */
 Estimate estimate_of_share_difference(Estimate estimate);
 

@@ -267,6 +267,8 @@ char *digits_estimate(const Estimate *estimate)
     int places = many ? -1 : MAX(0, decimals);
     g_autofree char *value = digits_fixed(estimate->value, places);
     g_autofree char *low = digits_fixed(estimate->low, places), *high = digits_fixed(estimate->high, places);
+    if (estimate->lopsided && estimate->high == estimate->value)        /* no miss was seen */
+        return g_strdup_printf("%.0f (%s to %.0f)", estimate->value, low, estimate->high);
     if (estimate->lopsided) return g_strdup_printf("%s (%s to %s)", value, low, high);
     g_autofree char *reach = many ? digits_format("%.2g", half) : digits_fixed(half, places);
     return g_strdup_printf("%s ± %s", value, reach);

@@ -216,17 +216,35 @@ double *samples_sorted(const Samples *samples, guint variant, guint point, guint
     return values;
 }
 
-static Estimate of_metric(const Samples *samples, guint metric, Estimate estimate)
+double samples_trials(const Samples *samples, guint variant, guint point, guint metric)
 {
-    return measure_is_share(samples_metric(samples, metric)) ? estimate_of_share(estimate, SAMPLES_CONFIDENCE)
-                                                             : estimate;
+    static const char *const counted[] = { "delivery_ratio", "atomic_ratio", "detected_share", "rpc_success_ratio" };
+    bool counts = false;
+    for (size_t i = 0; i < G_N_ELEMENTS(counted); i++)
+        counts |= g_str_has_prefix(samples_metric(samples, metric), counted[i]);
+    guint count;
+    const Sample *list = samples_of(samples, variant, point, metric, &count);
+    double trials = 0;
+    for (guint i = 0; counts && i < count; i++) trials += list[i].denominator;
+    return trials;
+}
+
+/* If no run had a miss, the values do not vary, but the share is not certain. */
+static Estimate with_bound(const Samples *samples, guint variant, guint point, guint metric, Estimate estimate)
+{
+    double trials = estimate.low == 1 && estimate.high == 1 ? samples_trials(samples, variant, point, metric) : 0;
+    if (!(trials > 0)) return estimate;
+    estimate.low = statistics_without_miss(trials, SAMPLES_CONFIDENCE);
+    estimate.lopsided = true;
+    return estimate;
 }
 
 Estimate samples_mean(const Samples *samples, guint variant, guint point, guint metric)
 {
     guint count;
     g_autofree double *values = values_of(samples, variant, point, metric, &count);
-    return of_metric(samples, metric, statistics_mean(values, count, SAMPLES_CONFIDENCE));
+    if (!measure_is_share(samples_metric(samples, metric))) return statistics_mean(values, count, SAMPLES_CONFIDENCE);
+    return with_bound(samples, variant, point, metric, statistics_share(values, count, SAMPLES_CONFIDENCE));
 }
 
 Estimate samples_named(const Samples *samples, guint variant, guint point, const char *metric)
@@ -281,7 +299,9 @@ Estimate samples_pooled(const Samples *samples, guint variant, guint point, guin
         above[known] = list[i].numerator;
         below[known++] = list[i].denominator;
     }
-    return of_metric(samples, metric, statistics_ratio(above, below, known, SAMPLES_CONFIDENCE));
+    Estimate ratio = statistics_ratio(above, below, known, SAMPLES_CONFIDENCE);
+    if (!measure_is_share(samples_metric(samples, metric))) return ratio;
+    return with_bound(samples, variant, point, metric, estimate_of_share(ratio, SAMPLES_CONFIDENCE));
 }
 
 double samples_at(const Samples *samples, guint variant, guint point, guint metric, uint32_t replication)

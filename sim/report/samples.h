@@ -78,6 +78,9 @@ double *samples_sorted(const Samples *samples, guint variant, guint point, guint
 /* Returns the mean of a metric over all replications, with its confidence interval. */
 Estimate samples_mean(const Samples *samples, guint variant, guint point, guint metric);
 
+/* For a share that counts successes, such as delivery_ratio: returns the number of cases in all runs.  Else 0. */
+double samples_trials(const Samples *samples, guint variant, guint point, guint metric);
+
 /* Like samples_mean(), for the metric with the name `metric`.  If it was not measured, the count is 0. */
 Estimate samples_named(const Samples *samples, guint variant, guint point, const char *metric);
 

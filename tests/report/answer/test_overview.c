@@ -30,7 +30,7 @@ static void fill(RunResult *result, const RunKey *key)
 {
     bool tree = strcmp(key->variant, "tree") == 0, second = strstr(key->point, "0.2") != NULL;
     synthetic_metric(result, "hops_max", 9, NAN, NAN);
-    synthetic_metric(result, "delivery_ratio", tree ? 0.5 + 0.1 * key->replication - 0.2 * second : 1, 1, 2);
+    synthetic_metric(result, "delivery_ratio", tree ? 0.5 + 0.1 * key->replication - 0.2 * second : 1, 500, 1000);
     synthetic_metric(result, "latency_p99_ms", tree ? 391.4 : 2600, NAN, NAN);
     result->wall_s = 1;
 }
@@ -139,10 +139,10 @@ static void a_listing_has_all_that_was_chosen(Results *results, gconstpointer un
     g_autoptr(GArray) chosen = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint m = 0; m < 3; m++) g_array_append_val(chosen, m);
     g_autofree char *plain = listing_text(samples, chosen, NULL, TABLE_PLAIN);
-    g_assert_nonnull(strstr(plain, "                      tree  mesh  name\n"
-                                   "most hops                9     9  hops_max\n"
-                                   "nodes reached (%)  60 ± 22   100  delivery_ratio\n"
-                                   "latency p99 (s)     0.3914   2.6  latency_p99_ms\n"));
+    g_assert_nonnull(strstr(plain, "                      tree                 mesh  name\n"
+                                   "most hops                9                    9  hops_max\n"
+                                   "nodes reached (%)  60 ± 22  100 (99.877 to 100)  delivery_ratio\n"
+                                   "latency p99 (s)     0.3914                  2.6  latency_p99_ms\n"));
     g_assert_nonnull(strstr(plain, "Differences to tree, paired by replication:\n\n"
                                    "                       mesh  name\n"
                                    "most hops                 0  hops_max\n"
