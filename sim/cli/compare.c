@@ -6,6 +6,7 @@
 
 #include "cli/plugin.h"
 #include "cli/print.h"
+#include "cli/warnings.h"
 #include "core/suggest.h"
 #include "report/comparison.h"
 
@@ -28,7 +29,7 @@ static Samples *run_and_read(const char *path, GError **error)
 {
     if (!plugins_load(error)) return NULL;
     g_autoptr(Plan) plan = plan_read(path, NULL, error);
-    if (!plan) return NULL;
+    if (!plan || !warnings_of_plan(plan, error)) return NULL;
     g_autofree char *place = directory ? g_strdup(directory) : g_build_filename("results", plan->stem, NULL);
     Experiment experiment = { .plan = plan, .directory = place, .progress = isatty(STDERR_FILENO),
                               .plugins = (const char *const *)plugin_paths };
@@ -52,6 +53,7 @@ static bool run(char **arguments, GError **error)
     if (!chosen) return false;
     g_autofree char *text = comparison_text(samples, (guint)base, chosen);
     fputs(text, stdout);
+    warnings_of_results(samples, 0);
     return true;
 }
 

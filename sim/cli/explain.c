@@ -27,7 +27,8 @@ static void print_keys(const Param *params)
     for (const Param *p = params; p && p->type; p++) {
         g_autofree char *value = words_value(p);
         words_print(4, "  %s: %s", p->name, p->help);
-        words_print(6, "      %s", value);
+        g_autofree char *when = words_condition(p);
+        words_print(6, "      %s%s%s", value, when ? "; applies only if " : "", when ? when : "");
     }
 }
 
@@ -41,6 +42,8 @@ static void print_key(Search *search, const char *where, const Param *param)
     if (range) g_print("  range    %s\n", range);
     const char *fallback = param->fallback;
     g_print("  default  %s\n", !fallback ? "none; this key is required" : *fallback ? fallback : "none");
+    g_autofree char *when = words_condition(param);
+    if (when) words_print(11, "  applies  only if %s", when);
 }
 
 static void print_own_metrics(const Protocol *protocol)

@@ -72,7 +72,9 @@ static void put_commands(GString *out)
 static void put_keys(GString *out, const Param *params)
 {
     for (const Param *p = params; p && p->type; p++) {
-        g_autofree char *value = words_value(p), *text = g_strdup_printf("%s (%s)", p->help, value);
+        g_autofree char *value = words_value(p), *when = words_condition(p);
+        g_autofree char *text = g_strdup_printf("%s (%s%s%s)", p->help, value, when ? "; applies only if " : "",
+                                                when ? when : "");
         item(out, p->name, text);
     }
 }

@@ -6,9 +6,11 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include "cli/warnings.h"
 #include "core/error.h"
 #include "core/suggest.h"
 #include "report/answer/answer.h"
+#include "report/caution.h"
 #include "report/export.h"
 
 char **overrides_new(const char *first, char *const *sets, const char *seed, const char *replications)
@@ -103,10 +105,13 @@ static char *table_text(Samples *samples, const GArray *verdicts, const PrintOrd
 
 bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
 {
-    if (g_strcmp0(order->format, "none") == 0) return true;
-    g_autofree char *text = g_strcmp0(order->format, "json") == 0 ? export_json(samples, verdicts) :
+    bool overview = (!order->format || strcmp(order->format, "table") == 0) && !order->all && !order->metrics;
+    g_autofree char *text = g_strcmp0(order->format, "none") == 0 ? g_strdup("") :
+                            g_strcmp0(order->format, "json") == 0 ? export_json(samples, verdicts) :
                             g_strcmp0(order->format, "csv") == 0 ? export_csv(samples) :
                             table_text(samples, verdicts, order, error);
-    if (text) fputs(text, stdout);
-    return text != NULL;
+    if (!text) return false;
+    fputs(text, stdout);
+    warnings_of_results(samples, overview && strstr(text, "Warning:") ? CAUTIONS_SHOWN : 0);
+    return true;
 }

@@ -79,6 +79,7 @@ static bool report(const Plan *plan, const char *place, const Outcome *outcome, 
         return alone && print_results(alone, NULL, &order, error);
     }
     if (!print_results(samples, verdicts, &order, error)) return false;
+    warnings_of_expectations(plan, samples);
     GError *broken = expectation_error(plan, samples, verdicts);
     if (!broken) return true;
     fflush(stdout);
@@ -113,6 +114,8 @@ static bool run(char **arguments, GError **error)
     };
     bool ready = check_options(&experiment, &failure) && plugins_load(&failure);
     g_autoptr(Plan) plan = ready ? plan_read(arguments[0], experiment.overrides, &failure) : NULL;
+    if (plan && (warnings_strict || ranks_number() == 0) && !warnings_of_plan(plan, &failure))
+        g_clear_pointer(&plan, plan_free);
     experiment.plan = plan;
     g_autofree char *place = directory ? g_strdup(directory)
                            : plan ? g_build_filename("results", plan->stem, NULL) : NULL;
@@ -125,10 +128,10 @@ static bool run(char **arguments, GError **error)
         g_propagate_error(error, g_steal_pointer(&failure));
         return false;
     }
-    if (!warnings_of_plan(plan, error)) return false;
     for (guint i = 0; i < plan->notes->len; i++) g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
     g_auto(Outcome) outcome = { 0 };
-    return experiment_run(&experiment, &outcome, error) && conclude(plan, place, &outcome, error);
+    return experiment_run(&experiment, &outcome, error) && conclude(plan, place, &outcome, error) &&
+           warnings_conclude(error);
 }
 
 const Command command_run = {
@@ -144,9 +147,9 @@ const Command command_run = {
                "fails; --fresh deletes them first.\n"
                "\n"
                "Each worker process (-j) does one run at a time.  --threads N divides each run among N threads, with "
-               "exactly the same results.  Threads help only in large runs: flooding a million nodes is about 1.7 "
-               "times as fast with 2 threads.  Only one thread is used with --trace, communication models, coded "
-               "publications, failure detectors on live overlays, or a network without a minimum latency.\n"
+               "exactly the same results.  Threads help only in large runs.  Only one thread is used with --trace, "
+               "communication models, coded publications, failure detectors on live overlays, or a network without a "
+               "minimum latency.\n"
                "\n"
                "With an MPI launcher, as in `mpirun -n 64 banyan run SCENARIO`, rank 0 stores the results and every "
                "other rank does one run at a time; -j has no effect.  The results are the same.\n"

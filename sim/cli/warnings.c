@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "cli/warnings.h"
 
+#include <stdio.h>
+
 #include "core/error.h"
+#include "report/caution.h"
 
 gboolean warnings_strict;
+static guint found;             /* number of warnings about results */
 
 bool warnings_of_plan(const Plan *plan, GError **error)
 {
@@ -13,4 +17,29 @@ bool warnings_of_plan(const Plan *plan, GError **error)
     }
     for (char *const *warning = plan->warnings; *warning; warning++) g_printerr("warning: %s\n", *warning);
     return true;
+}
+
+static void print_from(const GPtrArray *cautions, guint first)
+{
+    (void)fflush(stdout);
+    for (guint i = first; i < cautions->len; i++) g_printerr("warning: %s\n", (char *)cautions->pdata[i]);
+    found += cautions->len;
+}
+
+void warnings_of_results(const Samples *samples, guint shown)
+{
+    g_autoptr(GPtrArray) cautions = caution_list(samples);
+    print_from(cautions, shown);
+}
+
+void warnings_of_expectations(const Plan *plan, const Samples *samples)
+{
+    g_autoptr(GPtrArray) cautions = caution_expectations(plan, samples);
+    print_from(cautions, 0);
+}
+
+bool warnings_conclude(GError **error)
+{
+    if (!warnings_strict || !found) return true;
+    return error_set(error, SIM_ERROR_SCENARIO, "--strict: the results have %u warning%s", found, found > 1 ? "s" : "");
 }

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/condition.h"
 #include "core/suggest.h"
 
 const ValueForm node_set_forms[] = {
@@ -21,6 +22,17 @@ char *words_range(const Param *param)
     Param shown = *param;
     if (param->type == PARAM_DURATION && param->max >= endless) shown.max = INFINITY;
     return param_range_text(&shown);
+}
+
+char *words_condition(const Param *param)
+{
+    if (!key_condition(param, 0)) return NULL;
+    GString *all = g_string_new(NULL);
+    for (unsigned i = 0; key_condition(param, i); i++) {
+        g_autofree char *text = key_condition_text(key_condition(param, i));
+        g_string_append_printf(all, "%s%s", i ? ", and if " : "", text);
+    }
+    return g_string_free(all, FALSE);
 }
 
 char *words_value(const Param *param)

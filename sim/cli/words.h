@@ -6,6 +6,9 @@
 /* Returns the type, range and default of a key, for example "whole number, 1 to 100; default 8".  Free it. */
 char *words_value(const Param *param);
 
+/* Returns when a key has an effect, for example "detector is swim"; NULL if it always has one.  Free it. */
+char *words_condition(const Param *param);
+
 /* Returns the range of a key, for example "1 to 100"; NULL if it has none.  Free it. */
 char *words_range(const Param *param);
 

@@ -5,6 +5,7 @@
  * With Poisson arrivals, the number of nodes that are up has a Poisson distribution.  Its mean is the arrival rate
  * times the mean session time, for any distribution of the session time (M/G/infinity).  If all nodes are up, an
  * arriving node is rejected and counted. */
+#include "core/condition.h"
 #include "core/residual.h"
 #include "failure/failure.h"
 
@@ -37,6 +38,8 @@ static const Param params[] = {
     FAILURE_SPARE(Config, spare),
     PARAM_END
 };
+
+KEY_CONDITIONS(params, { "graceful", "the overlay is live or overlay.detector != connection" })
 
 static void check(void *data, const Keys *keys)
 {
@@ -121,9 +124,11 @@ static uint32_t begin(Arrivals *all, double mean)
 {
     const Config *config = all->config;
     uint32_t most = all->down->len, first = config->begin == BEGIN_UP ? most : 0;
-    if (config->begin == BEGIN_STATIONARY)
-        first = config->pattern == PATTERN_POISSON ? MIN(most, poisson(all->random, mean))
-                                                   : (uint32_t)MIN(most, mean + 0.5);
+    if (config->begin == BEGIN_STATIONARY) {
+        bool drawn = config->pattern == PATTERN_POISSON;
+        if (drawn) (void)poisson(all->random, mean);        /* unused; stored results depend on the numbers after it */
+        first = (uint32_t)fmin(most, drawn ? poisson(all->random, mean) : mean + 0.5);
+    }
     for (uint32_t i = 0; i < first; i++) {
         NodeId node = pool_take(all);
         SimTime rest = config->begin == BEGIN_UP ? failure_draw(&config->session, all->random, &all->sessions)

@@ -3,10 +3,12 @@
  *
  * The importance of all nodes is computed once, before the first crash.  With `adaptive`, the degrees are computed
  * again after each crash.  If `by` is `root`, the root of a tree crashes first, then the nodes with the most
- * descendants.  If the overlay is not a tree, its breadth-first tree from the first source is used. */
+ * descendants.  If the overlay is not a tree, its breadth-first tree from the first source is used.  On a live
+ * overlay, the links just before `at` count. */
 #include <stdlib.h>
 
-#include "failure/failure.h"
+#include "core/condition.h"
+#include "failure/live.h"
 #include "graph/betweenness.h"
 
 typedef enum { BY_DEGREE, BY_BETWEENNESS, BY_ROOT } By;
@@ -36,6 +38,10 @@ static const Param params[] = {
     FAILURE_SPARE(Config, spare),
     PARAM_END
 };
+
+KEY_CONDITIONS(params,
+    { "by adaptive", "overlay.kind != complete" },
+    { "every", "count != 1" })
 
 static void check(void *data, const Keys *keys)
 {
@@ -103,9 +109,17 @@ static void sort_adaptive(const Graph *graph, double *degree, Target *targets, u
     }
 }
 
+static bool are_equal(const Target *targets, uint32_t count)
+{
+    for (uint32_t i = 1; i < count; i++)
+        if (fabs(targets[i].importance - targets[0].importance) > 1e-9 * targets[0].importance) return false;
+    return true;
+}
+
 static void plan(const void *data, FailureScope *scope)
 {
     const Config *config = data;
+    failure_look_at(scope, config->at);
     const Graph *graph = failure_overlay(scope)->graph;
     uint32_t count;
     g_autofree NodeId *nodes = failure_candidates(scope, &(Nodes){ 0 }, config->spare == 1, &count);
@@ -116,6 +130,8 @@ static void plan(const void *data, FailureScope *scope)
     for (uint32_t i = 0; i < count; i++) targets[i] = (Target){ importance[nodes[i]], i, nodes[i] };
     uint32_t take = config->count != PARAM_NO_COUNT ? MIN(config->count, count)
                                                     : (uint32_t)floor(config->budget * count + 0.5);
+    if (take && take < count && (!config->adaptive || take == 1) && are_equal(targets, count))
+        failure_remark(scope, "chose its nodes at random, because all nodes are equally important.");
     if (config->adaptive && graph) sort_adaptive(graph, importance, targets, count, take);
     else qsort(targets, count, sizeof *targets, by_importance);
     SimTime at = config->at;

@@ -5,6 +5,7 @@
  *
  * In steady state, a node is up at the start with probability E[session] / (E[session] + E[downtime]).  Its first
  * session or downtime began before the start, so only the rest of it is planned (core/residual.h). */
+#include "core/condition.h"
 #include "core/residual.h"
 #include "dataset/trace.h"
 #include "failure/failure.h"
@@ -51,6 +52,8 @@ static const Param params[] = {
     FAILURE_SPARE(Config, spare),
     PARAM_END
 };
+
+KEY_CONDITIONS(params, { "graceful", "the overlay is live or overlay.detector != connection" })
 
 static const char *const distribution_keys[] = { "session", "downtime", "begin", NULL };
 static const char *const trace_keys[] = { "format", "origin", "window", "speed", "mapping", NULL };

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Failures and commands for processes, brokers, queue managers and channels of the communication models.
  * They share their keys and code, so they are in one file. */
+#include "core/condition.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -22,10 +23,11 @@ static const Param span_params[] = {
 static const Param command_params[] = {
     TARGET,
     COMMAND_TIME,
-    { "value", PARAM_TEXT, FIELD(value), "", 0, 0, "has no effect; only channel-resolve and channel-reset use it",
-      NULL },
+    { "value", PARAM_TEXT, FIELD(value), "", 0, 0, "argument of the command", NULL },
     PARAM_END
 };
+
+KEY_CONDITIONS(command_params, { "value", "kind = channel-resolve|channel-reset" })
 
 static const Param value_params[] = {
     TARGET,

@@ -6,6 +6,7 @@
  *
  * Sources: A. Marshall, I. Olkin, "A multivariate exponential distribution", JASA 62, 1967; K. Fleming, 1975 (the beta
  * factor is `common`). */
+#include "core/condition.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -30,6 +31,8 @@ static const Param params[] = {
     FAILURE_SPAN(Config),
     PARAM_END
 };
+
+KEY_CONDITIONS(params, { "hit groups", "common is set" })
 
 static void check(void *data, const Keys *keys)
 {

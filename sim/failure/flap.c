@@ -1,20 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Overlay links that fail and recover repeatedly. */
 #include "core/residual.h"
-#include "failure/failure.h"
+#include "failure/live.h"
 
-typedef struct {
-    Distribution up, down;
-    double fraction;
-    SimTime at, until;
-} Config;
+typedef Flapping Config;
 
 static const Param params[] = {
     { "up", PARAM_DURATION_LAW, FIELD(up), NULL, 0, 0, "time until a working link fails", NULL },
     { "down", PARAM_DURATION_LAW, FIELD(down), NULL, 0, 0, "time until a failed link recovers", NULL },
     { "fraction", PARAM_SHARE, FIELD(fraction), "100 %", 0, 0,
-      "share of the overlay links that fail; the number of links is rounded.  No link fails if the overlay is "
-      "'complete', or if it changes its links during the run, as 'hyparview' does", NULL },
+      "share of the overlay links that fail; the number of links is rounded.  On a complete or live overlay: the "
+      "probability that a pair of nodes is affected", NULL },
     FAILURE_SPAN(Config),
     PARAM_END
 };
@@ -48,10 +44,13 @@ static void plan(const void *data, FailureScope *scope)
 {
     const Config *config = data;
     const Graph *graph = failure_overlay(scope)->graph;
-    uint64_t left = graph ? graph_links(graph) : 0, wanted = (uint64_t)floor(config->fraction * (double)left + 0.5),
-             taken = wanted;
+    if (!graph) {
+        failure_flap_pairs(scope, config);
+        return;
+    }
+    uint64_t left = graph_links(graph), wanted = (uint64_t)floor(config->fraction * (double)left + 0.5), taken = wanted;
     Durations ups = { 0 }, downs = { 0 };
-    for (NodeId v = 0; graph && v < graph->nodes; v++)
+    for (NodeId v = 0; v < graph->nodes; v++)
         for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
             if (graph->links[i].to < v) continue;
             if (random_below(failure_random(scope), left--) >= wanted) continue;

@@ -2,7 +2,8 @@
 /* All nodes in a region fail.  A region is the area around a node or a point, a subtree, or a named location. */
 #include <string.h>
 
-#include "failure/failure.h"
+#include "core/condition.h"
+#include "failure/live.h"
 
 typedef enum { EFFECT_CRASH, EFFECT_ISOLATE } Effect;
 
@@ -26,7 +27,7 @@ static const Param params[] = {
       "radius of the region around `x` and `y`, in the same unit as these coordinates", NULL },
     { "below", PARAM_COUNT, FIELD(below), "", 0, 4e9,
       "node that fails together with all its descendants; if the overlay is not a tree, a breadth-first search from "
-      "the first source determines the descendants", NULL },
+      "the first source determines the descendants, on a live overlay at the time `at`", NULL },
     { "place", PARAM_TEXT, FIELD(place), "", 0, 0,
       "name of the location that fails, as in the overlay file or the network; `*` at the end matches any text",
       NULL },
@@ -36,6 +37,10 @@ static const Param params[] = {
     FAILURE_SPAN(Config),
     PARAM_END
 };
+
+KEY_CONDITIONS(params,
+    { "x", "the nodes have coordinates" },
+    { "place", "the places of the nodes have names" })
 
 static void check(void *data, const Keys *keys)
 {
@@ -78,8 +83,9 @@ static void named(const Config *config, const FailureScope *scope, bool *in)
     }
 }
 
-static void below(const Config *config, const FailureScope *scope, bool *in)
+static void below(const Config *config, FailureScope *scope, bool *in)
 {
+    failure_look_at(scope, config->at);
     uint32_t nodes = failure_node_count(scope);
     g_autofree NodeId *parents = failure_tree(scope, 0);
     if (config->below >= nodes) return;

@@ -3,6 +3,7 @@
  * brokers with their exchanges, queues and bindings. */
 #include <string.h>
 
+#include "core/condition.h"
 #include "ipc/amqp/amqp_topology.h"
 #include "ipc/amqp/broker.h"
 #include "model/model.h"
@@ -103,6 +104,8 @@ static const Param binding_params[] = {
       "headers to match, only for a headers exchange: KEY:VALUE, …", NULL },
     PARAM_END
 };
+
+KEY_CONDITIONS(binding_params, { "x-match", "exchange.type = headers" })
 
 /* Removes the quotes around a value.  A value that contains # needs quotes, because # starts a comment. */
 static void unquote(char *text)

@@ -63,6 +63,11 @@ const void *model_config_at(const ModelCheck *check, const char *section, uint32
 void model_check_node(ModelCheck *check, const char *key, NodeId node);
 void model_fault(ModelCheck *check, const char *key, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
+void model_warn(ModelCheck *check, const char *key, const char *format, ...) G_GNUC_PRINTF(3, 4);
+
+/* Checks `node`, from the key `address` of a server.  Warns if one of the `processes` runs on another node. */
+void model_check_address(ModelCheck *check, NodeId node, const char *processes);
+
 /* ---- for build() and report() ---- */
 const ModelSection *model_section(const ModelScope *scope);
 Ipc *model_ipc(ModelScope *scope);

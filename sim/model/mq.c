@@ -2,6 +2,7 @@
 /* [qmgr NAME], [mq-queue QMGR.NAME] and [channel NAME]: queue managers that store and forward messages. */
 #include <string.h>
 
+#include "core/condition.h"
 #include "ipc/queue/mq.h"
 #include "ipc/queue/queue_port.h"
 #include "model/model.h"
@@ -62,6 +63,9 @@ static const Param queue_params[] = {
       "queue of the same manager for messages with too many backouts", NULL },
     PARAM_END
 };
+
+KEY_CONDITIONS(queue_params,
+    { "maxdepth order backout-threshold backout-queue", "remote is not set and alias is not set" })
 
 static const Param channel_params[] = {
     { "from", PARAM_TEXT, offsetof(MqChannelConfig, from), NULL, 0, 0, "sending [qmgr]", NULL },

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* [rpc NAME]: processes that serve remote procedure calls.  Also the metrics of [rpc NAME] and [rpc-client NAME]. */
+#include "core/condition.h"
 #include "model/rpc_sections.h"
 
 static const Param server_params[] = {
@@ -38,6 +39,11 @@ static const Param server_params[] = {
     PARAM_END
 };
 
+KEY_CONDITIONS(server_params,
+    { "semantics cache", "transport = datagram" },
+    { "cache", "semantics = at-most-once" },
+    { "quantum", "orphans = expiration" })
+
 static void server_check(void *data, const Keys *keys)
 {
     RpcServerConfig *config = data;
@@ -49,7 +55,7 @@ static void check(const ModelSection *section, ModelCheck *check)
 {
     const RpcServerConfig *config = section->config;
     (void)model_refer_processes(check, "server", config->server);
-    model_check_node(check, "address", config->node);
+    model_check_address(check, config->node, config->server);
 }
 
 static SimTime service_time(void *user, const RpcExecution *execution, Random *random)

@@ -2,6 +2,7 @@
 /* [rpc-client NAME]: processes that call RPC servers. */
 #include <string.h>
 
+#include "core/condition.h"
 #include "model/rpc_sections.h"
 
 typedef enum { REISSUE_NONE, REISSUE_ALWAYS, REISSUE_NEVER, REISSUE_ACKED, REISSUE_NOT_ACKED } Reissue;
@@ -66,6 +67,13 @@ static const Param client_params[] = {
       "call; if-not-acked: only a failed call", "none|always|never|if-acked|if-not-acked" },
     PARAM_END
 };
+
+KEY_CONDITIONS(client_params,
+    { "initial-backoff max-backoff backoff-multiplier jitter retryable", "max-attempts != 1" },
+    { "retry-interval checks-incarnation", "rpc.transport = datagram" },
+    { "retry-interval", "rpc.semantics != maybe" },
+    { "wait-for-ready", "rpc.transport = stream" },
+    { "priority", "rpc.discipline != fifo" })
 
 /* Returns the status with this name, or -1. */
 static int status_of(const char *name)

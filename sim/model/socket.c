@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* [socket-server NAME]: processes that listen, accept, and serve each connection in a separate worker process.  Also
  * the metrics of this section and of [socket-client NAME]. */
+#include "core/condition.h"
 #include "model/socket_sections.h"
 
 static const Param server_params[] = {
@@ -36,6 +37,11 @@ static const Param server_params[] = {
     SOCKET_KEYS(SocketServerConfig),
     PARAM_END
 };
+
+KEY_CONDITIONS(server_params,
+    { "backlog on-overflow accept-delay threads", "type = stream" },
+    { "congestion linger user-timeout keepalive time-wait", "type = stream" },
+    { "answer-size", "answer = at-end" })
 
 /* ---- keys of both sections ---- */
 
@@ -90,7 +96,7 @@ static void check(const ModelSection *section, ModelCheck *check)
 {
     const SocketServerConfig *config = section->config;
     (void)model_refer_processes(check, config->processes_key, config->processes);
-    model_check_node(check, "address", config->node);
+    model_check_address(check, config->node, config->processes);
 }
 
 /* ---- one connection ---- */

@@ -2,6 +2,7 @@
 /* [socket-client NAME]: processes that repeatedly connect, send data and close. */
 #include <string.h>
 
+#include "core/condition.h"
 #include "model/socket_sections.h"
 
 typedef struct {
@@ -45,6 +46,10 @@ static const Param client_params[] = {
     SOCKET_KEYS(Config),
     PARAM_END
 };
+
+KEY_CONDITIONS(client_params,
+    { "syn-retries rto congestion linger user-timeout keepalive time-wait", "type = stream" },
+    { "receive-timeout", "socket-server.answer != none or half-close = yes or wait-for-end = yes" })
 
 /* ---- checks ---- */
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* [producer NAME] and [consumer NAME]: processes that send messages to the queues, sockets and exchanges
  * of other sections, or receive messages from them. */
+#include "core/condition.h"
 #include "model/keys.h"
 #include "model/zeromq_sections.h"
 
@@ -49,6 +50,12 @@ static const Param producer_params[] = {
     PARAM_END
 };
 
+KEY_CONDITIONS(producer_params,
+    { "persistent priority ttl", "it uses no ZeroMQ socket or consumer.forward is set" },
+    { "headers", "it uses an AMQP broker or consumer.forward is set" },
+    { "topics keys", "it uses an AMQP broker or it uses a ZeroMQ socket and zmq.type = PUB|XPUB|ROUTER" },
+    { "mandatory confirm resend-unconfirmed", "it uses an AMQP broker" })
+
 typedef struct {
     char *processes, *from, *forward;
     InletOptions options;
@@ -90,6 +97,15 @@ static const Param consumer_params[] = {
       "delay between the start of the process and its first request for a message", NULL },
     PARAM_END
 };
+
+KEY_CONDITIONS(consumer_params,
+    { "mode", "it uses no ZeroMQ socket or mode = get|poll" },
+    { "poll", "mode = poll or it uses an AMQP broker and mode = get" },
+    { "ack requeue", "it uses no ZeroMQ socket" },
+    { "requeue", "reject-rate is set and ack != auto" },
+    { "prefetch priority", "it uses an AMQP broker" },
+    { "prefetch", "mode = push|notify or broker.protocol = amqp-0-9-1" },
+    { "priority", "mode = push|notify" })
 
 static void producer_check(void *data, const Keys *keys)
 {

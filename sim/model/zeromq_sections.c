@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "core/condition.h"
+
 const Param zmq_params[] = {
     { "processes", PARAM_TEXT, offsetof(ZmqConfig, processes), "", 0, 0,
       "processes that each open such a socket: NAME, NAME[0..3], …", NULL },
@@ -62,6 +64,18 @@ const Param zmq_params[] = {
     MODEL_ROUTE(ZmqConfig, options.overlay),
     PARAM_END
 };
+
+KEY_CONDITIONS(zmq_params,
+    { "sndhwm", "type != PULL" },
+    { "rcvhwm", "type != PUSH" },
+    { "timeout", "type != PULL|SUB|XSUB|PUB|XPUB or nodrop = yes" },
+    { "nodrop", "type = PUB|XPUB" },
+    { "verbose", "type = XPUB" },
+    { "mandatory handover", "type = ROUTER" },
+    { "relaxed correlate", "type = REQ" },
+    { "reply-size", "type = REP|ROUTER" },
+    { "immediate reconnect-ivl reconnect-ivl-max", "connect is set" },
+    { "heartbeat-ttl", "heartbeat is set" })
 
 const Param zmq_proxy_params[] = {
     { "process", PARAM_TEXT, offsetof(ZmqProxyConfig, processes), NULL, 0, 0,

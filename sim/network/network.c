@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "network/network.h"
 
+#include "core/condition.h"
+
 #define KEY(field) offsetof(NetworkSettings, field)
 
 const Param network_params[] = {
@@ -59,6 +61,18 @@ const Param network_params[] = {
       "random seed that gives all replications the same network; not set: each replication has a new network", NULL },
     PARAM_END
 };
+
+KEY_CONDITIONS(network_params,
+    { "placement", "the network has places" },
+    { "asymmetric", "the latency is a random distribution" },
+    { "reorder", "jitter is random or a failure delays messages" },
+    { "sharing", "the network limits bandwidth and protocol.over != connection" },
+    { "connection-timeout", "the overlay is live or protocol.over = connection" },
+    { "queue", "the network limits bandwidth or rate is set or protocol.over = connection" },
+    { "routing heal convergence",
+      "a section has route = overlay and the overlay is static and overlay.kind != complete" },
+    { "convergence", "heal = yes" },
+    { "seed", "the network is random" })
 
 /* Places each node at random.  Each node has its own random numbers, so additional nodes do not move the others. */
 static void place_random(const Network *network, const void *config, const NetworkScope *scope, uint32_t *out)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "core/compare.h"
+#include "core/condition.h"
 #include "core/text.h"
 #include "network/network.h"
 
@@ -61,6 +62,8 @@ const Param link_params[] = {
       "maximum bytes per packet; a larger message is lost if one of its packets is lost", NULL },
     PARAM_END
 };
+
+KEY_CONDITIONS(link_params, { "mtu", "loss is set or bandwidth is set and network.header is set" })
 
 /* Sets the latency of one direction.  Changes its entry in `network`, or appends a new entry to `more`. */
 static void override(const NetworkSettings *network, GArray *more, NodeId from, NodeId to, SimTime ns)

@@ -3,6 +3,7 @@
 
 #include <stdarg.h>
 
+#include "core/condition.h"
 #include "graph/tree.h"
 
 #define DETECTOR(field) offsetof(OverlaySettings, detector) + offsetof(DetectorSettings, field)
@@ -19,7 +20,8 @@ const Param overlay_params[] = {
     { "mesh", PARAM_TEXT, offsetof(OverlaySettings, mesh), "random-regular", 0, 0,
       "kind of the graph from which a tree overlay is computed; set the keys of this graph in the same section", NULL },
     { "seed", PARAM_WHOLE, offsetof(OverlaySettings, seed), "", 0, 0,
-      "seed that gives every replication the same overlay; if not set, each replication has a new overlay", NULL },
+      "seed that gives every replication the same overlay; if not set, each replication has a new overlay.  A live "
+      "overlay also depends on latencies, loss and failures", NULL },
     { "detector", PARAM_CHOICE, DETECTOR(kind), "connection", 0, 0,
       "how a live overlay detects failed neighbors: broken connections, heartbeats, or SWIM probes; with a static "
       "overlay, detections are only measured", "connection|heartbeat|swim" },
@@ -44,6 +46,14 @@ const Param overlay_params[] = {
       "swim: maximum number of membership updates per message", NULL },
     PARAM_END
 };
+
+KEY_CONDITIONS(overlay_params,
+    { "disconnected", "the overlay can have several components" },
+    { "seed", "the overlay is random" },
+    { "detector-period", "detector = heartbeat|swim" },
+    { "detector-missed", "detector = heartbeat" },
+    { "detector-timeout detector-indirect detector-probe detector-suspicion detector-gossip detector-piggyback",
+      "detector = swim" })
 
 Topology *overlay_new(const Overlay *overlay, const void *config, const OverlayScope *scope, GError **error)
 {

@@ -12,6 +12,7 @@
  * "Randomized rumor spreading", FOCS 2000 (the synchronous random phone-call model). */
 #include <math.h>
 
+#include "core/condition.h"
 #include "core/memory.h"
 #include "protocol/window.h"
 
@@ -48,6 +49,10 @@ static const Param params[] = {
       "number of newest publications that a node stores to send them in later rounds", NULL },
     PARAM_END
 };
+
+KEY_CONDITIONS(params,
+    { "interval clock keep", "mode != push or infect = forever" },
+    { "infect rounds", "mode != pull" })
 
 typedef struct {
     Window window;              /* stored publications */

@@ -16,6 +16,7 @@
  * Sources: V. Pai et al., "Chainsaw: eliminating trees from overlay multicast", IPTPS 2005; X. Zhang et al.,
  * "CoolStreaming/DONet: a data-driven overlay network for peer-to-peer live media streaming", INFOCOM 2005; B. Cohen,
  * "Incentives build robustness in BitTorrent", 2003. */
+#include "core/condition.h"
 #include "core/memory.h"
 #include "protocol/measured.h"
 #include "protocol/wants.h"
@@ -57,6 +58,8 @@ static const Param params[] = {
       "instead", NULL },
     PARAM_END
 };
+
+KEY_CONDITIONS(params, { "period", "announce != immediate" })
 
 static const MetricName counters[] = { METRIC_REQUESTS, METRIC_REQUEST_TIMEOUTS, METRIC_END };
 

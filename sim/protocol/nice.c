@@ -18,6 +18,7 @@
  * multicast", SIGCOMM 2002; S. Banerjee, S. Lee, B. Bhattacharjee, A. Srinivasan, "Resilient
  * multicast using overlays", SIGMETRICS 2003.
  */
+#include "core/condition.h"
 #include "core/memory.h"
 #include "protocol/held.h"
 #include "protocol/measured.h"
@@ -51,6 +52,11 @@ static const Param params[] = {
       "time for which a node stores a publication for others", NULL },
     PARAM_END
 };
+
+KEY_CONDITIONS(params,
+    { "random discover walk", "probability is set" },
+    { "probability discover walk", "random is set" },
+    { "wait keep", "nack = yes" })
 
 enum { REQUESTS };
 static const MetricName counters[] = { METRIC_REQUESTS, METRIC_END };

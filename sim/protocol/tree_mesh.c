@@ -16,6 +16,7 @@
  *
  * Source: D. Kostic, A. Rodriguez, J. Albrecht, A. Vahdat, "Bullet: high bandwidth data dissemination using an overlay
  * mesh", SOSP 2003. */
+#include "core/condition.h"
 #include "core/memory.h"
 #include "graph/tree.h"
 #include "protocol/ransub.h"
@@ -49,6 +50,8 @@ static const Param params[] = {
       "a joining node also recovers publications from this period before its start", NULL },
     PARAM_END
 };
+
+KEY_CONDITIONS(params, { "refresh lag", "mesh-degree is set" })
 
 /* The trees of a run: those of the overlay or, if the overlay has no trees, one tree per source. */
 typedef struct {

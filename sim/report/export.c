@@ -8,6 +8,7 @@
 #include "core/units.h"
 #include "experiment/database.h"
 #include "experiment/store.h"
+#include "report/caution.h"
 #include "scenario/point.h"
 
 /* Appends `format` with these values: %s is a text, %j a text that is already JSON, %f a number (null if it is
@@ -105,7 +106,11 @@ char *export_json(const Samples *samples, const GArray *verdicts)
            samples->title, seed, (double)samples->replications);
     append_variants(out, samples);
     append_comparisons(out, samples);
-    append(out, "  \"expectations\": %j\n}\n", judged);
+    append(out, "  \"expectations\": %j,\n", judged);
+    g_autoptr(GPtrArray) warnings = caution_list(samples);
+    g_string_append(out, "  \"warnings\": [");
+    for (guint i = 0; i < warnings->len; i++) append(out, "%j\n    %s", i ? "," : "", (char *)warnings->pdata[i]);
+    g_string_append(out, "\n  ]\n}\n");
     return g_string_free(out, FALSE);
 }
 

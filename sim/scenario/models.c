@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/suggest.h"
+#include "core/warning.h"
 #include "scenario/make.h"
 
 struct ModelCheck {
@@ -41,6 +42,15 @@ void model_fault(ModelCheck *check, const char *key, const char *format, ...)
     keys_fault(check->keys, key, "%s", what);
 }
 
+void model_warn(ModelCheck *check, const char *key, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    g_autofree char *what = g_strdup_vprintf(format, arguments);
+    va_end(arguments);
+    keys_warn(check->keys, key, "%s", what);
+}
+
 bool model_refer_any(ModelCheck *check, const char *key, const char *const *sections, const char *name)
 {
     const GPtrArray *parts = check->making->scenario->models;
@@ -68,6 +78,32 @@ void model_check_node(ModelCheck *check, const char *key, NodeId node)
     uint32_t nodes = check->making->scenario->nodes;            /* 0: not known, because the overlay has an error */
     if (nodes && node != NODE_NONE && node >= nodes)
         model_fault(check, key, "unknown node %u; use 0 to %u", node, nodes - 1);
+}
+
+/* True if all processes of a name such as worker[0..3] run on this node, or if the name is wrong. */
+static bool runs_on(const ModelCheck *check, const char *name, NodeId node)
+{
+    uint32_t low, high, places, nodes = check->making->scenario->nodes;
+    g_autofree char *base = NULL, *fault = process_name_read(name, &base, &low, &high);
+    const void *config = fault ? NULL : model_config(check, "process", base);
+    if (!config || !nodes) return true;
+    Random random = random_stream(0, "check", 0);
+    g_autofree NodeId *hosts = process_section_nodes(config, nodes, &random, &places);
+    for (uint32_t i = low; places && i <= high && i < process_section_count(config); i++)
+        if (hosts[i % places] != node) return false;
+    return true;
+}
+
+void model_check_address(ModelCheck *check, NodeId node, const char *processes)
+{
+    model_check_node(check, "address", node);
+    g_auto(GStrv) names = parse_list(processes);
+    for (char **name = names; node != NODE_NONE && *name; name++) {
+        if (runs_on(check, *name, node)) continue;
+        model_warn(check, "address", "the node n%u has no effect, because a server listens on the node of its process; "
+                   "set 'node' in the [process] section of '%s'", node, *name);
+        return;
+    }
 }
 
 /* Checks that the object that the key names exists in a section of this kind.  Some communication models have their

@@ -5,6 +5,7 @@
 
 #include "core/file.h"
 #include "core/warning.h"
+#include "scenario/effect/effects.h"
 #include "scenario/inputs.h"
 #include "scenario/make.h"
 #include "scenario/point.h"
@@ -162,6 +163,7 @@ static void make_points(Plan *plan, Faults *faults)
     describe_points(plan, settings, faults);
     plan->hash = settings_hash(plan, settings, plan->inputs);
     plan->hash_of_keys = settings_hash(plan, settings, "");
+    if (!faults_count(faults)) effects_check(plan, settings, faults);
 }
 
 static Plan *plan_new(const char *path, Layers *layers)

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/condition.h"
 #include "core/suggest.h"
 
 #define LONGEST_TIME 0x1p63         /* limit of SimTime, ns */
@@ -25,7 +26,7 @@ const Param settings_params[] = {
     { "duration", PARAM_DURATION, offsetof(Settings, duration), "", 1, LONGEST_TIME,
       "length of the run; default: until `drain` after the last publication", NULL },
     { "drain", PARAM_DURATION, offsetof(Settings, drain), "10 s", 0, LONGEST_TIME,
-      "time from the last publication to the end of the run; no effect if `duration` is set", NULL },
+      "time from the last publication to the end of the run", NULL },
     { "warmup", PARAM_DURATION, offsetof(Settings, warmup), "0 s", 0, LONGEST_TIME,
       "exclude everything before this time from the metrics; auto: detect the warm-up (MSER-5)", NULL },
     { "deadline", PARAM_DURATION, offsetof(Settings, deadline), "off", 1, LONGEST_TIME,
@@ -44,6 +45,13 @@ const Param settings_params[] = {
       "no: they deliver these messages, as libzmq does", NULL },
     PARAM_END
 };
+
+KEY_CONDITIONS(settings_params,
+    { "precision-metric replications-max", "precision is set" },
+    { "drain", "duration is not set" },
+    { "deadline", "the scenario has publications" },
+    { "transport agents", "run-on = sockets" },
+    { "strict-rfc", "the scenario has a [zmq] section" })
 
 bool settings_are_common(const char *key)
 {
@@ -80,6 +88,10 @@ const Param record_params[] = {
     PARAM_END
 };
 
+KEY_CONDITIONS(record_params,
+    { "stress", "the network has routers" },
+    { "deliveries stretch", "the scenario has publications" })
+
 const Param protocol_params[] = {
     { "over", PARAM_CHOICE, offsetof(ProtocolSettings, over), "datagram", 0, 0,
       "what carries the messages; connection: like TCP or QUIC, with a queue for each neighbor, equal shares of the "
@@ -106,6 +118,13 @@ const Param protocol_params[] = {
     PARAM_END
 };
 
+KEY_CONDITIONS(protocol_params,
+    { "over-start over-idle over-queue", "over = connection" },
+    { "over-congestion", "over = stream" },
+    { "over-hwm", "over = zeromq" },
+    { "over-deadline over-retry", "over = rpc" },
+    { "over-persistent", "over = queue" })
+
 const Param group_params[] = {
     { "members", PARAM_MEMBERS, offsetof(Group, members), NULL, 0, 0,
       "nodes that receive publications to the group", NULL },
@@ -113,6 +132,8 @@ const Param group_params[] = {
       "nodes of the overlay: all nodes, or only the members", "all|members" },
     PARAM_END
 };
+
+KEY_CONDITIONS(group_params, { "overlay", "the overlay is static and overlay.kind != complete" })
 
 const Param expect_params[] = {
     { "metric", PARAM_TEXT, offsetof(Expect, metric), NULL, 0, 0, "metric to check", NULL },

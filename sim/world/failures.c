@@ -4,23 +4,30 @@
 #include <string.h>
 
 #include "world/changes.h"
+#include "world/failure_scope.h"
 #include "world/host/models.h"
+#include "world/live/rehearsal.h"
 #include "world/publications.h"
 #include "world/recorder.h"
 #include "world/recording.h"
+#include "world/remarks.h"
 #include "world/transport/cut.h"
 #include "world/transport/disturbance.h"
-
-struct FailureScope {
-    World *world;
-    const char *name;
-    Random random;
-};
+#include "world/transport/flap.h"
 
 uint32_t failure_node_count(const FailureScope *scope) { return scope->world->nodes; }
 SimTime failure_end(const FailureScope *scope) { return scope->world->end; }
 Random *failure_random(FailureScope *scope) { return &scope->random; }
-const Topology *failure_overlay(const FailureScope *scope) { return scope->world->topology; }
+
+const Topology *failure_overlay(const FailureScope *scope)
+{
+    return scope->overlay ? scope->overlay : scope->world->topology;
+}
+
+void failure_look_at(FailureScope *scope, SimTime at)
+{
+    if (scope->world->live) scope->overlay = rehearsal_overlay(scope->world, scope->snapshots, at);
+}
 
 NodeId *failure_nodes(FailureScope *scope, const Nodes *nodes, uint32_t *count)
 {
@@ -43,6 +50,9 @@ NodeId *failure_candidates(FailureScope *scope, const Nodes *nodes, bool spare, 
         while (s < sources && source[s] < out[i]) s++;
         if (s == sources || source[s] != out[i]) out[kept++] = out[i];
     }
+    scope->offered = *count;
+    scope->spared = *count - kept;
+    scope->listed = nodes->kind != NODES_ABSENT && nodes->kind != NODES_ALL;
     *count = kept;
     return out;
 }
@@ -73,7 +83,9 @@ static void change_add(FailureScope *scope, Change change, SimTime at)
     if (change.type != CHANGE_LINK && change.type != CHANGE_NODE && change.type != CHANGE_SPAM) change.node = NODE_NONE;
     change.failure = scope->name;
     change.time = at;
+    scope->late += at > scope->world->end && (!change.up || change.ends_other);
     if (at > scope->world->end) return;
+    scope->hits++;
     Changes *changes = scope->world->changes;
     g_array_append_val(changes->list, change);
     if (change.type == CHANGE_NODE) changes->last_node_change = MAX(changes->last_node_change, at);
@@ -82,8 +94,9 @@ static void change_add(FailureScope *scope, Change change, SimTime at)
 
 static void span_add(FailureScope *scope, Change change, SimTime at, SimTime until, const char *repair)
 {
-    if (at > scope->world->end) return;
     change_add(scope, change, at);
+    scope->late_crashes += at > scope->world->end && change.type == CHANGE_NODE;
+    if (at > scope->world->end) return;
     change.kind = repair;
     change.up = true;
     change.graceful = false;
@@ -109,6 +122,7 @@ void failure_node_up(FailureScope *scope, NodeId node, SimTime at)
 void failure_node_absent(FailureScope *scope, NodeId node, SimTime until)
 {
     g_array_append_val(scope->world->changes->absences, node);
+    scope->hits++;
     changes_record(scope->world, 0, scope->name, "absent", node, NODE_NONE);
     change_add(scope, (Change){ .type = CHANGE_NODE, .node = node, .kind = "join", .up = true }, until);
 }
@@ -131,6 +145,13 @@ void failure_link_down(FailureScope *scope, NodeId a, NodeId b, SimTime at, SimT
     span_add(scope, (Change){ .type = CHANGE_LINK, .node = a, .other = b, .kind = "cut" }, at, until, "mend");
 }
 
+void failure_flap_pairs(FailureScope *scope, const Flapping *flapping)
+{
+    if (flapping->fraction == 0 || flapping->at > scope->world->end) return;
+    flap_add(scope->world, flapping, random_bits(&scope->random));
+    scope->hits++;
+}
+
 void failure_split(FailureScope *scope, const uint32_t *part, SimTime at, SimTime until)
 {
     failure_split_way(scope, part, PART_ANY, PART_ANY, at, until);
@@ -139,13 +160,19 @@ void failure_split(FailureScope *scope, const uint32_t *part, SimTime at, SimTim
 void failure_split_way(FailureScope *scope, const uint32_t *part, uint32_t from, uint32_t to, SimTime at, SimTime until)
 {
     uint32_t index = partition_add(scope->world, part, from, to);
+    uint64_t hits = scope->hits;
     span_add(scope, (Change){ .type = CHANGE_PARTITION, .kind = "part", .index = index }, at, until, "heal");
+    NodeId other = 0;
+    while (other < scope->world->nodes && part[other] == part[0]) other++;
+    if (other == scope->world->nodes) scope->hits = hits;
 }
 
 void failure_disturb(FailureScope *scope, const Disturbance *what, SimTime at, SimTime until)
 {
     uint32_t index = disturbance_add(scope->world, what);
+    uint64_t hits = scope->hits;
     span_add(scope, (Change){ .type = CHANGE_DISTURBANCE, .kind = what->kind, .index = index }, at, until, "normal");
+    if (what->nodes && !what->count) scope->hits = hits;
 }
 
 void failure_spam(FailureScope *scope, NodeId node, double interval, uint32_t size, SimTime at, SimTime until)
@@ -182,7 +209,9 @@ static void joins_plan(World *world)
     const Distribution *join = &world->scenario->overlay_settings.join;
     if (is_always_zero(join)) return;
     FailureScope scope = { .world = world, .name = "overlay" };
-    uint64_t key = random_key(world->seed, "overlay/join");
+    /* The order of the joins shapes a live overlay, so they follow its seed. */
+    uint64_t seed = world->live ? seed_of(world, world->scenario->overlay_settings.seed) : world->seed;
+    uint64_t key = random_key(seed, "overlay/join");
     for (NodeId v = 0; v < world->nodes; v++) {
         Random random = random_keyed(key, v);
         SimTime at = distribution_time(join, &random);
@@ -236,12 +265,15 @@ void failures_plan(World *world)
     disturbances_prepare(world);
     joins_plan(world);
     const GPtrArray *parts = world->scenario->failures;
+    g_autoptr(GPtrArray) snapshots = rehearsal_snapshots(world);
     for (guint i = 0; i < parts->len; i++) {
         const Part *part = parts->pdata[i];
-        FailureScope scope = { world, part->name, section_stream(world, "failure", part->name) };
+        FailureScope scope = { .world = world, .name = part->name, .snapshots = snapshots,
+                               .random = section_stream(world, "failure", part->name) };
         guint change = changes->list->len, absence = changes->absences->len;
         ((const Failure *)part->variant)->plan(part->config, &scope);
         nodes_report(&scope, change, absence);
+        remarks_of_plan(&scope, part);
     }
     g_array_sort(changes->list, by_time);
 }

@@ -31,6 +31,7 @@ typedef struct {
 #define MODULES(X) \
     X(recorder) \
     X(changes) \
+    X(flap) \
     X(availability) \
     X(publications) \
     X(recording) \

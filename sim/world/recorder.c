@@ -13,6 +13,7 @@
 #include "world/modules.h"
 #include "world/protocol_metrics.h"
 #include "world/recording.h"
+#include "world/remarks.h"
 #include "world/shard.h"
 #include "world/transport/access.h"
 #include "world/transport/link_rules.h"
@@ -220,6 +221,7 @@ void recorder_end(World *world)
     Observation *seen = &world->seen;
     world->now = world->end;
     world->counters.up_time = availability_total(world);
+    remarks_of_publications(world);
     publications_evaluate(world);
     recovery_measure(world);
     breakdown_report(world);
@@ -229,6 +231,7 @@ void recorder_end(World *world)
     seen->counters = world->counters;
     counters_add(&seen->counters, &world->recorder->before, -1);
     deliveries_end(world);
+    remarks_of_failures(world);
     seen->nodes = world->nodes;
     seen->start = world->warmup;
     seen->end = world->end;

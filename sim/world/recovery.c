@@ -70,7 +70,7 @@ static inline uint32_t join(const World *world, uint32_t *parent, uint32_t x, co
 {
     if (G_LIKELY(parent[hop->to] == x) || !bit_get(world->up, hop->to)) return x;
     uint32_t y = root_of(parent, hop->to);
-    if (x == y || (hop->link != LINK_NONE && link_is_cut(world, hop->from, hop->to, hop->link)) ||
+    if (x == y || ((hop->link != LINK_NONE || world->flaps) && link_is_cut(world, hop->from, hop->to, hop->link)) ||
         partition_divides(world, hop->from, hop->to)) return x;
     --*count;
     parent[MAX(x, y)] = MIN(x, y);
@@ -117,7 +117,7 @@ bool connected_measure(World *world, uint32_t sample, double *share)
     bool links_known = world->graph || (world->live && !world->real);
     if (!may_change || !links_known || sample % MAX(stride, 1) || !members_up(world, 0, world->up)) return false;
     Recorder *recorder = world->recorder;
-    if (!recorder->connected || recorder->connected_changes != world->link_changes)
+    if (!recorder->connected || world->flaps || recorder->connected_changes != world->link_changes)
         recorder->connected = connected_share(world);
     recorder->connected_changes = world->link_changes;
     *share = recorder->connected;

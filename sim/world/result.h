@@ -84,6 +84,10 @@
     X(Row, WHOLE, number) \
     X(Row, TEXT, reason)
 
+/* A remark whose topic begins like this may be mere chance; it is shown only if all runs of a setting have it. */
+#define REMARK_CHANCE "chance: "
+#define REMARK_SOURCES "sources"        /* the topic of remarks about publications whose source was down */
+
 #define REMARK_COLUMNS(X, Row)          /* what a run says about its own result */ \
     X(Row, TEXT, topic) \
     X(Row, TEXT, text)

@@ -157,6 +157,8 @@ struct World {
     GHashTable *link_rules;             /* settings from sections such as [link 3-7]; NULL if there are none */
     struct LinkCuts *link_cuts;         /* NULL: no link is ever cut */
     GArray *partitions;                 /* array of Partition; NULL: the network is never partitioned */
+    GArray *flaps;                      /* pairs of nodes that flap without a plan (flap.h); NULL: none */
+    struct Rehearsal *rehearsal;        /* NULL unless this is the first pass of a run (rehearsal.h) */
     struct Disturbances *disturbances;
     struct LiveNodes *live_nodes;       /* NULL: the overlay is static */
     struct Detection *detection;

@@ -5,6 +5,7 @@
  * before the run.  Without `repair`, a failed inner node disconnects all nodes below it. */
 #include <math.h>
 
+#include "core/condition.h"
 #include "graph/tree.h"
 #include "protocol/measured.h"
 #include "protocol/tree/tree.h"
@@ -43,6 +44,14 @@ static const Param params[] = {
       "if `recover` is yes: number of publications that each node stores; older ones cannot be recovered", NULL },
     PARAM_END
 };
+
+KEY_CONDITIONS(params,
+    { "spanning", "the overlay has several spanning trees" },
+    { "use", "the overlay has several trees" },
+    { "heartbeat timeout clock max-degree", "repair != none" },
+    { "retry", "repair != none or recover = yes" },
+    { "improve", "join = latency" },
+    { "buffer", "recover = yes" })
 
 static void check(void *data, const Keys *keys)
 {

@@ -4,10 +4,11 @@
 #include <math.h>
 #include <string.h>
 
+#include "report/caution.h"
 #include "report/layout.h"
 #include "report/table.h"
 
-enum { MOST_LINES = 24, LEAST_TABLE = 6, MOST_REMARKS = 2, WIDEST_TEXT = 100 };
+enum { MOST_LINES = 24, LEAST_TABLE = 6, MOST_REMARKS = CAUTIONS_SHOWN, WIDEST_TEXT = 100 };
 
 /* Writes the title, with the number of runs at the right end of its first line. */
 static void write_title(const Samples *samples, guint width, GString *out)

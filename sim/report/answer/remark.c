@@ -3,8 +3,10 @@
 
 #include <math.h>
 
+#include "report/caution.h"
 #include "report/expectation.h"
 #include "report/table.h"
+#include "world/result.h"
 
 /* Totals of one metric over all runs.  `affected` counts the runs in which the metric is above `limit`. */
 typedef struct { guint runs, affected; double sum; } Tally;
@@ -77,6 +79,8 @@ static G_GNUC_PRINTF(2, 3) void add(GPtrArray *remarks, const char *format, ...)
 GPtrArray *remark_list(const Samples *samples, guint subject)
 {
     GPtrArray *remarks = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) cautions = caution_list(samples);
+    for (guint i = 0; i < cautions->len; i++) add(remarks, "Warning: %s", (char *)cautions->pdata[i]);
     Tally made = tally(samples, "publications", 0), skipped = tally(samples, "publications_skipped", 0);
     Tally split = tally(samples, "overlay_components", 1), unmade = tally(samples, "publications_unmade", 0);
     Tally warmup = tally(samples, "warmup_s", 0);
@@ -84,7 +88,7 @@ GPtrArray *remark_list(const Samples *samples, guint subject)
     g_autofree char *start = measure_duration(warmup.sum / MAX(warmup.runs, 1));
     if (made.runs && !made.affected && skipped.affected)
         add(remarks, "No run has a publication, so nothing was measured.");
-    if (skipped.affected)
+    if (skipped.affected && !caution_has_topic(samples, REMARK_SOURCES))
         add(remarks, "In %u of %u runs a source was down: %s publication%s not made and do%s not count.  "
             "Set spare = source in the [failure] section to keep the sources up.", skipped.affected, skipped.runs,
             skips, skipped.sum == 1 ? " was" : "s were", skipped.sum == 1 ? "es" : "");

@@ -28,10 +28,10 @@ static void live_prepare(World *world)
     nodes->states = big_new(world->nodes, nodes->state_size);
     nodes->views = big_new(world->nodes, sizeof(View));
     nodes->joined = big_new(world->words + 1, sizeof(uint64_t));
-    nodes->randoms.key = random_key(world->seed, "overlay/live");
+    uint64_t seed = seed_of(world, world->scenario->overlay_settings.seed);
+    nodes->randoms.key = random_key(seed, "overlay/live");
     nodes->shared = g_malloc0(live->shared_size + 1);
     if (!live->prepare) return;
-    uint64_t seed = seed_of(world, world->scenario->overlay_settings.seed);
     live->prepare(config, &(LiveScope){ .nodes = world->nodes, .seed = seed, .up = world->up }, nodes->shared);
 }
 

@@ -2,6 +2,7 @@
 #include "world/transport/cut.h"
 
 #include "core/memory.h"
+#include "world/transport/flap.h"
 #include "world/transport/pair_table.h"
 
 void link_cuts_prepare(World *world)
@@ -38,6 +39,7 @@ void link_cut_change(World *world, const Change *change)
 bool link_is_cut(const World *world, NodeId from, NodeId to, uint32_t link)
 {
     const LinkCuts *cuts = world->link_cuts;
+    if (world->flaps && flap_is_down(world, from, to)) return true;
     if (!cuts) return false;
     if (cuts->links && link != LINK_NONE) return bit_get(cuts->links, link);
     const uint32_t *holds = pair_table_find(cuts->holds, MIN(from, to), MAX(from, to));

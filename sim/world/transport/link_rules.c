@@ -36,16 +36,21 @@ static void link_rules_prepare(World *world)
     }
 }
 
+uint64_t link_rule_messages(const World *world, const LinkRule *rule)
+{
+    const Direction *there = pair_table_find(world->link_rules, rule->a, rule->b);
+    const Direction *back = pair_table_find(world->link_rules, rule->b, rule->a);
+    return there->messages + back->messages;
+}
+
 void link_rules_report(World *world)
 {
     double all = 0;
     if (!world->link_rules) return;
     for (uint32_t i = 0; i < world->scenario->network.link_count; i++) {
         const LinkRule *rule = &world->scenario->network.links[i];
-        const Direction *there = pair_table_find(world->link_rules, rule->a, rule->b);
-        const Direction *back = pair_table_find(world->link_rules, rule->b, rule->a);
         g_autofree char *name = g_strdup_printf("link_messages[link.%s]", rule->name);
-        double messages = (double)(there->messages + back->messages);
+        double messages = (double)link_rule_messages(world, rule);
         recorder_note(world, name, messages, 0);
         all += messages;
     }

@@ -4,6 +4,7 @@
 #include "world/transport/channel.h"
 
 void link_rules_report(World *world);       /* adds the metric link_messages for each section [link] */
+uint64_t link_rule_messages(const World *world, const LinkRule *rule);      /* in both directions */
 
 /* If the link has a section [link], applies its settings to an attempt.  Returns false if no segment comes through.
  * Sets *own_loss to true if the section sets a loss, which replaces that of [network]. */

@@ -218,7 +218,8 @@ void resend_node_down(World *world, NodeId node)
 static bool can_lose(const World *world)
 {
     const NetworkSettings *network = &world->scenario->network;
-    bool loses = loss_any(&network->loss) || world->partitions || world->link_cuts || world->disturbances->lose;
+    bool loses = loss_any(&network->loss) || world->partitions || world->link_cuts || world->flaps ||
+                 world->disturbances->lose;
     for (uint32_t i = 0; i < network->link_count; i++) loses |= network->links[i].loses;
     return loses;
 }

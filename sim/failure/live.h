@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* More functions that plan() of a built-in failure may call, mainly for overlays whose links are not known before the
+ * run. */
+#pragma once
+#include "failure/failure.h"
+
+/* From now on, failure_overlay() and failure_tree() describe the links that a live overlay has just before the time
+ * `at`.  To find them, the run is simulated up to this time in advance.  A static overlay stays as it is. */
+void failure_look_at(FailureScope *scope, SimTime at);
+
+/* Links that fail and recover repeatedly. */
+typedef struct {
+    Distribution up, down;
+    double fraction;                /* share of the links that do so */
+    SimTime at, until;              /* no link fails before `at` or after `until`; `until` is -1 if there is no end */
+} Flapping;
+
+/* Lets pairs of nodes flap without a plan: whether a pair is down is a function of the seed, the pair and the time.
+ * `flapping` must stay valid during the run. */
+void failure_flap_pairs(FailureScope *scope, const Flapping *flapping);
+
+/* Adds a remark to the result.  `text` continues "the failure 'NAME' ". */
+void failure_remark(FailureScope *scope, const char *text);

@@ -1,0 +1,182 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/caution.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "report/expectation.h"
+#include "report/query.h"
+#include "report/sweep.h"
+#include "world/result.h"
+
+enum { TOPICS_MOST = 20 };
+
+/* Names a variant and a sweep point, such as "tree, fraction = 40 %"; "" if the results have no others.  Free it. */
+static char *setting_text(const Samples *samples, guint variant, guint point)
+{
+    g_autoptr(GString) text = g_string_new(samples->variants->len > 1 ? samples_variant(samples, variant) : "");
+    for (guint i = 0; samples->points->len > 1 && i < samples->keys->len; i++) {
+        const char *key = sweep_key(samples, i)->key, *dot = strrchr(key, '.');
+        g_string_append_printf(text, "%s%s = %s", text->len ? ", " : "", dot ? dot + 1 : key,
+                               sweep_value(samples, point, i)->raw);
+    }
+    return error_text(text->str);
+}
+
+/* Starts a query about the remarks of the selected runs.  Returns NULL if the results have no such table. */
+static sqlite3_stmt *remarks_query(const Samples *samples, const char *sql, const char *text)
+{
+    sqlite3_stmt *query = NULL;
+    if (sqlite3_prepare_v2(samples->db, sql, -1, &query, NULL) != SQLITE_OK) return NULL;
+    sqlite3_bind_int64(query, 1, samples->range.first);
+    sqlite3_bind_int64(query, 2, samples->range.last);
+    sqlite3_bind_int64(query, 3, (int64_t)samples->range.run);
+    sqlite3_bind_text(query, 4, text, -1, SQLITE_STATIC);
+    return query;
+}
+
+#define SELECTED "status = 'done' AND replication BETWEEN ?1 AND ?2 AND (?3 = 0 OR run.id = ?3)"
+
+bool caution_has_topic(const Samples *samples, const char *topic)
+{
+    g_autoptr(sqlite3_stmt) row = remarks_query(
+        samples, "SELECT 1 FROM remark JOIN run ON run.id = remark.run WHERE topic = coalesce(?4, topic) AND " SELECTED,
+        topic);
+    return row && sqlite3_step(row) == SQLITE_ROW;
+}
+
+/* One row per topic: the text, variant and point of its first run, the number of its runs, of its settings, and of all
+ * runs.  SQLite takes the bare columns from the row with the minimum. */
+static const char topics[] =
+    "WITH setting AS (SELECT variant, point, count(*) AS runs FROM run WHERE " SELECTED " GROUP BY variant, point), "
+    "found AS (SELECT topic, text, variant, point, count(*) AS runs, min(run.id) AS first "
+    "  FROM remark JOIN run ON run.id = remark.run WHERE " SELECTED " GROUP BY topic, variant, point) "
+    "SELECT text, variant, point, sum(found.runs), count(*), (SELECT sum(runs) FROM setting), min(first) "
+    "FROM found JOIN setting USING (variant, point) WHERE found.runs = setting.runs OR instr(topic, ?4) <> 1 "
+    "GROUP BY topic ORDER BY sum(found.runs) DESC, min(first), topic";
+
+static void add_remarks(const Samples *samples, GPtrArray *cautions)
+{
+    if (!caution_has_topic(samples, NULL)) return;
+    g_autoptr(sqlite3_stmt) row = remarks_query(samples, topics, REMARK_CHANCE);
+    while (row && cautions->len < TOPICS_MOST && sqlite3_step(row) == SQLITE_ROW) {
+        g_autofree char *valid = g_utf8_make_valid(query_text(row, 0), -1), *text = error_text(valid);
+        int variant = samples_find(samples->variants, query_text(row, 1));
+        int point = samples_find(samples->points, query_text(row, 2));
+        long long runs = sqlite3_column_int64(row, 3), all = sqlite3_column_int64(row, 5);
+        if (runs == all || variant < 0 || point < 0) {
+            g_ptr_array_add(cautions, g_steal_pointer(&text));
+            continue;
+        }
+        g_autofree char *setting = setting_text(samples, (guint)variant, (guint)point);
+        g_autofree char *where = g_strdup_printf(" (%s%s)", sqlite3_column_int64(row, 4) > 1 ? "first: " : "", setting);
+        g_ptr_array_add(cautions, g_strdup_printf("in %lld of %lld runs%s, %s", runs, all, *setting ? where : "", text));
+    }
+}
+
+/* Returns the number of crashes in all runs of a setting.  `downs` lists the metrics that count them. */
+static double crashes_of(const Samples *samples, const GArray *downs, guint variant, guint point)
+{
+    double crashes = 0;
+    for (guint i = 0; i < downs->len; i++) {
+        guint count;
+        const Sample *list = samples_of(samples, variant, point, g_array_index(downs, guint, i), &count);
+        for (guint r = 0; r < count; r++) crashes += list[r].value;
+    }
+    return crashes;
+}
+
+/* If the damage of a crash varies widely, a few crashes probably do not include the worst ones.  No interval can know
+ * about these. */
+static void add_rare_crashes(const Samples *samples, GPtrArray *cautions)
+{
+    enum { CRASHES_ENOUGH = 100 };
+    int metric = samples_find(samples->metrics, "delivery_ratio");
+    g_autoptr(GArray) downs = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (guint m = 0; m < samples->metrics->len; m++)
+        if (g_str_has_prefix(samples_metric(samples, m), "failure_") &&
+            g_str_has_suffix(samples_metric(samples, m), "_downs"))
+            g_array_append_val(downs, m);
+    for (guint i = 0; metric >= 0 && downs->len && i < samples->variants->len * samples->points->len; i++) {
+        guint v = i / samples->points->len, p = i % samples->points->len;
+        Estimate reached = samples_mean(samples, v, p, (guint)metric);
+        if (!(sqrt(reached.variance) > 0.4 * (1 - reached.value)) || reached.most - reached.least < 0.002) continue;
+        double crashes = crashes_of(samples, downs, v, p);
+        if (crashes == 0 || crashes >= CRASHES_ENOUGH) continue;
+        g_autofree char *setting = setting_text(samples, v, p);
+        g_ptr_array_add(cautions, g_strdup_printf(
+            "%zu runs are too few%s%s: they have only %.0f crash%s, and a rare one can cost far more than the interval "
+            "shows.  Use at least %.0f replications.", reached.count, *setting ? " for " : "", setting, crashes,
+            crashes == 1 ? "" : "es", ceil(CRASHES_ENOUGH * (double)reached.count / crashes / 10) * 10));
+        return;
+    }
+}
+
+GPtrArray *caution_list(const Samples *samples)
+{
+    GPtrArray *cautions = g_ptr_array_new_with_free_func(g_free);
+    add_remarks(samples, cautions);
+    add_rare_crashes(samples, cautions);
+    return cautions;
+}
+
+/* ---- expectations ---- */
+
+/* Formats a share just below 1 as a percentage, rounded down so that it keeps all its nines.  Free the text. */
+static char *nines_text(double share)
+{
+    int places = CLAMP((int)ceil(-log10(1 - share)) - 2, 0, 10);
+    double unit = pow(10, places);
+    return format_number(floor(share * 100 * unit) / unit);
+}
+
+static char *too_many_nines(const Expect *expect, const Samples *samples, guint variant, guint point, guint metric)
+{
+    Estimate found = expect->pooled ? samples_pooled(samples, variant, point, metric)
+                                    : samples_mean(samples, variant, point, metric);
+    double trials = samples_trials(samples, variant, point, metric);
+    double bound = found.value == 1 ? statistics_without_miss(trials, SAMPLES_CONFIDENCE) : found.low;
+    if (!(trials > 0) || !(found.value >= expect->value) || !(bound < expect->value)) return NULL;
+    g_autofree char *setting = setting_text(samples, variant, point), *supported = nines_text(bound);
+    g_autofree char *goal = format_number(expect->value);
+    g_autofree char *what = found.value == 1
+        ? g_strdup_printf("no miss in %.0f cases supports only %s %%, even if misses are independent", trials, supported)
+        : g_strdup_printf("the 95 %% confidence interval reaches down to %s %%", supported);
+    /* The distance of the bound from the mean shrinks with the number of runs without a miss, else with its root. */
+    double times = (found.value - bound) / (found.value - expect->value);
+    double runs = ceil((double)found.count * (found.value == 1 ? log(bound) / log(expect->value) : times * times));
+    g_autofree char *advice = runs < 1e9 ? g_strdup_printf("about %.0f", runs) : g_strdup("many more");
+    return g_strdup_printf("the runs are too few to show %s%s%s: %s; use %s replications, or ask for fewer nines", goal,
+                           *setting ? " for " : "", setting, what, advice);
+}
+
+static char *doubt_about(const Expect *expect, const Plan *plan, const Samples *samples)
+{
+    int metric = samples_find(samples->metrics, expect->metric);
+    bool at_least = expect->op == EXPECT_GE || expect->op == EXPECT_GT || expect->op == EXPECT_WITHIN;
+    if (metric < 0 || expect->against || !at_least || expect->value < 0.9 || expect->value >= 1) return NULL;
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        int variant = samples_find(samples->variants, plan->variants[v]);
+        for (uint32_t p = 0; variant >= 0 && p < plan->point_count; p++) {
+            if (!expectation_applies(expect, plan, v, p)) continue;
+            bool in_order = p < samples->points->len && strcmp(samples_point(samples, p), plan->points[p].json) == 0;
+            int point = in_order ? (int)p : samples_find(samples->points, plan->points[p].json);
+            char *doubt = point < 0 ? NULL : too_many_nines(expect, samples, (guint)variant, (guint)point, (guint)metric);
+            if (doubt) return doubt;
+        }
+    }
+    return NULL;
+}
+
+GPtrArray *caution_expectations(const Plan *plan, const Samples *samples)
+{
+    GPtrArray *cautions = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < plan->expects->len; i++) {
+        const Expect *expect = plan->expects->pdata[i];
+        g_autofree char *doubt = doubt_about(expect, plan, samples);
+        if (!doubt) continue;
+        g_autofree char *line = g_strdup_printf("%s:%d: [expect %s] %s", plan->path, expect->line, expect->name, doubt);
+        g_ptr_array_add(cautions, error_text(line));
+    }
+    return cautions;
+}

@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Tests the conditions of keys (core/condition.h) on a scenario. */
+#include <math.h>
+#include <string.h>
+
+#include "scenario/effect/effects.h"
+
+static Setting setting_in(const Param *params, const void *config, const char *key)
+{
+    const Param *param = config ? params_find(params, key) : NULL;
+    return (Setting){ param, param ? (const char *)config + param->offset : NULL };
+}
+
+Setting subject_setting(const Subject *subject, const char *key)
+{
+    const Part *part = subject->part, *mesh = &subject->scenario->mesh;
+    Setting found = setting_in(subject->params, subject->config, key);
+    if (!found.param && part) found = setting_in(part->variant->params, part->config, key);
+    if (!found.param && part == &subject->scenario->overlay && mesh->variant)
+        found = setting_in(mesh->variant->params, mesh->config, key);
+    return found;
+}
+
+bool subject_unnamed(const Scenario *scenario, const char *section, Subject *subject)
+{
+    const struct { const char *name; const Part *part; const Param *params; const void *config; } all[] = {
+        { "scenario", NULL, settings_params, &scenario->settings },
+        { "record", NULL, record_params, &scenario->record },
+        { "network", NULL, network_params, &scenario->network },
+        { "overlay", &scenario->overlay, overlay_params, &scenario->overlay_settings },
+        { "protocol", &scenario->protocol, protocol_params, &scenario->protocol_settings },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
+        if (strcmp(all[i].name, section) != 0) continue;
+        *subject = (Subject){ scenario, NULL, all[i].part, all[i].params, all[i].config };
+        return true;
+    }
+    return false;
+}
+
+static bool is_random(Setting setting)
+{
+    return setting.param->type >= PARAM_DURATION_LAW && ((const Distribution *)setting.field)->kind > LAW_CONSTANT;
+}
+
+/* Returns the value of a key that is a number, in its smallest unit.  NaN if it has no value or is not a number. */
+static double number_of(Setting setting)
+{
+    const void *field = setting.field;
+    switch (setting.param->type) {
+    case PARAM_COUNT: return *(const uint32_t *)field == PARAM_NO_COUNT ? NAN : *(const uint32_t *)field * 1.0;
+    case PARAM_WHOLE: case PARAM_SIZE:
+        return *(const uint64_t *)field == UINT64_MAX ? NAN : (double)*(const uint64_t *)field;
+    case PARAM_NUMBER: case PARAM_SHARE: case PARAM_RATE: return *(const double *)field;
+    case PARAM_DURATION: return *(const SimTime *)field == -1 ? NAN : (double)*(const SimTime *)field;
+    case PARAM_DURATION_LAW: case PARAM_SIZE_LAW: case PARAM_BANDWIDTH_LAW:
+        return ((const Distribution *)field)->kind == LAW_CONSTANT ? ((const Distribution *)field)->a : NAN;
+    default: return NAN;
+    }
+}
+
+static bool is_set(Setting setting)
+{
+    switch (setting.param->type) {
+    case PARAM_BOOL: return *(const bool *)setting.field;
+    case PARAM_CHOICE: return *(const int *)setting.field != 0;
+    case PARAM_TEXT: case PARAM_FILE: return *(char *const *)setting.field != NULL;
+    case PARAM_NODES: case PARAM_MEMBERS: return ((const Nodes *)setting.field)->kind != NODES_ABSENT;
+    case PARAM_LOSS: return loss_any(setting.field);
+    default: return is_random(setting) || fabs(number_of(setting)) > 0;
+    }
+}
+
+/* Returns the value as it is written in a condition; NULL if it has no such form.  Free it. */
+static char *word_of(Setting setting)
+{
+    if (setting.param->type == PARAM_BOOL) return g_strdup(*(const bool *)setting.field ? "yes" : "no");
+    if (setting.param->type == PARAM_TEXT) return g_strdup(*(char *const *)setting.field);
+    if (setting.param->type != PARAM_CHOICE)
+        return isnan(number_of(setting)) ? NULL : format_number(number_of(setting));
+    g_auto(GStrv) choices = g_strsplit(setting.param->choices, "|", -1);
+    const char *choice = choices[*(const int *)setting.field];
+    return g_strndup(choice, strcspn(choice, "("));
+}
+
+/* Applies `test`, such as "= a|b" or "is set", to a key of one section. */
+static bool key_meets(const Subject *subject, const char *key, const char *test)
+{
+    Setting setting = subject_setting(subject, key);
+    if (strcmp(test, "is set") == 0) return setting.param && is_set(setting);
+    if (strcmp(test, "is not set") == 0) return !setting.param || !is_set(setting);
+    if (strcmp(test, "is random") == 0) return setting.param && is_random(setting);
+    bool equal = g_str_has_prefix(test, "= "), is_kind = subject->part && strcmp(key, "kind") == 0;
+    if (!equal && !g_str_has_prefix(test, "!= ")) g_error("KEY_CONDITIONS: cannot read '%s %s'", key, test);
+    g_autofree char *word = is_kind ? g_strdup(subject->part->variant->name) : setting.param ? word_of(setting) : NULL;
+    g_auto(GStrv) words = g_strsplit(strchr(test, ' ') + 1, "|", -1);
+    return equal == (word && g_strv_contains((const char *const *)words, word));
+}
+
+static bool any_section_meets(const Scenario *scenario, const char *section, const char *key, const char *test)
+{
+    Subject subject = { .scenario = scenario };
+    if (subject_unnamed(scenario, section, &subject)) return key_meets(&subject, key, test);
+    const SectionKind *kind = section_kind(section);
+    if (!kind) g_error("KEY_CONDITIONS: unknown section '%s'", section);
+    const GPtrArray *parts = kind->model ? scenario->models
+                           : strcmp(section, "failure") == 0 ? scenario->failures : scenario->workloads;
+    for (guint i = 0; i < parts->len; i++) {
+        subject.part = parts->pdata[i];
+        if (kind->model && strcmp(subject.part->variant->name, section) != 0) continue;
+        if (key_meets(&subject, key, test)) return true;
+    }
+    return false;
+}
+
+static bool term_holds(const Subject *subject, const char *term)
+{
+    bool holds;
+    if (fact_test(subject, term, &holds)) return holds;
+    g_auto(GStrv) words = g_strsplit(term, " ", 2), path = g_strsplit(words[0], ".", 2);
+    if (!words[1]) g_error("KEY_CONDITIONS: cannot read '%s'", term);
+    if (path[1]) return any_section_meets(subject->scenario, path[0], path[1], words[1]);
+    if (strcmp(words[0], "kind") != 0 && !subject_setting(subject, words[0]).param)
+        g_error("KEY_CONDITIONS: unknown key or phrase in '%s'", term);
+    return key_meets(subject, words[0], words[1]);
+}
+
+bool condition_holds(const Subject *subject, const char *when)
+{
+    g_auto(GStrv) alternatives = g_strsplit(when, " or ", -1);
+    bool any = false;
+    for (char **alternative = alternatives; *alternative; alternative++) {
+        g_auto(GStrv) terms = g_strsplit(*alternative, " and ", -1);
+        bool all = true;
+        for (char **term = terms; *term; term++) all &= term_holds(subject, *term);     /* reads every term */
+        any |= all;
+    }
+    return any;
+}

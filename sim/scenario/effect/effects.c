@@ -1,0 +1,172 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/effect/effects.h"
+
+#include <string.h>
+
+#include "core/condition.h"
+#include "core/warning.h"
+
+/* A line of the scenario, or an option --set, that may have no effect. */
+typedef struct {
+    int line;
+    const char *title, *key;
+    char *why;                  /* why it has no effect in the first scenario; NULL: it has one in some scenario */
+} Doubt;
+
+typedef struct {
+    GHashTable *doubts;         /* set of Doubt * */
+    GPtrArray *order;           /* the same, in the order in which they were found; owns them */
+} Doubts;
+
+static guint doubt_hash(gconstpointer data)
+{
+    const Doubt *doubt = data;
+    return (guint)doubt->line + g_str_hash(doubt->title) + g_str_hash(doubt->key ? doubt->key : "");
+}
+
+static gboolean doubt_equal(gconstpointer a, gconstpointer b)
+{
+    const Doubt *x = a, *y = b;
+    return x->line == y->line && strcmp(x->title, y->title) == 0 && g_strcmp0(x->key, y->key) == 0;
+}
+
+static void doubt_free(gpointer doubt)
+{
+    g_free(((Doubt *)doubt)->why);
+    g_free(doubt);
+}
+
+static bool has_effect(const Doubts *doubts, const Doubt *line)
+{
+    const Doubt *known = g_hash_table_lookup(doubts->doubts, line);
+    return known && !known->why;
+}
+
+/* Records the finding for one scenario, and takes line.why. */
+static void record(Doubts *doubts, Doubt line)
+{
+    Doubt *known = g_hash_table_lookup(doubts->doubts, &line);
+    if (known) {
+        if (!line.why) g_clear_pointer(&known->why, g_free);
+        g_free(line.why);
+        return;
+    }
+    known = g_memdup2(&line, sizeof line);
+    g_hash_table_add(doubts->doubts, known);
+    g_ptr_array_add(doubts->order, known);
+}
+
+static char *unmet_condition(const Subject *subject, const Param *param)
+{
+    const char *when;
+    for (unsigned i = 0; (when = key_condition(param, i)); i++) {
+        if (condition_holds(subject, when)) continue;
+        g_autofree char *text = key_condition_text(when);
+        return g_strdup_printf("has no effect; it applies only if %s", text);
+    }
+    return NULL;
+}
+
+/* Says why the key `at` of a failure comes too late; NULL if it does not. */
+static char *after_the_end(const Subject *subject, Setting at)
+{
+    double least = at.param->type == PARAM_DURATION ? (double)*(const SimTime *)at.field
+                 : at.param->type == PARAM_DURATION_LAW ? distribution_least(at.field) : 0;
+    if (subject->scenario->end < 0 || least <= (double)subject->scenario->end) return NULL;
+    g_autofree char *end = format_duration(subject->scenario->end);
+    return g_strdup_printf("the failure has no effect, because it begins after the run ends (%s); use an earlier time "
+                           "or a longer duration", end);
+}
+
+static void check_keys(Doubts *doubts, const Subject *subject)
+{
+    const Section *section = subject->section;
+    for (guint i = 0; i < section->entries->len; i++) {
+        const Entry *entry = &g_array_index(section->entries, Entry, i);
+        Setting setting = subject_setting(subject, entry->key);
+        bool begins = setting.param && strcmp(section->kind, "failure") == 0 && strcmp(entry->key, "at") == 0;
+        Doubt line = { entry->line, section->title, entry->key, NULL };
+        if ((!begins && !key_condition(setting.param, 0)) || has_effect(doubts, &line)) continue;
+        line.why = begins ? after_the_end(subject, setting) : unmet_condition(subject, setting.param);
+        record(doubts, line);
+    }
+}
+
+/* Adds the groups that the keys of these sections name to the set `used`. */
+static void groups_collect(const GPtrArray *parts, GHashTable *used)
+{
+    for (guint i = 0; i < parts->len; i++) {
+        const Part *part = parts->pdata[i];
+        for (const Param *p = part->variant->params; p && p->type; p++) {
+            const void *field = (const char *)part->config + p->offset;
+            char *group = p->type == PARAM_NODES ? ((const Nodes *)field)->group
+                        : p->type == PARAM_TEXT && strcmp(p->name, "group") == 0 ? *(char *const *)field : NULL;
+            if (group) g_hash_table_add(used, group);
+        }
+    }
+}
+
+static void check_group(Doubts *doubts, const Subject *subject, GHashTable *used)
+{
+    const Group *group = subject->config;
+    Doubt line = { subject->section->line, subject->section->title, NULL, NULL };
+    if (!g_hash_table_contains(used, group->name) && group->overlay != GROUP_MEMBERS_ONLY &&
+        !scenario_protocol(subject->scenario)->publishes)
+        line.why = g_strdup_printf("has no effect, because nothing is published to this group; set group = %s in a "
+                                   "[workload] section", group->name);
+    record(doubts, line);
+}
+
+/* Describes section number `index` of its type.  `model` is its index among those of all communication models. */
+static Subject subject_of(const Scenario *scenario, const Section *section, guint index, guint model)
+{
+    Subject subject = { .scenario = scenario };
+    if (section->type->model) subject.part = scenario->models->pdata[model];
+    else if (strcmp(section->kind, "workload") == 0) subject.part = scenario->workloads->pdata[index];
+    else if (strcmp(section->kind, "failure") == 0) subject.part = scenario->failures->pdata[index];
+    else if (strcmp(section->kind, "link") == 0) subject.config = &scenario->network.links[index];
+    else if (strcmp(section->kind, "group") == 0) subject.config = scenario->groups->pdata[index];
+    else (void)subject_unnamed(scenario, section->kind, &subject);
+    subject.params = section->type->params;
+    subject.section = section;
+    return subject;
+}
+
+static void check_scenario(Doubts *doubts, const Scenario *scenario, const Ini *setting)
+{
+    g_autoptr(GHashTable) used = g_hash_table_new(g_str_hash, g_str_equal);
+    if (scenario->groups->len) {
+        groups_collect(scenario->workloads, used);
+        groups_collect(scenario->failures, used);
+        groups_collect(scenario->models, used);
+    }
+    /* The parts of a scenario are sorted by the type of their section, and then in the order of the file. */
+    guint count[SECTION_KINDS] = { 0 }, first[SECTION_KINDS] = { 0 };
+    const SectionKind *types = section_kinds();
+    for (guint i = 0; i < setting->sections->len; i++)
+        count[((const Section *)setting->sections->pdata[i])->type - types]++;
+    for (guint t = 0, before = 0; types[t].name; t++) {
+        first[t] = before;
+        before += types[t].model ? count[t] : 0;
+        count[t] = 0;
+    }
+    for (guint i = 0; i < setting->sections->len; i++) {
+        const Section *section = setting->sections->pdata[i];
+        guint t = (guint)(section->type - types), index = count[t]++;
+        Subject subject = subject_of(scenario, section, index, first[t] + index);
+        check_keys(doubts, &subject);
+        if (strcmp(section->kind, "group") == 0) check_group(doubts, &subject, used);
+    }
+}
+
+void effects_check(const Plan *plan, const GPtrArray *settings, Faults *faults)
+{
+    g_autoptr(GHashTable) set = g_hash_table_new(doubt_hash, doubt_equal);
+    g_autoptr(GPtrArray) order = g_ptr_array_new_with_free_func(doubt_free);
+    Doubts doubts = { set, order };
+    for (guint i = 0; i < settings->len; i++) check_scenario(&doubts, plan->scenarios[i], settings->pdata[i]);
+    for (guint i = 0; i < order->len; i++) {
+        const Doubt *doubt = order->pdata[i];
+        if (doubt->why) faults_add(faults_warnings(faults), doubt->line, doubt->title, doubt->key, "%s", doubt->why);
+    }
+}

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Finds the lines of a scenario that have no effect in any variant and at any point of the sweep. */
+#pragma once
+#include "scenario/ini.h"
+
+/* Adds a warning for each such line.  `settings` has the merged sections (Ini *) of each scenario of the plan, which
+ * must have no errors. */
+void effects_check(const Plan *plan, const GPtrArray *settings, Faults *faults);
+
+/* The section for which a condition (core/condition.h) is tested. */
+typedef struct {
+    const Scenario *scenario;
+    const Section *section;
+    const Part *part;           /* its kind and configuration; NULL for [scenario], [network], [record] and [link] */
+    const Param *params;        /* the keys that do not depend on the kind, */
+    const void *config;         /* and their values */
+} Subject;
+
+/* The value of a key. */
+typedef struct {
+    const Param *param;         /* NULL: the section has no such key */
+    const void *field;
+} Setting;
+
+/* conditions.c */
+Setting subject_setting(const Subject *subject, const char *key);
+bool condition_holds(const Subject *subject, const char *when);
+
+/* Describes a section of the type `section`, such as "network", that has no name.  False if there is no such type. */
+bool subject_unnamed(const Scenario *scenario, const char *section, Subject *subject);
+
+/* facts.c: sets *holds for a phrase such as "the overlay is live".  Returns false if the phrase is unknown. */
+bool fact_test(const Subject *subject, const char *phrase, bool *holds);

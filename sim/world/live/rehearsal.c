@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/live/rehearsal.h"
+
+#include "world/live/live_overlay.h"
+
+typedef struct {
+    SimTime at;
+    Topology *overlay;
+} Snapshot;
+
+static void snapshot_free(gpointer snapshot)
+{
+    topology_free(((Snapshot *)snapshot)->overlay);
+    g_free(snapshot);
+}
+
+GPtrArray *rehearsal_snapshots(const World *world)
+{
+    if (world->rehearsal) return g_ptr_array_ref(world->rehearsal->snapshots);
+    return g_ptr_array_new_with_free_func(snapshot_free);
+}
+
+/* Two nodes have a link if at least one of them has the other as its neighbor. */
+static Topology *overlay_now(const World *world)
+{
+    g_autoptr(GArray) a = g_array_new(FALSE, FALSE, sizeof(NodeId)), b = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    for (NodeId v = 0; v < world->nodes; v++) {
+        const View *view = &world->live_nodes->views[v];
+        for (uint32_t i = 0; i < view->count; i++) {
+            NodeId to = view->links[i].to;
+            if (!bit_get(world->up, to) || (to < v && live_is_neighbor(world, to, v))) continue;
+            g_array_append_val(a, v);
+            g_array_append_val(b, to);
+        }
+    }
+    return topology_new(world->nodes,
+                        graph_new(world->nodes, (NodeId *)(void *)a->data, (NodeId *)(void *)b->data, a->len));
+}
+
+static Topology *rehearse(const World *real, Rehearsal *rehearsal)
+{
+    g_autoptr(RunResult) result = result_new();
+    g_autofree World *world = g_new(World, 1);
+    Topology *overlay = NULL;
+    *world = world_prepared(real->scenario, real->seed, &(Recording){ 0 });
+    world->result = result;
+    world->rehearsal = rehearsal;
+    bool ready = world_set_up(world, NULL);
+    if (ready) {
+        world_start_all(world);
+        if (world->ipc) ipc_settle(world->ipc);
+        if (rehearsal->stop > 0) world_advance(world, rehearsal->stop - 1);
+        overlay = overlay_now(world);
+    }
+    world_clear(world, ready);
+    return overlay;
+}
+
+const Topology *rehearsal_overlay(const World *world, GPtrArray *snapshots, SimTime at)
+{
+    if (at > world->end || (world->rehearsal && at >= world->rehearsal->stop)) return NULL;
+    for (guint i = 0; i < snapshots->len; i++)
+        if (((const Snapshot *)snapshots->pdata[i])->at == at) return ((const Snapshot *)snapshots->pdata[i])->overlay;
+    Snapshot snapshot = { at, rehearse(world, &(Rehearsal){ at, snapshots }) };
+    g_ptr_array_add(snapshots, g_memdup2(&snapshot, sizeof snapshot));
+    return snapshot.overlay;
+}

@@ -1,0 +1,173 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Remarks about publications that were made too early or too late to be judged fairly. */
+#include <string.h>
+
+#include "scenario/effect/effects.h"
+#include "world/availability.h"
+#include "world/publications.h"
+#include "world/remarks.h"
+#include "world/shard.h"
+
+/* ---- the end of the run ---- */
+
+/* Counts, for each publication, the copies in flight that can still bring it to a node. */
+typedef struct {
+    const World *world, *shard;
+    int64_t *copies;
+} Flight;
+
+/* Returns the index of the publication that a body carries, or of its whole if it is a packet; else -1. */
+static int64_t carried(const World *world, const Body *body)
+{
+    const Message *message = &body->message;
+    if (!body->copies || message->publication == PUBLICATION_NONE) return -1;
+    if ((message->flags & (MESSAGE_PAYLOAD | MESSAGE_RESET)) != MESSAGE_PAYLOAD) return -1;
+    uint32_t block = world->publications[message->publication].block;
+    return block ? block - 1 : message->publication;
+}
+
+static void discount_useless(void *data, const Event *event)
+{
+    const Flight *flight = data;
+    if (event->class != EVENT_MESSAGE || event->to == event->from) return;
+    const Body *body = &flight->shard->bodies.list[event->word];
+    int64_t index = carried(flight->world, body);
+    if (index < 0) return;
+    flight->copies[index] -= !bit_get(flight->world->up, event->to) ||
+                             publication_is_known(flight->world, body->message.publication, event->to) ||
+                             publication_is_known(flight->world, (uint32_t)index, event->to);
+}
+
+static int64_t *copies_in_flight(World *world)
+{
+    Flight flight = { .world = world, .copies = g_new0(int64_t, world->publication_count + 1) };
+    for (uint32_t s = 0; s < shard_count(world); s++) {
+        const World *shard = flight.shard = shard_at(world, s);
+        for (uint32_t b = 0; b < shard->bodies.size; b++) {
+            int64_t index = carried(world, &shard->bodies.list[b]);
+            if (index >= 0) flight.copies[index] += shard->bodies.list[b].copies;
+        }
+        engine_pending(shard->engine, discount_useless, &flight);
+        for (uint32_t to = 0; shard->shard && to < shard_count(world); to++)
+            calendar_visit(shard->shard->mail[to].calendar, discount_useless, &flight);
+    }
+    return flight.copies;
+}
+
+/* True if nodes still have the publication, and it reached a new node in the last fifth of its life.  So protocols that
+ * work in rounds count too, although no copy is in flight between two rounds. */
+static bool is_spreading(World *world, uint32_t index)
+{
+    const PublicationState *publication = &world->publications[index];
+    bool in_use = false;
+    for (uint32_t s = 0; s < shard_count(world); s++) in_use |= shard_at(world, s)->publications[index].in_use > 0;
+    return in_use && publication->latency->count &&
+           (double)publication->latency->most >= 0.8 * (double)(world->end - publication->public.published);
+}
+
+/* Returns the number of members that have been up since the publication was made, and do not have it. */
+static uint64_t members_waiting(const World *world, const PublicationState *publication)
+{
+    const Members *members = &world->groups[publication->public.group];
+    uint64_t waiting = 0;
+    for (uint32_t i = 0; i < members->count; i++) {
+        NodeId node = members->members ? members->members[i] : i;
+        waiting += !bit_get(publication->had, node) && up_during(world, node, publication->public.published, world->end);
+    }
+    return waiting;
+}
+
+static void remark_end(World *world)
+{
+    SimTime deadline = world->scenario->settings.deadline;
+    g_autofree int64_t *copies = NULL;
+    uint64_t expected = 0, missing = 0, waiting = 0, under_way = 0;
+    for (guint i = 0; i < world->publishing->due->len; i++) {
+        const PublicationState *publication = publication_due(world, i);
+        uint32_t index = (uint32_t)(publication - world->publications);
+        if (!publication->counted) continue;
+        expected += publication->expected;
+        missing += publication->expected - publication->delivered;
+        if (!publication->had || publication->delivered == publication->expected) continue;
+        if (deadline >= 0 && world->end - publication->public.published >= deadline) continue;
+        if (!copies) copies = copies_in_flight(world);
+        uint64_t members = copies[index] > 0 || is_spreading(world, index) ? members_waiting(world, publication) : 0;
+        waiting += members;
+        under_way += members > 0;
+    }
+    /* A few of many misses do not decide the result. */
+    if (!waiting || (waiting < missing / 10 && waiting < expected / 100)) return;
+    g_autofree char *end = format_duration(world->end);
+    run_remark(world, "end", "the run ended too early: at %s, %" G_GUINT64_FORMAT " publication%s still under way.  Set "
+               "a longer %s in [scenario].", end, under_way, under_way == 1 ? " was" : "s were",
+               world->scenario->settings.duration >= 0 ? "duration" : "drain");
+}
+
+/* ---- the first publication ---- */
+
+static bool scenario_meets(const World *world, const char *condition)
+{
+    return condition_holds(&(Subject){ .scenario = world->scenario }, condition);
+}
+
+/* Returns the section that takes a node down at this very time, unless it does so all the time, as churn does. */
+static const char *crash_at(const World *world, SimTime time)
+{
+    const GArray *changes = world->changes->list;
+    for (guint i = 0; i < changes->len && g_array_index(changes, Change, i).time <= time; i++) {
+        const Change *change = &g_array_index(changes, Change, i);
+        if (change->time == time && change->type == CHANGE_NODE && change->effective && !change->up)
+            return change->failure;
+    }
+    return NULL;
+}
+
+static void remark_start(World *world)
+{
+    const PublicationState *first = NULL;
+    for (guint i = 0; !first && i < world->publishing->due->len; i++)
+        if (publication_due(world, i)->counted && !publication_due(world, i)->skipped) first = publication_due(world, i);
+    if (!first || first->delivered == first->expected) return;
+    SimTime published = first->public.published;
+    const char *crash = crash_at(world, published);
+    g_autofree char *time = format_duration(published);
+    if (!published && world->live && !scenario_meets(world, "overlay.begin = ready"))
+        run_remark(world, "start", "the first publication is at 0 s, before the overlay has formed.  Set a later start "
+                   "in [workload].");
+    else if (crash && (world->live || scenario_meets(world, "protocol.repair is set")))
+        run_remark(world, "start", "the failure '%s' and the first publication are both at %s, before any repair could "
+                   "start.  So the result depends on how many publications follow; set a later start to measure the "
+                   "repaired state.", crash, time);
+}
+
+/* ---- publications that do not count ---- */
+
+static void remark_sources(World *world)
+{
+    uint32_t skipped = 0, absent = 0, counted = 0;
+    const GArray *due = world->publishing->due;
+    for (guint i = 0; i < due->len; i++) {
+        const PublicationState *publication = publication_due(world, i);
+        counted += publication->counted;
+        if (!publication->counted || !publication->skipped) continue;
+        skipped++;
+        absent += outage_at(world, publication->public.source, publication->public.published)->begin < 0;
+    }
+    const char *were = skipped == 1 ? " was" : "s were";
+    if (due->len && !counted)
+        run_remark(world, "warmup", "all publications were made during the warm-up, and none counts.  Set a shorter "
+                   "warmup or a later start.");
+    else if (skipped && absent == skipped && !is_always_zero(&world->scenario->overlay_settings.join))
+        run_remark(world, REMARK_SOURCES, "%u publication%s not made, because the source had not joined yet.  Set a "
+                   "later start in [workload].", skipped, were);
+    else if (skipped && world->publishing->source_count > MAX(1, world->nodes / 10))
+        run_remark(world, REMARK_SOURCES, "%u publication%s not made, because the source was down.  Set source = "
+                   "random-up to publish only at nodes that are up.", skipped, were);
+}
+
+void remarks_of_publications(World *world)
+{
+    remark_end(world);
+    remark_start(world);
+    remark_sources(world);
+}

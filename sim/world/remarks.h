@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Remarks of a run: what in its set-up decided the result, or had no effect.  They are stored in the table `remark`,
+ * and printed as warnings next to the result (report/caution.h). */
+#pragma once
+#include "world/world_private.h"
+
+/* Adds a remark, unless the run has one with this topic.  The text begins with a small letter, because it may follow
+ * "In 3 of 10 runs, ".  Do not call this while threads run. */
+void run_remark(World *world, const char *topic, const char *format, ...) G_GNUC_PRINTF(3, 4);
+
+/* remark/failures.c */
+void remarks_of_plan(const FailureScope *scope, const Part *failure);   /* call it when the section is planned */
+void remarks_of_failures(World *world);                 /* call it when world->seen is complete */
+
+/* remark/publications.c: call it after the last event, before publications_evaluate(). */
+void remarks_of_publications(World *world);

@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/transport/flap.h"
+
+#include "core/residual.h"
+#include "world/modules.h"
+#include "world/transport/pair_table.h"
+
+/* An item of World.flaps. */
+typedef struct {
+    const Flapping *flapping;
+    uint64_t key;
+    GHashTable *periods;        /* for each pair of nodes that was asked for: its latest Period; only saves time */
+} Flap;
+
+typedef struct {
+    Random random;              /* draws the later periods */
+    SimTime begin, end;         /* end is 0 until the first period is drawn */
+    bool up;
+} Period;
+
+static void flap_clear(gpointer flap) { g_hash_table_unref(((Flap *)flap)->periods); }
+
+void flap_add(World *world, const Flapping *flapping, uint64_t key)
+{
+    if (!world->flaps) {
+        world->flaps = g_array_new(FALSE, FALSE, sizeof(Flap));
+        g_array_set_clear_func(world->flaps, flap_clear);
+    }
+    g_array_append_vals(world->flaps, &(Flap){ flapping, key, pair_table_new() }, 1);
+}
+
+static bool pair_is_down(const Flap *flap, NodeId a, NodeId b, SimTime now)
+{
+    const Flapping *flapping = flap->flapping;
+    Random random = random_keyed(flap->key, (uint64_t)a << 32 | b);
+    if (now < flapping->at || random_unit(&random) >= flapping->fraction) return false;
+    Period *period = pair_table_get(flap->periods, a, b, sizeof *period);
+    if (!period->end || now < period->begin) {
+        /* At the start, the link is down with the same probability as at any later time. */
+        double on = distribution_mean(&flapping->up), off = distribution_mean(&flapping->down);
+        bool up = random_unit(&random) < on / (on + off);
+        SimTime end = failure_later(flapping->at, residual_time(up ? &flapping->up : &flapping->down, &random));
+        *period = (Period){ random, flapping->at, end, up };
+    }
+    while (period->end <= now) {
+        if (period->end > failure_until(flapping->until)) return false;
+        period->up = !period->up;
+        period->begin = period->end;
+        SimTime lasts = distribution_time(period->up ? &flapping->up : &flapping->down, &period->random);
+        period->end = failure_later(period->begin, lasts);
+    }
+    return !period->up;
+}
+
+bool flap_is_down(const World *world, NodeId a, NodeId b)
+{
+    for (guint i = 0; i < world->flaps->len; i++)
+        if (pair_is_down(&g_array_index(world->flaps, Flap, i), MIN(a, b), MAX(a, b), world->now)) return true;
+    return false;
+}
+
+static Needs flap_needs(const World *world) { return (Needs){ .channel = world->flaps != NULL }; }
+
+static void flap_divide(World *whole, World *shard)
+{
+    shard->flaps = NULL;
+    for (guint i = 0; whole->flaps && i < whole->flaps->len; i++) {
+        const Flap *flap = &g_array_index(whole->flaps, Flap, i);
+        flap_add(shard, flap->flapping, flap->key);
+    }
+}
+
+static void flap_free(World *world) { g_clear_pointer(&world->flaps, g_array_unref); }
+
+const Module module_flap = { .needs = flap_needs, .divide = flap_divide, .free_shard = flap_free, .free = flap_free };

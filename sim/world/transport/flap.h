@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Flapping links of overlays that have no list of links: live and complete ones.
+ *
+ * Each pair of nodes has its own random stream, which gives its periods one after the other.  So all threads and all
+ * variants agree on when a pair is down, and only the pairs that carry messages cost time and memory. */
+#pragma once
+#include "failure/live.h"
+#include "world/world_private.h"
+
+/* Adds a section.  `key` selects its random numbers. */
+void flap_add(World *world, const Flapping *flapping, uint64_t key);
+
+/* True if the pair is down now.  Call it only if World.flaps is set. */
+bool flap_is_down(const World *world, NodeId a, NodeId b);
