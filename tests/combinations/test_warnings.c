@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Which scenarios get a warning or a remark of the run, and which neighbouring ones do not. */
+#include "run_text.h"
+
+#define NETWORK "[network]\nlatency = 20 ms\n"
+#define WORK "[workload w]\nkind = publish\n"
+#define TREE "[overlay]\nkind = kary-tree\narity = 2\nnodes = 40\n[protocol]\nkind = tree\n"
+#define MESH "[overlay]\nkind = random-regular\ndegree = 4\nnodes = 40\n[protocol]\n"
+#define LIVE "[overlay]\nkind = hyparview\nnodes = 40\n[protocol]\nkind = flood\n"
+#define BASE NETWORK TREE WORK
+#define CRASH "[failure f]\nkind = crash\n"
+#define RPC "[scenario]\nduration = 1 s\n" NETWORK "[overlay]\nkind = complete\nnodes = 4\n[process p]\nnode = 1\n" \
+            "[rpc r]\nserver = p\n"
+
+/* A scenario, and a part of its only warning; NULL if it has none. */
+typedef struct { const char *text, *said; } Case;
+
+static const Case warnings[] = {
+    { BASE, NULL },
+    { NETWORK "queue = 1 kB\n" TREE WORK, ":3: [network] queue: has no effect; it applies only if the network limits" },
+    { NETWORK "queue = 1 kB\nupload = 1 Mbit/s\n" TREE WORK, NULL },
+    { NETWORK WORK TREE "max-degree = 3\n", "max-degree: has no effect; it applies only if repair is not none" },
+    { NETWORK WORK TREE "max-degree = 3\n[variant a]\n[variant b]\nprotocol.repair = root\n", NULL },
+    { NETWORK WORK TREE "max-degree = 3\n[sweep]\nprotocol.repair = none, root\n", NULL },
+    { BASE "[variant a]\nprotocol.max-degree = 3\n[variant b]\nprotocol.max-degree = 3\nprotocol.repair = root\n",
+      ":12: [protocol] max-degree" },
+    { BASE "[sweep]\nprotocol.max-degree = 2, 3\n", ":12: [protocol] max-degree" },
+    { NETWORK WORK MESH "kind = gossip\ninterval = 2 s\n", "only if mode is not push or infect is forever" },
+    { NETWORK WORK MESH "kind = gossip\ninterval = 2 s\nmode = pull\n", NULL },
+    { NETWORK WORK TREE "over-congestion = reno\n", "only if over is stream" },
+    { BASE "[group g]\nmembers = 5\n", "[group g] has no effect, because nothing is published" },
+    { BASE "group = g\n[group g]\nmembers = 5\n", NULL },
+    { BASE "[group g]\nmembers = 5\n" CRASH "nodes = members(g)\n", NULL },
+    { BASE CRASH "count = 1\nat = uniform(20 s, 30 s)\n", "begins after the run ends (19 s)" },
+    { BASE CRASH "count = 1\nat = uniform(10 s, 30 s)\n", NULL },
+    { RPC "address = n2:111\n", "address: the node n2 has no effect" },
+    { RPC "address = n1:111\n", NULL },
+};
+
+static const Case remarks[] = {
+    { BASE, NULL },
+    { BASE CRASH "fraction = 0\n", NULL },
+    { BASE CRASH "fraction = 30 %\nspare = source\n", NULL },
+    { BASE CRASH "fraction = 1 %\n", "hit nothing, because its share rounds to 0" },
+    { BASE CRASH "count = 50\nat = 5 s\n", "asks for 50 nodes, but could hit only 40" },
+    { BASE CRASH "count = 39\nspare = source\n", NULL },
+    { BASE CRASH "nodes = 0, 5\nspare = source\n", "could hit only 1 of 2 nodes" },
+    { BASE "source = 0..9\n" CRASH "fraction = 50 %\nspare = source\n", "could hit only 30 of 40 nodes" },
+    { BASE "source = 0..9\n" CRASH "count = 5\nspare = source\n", NULL },
+    { BASE CRASH "count = 3\nat = 15 s\n", "met no publication: it begins at 15 s" },
+    { BASE "[failure f]\nkind = attack\ncount = 4\nevery = 10 s\nspare = source\n", "2 would fail after the run ends" },
+    { BASE "[failure f]\nkind = mute\nfraction = 1 %\n", "hit nothing" },
+    { BASE "[failure f]\nkind = partition\nnodes = all\n", "hit nothing" },
+    { BASE "[failure f]\nkind = link-cut\nlinks = 5-6\n", "its nodes are not neighbors" },
+    { BASE "[failure f]\nkind = link-cut\nlinks = 2-6\n", NULL },
+    { BASE "[link 5-6]\nloss = 50 %\n", "no message used [link 5-6]" },
+    { BASE CRASH "nodes = 3\n[failure g]\nkind = crash\nnodes = 3\nat = 1 s\n", "'g' changed nothing: its nodes were already down" },
+    { NETWORK WORK MESH "kind = flood\n[failure f]\nkind = attack\ncount = 2\nspare = source\n", "chose its nodes at random" },
+    { NETWORK WORK TREE "repair = root\n" CRASH "nodes = 1\n", "both at 0 s, before any repair" },
+    { NETWORK WORK TREE "repair = root\n" CRASH "nodes = 1\nat = 4500 ms\n", NULL },
+    { NETWORK WORK LIVE, "before the overlay has formed" },
+    { NETWORK WORK "start = 20 s\n" LIVE, NULL },
+    { NETWORK WORK "publications = 1\n" MESH "kind = gossip\nmode = pull\nfanout = 1\ninterval = 4 s\n", "ended too early" },
+    { NETWORK WORK MESH "kind = gossip\ninfect = forever\ninterval = 30 ms\n[failure f]\nkind = partition\n", NULL },
+    { "[scenario]\ndrain = 50 ms\n" BASE, "ended too early: at 9.05 s, 1 publication was" },
+    { "[scenario]\ndrain = 50 ms\ndeadline = 50 ms\n" BASE, NULL },
+    { "[scenario]\nwarmup = 15 s\n" BASE, "during the warm-up" },
+    { BASE "source = random\npublications = 100\n" CRASH "fraction = 20 %\n", "Set source = random-up" },
+};
+
+static void expect(const Case *wanted, guint count, const char *first)
+{
+    if (count != (wanted->said != NULL) || (count && !strstr(first, wanted->said)))
+        g_test_fail_printf("%s\nwanted '%s', got %u: '%s'", wanted->text, wanted->said, count, first);
+}
+
+static void warning_is_right(gconstpointer data)
+{
+    g_autoptr(Plan) plan = plan_text(((const Case *)data)->text);
+    expect(data, g_strv_length(plan->warnings), plan->warnings[0]);
+}
+
+static void remark_is_right(gconstpointer data)
+{
+    g_autoptr(RunResult) result = run_text(((const Case *)data)->text, 0);
+    expect(data, result->remarks->len, result->remarks->len ? g_array_index(result->remarks, RemarkRow, 0).text : "");
+}
+
+int main(int argc, char **argv)
+{
+    g_test_init(&argc, &argv, NULL);
+    g_test_set_nonfatal_assertions();
+    for (size_t i = 0; i < G_N_ELEMENTS(warnings) + G_N_ELEMENTS(remarks); i++) {
+        bool first = i < G_N_ELEMENTS(warnings);
+        size_t row = first ? i : i - G_N_ELEMENTS(warnings);
+        g_autofree char *path = g_strdup_printf("/%s/%zu", first ? "warning" : "remark", row);
+        g_test_add_data_func(path, first ? &warnings[row] : &remarks[row], first ? warning_is_right : remark_is_right);
+    }
+    return g_test_run();
+}
