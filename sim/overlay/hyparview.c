@@ -162,17 +162,20 @@ static void unsent_add(Node *self, const Message *message)
 {
     State *state = overlay_state(self);
     uint32_t at = list_find(state->unsent, state->unsent_count, publication, message->publication);
-    if (at < state->unsent_count || at == UNSENT_MOST) return;
+    if (at < state->unsent_count || at == UNSENT_MOST || message->publication == PUBLICATION_NONE) return;
     if (!state->unsent) state->unsent = g_new(Message, UNSENT_MOST);
     state->unsent[state->unsent_count++] = *message;
-    state->unsent[at].data = NULL;
+    state->unsent[at].data = g_memdup2(message->data, message->data_size);
     overlay_hold(self, message->publication);
 }
 
 static void unsent_clear(Node *self)
 {
     State *state = overlay_state(self);
-    for (uint32_t i = 0; i < state->unsent_count; i++) overlay_release(self, state->unsent[i].publication);
+    for (uint32_t i = 0; i < state->unsent_count; i++) {
+        overlay_release(self, state->unsent[i].publication);
+        g_free((void *)state->unsent[i].data);
+    }
     g_clear_pointer(&state->unsent, g_free);
     state->unsent_count = 0;
 }

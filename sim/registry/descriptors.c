@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "protocol/fail.h"
 #include "registry.h"
 
 typedef enum { OF_NETWORK, OF_OVERLAY, OF_PROTOCOL, OF_WORKLOAD, OF_FAILURE, OF_METRIC, OF_LIVE, SHAPES } Shape;
@@ -76,6 +77,11 @@ static const Param *params_completed(const Param *params)
 
 static double no_control(const void *config, double nodes, double seconds) { return 0; }
 
+static void no_timer(Node *self, uint32_t tag)
+{
+    node_fail(self, "a timer has expired, but the plug-in has no function timer(); add it");
+}
+
 static Adopted *keep(const Adopted *draft, Shape shape)
 {
     Adopted *kept = g_memdup2(draft, sizeof *draft);
@@ -84,8 +90,10 @@ static Adopted *keep(const Adopted *draft, Shape shape)
     variant->params = params_completed(variant->params);
     if (shape == OF_OVERLAY && kept->copy.overlay.live) kept->copy.overlay.live = &kept->live;
     if (!kept->live.control) kept->live.control = no_control;
+    if (!kept->live.timer) kept->live.timer = no_timer;
     if (shape == OF_METRIC) kept->copy.metric.names = names_completed(kept->copy.metric.names);
     if (shape == OF_PROTOCOL) {
+        if (!kept->copy.protocol.timer) kept->copy.protocol.timer = no_timer;
         kept->copy.protocol.counters = names_completed(kept->copy.protocol.counters);
         kept->copy.protocol.values = names_completed(kept->copy.protocol.values);
     }

@@ -47,6 +47,8 @@ static ALWAYS_INLINE void count_sent(World *world, NodeId from, const Message *m
         PublicationState *publication = &world->publications[message->publication];
         publication->traffic.sent[payload] += copies;
         publication->traffic.bytes[payload] += bytes;
+    } else if (may_be_batch(message)) {
+        batch_count_sent(world, from, message, copies, bytes);
     }
     if (G_UNLIKELY(world->class_of != NULL)) class_count_sent(world, from, message, copies, bytes);
 }
@@ -66,6 +68,7 @@ static inline void count_arrived(World *world, NodeId to, const Message *message
 {
     if (!(message->flags & MESSAGE_PAYLOAD) || message->publication == PUBLICATION_NONE) {
         world->counters.arrived[message->flags & MESSAGE_PAYLOAD]++;
+        if (may_be_batch(message)) batch_count_arrived(world, to, message);
         return;
     }
     PublicationState *publication = &world->publications[message->publication];

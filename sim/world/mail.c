@@ -54,7 +54,7 @@ static G_GNUC_NO_INLINE uint32_t letter_add(const Reading *reading, uint32_t bod
     bool fresh;
     Letter letter = { .sent = body, .received = bodies_find(&reader->bodies, message, &fresh) };
     reader->bodies.list[letter.received].copies++;              /* prevents freeing of the body until letters_close() */
-    if (fresh && message->publication != PUBLICATION_NONE) publication_use(reader, message->publication);
+    if (fresh) body_begin(reader, message);
     if (reading->removes && is_ignorable(reader->protocol, message))
         letter.ignoring = reader->publications[message->publication].seen;
     list_grow(mail->letters, mail->letter_count, mail->letter_room);

@@ -29,6 +29,7 @@ typedef struct {
 
 /* A module can use those before it. */
 #define MODULES(X) \
+    X(halt) \
     X(recorder) \
     X(changes) \
     X(flap) \

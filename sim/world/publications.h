@@ -6,6 +6,7 @@
  * its memory is freed.
  */
 #pragma once
+#include "world/batches.h"
 #include "world/world_private.h"
 
 /* Counts of the messages about one publication. */
@@ -121,10 +122,18 @@ static inline void publication_release(World *world, uint32_t index)
     if (--world->publications[index].in_use == 0) publication_unused(world, index);
 }
 
+/* Keeps the publications of a new message body in memory until body_end(). */
+static inline void body_begin(World *world, const Message *message)
+{
+    if (message->publication != PUBLICATION_NONE) publication_use(world, message->publication);
+    else if (may_be_batch(message)) batch_use(world, message);
+}
+
 /* Frees a message body that has no more copies in flight. */
 static inline void body_end(World *world, uint32_t body)
 {
     uint32_t publication = world->bodies.list[body].message.publication;
+    if (may_be_batch(&world->bodies.list[body].message)) batch_release(world, &world->bodies.list[body].message);
     bodies_drop(&world->bodies, body);
     if (publication != PUBLICATION_NONE) publication_release(world, publication);
 }

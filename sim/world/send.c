@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The neighbors of a node, and the functions with which protocols and live overlays send messages. */
 #include "core/memory.h"
+#include "protocol/fail.h"
 #include "world/deliveries.h"
 #include "world/host/packets.h"
 #include "world/live/live_overlay.h"
@@ -40,7 +41,7 @@ static ALWAYS_INLINE uint32_t body_take(World *world, const Message *message, ui
     };
     bool fresh;
     uint32_t body = bodies_find(&world->bodies, &sent, &fresh);
-    if (fresh && sent.publication != PUBLICATION_NONE) publication_use(world, sent.publication);
+    if (fresh) body_begin(world, &world->bodies.list[body].message);
     return body;
 }
 
@@ -113,7 +114,10 @@ static inline bool link_matters(const World *world, NodeId node)
 void node_send(Node *self, NodeId to, const Message *message)
 {
     World *world = self->world;
-    g_assert(to < world->nodes && to != self->id);
+    if (G_UNLIKELY(to >= world->nodes || to == self->id)) {
+        node_fail(self, "node_send() to node %u; use another node, from 0 to %u", to, world->nodes - 1);
+        return;
+    }
     uint32_t at = world->graph ? graph_find(world->graph, self->id, to) : LINK_NONE;
     bool of_protocol = !(message->flags & (MESSAGE_OVERLAY | MESSAGE_DETECTOR));
     bool searches = of_protocol && link_matters(world, self->id);

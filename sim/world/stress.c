@@ -59,6 +59,8 @@ static void count_link(void *copies, uint32_t link) { ((uint32_t *)copies)[link]
 
 void stress_count(World *world, const Hop *hop, const Message *message)
 {
+    for (uint32_t i = 0; may_be_batch(message) && i < batch_length(message); i++)
+        stress_count(world, hop, &(Message){ .publication = batch_publication(message, i), .flags = MESSAGE_PAYLOAD });
     if (!(message->flags & MESSAGE_PAYLOAD) || message->publication == PUBLICATION_NONE) return;
     PublicationState *publication = &world->publications[message->publication];
     if (!publication->counted || publication->evaluated) return;

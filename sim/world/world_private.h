@@ -140,6 +140,7 @@ struct World {
     uint32_t physical_links;    /* number of physical links on which copies are counted (stress.h); may be 0 */
 
     /* State of the modules. */
+    struct Halt *halt;
     struct Availability *availability;
     struct Changes *changes;
     struct Publications *publishing;

@@ -69,7 +69,7 @@ shows 0 'answer, a metric: always 42' "a metric of 0.1.0 keeps its description" 
 build "$(pkg-config --cflags banyan-0.1)" "$here/sources-0.1/renamed.c" renamed.so
 "$BANYAN" run "$here/sources-0.1/renamed.ini" --plugin renamed.so --format csv > renamed.csv
 # The numbers are those of Banyan 0.1.0 with the same two files.
-for row in 'latency_mean_ms,50.2857' latency_max_ms,69, messages,36, bytes,1440, node_down,8,; do
+for row in 'latency_mean_ms,50.2857' 'latency_max_ms,69,' 'messages,36,' 'bytes,1440,' 'node_down,8,'; do
     shows 0 ",$row" "with banyan-0.1, the old functions give $row" cat renamed.csv
 done
 shows 2 '11 is odd' "with banyan-0.1, overlay_fault() takes a list" "$BANYAN" check ring.ini --plugin renamed.so \
@@ -93,6 +93,15 @@ sed 's/, .receive = receive }/ }/; s/.name = "plain" },/& .work = (void *)1,/' "
 build "$present -w" changed.c changed.so
 shows 2 "that work.. of 'chooser' chooses has no receive" "the result of work() is checked" \
     "$BANYAN" check ring.ini --plugin changed.so --set protocol.kind=chooser
+
+# fails CALL PATTERN: a protocol that makes this call ends its run with a message
+fails() {
+    changed protocol "s/{ pass_on(self, NODE_NONE, publication); }/{ $1; }/"
+    shows 2 "node 0 at 1 s: .*$2" "$1 is explained" ring --plugin changed.so --set protocol.kind=shout
+}
+fails 'node_after(self, 0, 0)' 'has no function timer'
+fails 'node_route(self, 1, publication)' 'set .routed = true'
+fails 'node_send(self, 11, publication)' 'from 0 to 10'
 
 # The overlay scamp and the metric latency_p90_ms stand for anything that is newer than a plug-in.
 changed overlay 's/"band"/"scamp"/'

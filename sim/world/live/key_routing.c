@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "graph/tree.h"
+#include "protocol/fail.h"
 #include "world/modules.h"
 
 /* Sends a message to the next hop.  Inserts the key before the data of the message. */
@@ -32,17 +33,34 @@ static Message unwrap(const Message *message, uint64_t *key)
     return inner;
 }
 
+/* Ends the run, because the protocol calls a function that its overlay does not have. */
+static void refuse(Node *self, const char *function, const char *flag)
+{
+    node_fail(self, "the protocol calls %s(), but the overlay '%s' does not support it; set .%s = true in the "
+              "protocol, and `banyan check` names the overlays that do", function,
+              self->world->scenario->overlay.variant->name, flag);
+}
+
 bool node_route(Node *self, uint64_t key, const Message *message)
 {
+    if (!self->world->live || !self->world->live->route) return refuse(self, "node_route", "routed"), false;
     NodeId next = self->world->live->route(self, key);
     if (next == self->id) return false;
     forward(self, next, key, message);
     return true;
 }
 
-uint32_t node_cluster(Node *self, NodeId node) { return self->world->live->cluster(self, node); }
+uint32_t node_cluster(Node *self, NodeId node)
+{
+    const LiveOverlay *live = self->world->live;
+    return live && live->cluster ? live->cluster(self, node) : (refuse(self, "node_cluster", "clustered"), UINT32_MAX);
+}
 
-uint64_t node_key(Node *self, NodeId node) { return self->world->live->key(self, node); }
+uint64_t node_key(Node *self, NodeId node)
+{
+    const LiveOverlay *live = self->world->live;
+    return live && live->key ? live->key(self, node) : (refuse(self, "node_key", "routed"), 0);
+}
 
 void key_routing_arrive(World *world, NodeId node, NodeId from, const Message *message)
 {
@@ -82,6 +100,7 @@ NodeId node_next_hop(Node *self, NodeId of, NodeId to)
 {
     World *world = self->world;
     if (of == to) return NODE_NONE;
+    if (world->live && !world->live->next_hop) return refuse(self, "node_next_hop", "paths"), NODE_NONE;
     if (world->live) return world->live->next_hop(self, of, to);
     return world->graph ? next_hops_to(world, to)[of] : to;
 }

@@ -10,6 +10,7 @@
 
 #include "core/memory.h"
 #include "world/changes.h"
+#include "world/halt.h"
 #include "world/live/live_overlay.h"
 #include "world/protocol_metrics.h"
 #include "world/real/real_private.h"
@@ -87,11 +88,21 @@ static void run(World *world)
     while (clock_ns() < world->real->origin) g_usleep(100);
     world->now = 0;                             /* the nodes start at time 0, as in a simulated run */
     world_start_all(world);
-    while (clock_ns() - world->real->origin < world->end) {
+    while (clock_ns() - world->real->origin < world->end && !halt_text(world)) {
         agent_catch_up(world, 0);
         wait_for_datagrams(world);
     }
-    agent_catch_up(world, world->end);
+    if (!halt_text(world)) agent_catch_up(world, world->end);
+}
+
+/* Tells the main process that the run is over: 1, or 2 and the text of node_fail(). */
+static bool write_done(const World *world)
+{
+    const char *text = halt_text(world);
+    uint32_t length = text ? (uint32_t)strlen(text) : 0;
+    int control = world->real->control;
+    if (!control_write(control, &(char){ text ? 2 : 1 }, 1)) return false;
+    return !text || (control_write(control, &length, sizeof length) && control_write(control, text, length));
 }
 
 /* Seconds that this process was ready to run, but had no processor. */
@@ -183,7 +194,7 @@ void agent_run(const World *prepared, Real *real)
     real->tally.waited = (seconds_waited() - waited) / ((double)world.end / 1e9);
     /* Wait until all agents have stopped sending, so that the count of arrived datagrams is complete. */
     char done = 1;
-    bool finished = control_write(real->control, &done, 1) && control_read(real->control, &done, 1);
+    bool finished = write_done(&world) && control_read(real->control, &done, 1);
     sockets_close(&world);
     _exit(!(finished && report(&world)));
 }

@@ -7,6 +7,7 @@
 
 #include "core/error.h"
 #include "world/changes.h"
+#include "world/halt.h"
 #include "world/live/detection.h"
 #include "world/live/live_overlay.h"
 #include "world/protocol_metrics.h"
@@ -84,12 +85,24 @@ static bool agents_introduce(const World *world, const Agent *agents)
     return true;
 }
 
+/* Reads the text of a node_fail() from an agent. */
+static void read_failure(World *world, int control)
+{
+    enum { TEXT_MOST = 1 << 16 };
+    uint32_t length;
+    if (!control_read(control, &length, sizeof length)) return;
+    g_autofree char *text = g_malloc0(MIN(length, TEXT_MOST) + 1);
+    if (control_read(control, text, MIN(length, TEXT_MOST))) halt_adopt(world, text);
+}
+
 /* Waits until all agents have finished the run, and then tells them to send their results. */
-static bool agents_finish(const Agent *agents, uint32_t count)
+static bool agents_finish(World *world, const Agent *agents, uint32_t count)
 {
     char done;
-    for (uint32_t a = 0; a < count; a++)
+    for (uint32_t a = 0; a < count; a++) {
         if (!control_read(agents[a].control, &done, 1)) return false;
+        if (done == 2) return read_failure(world, agents[a].control), false;
+    }
     for (uint32_t a = 0; a < count; a++)
         if (!control_write(agents[a].control, &done, 1)) return false;
     return true;
@@ -287,7 +300,7 @@ static bool run(World *world, const Agent *agents, uint32_t count)
     world->here = g_new0(uint64_t, world->words + 1);       /* no node runs in this process */
     GArray *notes = real->notes = g_array_new(FALSE, FALSE, sizeof(Noted));
     real->samples = g_array_new(FALSE, TRUE, sizeof(Counters));
-    bool done = agents_introduce(world, agents) && agents_finish(agents, count);
+    bool done = agents_introduce(world, agents) && agents_finish(world, agents, count);
     world->result->wall_s = world_lap(&since);
     done = done && gather(world, agents, count);
     real->notes = NULL;                         /* stops the recording, so that replay() adds no new notes */
@@ -318,9 +331,10 @@ RunResult *real_run(const World *prepared, GError **error)
     world.recording.trace = NULL;
     bool started = agents_start(prepared, &real, agents, error), set_up = started && world_set_up(&world, error);
     bool ready = set_up && run(&world, agents, count);
+    bool failed = set_up && !halt_check(&world, error);
     if (started) world_clear(&world, set_up);
     g_free((void *)world.here);
     int status = agents_end(agents, count);
-    if (set_up && !ready) agents_explain(status, error);
+    if (set_up && !ready && !failed) agents_explain(status, error);
     return ready ? g_steal_pointer(&result) : NULL;
 }

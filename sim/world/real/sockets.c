@@ -8,6 +8,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "protocol/fail.h"
 #include "world/real/real_private.h"
 #include "world/transport/drop.h"
 
@@ -86,7 +87,10 @@ void sockets_node_changed(World *world, NodeId node)
 void sockets_send(World *world, const Event *event)
 {
     const Message message = world->bodies.list[event->word].message;
-    if (world->real->transport->transmit(world, event)) {
+    if (message.data && sizeof(WireFrame) + message.data_size > FRAME_MOST) {
+        node_fail(world_node(world, event->from), "a message has %u bytes of data, but on sockets at most %zu fit; "
+                  "send several messages", message.data_size, FRAME_MOST - sizeof(WireFrame));
+    } else if (world->real->transport->transmit(world, event)) {
         world->real->tally.datagrams++;
     } else {                                    /* the node has just gone down, or a buffer is full */
         message_dropped(world, &(Drop){ event->from, event->to, &message, DROP_QUEUE_FULL, false });
@@ -140,15 +144,18 @@ void frame_receive(World *world, const WireFrame *frame, const char *bytes)
 {
     bool fresh;
     world->real->tally.read++;
-    agent_catch_up(world, published_at(world, frame->publication));
-    histogram_add(&world->real->late, (uint64_t)MAX(world->now - frame->due, 0));
     Message message = {
         .word = frame->word, .data = frame->data_size ? bytes + sizeof *frame : NULL, .data_size = frame->data_size,
         .publication = frame->publication, .size = frame->size, .hops = frame->hops, .kind = frame->kind,
         .flags = frame->flags,
     };
+    SimTime published = may_be_batch(&message) ? batch_published(world, &message)
+                                               : published_at(world, frame->publication);
+    if (published < 0) message.data = NULL, message.data_size = 0, message.flags |= MESSAGE_JUNK;
+    agent_catch_up(world, published);
+    histogram_add(&world->real->late, (uint64_t)MAX(world->now - frame->due, 0));
     uint32_t body = bodies_find(&world->bodies, &message, &fresh);
-    if (fresh && frame->publication != PUBLICATION_NONE) publication_use(world, frame->publication);
+    if (fresh) body_begin(world, &message);
     world->bodies.list[body].copies++;
     node_receive(world, frame->to, frame->from, body);
 }

@@ -64,8 +64,8 @@ static int affected_ends(const World *world, const ActiveDisturbance *disturbanc
 {
     const Disturbance *what = &disturbance->what;
     bool publication = message->publication != PUBLICATION_NONE && message->flags & MESSAGE_PAYLOAD;
-    if (what->forwarded_only && (!publication || world->publications[message->publication].public.source == hop->from))
-        return 0;
+    if (what->forwarded_only && !(publication ? world->publications[message->publication].public.source != hop->from
+                                              : batch_is_forwarded(world, hop->from, message))) return 0;
     if (!disturbance->nodes) return 1;
     bool from = bit_get(disturbance->nodes, hop->from), to = bit_get(disturbance->nodes, hop->to);
     if (what->between) return from && to;

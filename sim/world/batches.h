@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What a run counts and keeps for a batch (protocol/batch.h).
+ *
+ * A batch is a payload message whose `publication` is PUBLICATION_NONE.  Its list of publications is at the end of its
+ * data, so queues, threads and sockets carry it like any other message.  Each function does nothing for a message that
+ * is not a batch. */
+#pragma once
+#include "protocol/batch.h"
+
+struct World;
+
+/* A fast test: false for all usual messages. */
+static inline bool may_be_batch(const Message *message)
+{
+    return G_UNLIKELY(message->publication == PUBLICATION_NONE && message->flags & MESSAGE_PAYLOAD);
+}
+
+/* Returns the number of publication i of a batch. */
+uint32_t batch_publication(const Message *batch, uint32_t i);
+
+void batch_use(struct World *world, const Message *message);        /* publication_use() for each publication */
+void batch_release(struct World *world, const Message *message);
+
+/* Adds to the counts of the publications; `bytes` is the size of all copies together. */
+void batch_count_sent(struct World *world, NodeId from, const Message *message, int copies, uint64_t bytes);
+void batch_count_arrived(struct World *world, NodeId to, const Message *message);
+
+/* True if the batch has a publication whose source is not `from`. */
+bool batch_is_forwarded(const struct World *world, NodeId from, const Message *message);
+
+/* Returns the time of the newest publication in a batch, 0 for another message; -1 if a publication does not exist. */
+SimTime batch_published(const struct World *world, const Message *message);
