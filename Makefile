@@ -30,7 +30,7 @@ endif
 # With link-time optimisation gcc reports variables that a failed call leaves unset.
 LINK    := $(STRICT) $(if $(CLANG),,-Wno-maybe-uninitialized)
 
-SRC     := $(sort $(wildcard sim/*.c sim/*/*.c sim/*/*/*.c))
+SRC     := $(filter-out sim/python/%,$(sort $(wildcard sim/*.c sim/*/*.c sim/*/*/*.c)))
 PLOTS   := $(sort $(wildcard plots/*.gp sim/report/page/*.css sim/report/page/*.js sim/report/page/*.html))
 OBJ     := $(SRC:%.c=$(BUILD)/%.o) $(BUILD)/plots.o
 LIB     := $(BUILD)/libsim.a
@@ -68,7 +68,7 @@ all:                            ## build the optimised program ./banyan (the def
 	@$(MAKE) $(ALL_CORES) $(PROGRAM)
 
 deps:                           ## install the compiler, libraries and programs that are missing
-	@CC="$(CC)" TOOLS="$(TOOLS)" .ci/deps $(PKGS)
+	@CC="$(CC)" TOOLS="$(TOOLS)" .ci/deps $(PKGS) $(if $(filter deps deb test asan validate,$(MAKECMDGOALS)),python3-embed)
 
 demo: deps                      ## build, compare a tree with a mesh, show answer and figures
 	@$(MAKE) $(ALL_CORES) $(PROGRAM)
@@ -213,5 +213,7 @@ $(BUILD)/flags: FORCE
 	@pkg-config --exists $(PKGS) || { echo "libraries are missing; 'make deps' installs them" >&2; exit 1; }
 	@mkdir -p $(@D)
 	@echo '$(CC) $(STRICT) $(CPPFLAGS) $(CFLAGS)' | cmp -s - $@ || echo '$(CC) $(STRICT) $(CPPFLAGS) $(CFLAGS)' > $@
+
+include sim/python/bridge.mk
 
 -include $(OBJ:.o=.d) $(TESTS:=.d) $(BENCHES:=.d) $(BUILD)/tests/fuzz/fuzz.d

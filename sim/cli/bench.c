@@ -8,6 +8,7 @@
 
 #include "cli/bench.h"
 #include "cli/bench_experiment.h"
+#include "cli/plugin.h"
 #include "core/compare.h"
 #include "core/suggest.h"
 #include "experiment/machine.h"
@@ -16,7 +17,7 @@
 
 static char **sizes;
 static int repeats = 3, publications, threads = 1;
-static char *output, *format, *edges;
+static char *output, *format, *edges, *protocol;
 
 static const GOptionEntry options[] = {
     { "nodes", 'n', 0, G_OPTION_ARG_STRING_ARRAY, &sizes,
@@ -33,6 +34,9 @@ static const GOptionEntry options[] = {
       "output format: table (default), lines (name=value) or none", "NAME" },
     { "edges", 0, 0, G_OPTION_ARG_FILENAME, &edges,
       "write the overlay to FILE for other simulators; latencies are rounded to microseconds", "FILE" },
+    { "protocol", 0, 0, G_OPTION_ARG_STRING, &protocol, "use this protocol in the workloads, such as that of a plug-in",
+      "KIND" },
+    PLUGIN_OPTION,
     { 0 }
 };
 
@@ -163,7 +167,7 @@ static bool measure(const BenchTask *task, JsonArray *results, GError **error)
 static bool measure_load(const BenchLoad *load, const GArray *asked, JsonArray *results, GError **error)
 {
     BenchTask task = { .load = load, .publications = (uint32_t)publications, .threads = (uint32_t)threads,
-                       .edges = edges };
+                       .edges = edges, .protocol = protocol };
     const uint32_t *all = asked->len ? (const uint32_t *)asked->data : standard_sizes;
     for (size_t i = 0; i < (asked->len ? asked->len : G_N_ELEMENTS(standard_sizes)); i++) {
         task.nodes = all[i];
@@ -214,7 +218,7 @@ static bool write_json(JsonArray *results, GError **error)
 static bool run(char **arguments, GError **error)
 {
     g_autoptr(GArray) asked = g_array_new(FALSE, FALSE, sizeof(uint32_t));
-    if (!read_options(asked, error)) return false;
+    if (!read_options(asked, error) || !plugins_load(error)) return false;
     if (edges && (asked->len != 1 || g_strv_length(arguments) != 1))
         return refuse(error, "--edges writes one graph; use one workload and one --nodes");
     g_autoptr(GPtrArray) loads = g_ptr_array_new();

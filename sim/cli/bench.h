@@ -25,6 +25,7 @@ typedef struct {
     uint32_t publications;      /* number of publications; 0: the default of the workload */
     uint32_t threads;
     const char *edges;          /* file to which the links are written, with latencies in whole us; NULL: none */
+    const char *protocol;       /* replaces the kind of protocol; NULL: keep it */
 } BenchTask;
 
 /* The result of a run.  It has no pointers, because it is sent between processes. */

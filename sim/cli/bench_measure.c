@@ -26,7 +26,8 @@ static SimTime whole_us(const void *network, NodeId a, NodeId b)
 static Plan *plan_of(const BenchTask *task, GError **error)
 {
     g_autofree char *text = bench_load_text(task->load, task->nodes, task->publications);
-    return plan_parse(text, strlen(text), "bench.ini", NULL, error);
+    g_autofree char *kind = task->protocol ? g_strconcat("protocol.kind=", task->protocol, NULL) : NULL;
+    return plan_parse(text, strlen(text), "bench.ini", (const char *const[]){ kind, NULL }, error);
 }
 
 uint64_t bench_estimate(const BenchTask *task)

@@ -3,7 +3,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "cli/cli.h"
+#include "cli/plugin.h"
 #include "report/live/live_server.h"
 
 static char *address;
@@ -15,6 +15,7 @@ static const GOptionEntry options[] = {
       "let other machines open the page too; ADDRESS is the address of this machine", "ADDRESS" },
     { "port", 0, 0, G_OPTION_ARG_INT, &port, "port of the server (default: any free port)", "PORT" },
     { "no-browser", 0, 0, G_OPTION_ARG_NONE, &quiet, "only print the address of the page", NULL },
+    PLUGIN_OPTION,
     { 0 }
 };
 
@@ -32,6 +33,7 @@ static bool run(char **arguments, GError **error)
 {
     if (port < 0 || port > UINT16_MAX)
         return error_set(error, SIM_ERROR_RANGE, "--port: %d is out of range; use 0 to 65535", port);
+    if (!plugins_load(error)) return false;
     LiveWorld *world = live_world_open(arguments[0], error);
     if (!world) return false;
     bool good = live_server_run(world, address, (guint)port, ready, error);

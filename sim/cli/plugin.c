@@ -3,6 +3,7 @@
 
 #include <dlfcn.h>
 
+#include "cli/plugin_python.h"
 #include "registry/plugins.h"
 #include "scenario/inputs.h"
 
@@ -27,6 +28,8 @@ static bool load(const char *path, GError **error)
 {
     /* Use the whole path, because dlopen() searches a name without a directory only in the system directories. */
     g_autofree char *absolute = g_canonicalize_filename(path, NULL);
+    if (g_str_has_suffix(path, ".py"))
+        return plugin_python_load(absolute, error) || (g_prefix_error(error, "--plugin %s: ", path), false);
     void *plugin = dlopen(absolute, RTLD_NOW | RTLD_LOCAL | OWN_FIRST);
     if (!plugin) return refuse(path, dlerror(), error);
     return registry_add_plugin(plugin, error) || (g_prefix_error(error, "--plugin %s: ", path), false);

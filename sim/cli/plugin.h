@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Plug-ins: shared libraries that add protocols, overlays and other parts to the program. */
+/* Plug-ins: shared libraries and Python files that add protocols, overlays and other parts to the program. */
 #pragma once
 #include "cli/cli.h"
 
@@ -7,7 +7,8 @@
 extern char **plugin_paths;
 
 #define PLUGIN_OPTION \
-    { "plugin", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &plugin_paths, "load a plug-in; may be repeated", "FILE.so" }
+    { "plugin", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &plugin_paths, \
+      "load a plug-in, FILE.py or FILE.so; may be repeated", "FILE" }
 
 /* The options of a command that has only the option --plugin. */
 extern const GOptionEntry plugin_options[];

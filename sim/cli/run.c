@@ -110,7 +110,8 @@ static bool run(char **arguments, GError **error)
     g_auto(GStrv) overrides = overrides_new(NULL, sets, seed, replications);
     Experiment experiment = {
         .overrides = (const char *const *)overrides, .plugins = (const char *const *)plugin_paths,
-        .fresh = fresh, .only = only, .trace = trace, .progress = isatty(STDERR_FILENO),
+        .fresh = fresh, .only = only, .trace = trace,
+        .progress = isatty(STDERR_FILENO) && !(only && plugin_paths),       /* a debugger may need the terminal */
     };
     bool ready = check_options(&experiment, &failure) && plugins_load(&failure);
     g_autoptr(Plan) plan = ready ? plan_read(arguments[0], experiment.overrides, &failure) : NULL;

@@ -350,16 +350,18 @@ static bool run_all(Course *course, GError **error)
 static GError *failures_error(const Course *course, uint64_t limit, uint64_t runs)
 {
     g_autoptr(GString) list = g_string_new(NULL);
-    uint64_t count = 0;
+    uint64_t count = 0, listed = FAILURES_LISTED;
     int code = SIM_ERROR_TOPOLOGY;
     for (uint64_t run = 0; run < MIN(limit, course->total); run++) {
         const GError *why = course->runs[run].failure;
         if (!why) continue;
         if (why->domain != SIM_ERROR || why->code == SIM_ERROR_MACHINE) code = SIM_ERROR_MACHINE;
-        if (++count <= FAILURES_LISTED) numbering_explain(course->experiment, run, why->message, list);
+        if (++count > listed) continue;
+        numbering_explain(course->experiment, run, why->message, list);
+        if (strchr(why->message, '\n')) listed = count;         /* one traceback is enough */
     }
     if (!count) return NULL;
-    if (count > FAILURES_LISTED) g_string_append(list, "\n  … (see the view `failed` in results.db)");
+    if (count > listed) g_string_append(list, "\n  … (see the view `failed` in results.db)");
     if (course->experiment->adds_variants)
         g_string_append(list, "\n  to repeat only the failed runs, use the same command again");
     return g_error_new(SIM_ERROR, code, "%" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT " runs failed:%s", count, runs,

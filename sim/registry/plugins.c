@@ -52,15 +52,20 @@ static bool is_built_in(const char *metric)
     return false;
 }
 
+static void hidden_note(const MetricName *names)
+{
+    for (const MetricName *m = names; m && m->name; m++)
+        if (is_built_in(m->name))
+            g_printerr("note: the metric '%s' of the plug-in is used in place of the built-in one\n", m->name);
+}
+
 static bool metrics_add(const Metric *metric, GError **error)
 {
     if (!added_metrics) added_metrics = g_hash_table_new(g_str_hash, g_str_equal);
-    for (const MetricName *m = metric->names; m->name; m++) {
-        if (is_built_in(m->name))
-            g_printerr("note: the metric '%s' of the plug-in is used in place of the built-in one\n", m->name);
+    hidden_note(metric->names);
+    for (const MetricName *m = metric->names; m->name; m++)
         if (!g_hash_table_insert(added_metrics, (void *)m->name, (void *)m))
             return error_set(error, SIM_ERROR_RANGE, "the metric '%s' is declared twice; use another name", m->name);
-    }
     return true;
 }
 
@@ -92,6 +97,19 @@ static bool contract_check(const unsigned *contract, GError **error)
     return true;
 }
 
+bool registry_add_kind(void *library, const char *section, const Variant *given, GError **error)
+{
+    const unsigned *contract = dlsym(library, "banyan_contract");
+    const Variant *kind = descriptor_adopt(section, given, *contract, error);
+    if (!kind || !kind_add(category_of(section), kind, error)) return false;
+    if (strcmp(section, "protocol") == 0) {
+        hidden_note(((const Protocol *)kind)->counters);
+        hidden_note(((const Protocol *)kind)->values);
+    }
+    if (!g_slist_find(libraries, library)) libraries = g_slist_append(libraries, library);
+    return true;
+}
+
 bool registry_add_plugin(void *library, GError **error)
 {
     const unsigned *contract = dlsym(library, "banyan_contract");
@@ -100,12 +118,8 @@ bool registry_add_plugin(void *library, GError **error)
     for (const Category *category = categories; category->name; category++) {
         g_autofree char *symbol = g_strconcat("banyan_", category->name, NULL);
         /* The list can be read as a list of Variants, because each Protocol, Overlay, … starts with a Variant. */
-        for (const Variant *const *list = dlsym(library, symbol); list && *list; list++, count++) {
-            const Variant *kind = descriptor_adopt(category->section, *list, *contract, error);
-            if (!kind || !kind_add(category, kind, error)) return false;
-        }
+        for (const Variant *const *list = dlsym(library, symbol); list && *list; list++, count++)
+            if (!registry_add_kind(library, category->section, *list, error)) return false;
     }
-    if (!count) return error_set(error, SIM_ERROR_FILE, "contains nothing to load; add a list such as banyan_protocols");
-    if (!g_slist_find(libraries, library)) libraries = g_slist_append(libraries, library);
-    return true;
+    return count || error_set(error, SIM_ERROR_FILE, "contains nothing to load; add a list such as banyan_protocols");
 }

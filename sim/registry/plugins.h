@@ -8,6 +8,9 @@
  * false and sets *error. */
 bool registry_add_plugin(void *library, GError **error);
 
+/* Adds one kind of a library whose version has been checked, such as a protocol if `section` is "protocol". */
+bool registry_add_kind(void *library, const char *section, const Variant *given, GError **error);
+
 /* True if the kind comes from a plug-in.  Built-in side tables do not apply to it, even if they have its name. */
 bool registry_is_added(const Variant *variant);
 

@@ -1,0 +1,116 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the simulator offers to a protocol.
+
+This file is for editors and type checkers.  In the simulator, the same classes are written in C (node.c).
+"""
+from __future__ import annotations
+
+from random import Random
+from typing import Any, Callable, Sequence
+
+_OUTSIDE = "a protocol runs only in the simulator: banyan run SCENARIO --plugin FILE.py"
+
+
+class Publication:
+    """What a source publishes.  It cannot be changed, and stays valid as long as a node keeps it.
+
+    Publications compare, sort and hash by their id.
+    """
+
+    id: int             # differs for each publication of a run
+    source: int         # the node that has published it
+    size: int           # bytes
+    group: int          # the group that receives it; 0: all nodes
+    hops: int           # from the source to this node
+    published: float    # time of the publication, seconds
+
+    def __lt__(self, other: Publication) -> bool:
+        raise RuntimeError(_OUTSIDE)
+
+
+class Timer:
+    """A call that Node.after() has planned."""
+
+    pending: bool       # False after the call, and after cancel()
+
+    def cancel(self) -> bool:
+        """Prevent the call.  Return False if it is too late."""
+        raise RuntimeError(_OUTSIDE)
+
+
+class Node:
+    """One node.  Only the simulator creates nodes and sets these attributes."""
+
+    id: int                     # from 0 to nodes - 1
+    nodes: int                  # number of nodes
+    now: float                  # simulated time, seconds
+    neighbors: Sequence[int]    # in ascending order; they change on a live overlay
+    random: Random              # draws from the stream of this node
+    groups: Sequence[int]       # all groups that receive publications
+    has_connections: bool       # True if messages to neighbors use connections
+
+    def send(self, to: int, message: object, size: int | None = None, priority: int = 0) -> bool:
+        """Send a copy of a publication or of plain data to any other node.  The network may lose it.
+
+        `size` is in bytes; the default is the size of the publications in the message, or 20 if there are none.
+        With connections, priority 1 and 2 pass waiting messages, and the result is False if the queue is full.
+        """
+        raise RuntimeError(_OUTSIDE)
+
+    def deliver(self, publication: Publication, /) -> bool:
+        """Give a publication to the application.  Return True for the first copy since this node started."""
+        raise RuntimeError(_OUTSIDE)
+
+    def has(self, publication: Publication | int, /) -> bool:
+        """Return True if this node has published or delivered a publication, or if no node keeps it any more."""
+        raise RuntimeError(_OUTSIDE)
+
+    def after(self, seconds: float, function: Callable[..., object], /, *arguments: Any) -> Timer:
+        """Call function(*arguments) after a delay, unless this node goes down first."""
+        raise RuntimeError(_OUTSIDE)
+
+    def count(self, name: str, amount: int = 1) -> None:
+        """Add to one of the `counters` of the class."""
+        raise RuntimeError(_OUTSIDE)
+
+    def in_group(self, group: int, node: int | None = None) -> bool:
+        """Return True if a node, by default this one, is a member of the group."""
+        raise RuntimeError(_OUTSIDE)
+
+    def members(self, publication: Publication, /) -> Sequence[int]:
+        """Return the nodes that should receive a publication, in ascending order."""
+        raise RuntimeError(_OUTSIDE)
+
+    def waiting_bytes(self, to: int, /) -> int:
+        """Return the bytes that wait in the queue of the connection to a node."""
+        raise RuntimeError(_OUTSIDE)
+
+    def waiting_messages(self, to: int, /) -> int:
+        """Return the number of messages that wait in the queue of the connection to a node."""
+        raise RuntimeError(_OUTSIDE)
+
+    def take_back(self, publication: Publication | int, to: int | None = None) -> int:
+        """Remove the waiting messages that carry only this publication, for one node or all.  Return their number."""
+        raise RuntimeError(_OUTSIDE)
+
+    def round_trip(self, other: int, /) -> float:
+        """Return the time to another node and back, in seconds."""
+        raise RuntimeError(_OUTSIDE)
+
+    def opened_connection(self, other: int, /) -> bool:
+        """Return True if this node has opened the connection, False if the other one has."""
+        raise RuntimeError(_OUTSIDE)
+
+    def connection_is_up(self, other: int, /) -> bool:
+        """Return False while the connection to a neighbor is broken."""
+        raise RuntimeError(_OUTSIDE)
+
+
+def unit() -> float:
+    """Return a number from 0 to below 1, from the stream of the running node."""
+    raise RuntimeError(_OUTSIDE)
+
+
+def word() -> int:
+    """Return 64 bits from the stream of the running node."""
+    raise RuntimeError(_OUTSIDE)

@@ -1,0 +1,152 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads the name, the keys and the counters of a protocol from its class."""
+from __future__ import annotations
+
+import re
+import sys
+import types
+import typing
+from typing import Any, NamedTuple
+
+from .protocol import Protocol
+
+_PLAIN = {bool: "bool", int: "whole", float: "number", str: "text"}
+_UNITS = ("duration", "share", "rate", "size")
+_TAKEN = ("id", "nodes", "now", "neighbors", "random", "groups", "kind", "over")
+
+
+class Mistake(Exception):
+    """A mistake of the user that needs no traceback."""
+
+
+class Key(NamedTuple):
+    attribute: str
+    kind: str                   # see `types` in load.c
+    default: Any
+    fallback: str | None        # the default as a scenario would write it; None: the key is required
+    help: str
+    choices: tuple[Any, ...]
+
+    def value(self, given: Any) -> Any:
+        """Convert what the simulator has read from the scenario."""
+        if given is None:
+            return self.default
+        if self.kind == "choice":
+            return self.choices[given]
+        return int(given) if self.kind == "integer" else given
+
+
+def _kind(hint: Any) -> tuple[str | None, tuple[Any, ...]]:
+    """Return the kind of key for a type, None if there is none; and the choices."""
+    origin, parts = typing.get_origin(hint), typing.get_args(hint)
+    if origin is typing.Annotated:
+        return (parts[1], ()) if parts[1] in _UNITS else _kind(parts[0])
+    if origin is typing.Literal:
+        return "choice", parts
+    if origin in (typing.Union, getattr(types, "UnionType", typing.Union)):
+        others = [part for part in parts if part not in (None, type(None))]
+        return _kind(others[0]) if len(others) == 1 else (None, ())
+    return _PLAIN.get(hint) if isinstance(hint, type) else None, ()
+
+
+def _as_text(kind: str, value: Any) -> str:
+    """Return a default as a scenario would write it."""
+    if value is None or value == float("inf"):
+        if kind in ("bool", "choice"):
+            raise TypeError
+        return "off"
+    if kind == "choice":
+        return str(value)
+    if isinstance(value, str) != (kind == "text") or isinstance(value, bool) != (kind == "bool"):
+        raise TypeError
+    if kind == "bool":
+        return "yes" if value else "no"
+    if kind == "duration":
+        ns = round(value * 1e9)
+        return next(f"{ns // size} {unit}" for unit, size in (("s", 10**9), ("ms", 10**6), ("us", 1000), ("ns", 1))
+                    if ns % size == 0)
+    return f"{value}{dict(size=' B', rate=' /s').get(kind, '')}"
+
+
+def _comment(owner: type, attribute: str, source: str) -> str:
+    """Return the comment behind the declaration of an attribute."""
+    body = re.search(rf"^class {re.escape(owner.__name__)}\b.*?(?=^[^\s#)]|\Z)", source, re.M | re.S)
+    found = body and re.search(rf"^[ \t]+{attribute}[ \t]*:[^#\n]*\s#[ \t]*(\S.*)", body[0], re.M)
+    return found[1].strip() if found else f"the attribute {attribute} of the class {owner.__name__}"
+
+
+def _key(protocol: type, owner: type, attribute: str, hint: Any, source: str) -> Key | None:
+    where = f"{owner.__name__}.{attribute}"
+    has_default = hasattr(protocol, attribute)
+    try:
+        hint = eval(hint, vars(sys.modules[owner.__module__]), dict(vars(owner))) if isinstance(hint, str) else hint
+    except NameError:           # a name that only a type checker knows
+        hint = object
+    if hint is typing.ClassVar or typing.get_origin(hint) is typing.ClassVar:
+        return None
+    kind, choices = _kind(hint)
+    if not kind and not has_default:
+        return None             # declares the type of something that start() creates
+    if not kind:
+        raise Mistake(f"{where}: a key must be int, float, bool, str, Literal[…], or banyan.Duration, Share, Rate or "
+                      "Size.  Create the state of a node in start(); mark a constant with typing.ClassVar")
+    if attribute in _TAKEN or attribute.startswith("over_") or hasattr(Protocol, attribute):
+        raise Mistake(f"{where}: Banyan uses this name; give the key another one")
+    if not re.fullmatch("[a-z][a-z0-9_]*", attribute):
+        return None             # a constant such as LIMIT
+    default = getattr(protocol, attribute, None)
+    try:
+        fallback = _as_text(kind, default) if has_default else None
+        if kind == "whole" and default is not None and default < 0:
+            kind = "integer"
+    except (TypeError, ValueError):
+        raise Mistake(f"{where}: the default {default!r} does not have the type of the key") from None
+    return Key(attribute, kind, default, fallback, _comment(owner, attribute, source), choices)
+
+
+def _keys(protocol: type, source: str) -> list[Key]:
+    found: dict[str, Key | None] = {}
+    for owner in reversed(protocol.__mro__):
+        if owner in Protocol.__mro__:
+            continue
+        # Before Python 3.10, the attribute of a class without annotations is that of its base.
+        hints = owner.__annotations__ if sys.version_info >= (3, 10) else vars(owner).get("__annotations__", {})
+        for attribute, hint in hints.items():
+            if attribute not in ("name", "counters") and not attribute.startswith("_"):
+                found[attribute] = _key(protocol, owner, attribute, hint, source)
+    return [key for key in found.values() if key]
+
+
+def _counters(protocol: type[Protocol]) -> dict[str, str]:
+    given = protocol.counters
+    if not isinstance(given, (list, tuple, set, frozenset, dict)):
+        raise Mistake(f'{protocol.__name__}.counters must be a list of names, such as ["retries"]')
+    for name in given:
+        if not isinstance(name, str) or not re.fullmatch("[a-z][a-z0-9_]*", name) or name.startswith("failure_"):
+            raise Mistake(f"{protocol.__name__}.counters: {name!r} cannot be the name of a metric; use small "
+                          "letters, digits and _, and do not begin with failure_")
+    return {name: str(given[name]) if isinstance(given, dict) else f'sum of self.count("{name}") over all nodes'
+            for name in given}
+
+
+class Description:
+    """What the simulator needs to know about a class.  It does not keep the class itself."""
+
+    def __init__(self, protocol: type[Protocol], variable: str, path: str, source: str) -> None:
+        self.path, self.variable = path, variable
+        self.name = vars(protocol).get("name", protocol.__name__.lower())
+        if not isinstance(self.name, str) or not re.fullmatch(r"[A-Za-z0-9][\w-]*", self.name, re.A):
+            raise Mistake(f"{protocol.__name__}: {self.name!r} cannot be the name of a protocol; set "
+                          'name = "my-protocol", with letters, digits and hyphens')
+        first_lines = (protocol.__doc__ or "").strip().split("\n\n")[0]
+        self.summary = " ".join(first_lines.split()).rstrip(".") or "a protocol in Python"
+        self.keys = _keys(protocol, source)
+        self.counters = _counters(protocol)
+
+    def row(self) -> tuple[Any, ...]:
+        """Return the description in the form that load.c reads."""
+        keys = tuple((key.attribute.replace("_", "-"), key.kind, key.fallback, key.help,
+                      "|".join(map(str, key.choices)) or None) for key in self.keys)
+        counters = tuple((name, name.replace("_", " "), text) for name, text in self.counters.items())
+        file = self.path.rpartition("/")[2].encode(errors="replace").decode()
+        return self, self.name, self.summary, file, keys, counters

@@ -1,0 +1,39 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The base class of protocols, and the types of their keys."""
+from __future__ import annotations
+
+from typing import Annotated, Any, ClassVar, Collection
+
+from ._core import Node, Publication
+
+Duration = Annotated[float, "duration"]     # 200 ms in a scenario, 0.2 in Python
+Share = Annotated[float, "share"]           # 20 % in a scenario, 0.2 in Python
+Rate = Annotated[float, "rate"]             # 30 /min in a scenario, 0.5 in Python
+Size = Annotated[int, "size"]               # 2 kB in a scenario, 2000 in Python
+
+
+class Protocol(Node):
+    """A multicast protocol.  The simulator creates one object for each node, and a new one after each restart.
+
+    An annotated attribute of the class, such as `timeout: banyan.Duration = 0.5`, is a key of [protocol].
+    """
+
+    name: ClassVar[str]                         # [protocol] kind = NAME; default: the name of the class in lower case
+    counters: ClassVar[Collection[str]] = ()    # names for count(); a dict gives each a description
+
+    def start(self) -> None:
+        """The node comes up.  Create its state here."""
+
+    def publish(self, publication: Publication, /) -> None:
+        """This node is the source of a new publication."""
+        raise NotImplementedError
+
+    def receive(self, sender: int, message: Any, /) -> None:
+        """A message arrives."""
+        raise NotImplementedError
+
+    def neighbor_up(self, neighbor: int, /) -> None:
+        """A live overlay has added a neighbor, or a broken connection works again."""
+
+    def neighbor_down(self, neighbor: int, /) -> None:
+        """A live overlay has removed a neighbor, or a connection has broken."""

@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Starts CPython, and imports the package `banyan` from the texts that are compiled into the bridge. */
+#include "python/bridge.h"
+
+#include <dlfcn.h>
+
+#ifndef PYTHON_PROGRAM
+#define PYTHON_PROGRAM "/usr/bin/python3"       /* bridge.mk names the program that belongs to the library */
+#endif
+
+PyObject *loader;
+
+/* The bridge always uses its own copy of the package, so a copy of another version in a virtual environment does no
+ * harm.  The files are named <banyan/…>, by which tracebacks leave them out. */
+static const char importer[] =
+    "import sys, _frozen_importlib as machinery\n"
+    "class Importer:\n"
+    "    def find_spec(self, name, path=None, target=None):\n"
+    "        package, _, file = name.partition('.')\n"
+    "        file = (file or '__init__') + '.py'\n"
+    "        if package == 'banyan' and file in sources:\n"
+    "            return machinery.ModuleSpec(name, self, loader_state=file, is_package=name == package)\n"
+    "    def create_module(self, spec):\n"
+    "        return None\n"
+    "    def exec_module(self, module):\n"
+    "        file = module.__spec__.loader_state\n"
+    "        exec(compile(sources[file], '<banyan/' + file + '>', 'exec'), vars(module))\n"
+    "sys.meta_path.insert(0, Importer())\n"
+    "sys.modules['banyan._core'] = core\n";
+
+static bool put(PyObject *dict, const char *name, PyObject *value)
+{
+    bool done = value && PyDict_SetItemString(dict, name, value) == 0;
+    Py_XDECREF(value);
+    return done;
+}
+
+static bool package_import(void)
+{
+    PyObject *sources = PyDict_New(), *names = PyDict_New();
+    bool done = sources && names;
+    for (const PythonSource *source = python_sources; done && source->name; source++)
+        done = put(sources, source->name, PyUnicode_FromString(source->text));
+    done = done && put(names, "sources", sources) && put(names, "core", core_module()) &&
+           PyDict_SetItemString(names, "__builtins__", PyEval_GetBuiltins()) == 0;
+    PyObject *result = done ? PyRun_String(importer, Py_file_input, names, names) : NULL;
+    if (result) loader = PyImport_ImportModule("banyan._loader");
+    Py_XDECREF(result);
+    Py_XDECREF(names);
+    return loader != NULL;
+}
+
+#if PY_VERSION_HEX < 0x030c0000
+/* Before Python 3.12, hash(None) is its address, so the order of a set with None in it would differ between runs. */
+static Py_hash_t hash_of_none(PyObject *none) { return 0xfca86420; }
+#endif
+
+static PyStatus initialize(void)
+{
+    PyPreConfig before;
+    PyPreConfig_InitPythonConfig(&before);
+    before.configure_locale = 0;                /* the locale belongs to the program */
+    before.utf8_mode = 1;
+    PyStatus status = Py_PreInitialize(&before);
+    if (PyStatus_Exception(status)) return status;
+#if PY_VERSION_HEX < 0x030c0000
+    Py_TYPE(Py_None)->tp_hash = hash_of_none;
+#endif
+    PyConfig config;
+    PyConfig_InitPythonConfig(&config);
+    config.use_hash_seed = 1;
+    config.hash_seed = 0;
+    config.install_signal_handlers = 0;
+    config.configure_c_stdio = 0;
+    config.write_bytecode = 0;
+    /* Without this name, Python takes its standard library from the first python3 in PATH, which may be another one. */
+    status = PyConfig_SetBytesString(&config, &config.program_name, PYTHON_PROGRAM);
+    if (!PyStatus_Exception(status)) status = Py_InitializeFromConfig(&config);
+    PyConfig_Clear(&config);
+    return status;
+}
+
+char *interpreter_start(void)
+{
+    if (loader) return NULL;
+    /* Compiled modules such as numpy expect the functions of libpython to be visible to all libraries. */
+    Dl_info library;
+    if (dladdr(&PyBaseObject_Type, &library)) (void)dlopen(library.dli_fname, RTLD_NOW | RTLD_NOLOAD | RTLD_GLOBAL);
+    PyStatus status = initialize();
+    if (PyStatus_Exception(status))
+        return g_strdup_printf("Python cannot start: %s; check PYTHONHOME and PYTHONPATH, and that %s works",
+                               status.err_msg ? status.err_msg : "no reason given", PYTHON_PROGRAM);
+    char *problem = NULL;
+    if (!package_import()) {
+        PyErr_Print();
+        problem = g_strdup("Python cannot import its standard library; check PYTHONHOME and PYTHONPATH");
+    }
+    (void)PyEval_SaveThread();                  /* from now on, each use takes the lock of the interpreter */
+    return problem;
+}
+
+char *exception_text(void)
+{
+    PyObject *type, *value, *traceback;
+    PyErr_Fetch(&type, &value, &traceback);
+    PyErr_NormalizeException(&type, &value, &traceback);
+    if (traceback) PyException_SetTraceback(value, traceback);
+    PyObject *text = PyObject_CallMethod(loader, "explain", "(O)", value);
+    const char *bytes = text ? PyBytes_AsString(text) : NULL;
+    char *copy = g_strdup(bytes ? bytes : ((PyTypeObject *)type)->tp_name);
+    PyErr_Clear();
+    Py_XDECREF(text);
+    Py_XDECREF(type);
+    Py_XDECREF(value);
+    Py_XDECREF(traceback);
+    return copy;
+}
