@@ -5,6 +5,7 @@ set -u
 # shellcheck source=tests/cli/document
 . "$(dirname "$0")/document"
 
+export RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup}       # rustc may need it
 export HOME=$scratch/home
 make install "PREFIX=$HOME/.local"
 outcome $? "the program is installed"

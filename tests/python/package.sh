@@ -1,0 +1,68 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The installed program runs Python outside the checkout; the package installs with pip and returns tables.
+set -u
+# shellcheck source=/dev/null
+. "$(dirname "$0")/functions"
+(cd "${tree:?}" && .ci/install "$BANYAN" "${scratch:?}" /usr) > /dev/null
+cp "$tree/scenarios/write/solutions/loss.py" mine.py
+shows 0 ',delivery_ratio,1,' "the installed program runs a protocol" usr/bin/banyan run ring.ini --plugin mine.py \
+    --format csv
+python=$(pkg-config --variable=exec_prefix python3-embed)/bin/python3
+shows 0 "$scratch/usr" "the package is installed for the system's Python" \
+    env PYTHONPATH="$scratch/usr/lib/python3/dist-packages" "$python" -B -c 'import banyan; print(banyan.__file__)'
+
+if ! "$python" -c 'import pandas, pip, venv' 2> /dev/null; then
+    echo "ok $((n += 1)) # SKIP pandas, pip or venv is not installed"
+    echo "1..$n"
+    exit 0
+fi
+"$python" -m venv --without-pip --system-site-packages environment
+shows 0 'Successfully installed banyan-' "pip installs the package from the checkout, without a network" \
+    env PYTHONDONTWRITEBYTECODE=1 environment/bin/python -m pip install --no-index "$tree/sim/python"
+packages=$(echo environment/lib/python*/site-packages)
+[ -e "$packages/banyan/py.typed" ] && [ -e "$packages/banyan/_core.py" ]
+outcome $? "with its type hints"
+
+echo 'answer = 42' > "$packages/only_here.py"
+mine <<'END'
+import numpy, only_here
+counters = ["answer", "drawn"]
+hops: int = 1
+def publish(self, p):
+    self.count("answer", self.only_here.answer)
+    self.count("drawn", self.numpy.random.randint(10**9))
+    self.send(self.numpy.int64(self.hops), (p, self.numpy.float64(1)))
+def receive(self, sender, message): self.deliver(message[0])
+END
+shows 2 "No module named 'only_here'" "a package of an environment that is not active is missing" ring
+export VIRTUAL_ENV=$scratch/environment
+shows 0 ',answer,42,' "the packages of the active environment, and compiled ones, can be imported" ring
+unset VIRTUAL_ENV
+
+printf '[sweep]\nprotocol.hops = 1, 2\n[expect none]\nmetric = messages\nop = eq\nvalue = 0\n' >> ring.ini
+cat > notebook.py <<'END'
+import warnings
+import banyan
+with warnings.catch_warnings(record=True) as said:
+    warnings.simplefilter("always")
+    runs = banyan.run("ring.ini", plugins=["mine.py"], set={"overlay.nodes": 5, "scenario.replications": 2},
+                      output="kept", jobs=1)
+assert "[expect none]" in str(said[0].message), said
+assert list(runs["protocol.hops"]) == [1, 2, 1, 2] and list(runs.replication) == [0, 0, 1, 1], runs
+assert list(runs.delivery_ratio) == [0.25] * 4
+assert runs.drawn[0] == runs.drawn[1] != runs.drawn[2], "numpy.random is seeded for each run"
+assert banyan.load("kept").equals(runs)
+assert list(banyan.load("kept", "summary").query("metric == 'answer'")["mean"]) == [42, 42]
+assert len(banyan.load("kept", "run")) == 4
+for wrong, text in (lambda: banyan.run("ring.ini"), "unknown protocol"), (lambda: banyan.load("."), "no results.db"):
+    try:
+        wrong()
+    except banyan.Error as error:
+        assert text in str(error), error
+    else:
+        raise AssertionError(text)
+print("all is well")
+END
+shows 0 'all is well' "banyan.run() and banyan.load() return tables" environment/bin/python notebook.py
+echo "1..$n"
