@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/cli.h"
+#include "cli/topology_table.h"
 #include "graph/analyse.h"
 #include "graph/format/load.h"
 #include "graph/format/write.h"
@@ -14,6 +15,8 @@
 
 /* Largest number of nodes for which a complete graph is drawn.  More links would only form a black area. */
 enum { COMPLETE_DRAWN_MOST = 300 };
+
+#define row topology_row
 
 static char *output, *drawing;
 
@@ -76,16 +79,6 @@ static Topology *make(char *const *words, GError **error)
     uint32_t removed = scenario->nodes - MIN(scenario->nodes, made->nodes);
     if (removed) g_string_append_printf(made->notes, "\n%u nodes outside the largest component removed", removed);
     return made;
-}
-
-static void G_GNUC_PRINTF(2, 3) row(const char *name, const char *format, ...)
-{
-    va_list args;
-    va_start(args, format);
-    g_autofree char *text = g_strdup_vprintf(format, args);
-    va_end(args);
-    g_autofree char *shown = error_text(text);      /* escape control characters in names from a file */
-    g_print("%-20s %s\n", name, shown);
 }
 
 /* Formats a number with at most six digits; "none" for NaN. */
@@ -163,10 +156,22 @@ static bool draw(Topology *topology, const char *name, GError **error)
     return plot_picture_draw(topology, title, drawing, error);
 }
 
+/* True if the graph has weights and more than 70 % of all possible links, as a table of latencies has. */
+static bool is_dense(const Topology *topology)
+{
+    double nodes = topology->nodes;
+    return topology->columns->len && (2.8 * (double)graph_links(topology->graph) >= nodes * (nodes - 1) ||
+                                      strstr(topology->notes->str, "read as matrix,"));
+}
+
 static bool run(char **arguments, GError **error)
 {
     Figures figures;
+    const char *path = arguments[0];
+    bool tables = !arguments[1] && !output && !drawing && !category_find(category_of("overlay"), path, NULL);
+    if (tables && topology_show_table(path)) return true;
     g_autoptr(Topology) topology = make(arguments, error);
+    if (!topology && tables && topology_show_rest(path)) return g_clear_error(error), true;
     if (!topology || !topology_analyse(topology, 1, &figures, error)) return false;
     if (output && !topology_write(topology, output, error)) return false;
     if (drawing && !draw(topology, arguments[0], error)) return false;
@@ -175,17 +180,19 @@ static bool run(char **arguments, GError **error)
     g_auto(GStrv) notes = g_strsplit(topology->notes->str, "\n", -1);
     for (char **note = notes; *note; note++)
         if (**note) row("note", "%s", *note);
+    if (tables && is_dense(topology)) topology_show_latencies(path, true);
     return true;
 }
 
 const Command command_topology = {
     .name = "topology",
     .usage = "KIND|FILE [key=value]… [-o FILE] [--draw FILE]",
-    .summary = "build or read an overlay; show, convert and draw it",
+    .summary = "build or read an overlay; show, convert and draw it; show how a table is read",
     .details = "KIND is a static overlay from `banyan list overlays`. Its keys follow, for example "
                "`banyan topology random-regular nodes=100 degree=4 seed=7`. The format of a FILE is detected, unless "
                "you add format=NAME. To use the latencies of the file, copy the output line `latency` into the "
-               "section [network] of a scenario.\n\n"
+               "section [network] of a scenario. For a table of latencies, cities, coordinates, classes or churn, the "
+               "output says which column is read as what, and has the line for the scenario.\n\n"
                "Diameter and mean path are in hops, over connected pairs of nodes. For large graphs, the diameter is a "
                "lower bound, and the mean path is estimated from 64 random start nodes.",
     .options = options, .least = 1, .most = -1, .run = run,

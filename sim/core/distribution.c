@@ -7,8 +7,9 @@
 
 #include "core/compare.h"
 #include "core/error.h"
+#include "core/spelling.h"
 #include "core/suggest.h"
-#include "core/text.h"
+#include "core/table/sheet.h"
 
 #define MOST 0x1p62         /* upper limit of a random value: 146 years in ns, or 4.6 exabytes */
 
@@ -28,17 +29,33 @@ const ValueForm distribution_forms[] = {
 
 static bool empirical_read(const char *name, Unit unit, const char *directory, Distribution *out, GError **error)
 {
-    g_auto(Text) text = { 0 };
-    g_autofree char *path = g_canonicalize_filename(name, directory);
-    if (!text_open(&text, path, error)) return false;
+    static const SheetColumn wanted[] = {
+        [UNIT_TIME] = { "values", "value|latency|delay|rtt|ping|duration|session|downtime|interval|time|ms", false },
+        [UNIT_SIZE] = { "values", "value|size|bytes|length", false },
+        [UNIT_BANDWIDTH] = { "values", "value|bandwidth|rate|speed|throughput|upload|download", false },
+        [UNIT_RATE] = { "values", "value|rate", false }, [UNIT_SHARE] = { "values", "value|share", false },
+        [UNIT_NONE] = { "values", "value|weight|stake", false },
+    };
+    g_auto(Sheet) table = { 0 };
+    g_autofree char *path = path_typed(name, directory);
     g_autoptr(GArray) values = g_array_new(FALSE, FALSE, sizeof(double));
-    g_autoptr(GError) reason = NULL;
-    double value;
-    for (char *line; (line = text_data_line(&text)); g_array_append_val(values, value))
-        if (!parse_quantity(line, unit, &value, &reason))
-            return text_fault(&text, SIM_ERROR_SYNTAX, error, "%s", reason->message);
+    guint column, missing = 0;
+    if (!sheet_open(&table, path, 1, error) || !sheet_columns(&table, &wanted[unit], 1, &column, error)) return false;
+    if (!table.titles && table.width > 1)
+        return sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error, "%u columns; write one value per line, or add a header "
+                           "in which one column is called 'value'", table.width);
+    for (guint row = 0; row < table.rows; row++) {
+        double value;
+        if (!sheet_check_row(&table, row, 0, error)) return false;
+        if (cell_is_missing(sheet_cell(&table, row, column))) missing++;
+        else if (!sheet_quantity(&table, row, column, unit, &value, error)) return false;
+        else g_array_append_val(values, value);
+    }
     if (!values->len)
-        return text_fault(&text, SIM_ERROR_FILE, error, "no values found; write one value with its unit per line");
+        return text_fault(table.text, SIM_ERROR_FILE, error, "no values found; write one value with its unit per line");
+    if (missing) sheet_note(&table, "%u missing value%s left out", missing, missing == 1 ? "" : "s");
+    if (table.titles && table.width > 2) sheet_note(&table, "the column '%s' is used", table.titles[column]);
+    sheet_tell(&table);
     g_array_sort(values, compare_doubles);
     *out = (Distribution){ .kind = LAW_EMPIRICAL, .count = values->len };
     out->values = (double *)g_array_free(g_steal_pointer(&values), FALSE);

@@ -124,20 +124,36 @@ static GByteArray *unpack(GByteArray *packed, const char *path, GError **error)
     return g_steal_pointer(&plain);
 }
 
+/* Recognises UTF-16 without a byte order mark: every second byte of Latin letters is 0.  Returns its name or NULL. */
+static const char *unmarked_utf16(const GByteArray *bytes)
+{
+    guint zeros[2] = { 0, 0 }, count = MIN(bytes->len, 200);
+    for (guint i = 0; i < count; i++) zeros[i % 2] += !bytes->data[i];
+    if (bytes->len % 2 || count < 8 || (zeros[0] && zeros[1]) || zeros[0] + zeros[1] < count * 2 / 5) return NULL;
+    return zeros[0] ? "UTF-16BE" : "UTF-16LE";
+}
+
 /* Removes a byte order mark and converts UTF-16, which Windows programs call "Unicode text". */
 static GByteArray *to_utf8(GByteArray *bytes, const char *path, GError **error)
 {
     bool utf16 = bytes->len >= 2 && (bytes->data[0] ^ bytes->data[1]) == 1 && (bytes->data[0] | bytes->data[1]) == 0xff;
     if (bytes->len >= 3 && memcmp(bytes->data, "\xef\xbb\xbf", 3) == 0) return g_byte_array_remove_range(bytes, 0, 3);
-    if (!utf16) return bytes;
+    const char *encoding = utf16 ? "UTF-16" : unmarked_utf16(bytes);
+    if (!encoding) return bytes;
     gsize size;
-    char *text = g_convert((char *)bytes->data, bytes->len, "UTF-8", "UTF-16", NULL, &size, NULL);
+    char *text = g_convert((char *)bytes->data, bytes->len, "UTF-8", encoding, NULL, &size, NULL);
     g_byte_array_unref(bytes);
     if (text) return g_byte_array_new_take((guint8 *)text, size);
     return fail(path, error, "damaged UTF-16 text; save it as UTF-8"), NULL;
 }
 
 void (*file_observer)(const char *path, const char *data, gsize size);
+void (*file_listener)(const char *path, const char *notes, const char *roles);
+
+void file_note(const char *path, const char *notes, const char *roles)
+{
+    if (file_listener) file_listener(path, notes, roles);
+}
 
 bool file_read(const char *path, char **data, gsize *size, GError **error)
 {

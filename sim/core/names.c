@@ -6,10 +6,12 @@
 
 #include "core/error.h"
 #include "core/nodes.h"
+#include "core/spelling.h"
 #include "core/suggest.h"
 
 struct Names {
     GHashTable *nodes;              /* maps a name to its node number + 1, or to SEVERAL if several nodes have it */
+    GHashTable *untidy;             /* the same for the tidy forms of those names that name_tidy() changes */
     char *const *list;              /* list[i] is the name of node i */
     uint32_t count;
 };
@@ -19,10 +21,14 @@ struct Names {
 Names *names_new(char *const *list, uint32_t count)
 {
     Names *names = g_new(Names, 1);
-    *names = (Names){ g_hash_table_new(g_str_hash, g_str_equal), list, count };
+    *names = (Names){ g_hash_table_new(g_str_hash, g_str_equal),
+                      g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL), list, count };
     for (uint32_t i = 0; i < count; i++) {
         bool again = g_hash_table_contains(names->nodes, list[i]);
         g_hash_table_insert(names->nodes, list[i], again ? SEVERAL : GUINT_TO_POINTER(i + 1));
+        char *tidy = name_tidy(list[i]);
+        again = tidy && g_hash_table_contains(names->untidy, tidy);
+        if (tidy) g_hash_table_insert(names->untidy, tidy, again ? SEVERAL : GUINT_TO_POINTER(i + 1));
     }
     return names;
 }
@@ -31,16 +37,26 @@ void names_free(Names *names)
 {
     if (!names) return;
     g_hash_table_unref(names->nodes);
+    g_hash_table_unref(names->untidy);
     g_free(names);
 }
 
 static bool is_number(const char *word) { return *word && !word[strspn(word, "0123456789")]; }
+
+/* Finds a name that differs from `word` only in blanks or in the form of an accent.  Returns what Names.nodes has. */
+static gpointer find_alike(const Names *names, const char *word)
+{
+    g_autofree char *tidy = name_tidy(word);
+    gpointer node = tidy ? g_hash_table_lookup(names->nodes, tidy) : NULL;
+    return node ? node : g_hash_table_lookup(names->untidy, tidy ? tidy : word);
+}
 
 /* Appends the number of a node to `out`.  `word` is its number or its name.  Returns false if it is neither. */
 static bool add_node(const Names *names, char *word, GString *out, GError **error)
 {
     g_strstrip(word);
     gpointer node = g_hash_table_lookup(names->nodes, word);
+    if (!node && !is_number(word)) node = find_alike(names, word);
     if (is_number(word)) g_string_append(out, word);
     else if (!node) return false;
     else if (node != SEVERAL) g_string_append_printf(out, "%u", GPOINTER_TO_UINT(node) - 1);

@@ -51,9 +51,10 @@ bool nodes_parse(const char *text, Nodes *out, GError **error)
     if (name) return call_parse(name, inner, out, error);
     g_auto(GStrv) items = parse_list(text);
     const char *word = g_strv_length(items) == 1 ? items[0] : "";
-    if (strcmp(word, "all") == 0) return *out = (Nodes){ .kind = NODES_ALL }, true;
-    if (strcmp(word, "random") == 0) return *out = (Nodes){ .kind = NODES_EACH }, true;
-    if (strcmp(word, "random-up") == 0) return *out = (Nodes){ .kind = NODES_EACH, .up = true }, true;
+    if (g_ascii_strcasecmp(word, "all") == 0) return *out = (Nodes){ .kind = NODES_ALL }, true;
+    if (g_ascii_strcasecmp(word, "random") == 0) return *out = (Nodes){ .kind = NODES_EACH }, true;
+    if (g_ascii_strcasecmp(word, "random-up") == 0 || g_ascii_strcasecmp(word, "random_up") == 0)
+        return *out = (Nodes){ .kind = NODES_EACH, .up = true }, true;
     g_autoptr(GArray) ranges = g_array_new(FALSE, FALSE, sizeof(NodeRange));
     for (guint i = 0; items[i]; i++) {
         NodeRange range;

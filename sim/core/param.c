@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "core/error.h"
+#include "core/spelling.h"
 #include "core/suggest.h"
 
 static bool is_absent(const Param *param, const char *text)
@@ -140,7 +141,7 @@ static bool read_choice(const Param *param, const char *text, void *field, GErro
 
 static bool read_file(const char *text, const char *directory, void *field, GError **error)
 {
-    g_autofree char *path = g_canonicalize_filename(text, directory);
+    g_autofree char *path = path_typed(text, directory);
     const char *wrong = !g_file_test(path, G_FILE_TEST_EXISTS) ? "not found"
                       : g_file_test(path, G_FILE_TEST_IS_DIR) ? "is a directory, not a file"
                       : g_access(path, R_OK) ? "cannot be read; change its permissions" : NULL;

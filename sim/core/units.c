@@ -5,18 +5,21 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/spelling.h"
 
 typedef struct { const char *name; double factor; } UnitName;
 
 static const UnitName time_units[] = {
-    { "ns", 1 }, { "us", 1e3 }, { "ms", 1e6 }, { "s", 1e9 }, { "min", 60e9 }, { "h", 3600e9 }, { NULL, 0 }
+    { "ns", 1 }, { "us", 1e3 }, { "ms", 1e6 }, { "s", 1e9 }, { "min", 60e9 }, { "h", 3600e9 }, { "d", 86400e9 },
+    { NULL, 0 }
 };
 static const UnitName size_units[] = {
     { "B", 1 }, { "kB", 1e3 }, { "MB", 1e6 }, { "GB", 1e9 },
     { "KiB", 1024 }, { "MiB", 1048576 }, { "GiB", 1073741824 }, { NULL, 0 }
 };
 static const UnitName bandwidth_units[] = {
-    { "bit/s", 1 }, { "kbit/s", 1e3 }, { "Mbit/s", 1e6 }, { "Gbit/s", 1e9 }, { NULL, 0 }
+    { "bit/s", 1 }, { "kbit/s", 1e3 }, { "Mbit/s", 1e6 }, { "Gbit/s", 1e9 },
+    { "B/s", 8 }, { "kB/s", 8e3 }, { "MB/s", 8e6 }, { "GB/s", 8e9 }, { NULL, 0 }
 };
 static const UnitName rate_units[] = { { "/s", 1 }, { "/min", 1.0 / 60 }, { "/h", 1.0 / 3600 }, { NULL, 0 } };
 static const UnitName share_units[] = { { "%", 0.01 }, { "", 1 }, { NULL, 0 } };
@@ -53,6 +56,13 @@ static double percent(const char *digits)
 
 static bool wrong_unit(const char *text, const char *rest, Unit unit, GError **error)
 {
+    Numeral numeral;
+    if (*rest == ',' && numeral_read(text, &numeral) && numeral.doubtful) {
+        Numeral whole = numeral;
+        numeral_as_thousands(&whole);
+        return error_set(error, SIM_ERROR_SYNTAX, "the comma in '%s' is ambiguous; write %s or %s", text, whole.plain,
+                         numeral.plain);
+    }
     if (unit == UNIT_NONE) return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a number without a unit", text);
     if (!*rest) return error_set(error, SIM_ERROR_SYNTAX, "unit missing in '%s'; use %s", text, kinds[unit].names);
     return error_set(error, SIM_ERROR_SYNTAX, "unknown unit '%s' in a %s; use %s", rest, kinds[unit].what,
@@ -66,9 +76,10 @@ static bool parse_signed(const char *text, Unit unit, double *out, GError **erro
     while (g_ascii_isspace(*start)) start++;
     size_t length = number_length(start);
     if (!length) return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a %s", start, kinds[unit].what);
-    g_autofree char *digits = g_strndup(start, length), *rest = g_strstrip(g_strdup(start + length));
+    g_autofree char *digits = g_strndup(start, length), *after = g_strdup(start + length);
+    const char *rest = blanks_trim(after), *name = unit_spelled(rest, unit);
     const UnitName *u = kinds[unit].units;
-    while (u->name && strcmp(u->name, rest) != 0) u++;
+    while (u->name && strcmp(u->name, name ? name : rest) != 0) u++;
     if (!u->name) return wrong_unit(text, rest, unit, error);
     double value = g_ascii_strtod(digits, NULL) * u->factor;
     if (!isfinite(value))

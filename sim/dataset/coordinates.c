@@ -1,21 +1,67 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "dataset/coordinates.h"
 
+#include <math.h>
 #include <string.h>
 
+#include "core/table/sheet.h"
 #include "core/xml.h"
+
+/* If each line has two numbers, any mix of blanks, commas and semicolons can separate them.  Makes these blanks. */
+static void unify_separators(Text *text)
+{
+    for (const char *line = text->data, *end; *line; line = end + (*end != '\0')) {
+        end = line + strcspn(line, "\n");
+        unsigned numbers = 0;
+        if (line[strspn(line, " \t")] == '#') continue;
+        for (const char *p = line + strspn(line, ",; \t\r"); p < end; p += strspn(p, ",; \t\r"), numbers++) {
+            size_t length = strspn(p, "0123456789+-.eE");
+            if (!length) return;
+            p += length;
+        }
+        if (numbers && numbers != 2) return;
+    }
+    g_strdelimit(text->data, ",;\t", ' ');
+}
+
+static bool read_coordinate(Sheet *table, guint row, guint column, double *ms, GError **error)
+{
+    const char *rest;
+    if (!sheet_numeral(table, row, column, ms, &rest, error)) return false;
+    return (!isnan(*ms) && (!*rest || strcmp(rest, "ms") == 0)) ||
+           sheet_number(table, row, column, "coordinate", ms, error);
+}
 
 static bool read_lines(Text *text, GArray *points, GError **error)
 {
-    for (char *line, *fields[2]; (line = text_data_line(text)); ) {
+    static const SheetColumn wanted[] = {
+        { "name", "name|node|id|label|host|peer|city", true }, { "x coordinate", "x|xcoord|posx|xpos|coordx", false },
+        { "y coordinate", "y|ycoord|posy|ypos|coordy", false },
+    };
+    g_auto(Sheet) table = { 0 };
+    guint at[3];
+    unify_separators(text);
+    if (!sheet_read(&table, text, 2, error) || !sheet_columns(&table, wanted, 3, at, error)) return false;
+    for (guint c = 0; table.titles && c < table.width; c++) {
+        g_autofree char *key = title_key(table.titles[c], true);
+        if ((c == at[1] || c == at[2]) && g_str_has_prefix(key, "lat"))
+            return sheet_fault(&table, SHEET_NONE, SIM_ERROR_SYNTAX, error, "'%s' is in degrees, not in ms; use "
+                               "latency = cities(FILE)", table.titles[c]);
+        if (strcmp(key, "z") == 0 || strcmp(key, "height") == 0)
+            sheet_note(&table, "the column '%s' is not used", table.titles[c]);
+    }
+    for (guint row = 0; row < table.rows; row++) {
         Coordinates point;
-        unsigned count = text_fields(g_strdelimit(line, ",;", ' '), fields, 2);
-        if (count != 2)
-            return text_fault(text, SIM_ERROR_SYNTAX, error, "%u field%s; write 'x y'", count, count == 1 ? "" : "s");
-        if (!text_number(text, fields[0], "coordinate", &point.x, error) ||
-            !text_number(text, fields[1], "coordinate", &point.y, error)) return false;
+        guint count = sheet_count(&table, row);
+        bool more = !table.titles && (table.width > 3 || (table.width == 3 && cell_is_quantity(sheet_cell(&table, 0, 0))));
+        if (more || count < table.needed || !sheet_check_row(&table, row, 0, NULL))
+            return sheet_fault(&table, row, SIM_ERROR_SYNTAX, error, "%u field%s; write 'x y'%s", count,
+                               count == 1 ? "" : "s", more ? ", or add a header with the titles x and y" : "");
+        if (!read_coordinate(&table, row, at[1], &point.x, error) ||
+            !read_coordinate(&table, row, at[2], &point.y, error)) return false;
         g_array_append_val(points, point);
     }
+    sheet_tell(&table);
     return true;
 }
 
@@ -49,7 +95,7 @@ GArray *coordinates_load(const char *path, GError **error)
 {
     g_auto(Text) text = { 0 };
     g_autoptr(GArray) points = g_array_new(FALSE, FALSE, sizeof(Coordinates));
-    if (!text_open(&text, path, error) || !text_check_encoding(&text, error)) return NULL;
+    if (!text_open(&text, path, error)) return NULL;
     bool is_xml = text.data[strspn(text.data, " \t\r\n")] == '<';
     if (!(is_xml ? read_xml(&text, points, error) : read_lines(&text, points, error))) return NULL;
     if (!points->len) return text_fault(&text, SIM_ERROR_TOPOLOGY, error, "no coordinates found"), NULL;

@@ -8,7 +8,6 @@
 
 typedef struct { double x, y; } Coordinates;        /* both in ms */
 
-/* Reads a file with lines "x y", or an XML node list of the simulator OverSim.  Blanks, a comma or a semicolon can
- * separate x and y.  Returns an array of Coordinates.  On failure, returns NULL and sets *error (SIM_ERROR_FILE,
- * SYNTAX, RANGE or TOPOLOGY). */
+/* Reads a table with the columns x and y, or an XML node list of the simulator OverSim.  Returns an array of
+ * Coordinates.  On failure, returns NULL and sets *error (SIM_ERROR_FILE, SYNTAX, RANGE or TOPOLOGY). */
 GArray *coordinates_load(const char *path, GError **error);

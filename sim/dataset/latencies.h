@@ -7,7 +7,7 @@
  *     cty1,cty2,rtt_avg           list of pairs, after a line with column names
  */
 #pragma once
-#include "core/text.h"
+#include "core/table/sheet.h"
 
 typedef struct {
     uint32_t rows;
@@ -38,11 +38,12 @@ typedef struct {
     const char *from, *to, *value;  /* names of the three columns to read; NULL if the user gives no names */
     Repeats repeats;
     LatencyLayout form;
+    double unit_ns;                 /* the unit of the result, for cells that have their own unit; 0: ms */
 } LatencyFile;
 
 #define LATENCIES_MOST_ROWS 20000       /* maximum rows of a matrix; its cells take 3.2 GB */
 
-/* Reads a file.  Empty fields, NaN, NA, "-", 0 and negative numbers are missing values.  On failure, returns NULL and
+/* Reads a file.  Empty cells, NaN, N/A, dashes, 0 and negative numbers are missing values.  On failure, returns NULL and
  * sets *error (SIM_ERROR_FILE, SYNTAX, RANGE or UNKNOWN).
  *
  * In a list of pairs, the places are sorted if all their names are whole numbers.  If the list has no pair in both
@@ -50,8 +51,8 @@ typedef struct {
 Latencies *latencies_load(const LatencyFile *file, GError **error);
 Latencies *latencies_read(Text *text, const LatencyFile *file, GError **error);
 
-/* True if the text looks like a square matrix with at least 3 columns, and not like a list of pairs. */
-bool latencies_is_matrix(const Text *text);
+/* True if the table looks like a matrix, and not like a list of pairs. */
+bool latencies_is_matrix(Sheet *table);
 
 /* Creates a matrix from rows * rows cells and takes ownership of them. */
 Latencies *latencies_new(uint32_t rows, double *cells);

@@ -1,151 +1,197 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Detects the form of a file with latencies from its first lines and the number of its lines. */
-#include <math.h>
-#include <string.h>
-
+/* Detects the form of a table of latencies. */
 #include "dataset/latencies_form.h"
 
-enum { SAMPLE = 4 };
+#include <string.h>
 
-/* The start of a file: `count` lines with data.  The whole file has `lines` lines with data. */
-typedef struct {
-    Text text;                      /* a copy of the first lines */
-    Csv table;
-    GPtrArray *rows[SAMPLE];        /* the fields of each line */
-    guint count, lines;
-} Sample;
+#include "core/spelling.h"
+#include "dataset/pair_ends.h"
 
-bool latency_value(const Csv *table, const char *field, double *out)
+enum { SAMPLE = 4, HEADER_LATEST = 4, LABELS_LATEST = 3, LABELS_COMPARED = 200 };
+
+bool latency_is_missing(const char *cell)
 {
-    static const char *const words[] = { "", "-", "NA", "nan", "NaN", "NAN", "null", "None", NULL };
-    *out = NAN;
-    if (!g_strv_contains(words, field) && !csv_is_number(table, field, out)) return false;
-    if (*out <= 0) *out = NAN;
+    return cell_is_missing(cell) || g_ascii_strcasecmp(cell, "x") == 0 || strcmp(cell, "*") == 0 ||
+           g_ascii_strcasecmp(cell, "timeout") == 0;
+}
+
+/* Checks a row, starting at column `from`.  True if it has only numbers and missing values; with `some`, at least one
+ * number. */
+static bool has_values(const Sheet *table, guint row, guint from, bool some)
+{
+    for (guint column = from; column < sheet_count(table, row); column++) {
+        const char *cell = sheet_cell(table, row, column);
+        if (cell_is_quantity(cell)) some = false;
+        else if (!(column ? latency_is_missing(cell) : cell_is_missing(cell))) return false;    /* x can be a label */
+    }
+    return !some;
+}
+
+static bool is_no_latency(const char *cell)
+{
+    Numeral numeral;
+    return latency_is_missing(cell) || (numeral_read(cell, &numeral) && g_ascii_strtod(numeral.plain, NULL) <= 0);
+}
+
+/* True if the diagonal has no latencies.  The matrix starts in row `top` and column `left`. */
+static bool has_empty_diagonal(const Sheet *table, guint top, guint left)
+{
+    for (guint row = top; row < MIN(table->rows, SAMPLE + left); row++)
+        if (left + row - top >= sheet_count(table, row) || !is_no_latency(sheet_cell(table, row, left + row - top)))
+            return false;
     return true;
 }
 
-static const char *field(const Sample *sample, guint row, guint column) { return sample->rows[row]->pdata[column]; }
-
-static void take_sample(Sample *sample, const Text *text)
+/* True if no value in the first rows is lower than the one on the diagonal.  The matrix starts in row and column `at`. */
+static bool has_low_diagonal(const Sheet *table, guint at)
 {
-    const char *end = text->next;
-    *sample = (Sample){ .text = { .file = text->file } };
-    for (const char *p = text->next; p && *p; p = strchr(p, '\n') ? strchr(p, '\n') + 1 : NULL) {
-        const char *start = p + strspn(p, " \t\r");
-        if (!*start || strchr("\n#", *start)) continue;
-        if (sample->lines++ < SAMPLE) end = p + strcspn(p, "\n");
-    }
-    sample->text.next = sample->text.data = g_strndup(text->next ? text->next : "", (gsize)(end - text->next));
-    csv_start(&sample->table, &sample->text);
-    while (sample->count < SAMPLE && csv_next(&sample->table, NULL) && sample->table.fields->len)
-        sample->rows[sample->count++] = g_ptr_array_copy(sample->table.fields, NULL, NULL);
-}
-
-static void clear_sample(Sample *sample)
-{
-    for (guint i = 0; i < sample->count; i++) g_ptr_array_unref(sample->rows[i]);
-    csv_clear(&sample->table);
-    g_free(sample->text.data);
-}
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Sample, clear_sample)
-
-/* Checks a row, starting at column `from`.  True if it has at least one number, and otherwise only missing values. */
-static bool has_values(const Sample *sample, guint row, guint from)
-{
-    double value;
-    guint numbers = 0;
-    for (guint i = from; i < sample->rows[row]->len; i++) {
-        if (!latency_value(&sample->table, field(sample, row, i), &value)) return false;
-        numbers += csv_is_number(&sample->table, field(sample, row, i), &value);
-    }
-    return numbers > 0;
-}
-
-/* True if the diagonal of the matrix has no latencies.  The matrix starts in row `first` of the sample. */
-static bool has_empty_diagonal(const Sample *sample, guint first)
-{
-    double value;
-    for (guint row = first; row < sample->count; row++) {
-        guint column = row - first;
-        if (column >= sample->rows[row]->len || !latency_value(&sample->table, field(sample, row, column), &value) ||
-            !isnan(value)) return false;
-    }
+    for (guint row = at; row < MIN(table->rows, SAMPLE + at); row++)
+        for (guint c = at; !is_no_latency(sheet_cell(table, row, row)) && c < table->width; c++) {
+            const char *cell = sheet_cell(table, row, c);
+            if (!is_no_latency(cell) && g_ascii_strtod(cell, NULL) < g_ascii_strtod(sheet_cell(table, row, row), NULL))
+                return false;
+        }
     return true;
 }
 
-static bool has_whole_ids(const Sample *sample)
+/* True if the first two columns of a table without a header look like links between nodes with small numbers. */
+static bool has_links(const Sheet *table)
+{
+    g_autoptr(GHashTable) links = g_hash_table_new(NULL, NULL);
+    for (guint row = 0; row < table->rows; row++) {
+        uint64_t a, b, most = 2 * (uint64_t)table->rows;
+        if (!cell_whole(sheet_cell(table, row, 0), &a) || !cell_whole(sheet_cell(table, row, 1), &b) || a == b ||
+            a > most || b > most || !g_hash_table_add(links, GSIZE_TO_POINTER(a * (most + 1) + b))) return false;
+    }
+    return !has_low_diagonal(table, 0);
+}
+
+static bool has_whole_ids(const Sheet *table)
 {
     uint64_t id;
-    for (guint row = 0; row < sample->count; row++)
-        for (guint i = 0; i < 2; i++)
-            if (i >= sample->rows[row]->len || !parse_count(field(sample, row, i), &id, NULL)) return false;
+    for (guint row = 0; row < MIN(table->rows, SAMPLE); row++)
+        if (!cell_whole(sheet_cell(table, row, 0), &id) || !cell_whole(sheet_cell(table, row, 1), &id)) return false;
     return true;
 }
 
-/* True if the rows have the same labels as the columns. */
-static bool has_row_labels(const Sample *sample)
+/* True if the cells of a row, from column `from` on, count up from 0 or 1. */
+static bool counts_up(const Sheet *table, guint row, guint from)
 {
-    if (sample->count < 2) return false;
-    const GPtrArray *titles = sample->rows[0], *row = sample->rows[1];
-    bool corner = titles->len == row->len;
-    double value;
     uint64_t label, before = 0;
-    if ((!corner && titles->len + 1 != row->len) || titles->len < 2u + corner || !has_values(sample, 1, 1))
-        return false;
-    if (strcmp(field(sample, 1, 0), field(sample, 0, corner)) != 0) return false;
-    if (!csv_is_number(&sample->table, field(sample, 0, corner), &value)) return true;
-    /* The first line has numbers, which can be labels or latencies.  They are labels only if they count up from 0 or
-     * 1. */
-    for (guint i = corner; i < titles->len; i++, before = label)
-        if (!parse_count(titles->pdata[i], &label, NULL) || (i > corner ? label != before + 1 : label > 1))
-            return false;
-    return !corner || !*field(sample, 0, 0);
+    for (guint c = from; c < sheet_count(table, row); c++, before = label)
+        if (!cell_whole(sheet_cell(table, row, c), &label) || (c > from ? label != before + 1 : label > 1)) return false;
+    return true;
 }
 
-static LatencyForm judge(const Sample *sample, const Text *text, const LatencyFile *file, GError **error)
+/* Numbers in the first row and column can be labels, or the latencies of the first place. */
+static bool numbers_are_labels(const Sheet *table, LatencyLabels at, bool corner)
 {
-    guint width = sample->rows[0]->len;
-    double value;
-    bool titles = !has_values(sample, 0, 0), list = width == 3 && !titles && has_whole_ids(sample);
-    if (file->from && titles) return FORM_TABLE;
-    if (file->from)
-        return text_fault(text, SIM_ERROR_SYNTAX, error,
-                          "the first line has no column names; remove the keys 'from', 'to' and 'value'"),
-               FORM_WRONG;
-    if (file->form != FORM_PAIRS && has_row_labels(sample)) return FORM_LABELLED;
+    const char *cell = sheet_cell(table, at.header, at.column);
+    if (!corner || (!*cell && counts_up(table, at.header, at.column + 1))) return true;
+    if (*cell) return !cell_is_quantity(cell) && !latency_is_missing(cell);
+    for (guint i = 1; at.header + i < table->rows && at.column + i < table->width; i++)
+        if (*sheet_cell(table, at.header + i, at.column + i)) return true;  /* unlike the corner, the diagonal is filled */
+    return false;
+}
+
+/* True if at least half of the rows, or of the columns, have a label that the others have, too. */
+static bool has_labels(const Sheet *table, LatencyLabels at)
+{
+    if (at.header + 1 >= table->rows) return false;
+    guint count = sheet_count(table, at.header), rows = table->rows - at.header - 1, shared = 0, compared = 0;
+    bool corner = sheet_count(table, at.header + 1) != count + 1;
+    guint from = at.column + corner;
+    if ((!corner && at.column) || count < from + 2) return false;
+    g_autoptr(GHashTable) titles = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (guint c = from; c < count; c++)
+        if (*sheet_cell(table, at.header, c)) g_hash_table_add(titles, name_folded(sheet_cell(table, at.header, c)));
+    guint columns = g_hash_table_size(titles);
+    for (guint row = at.header + 1; row < table->rows && compared < LABELS_COMPARED; row++, compared++) {
+        g_autofree char *label = name_folded(sheet_cell(table, row, at.column));
+        shared += g_hash_table_remove(titles, label);
+    }
+    bool first = strcmp(sheet_cell(table, at.header + 1, at.column), sheet_cell(table, at.header, from)) == 0;
+    bool square = rows == count - from, numbers = cell_is_quantity(sheet_cell(table, at.header, from));
+    if (numbers) return columns == rows && shared == compared && numbers_are_labels(table, at, corner);
+    if (!has_values(table, at.header + 1, MAX(from, at.column + 1) + (count - from > rows), false)) return false;
+    return (first && square && shared) || (shared > 1 && 2 * shared >= MIN(compared, columns));
+}
+
+static bool find_labels(const Sheet *table, LatencyLabels *at)
+{
+    for (at->header = 0; at->header < HEADER_LATEST && at->header < table->rows; at->header++) {
+        for (at->column = 0; at->column < LABELS_LATEST; at->column++)
+            if ((!at->column || !cell_is_quantity(sheet_cell(table, at->header, 0))) && has_labels(table, *at))
+                return true;
+        if (sheet_count(table, at->header) > 2 && has_values(table, at->header, 2, true)) break;
+    }
+    /* Rows and columns can also name the same places in two ways, such as "Ireland" and "eu-west-1". */
+    *at = (LatencyLabels){ 0, 0 };
+    if (table->rows != table->width || table->width < 4 || has_values(table, 0, 1, false) ||
+        !has_values(table, 1, 1, false) || !has_values(table, 2, 1, true) || !*sheet_cell(table, 1, 0)) return false;
+    bool corner = *sheet_cell(table, 0, 0);
+    if (cell_is_quantity(sheet_cell(table, 1, 0))) return !corner && has_empty_diagonal(table, 1, 1);   /* V1, V2 of R */
+    return !corner || has_low_diagonal(table, 1);
+}
+
+/* A matrix without labels can have empty rows and columns: the first or last ones of a triangle. */
+static void restore_triangle(Sheet *table)
+{
+    bool numbers = has_values(table, 0, 1, false), titled = !numbers && table->rows > 1 && has_values(table, 1, 0, false);
+    guint rows = table->rows - titled;
+    if ((!numbers && !titled) || (rows == table->width && has_empty_diagonal(table, titled, 0))) return;
+    bool labels = numbers && !has_values(table, 0, 0, false);
+    if (labels && (table->width == rows + 1 || table->width < 3)) return;
+    if (rows <= table->width || (table->left && rows == table->width + 1))
+        sheet_restore_square(table, titled - labels);
+}
+
+static LatencyForm judge(Sheet *table, const LatencyFile *file, GError **error)
+{
+    restore_triangle(table);
+    guint width = table->width, rows = table->rows;
+    bool titles = !has_values(table, 0, 0, false), list = width == 3 && !titles && has_whole_ids(table);
     /* A first line such as "paris rome 5" is a pair with its value; it does not contain column names. */
-    if (file->form != FORM_MATRIX && width == 3 && *field(sample, 0, 0) &&
-        csv_is_number(&sample->table, field(sample, 0, 2), &value) &&
-        !csv_is_number(&sample->table, field(sample, 0, 1), &value)) return FORM_LIST;
+    const char *third = sheet_cell(table, 0, 2);
+    if (file->form != FORM_MATRIX && width == 3 && titles && *sheet_cell(table, 0, 0) &&
+        (cell_is_quantity(third) || cell_is_missing(third)) && !has_values(table, 0, 1, false)) return FORM_LIST;
     if (file->form == FORM_PAIRS) return titles ? FORM_TABLE : FORM_LIST;
-    if (titles && sample->lines == width - 1 && has_values(sample, 0, 1)) return FORM_ROW_LABELS;
-    bool square = sample->lines == width + titles && sample->count > titles && has_values(sample, titles, 0);
+    if (titles && rows == width - 1 && has_values(table, 0, 1, false)) return FORM_ROW_LABELS;
+    /* For columns without names, pandas writes the header 0,1,2. */
+    if (!titles && rows == width + 1 && counts_up(table, 0, 0) && (width > 3 || has_empty_diagonal(table, 1, 0)) &&
+        width > 2) return FORM_TITLED;
+    bool square = rows == width + titles && rows > titles && has_values(table, titles, 0, false);
     if (file->form == FORM_MATRIX) return titles ? FORM_TITLED : FORM_PLAIN;
-    if (titles) return square && (width != 3 || has_empty_diagonal(sample, 1)) ? FORM_TITLED : FORM_TABLE;
-    if (!list || ((square || sample->lines < 3) && has_empty_diagonal(sample, 0))) return FORM_PLAIN;
+    if (titles && width == 3 && !square && has_values(table, 0, 1, true)) return FORM_LIST;
+    if (titles) return square && (width != 3 || has_empty_diagonal(table, 1, 0)) ? FORM_TITLED : FORM_TABLE;
+    if (!list || ((square || rows < 3) && has_empty_diagonal(table, 0, 0))) return FORM_PLAIN;
     if (!square) return FORM_LIST;
-    text_fault(text, SIM_ERROR_SYNTAX, error, "3 lines with 3 numbers can be a matrix or a list of pairs; "
-               "add form = matrix or form = pairs");
+    sheet_fault(table, 0, SIM_ERROR_SYNTAX, error, "3 lines with 3 numbers can be a matrix or a list of pairs; "
+                "add form = matrix or form = pairs");
     return FORM_WRONG;
 }
 
-LatencyForm latency_form(const Text *text, const LatencyFile *file, GError **error)
+LatencyForm latency_form(Sheet *table, const LatencyFile *file, LatencyLabels *labels, GError **error)
 {
-    g_auto(Sample) sample = { 0 };
-    Text at = *text;
-    at.line++;
-    take_sample(&sample, text);
-    if (!sample.count) return text_fault(&at, SIM_ERROR_SYNTAX, error, "no lines with data found"), FORM_WRONG;
-    return judge(&sample, &at, file, error);
+    if (!table->rows) return text_fault(table->text, SIM_ERROR_SYNTAX, error, "no lines with data found"), FORM_WRONG;
+    if (file->from && !has_values(table, 0, 0, true)) return FORM_TABLE;
+    if (file->from)
+        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, error,
+                           "the first line has no column names; remove the keys 'from', 'to' and 'value'"), FORM_WRONG;
+    if (file->form != FORM_PAIRS && find_labels(table, labels)) return FORM_LABELLED;
+    guint ends[2];
+    if (file->form != FORM_MATRIX && pair_ends_find(table, ends, false) != SHEET_NONE) return FORM_TABLE;
+    return judge(table, file, error);
 }
 
-bool latencies_is_matrix(const Text *text)
+bool latencies_is_matrix(Sheet *table)
 {
-    g_auto(Sample) sample = { 0 };
-    take_sample(&sample, text);
-    if (sample.count < 2) return false;
-    if (has_row_labels(&sample)) return sample.lines == sample.rows[1]->len;
-    guint width = sample.rows[0]->len, titles = !has_values(&sample, 0, 0);
-    bool square = width > 2 && sample.lines == width + titles && has_values(&sample, titles, 0);
-    return square && (width > 3 || has_empty_diagonal(&sample, titles));
+    LatencyLabels labels;
+    if (table->rows < 2) return false;
+    LatencyForm form = latency_form(table, &(LatencyFile){ .form = FORM_AUTO }, &labels, NULL);
+    if (form == FORM_LABELLED) return true;
+    guint titles = form == FORM_TITLED;
+    if (form == FORM_ROW_LABELS) return table->rows > 2 && has_empty_diagonal(table, 0, 1);
+    return (form == FORM_PLAIN || titles) && table->width > 2 && table->rows == table->width + titles &&
+           (table->width > 3 || has_empty_diagonal(table, titles, 0)) && (titles || !has_links(table));
 }

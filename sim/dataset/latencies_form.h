@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Common parts of the readers of latencies.  Used only in dataset/. */
 #pragma once
-#include "core/csv.h"
+#include "core/table/sheet.h"
 #include "dataset/latencies.h"
 
 typedef enum {
@@ -14,9 +14,22 @@ typedef enum {
     FORM_TABLE,                 /* lines "from to value" after a line with column names */
 } LatencyForm;
 
-/* Detects the form without changing the text.  Returns FORM_WRONG and sets *error if several forms are possible. */
-LatencyForm latency_form(const Text *text, const LatencyFile *file, GError **error);
+/* Where a matrix with column and row labels has them. */
+typedef struct {
+    guint header;               /* the row with the labels of the columns */
+    guint column;               /* the column with the labels of the rows */
+} LatencyLabels;
 
-/* Parses a value and sets *out.  Sets *out to NaN for an empty field, "NA", "-", 0 and negative numbers.  False if
- * the field is not a number. */
-bool latency_value(const Csv *table, const char *field, double *out);
+/* Detects the form, and sets *labels for FORM_LABELLED.  Returns FORM_WRONG and sets *error if several forms are
+ * possible. */
+LatencyForm latency_form(Sheet *table, const LatencyFile *file, LatencyLabels *labels, GError **error);
+
+/* True if the cell says that there is no latency, such as N/A, a dash or an x. */
+bool latency_is_missing(const char *cell);
+
+/* Reads a value in the unit of the file.  Sets *out to NaN for a missing value, 0 and negative numbers. */
+bool latency_value(Sheet *table, guint row, guint column, const LatencyFile *file, double *out, GError **error);
+
+Latencies *latencies_of_matrix(Sheet *table, LatencyForm form, LatencyLabels labels, const LatencyFile *file,
+                               GError **error);
+Latencies *latencies_of_pairs(Sheet *table, bool titles, const LatencyFile *file, GError **error);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/compare.h"
+#include "core/table/json.h"
 #include "dataset/trace_reader.h"
 
 uint32_t trace_node(TraceDraft *draft, const char *name, bool up)
@@ -65,23 +66,32 @@ static void sort_changes(Trace *trace)
     g_array_set_size(trace->changes, kept);
 }
 
+static unsigned words_in(const char *line)
+{
+    g_autofree char *copy = g_strdup(line);
+    return text_fields(copy, NULL, 0);
+}
+
 static TraceFormat guess(const TraceDraft *draft)
 {
+    if (json_begins(draft->text->data)) return TRACE_LIST;
     g_auto(GStrv) lines = g_strsplit(draft->text->data, "\n", 12);
+    bool list = trace_list_is(draft->text);
     for (int i = 0; lines[i] && i < 11; i++) {
         char *fields[16];
         double number;
-        if (strstr(lines[i], "event_id")) return TRACE_FTA;
+        if (strstr(lines[i], "event_id") && (!list || (!strpbrk(lines[i], ",;|") && words_in(lines[i]) >= 8)))
+            return TRACE_FTA;
         if (strstr(lines[i], "Number of clients") || strstr(lines[i], "\tseek\t")) return TRACE_VIEWER;
         g_strdelimit(lines[i], "\r", ' ');
         if (*g_strchug(lines[i]) == '#' || !*lines[i]) continue;
-        if (trace_list_is(lines[i]) || strpbrk(lines[i], ",;")) return TRACE_LIST;
+        if (list || strpbrk(lines[i], ",;|")) return TRACE_LIST;
         unsigned count = text_fields(lines[i], fields, G_N_ELEMENTS(fields));
         if (count == 2) return TRACE_SIMGRID;
         if (count > 2 && !text_is_number(fields[2], &number)) return TRACE_OVERSIM;
         return count >= 4 && text_is_number(fields[0], &number) ? TRACE_FTA : TRACE_PHONE;
     }
-    return TRACE_FTA;
+    return list ? TRACE_LIST : TRACE_FTA;
 }
 
 Trace *trace_load(const char *path, TraceFormat format, GError **error)

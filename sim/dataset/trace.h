@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Traces of churn: when real machines were up and down.
  *
- *     list      lines `time,node,event` with events such as join and leave, or up and down
+ *     list      a table with time, node and event (join and leave, up and down, …), or with node, start and end
  *     fta       Failure Trace Archive: intervals per node, type 1 available, 0 unavailable
  *     phone     one line per phone and week: its first state, then the lengths of its states
  *     viewer    actions of video viewers: the first is a join, `stop` a departure
@@ -33,6 +33,7 @@ typedef struct {
     bool *up_first;             /* true if the node is up before its first change */
     SimTime first, last;        /* start and end of the trace, ns */
     SimTime period;             /* the trace repeats after this time, ns; 0: it does not repeat */
+    bool worded;                /* a list names its events by words, not by 0 and 1 */
     uint64_t lines;             /* number of lines with data */
 } Trace;
 

@@ -30,5 +30,5 @@ bool trace_time(TraceDraft *draft, const char *field, double unit, SimTime *out)
 bool trace_read(TraceDraft *draft, TraceFormat format);
 bool trace_read_list(TraceDraft *draft);
 
-/* True if the first line of `start` has the column names of a list of events, or the form `time,node,event`. */
-bool trace_list_is(const char *start);
+/* True if the text has the titles of a table of events or sessions, or lines of the form `time,node,event`. */
+bool trace_list_is(const Text *text);

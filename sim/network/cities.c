@@ -6,10 +6,11 @@
 #include <math.h>
 
 #include "core/memory.h"
-#include "core/text.h"
+#include "dataset/cities.h"
 #include "graph/format/load.h"
 #include "network/network.h"
 
+/* `up_to` is the sum of the weights of this city and all earlier ones. */
 typedef struct { double latitude, longitude, up_to; } City;
 
 typedef struct {
@@ -23,55 +24,29 @@ typedef struct {
 
 static const Param params[] = {
     { "file", PARAM_FILE, FIELD(path), NULL, 0, 0,
-      "file with lines NAME, LATITUDE, LONGITUDE, WEIGHT; latitude and longitude are in degrees", NULL },
+      "table with the columns name, latitude, longitude and, if you like, weight; latitude and longitude are in degrees", NULL },
     { "detour", PARAM_NUMBER, FIELD(detour), "1.5", 1, 100,
       "length of a path divided by the great-circle distance", NULL },
     { "local", PARAM_DURATION, FIELD(local), "1 ms", 0, 0, "latency within a city; added to every path", NULL },
     PARAM_END
 };
 
-/* Parses one line and appends its city.  City.up_to is the sum of the weights of this city and all earlier ones. */
-static bool read_city(const char *line, GArray *cities, GError **error)
-{
-    City city = { .up_to = cities->len ? g_array_index(cities, City, cities->len - 1).up_to : 0 };
-    double weight;
-    g_auto(GStrv) fields = parse_list(line);
-    if (g_strv_length(fields) != 4)
-        return error_set(error, SIM_ERROR_SYNTAX, "wrong line '%s'; write 'NAME, LATITUDE, LONGITUDE, WEIGHT'", line);
-    if (!parse_number(fields[1], &city.latitude, error) || !parse_number(fields[2], &city.longitude, error) ||
-        !parse_number(fields[3], &weight, error)) return false;
-    if (fabs(city.latitude) > 90 || fabs(city.longitude) > 180 || !(weight > 0))
-        return error_set(error, SIM_ERROR_RANGE,
-                         "'%s' is out of range; use latitude -90 to 90, longitude -180 to 180 and a weight above 0",
-                         line);
-    city.up_to += weight;
-    g_array_append_val(cities, city);
-    return true;
-}
-
-static bool read_cities(const char *path, GArray *cities, GError **error)
-{
-    g_auto(Text) text = { 0 };
-    g_autoptr(GError) reason = NULL;
-    if (!text_open(&text, path, error)) return false;
-    for (char *line; (line = text_data_line(&text)); )
-        if (!read_city(line, cities, &reason)) return text_fault(&text, reason->code, error, "%s", reason->message);
-    return cities->len || text_fault(&text, SIM_ERROR_SYNTAX, error,
-                                     "no cities found; write lines 'NAME, LATITUDE, LONGITUDE, WEIGHT'");
-}
-
 static void check(void *data, const Keys *keys)
 {
     Config *config = data;
     g_autoptr(GError) error = NULL;
     g_autofree char *name = g_path_get_basename(config->path);
-    g_autoptr(GArray) cities = g_array_new(FALSE, FALSE, sizeof(City));
-    if (!read_cities(config->path, cities, &error)) {
+    g_autoptr(GArray) towns = cities_load(config->path, &error);
+    if (!towns) {
         keys_fault(keys, "latency", "%s", error->message);
         return;
     }
-    config->count = cities->len;
-    config->cities = (City *)g_array_free(g_steal_pointer(&cities), FALSE);
+    config->count = towns->len;
+    config->cities = g_new(City, towns->len);
+    for (uint32_t i = 0; i < towns->len; i++) {
+        const Town *town = &g_array_index(towns, Town, i);
+        config->cities[i] = (City){ town->latitude, town->longitude, town->weight + (i ? config->cities[i - 1].up_to : 0) };
+    }
     config->notes = g_strdup_printf("%s: %u cities", name, config->count);
 }
 

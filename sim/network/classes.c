@@ -3,24 +3,34 @@
 #include <math.h>
 #include <string.h>
 
-#include "core/text.h"
+#include "core/table/sheet.h"
 #include "network/network.h"
 
-static bool read_rate(const char *text, double *rate, GError **error)
+enum { WHO, UPLOAD, DOWNLOAD, NAME, COLUMNS };
+
+static const SheetColumn wanted[COLUMNS] = {
+    { "share", "share|fraction|nodes|percent|percentage|proportion|weight|who|anteil", false },
+    { "upload", "upload|up|uplink|upstream|ul", false }, { "download", "download|down|downlink|downstream|dl", false },
+    { "name", "name|class|label|type|access|technology|klasse", true },
+};
+
+static bool read_rate(Sheet *table, guint row, guint column, double *rate, GError **error)
 {
+    const char *cell = sheet_cell(table, row, column);
     *rate = INFINITY;
-    if (strcmp(text, "unlimited") != 0 && !parse_quantity(text, UNIT_BANDWIDTH, rate, error)) return false;
-    return *rate >= 1 || error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use 1 bit/s or more", text);
+    if (g_ascii_strcasecmp(cell, "unlimited") == 0 || g_ascii_strcasecmp(cell, "inf") == 0) return true;
+    return sheet_quantity(table, row, column, UNIT_BANDWIDTH, rate, error) &&
+           (*rate >= 1 || sheet_fault(table, row, SIM_ERROR_RANGE, error, "'%s' is out of range; use 1 bit/s or more", cell));
 }
 
 /* Reads which nodes belong to the class, such as "20 %", "node 3" or "nodes 3..7". */
-static bool read_who(const char *text, double before, NetworkClass *class, GError **error)
+static bool read_who(Sheet *table, guint row, guint column, NetworkClass *class, GError **error)
 {
+    const char *text = sheet_cell(table, row, column);
     double share;
-    class->up_to = before;
     class->first = class->last = NODE_NONE;
-    if (!g_str_has_prefix(text, "node")) {
-        if (!parse_quantity(text, UNIT_SHARE, &share, error)) return false;
+    if (g_ascii_strncasecmp(text, "node", 4) != 0) {
+        if (!sheet_quantity(table, row, column, UNIT_SHARE, &share, error)) return false;
         class->up_to += share;
         return true;
     }
@@ -29,43 +39,53 @@ static bool read_who(const char *text, double before, NetworkClass *class, GErro
     bool ok = blank && nodes_parse(blank, &nodes, NULL) && nodes.kind == NODES_LISTED && nodes.count == 1;
     if (ok) class->first = nodes.ranges[0].first, class->last = nodes.ranges[0].last;
     nodes_clear(&nodes);
-    return ok || error_set(error, SIM_ERROR_SYNTAX, "'%s' selects no nodes; use a share, 'node N' or 'nodes A..B'",
-                           text);
+    return ok || sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
+                             "'%s' selects no nodes; use a share, 'node N' or 'nodes A..B'", text);
 }
 
-/* Parses one line and appends its class.  A class without a name is named by its number. */
-static bool read_line(const char *line, GArray *classes, GError **error)
+/* Names the class of a row; without a name, by its number.  The name is part of metrics, so it must be unique.  `rows`
+ * maps the earlier names to (their row + 1). */
+static bool read_name(const Sheet *table, guint row, guint column, GHashTable *rows, NetworkClass *class, GError **error)
 {
-    NetworkClass class = { 0 };
-    g_auto(GStrv) fields = parse_list(line);
-    guint count = g_strv_length(fields);
-    if (count != 3 && count != 4)
-        return error_set(error, SIM_ERROR_SYNTAX,
-                         "wrong line '%s'; write 'SHARE, UPLOAD, DOWNLOAD' and, if you like, ', NAME'", line);
-    double before = classes->len ? g_array_index(classes, NetworkClass, classes->len - 1).up_to : 0;
-    if (!read_who(fields[0], before, &class, error) || !read_rate(fields[1], &class.upload, error) ||
-        !read_rate(fields[2], &class.download, error)) return false;
-    if (count == 4) g_strlcpy(class.name, fields[3], sizeof class.name);
-    else g_snprintf(class.name, sizeof class.name, "%u", classes->len + 1);
-    g_array_append_val(classes, class);
-    return true;
+    const char *name = sheet_cell(table, row, column), *end;
+    if (*name) g_strlcpy(class->name, name, sizeof class->name);
+    else g_snprintf(class->name, sizeof class->name, "%u", row + 1);
+    if (!g_utf8_validate(class->name, -1, &end)) class->name[end - class->name] = '\0';
+    guint other = GPOINTER_TO_UINT(g_hash_table_lookup(rows, class->name));
+    g_hash_table_insert(rows, g_strdup(class->name), GUINT_TO_POINTER(row + 1));
+    if (!other) return true;
+    if (strlen(name) >= sizeof class->name)
+        return sheet_fault(table, row, SIM_ERROR_RANGE, error, "the name '%s' is too long: its first %zu bytes are those "
+                           "of line %u; use shorter names", name, sizeof class->name - 1, sheet_row(table, other - 1)->line);
+    return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "the name '%s' is repeated; it is also in line %u; give each "
+                       "class its own name", class->name, sheet_row(table, other - 1)->line);
 }
 
 NetworkClass *network_classes_read(const char *path, uint32_t *count, GError **error)
 {
-    g_auto(Text) text = { 0 };
-    g_autoptr(GError) reason = NULL;
+    g_auto(Sheet) table = { 0 };
     g_autoptr(GArray) classes = g_array_new(FALSE, FALSE, sizeof(NetworkClass));
-    if (!text_open(&text, path, error)) return NULL;
-    for (char *line; (line = text_data_line(&text)); )
-        if (!read_line(line, classes, &reason))
-            return text_fault(&text, reason->code, error, "%s", reason->message), NULL;
-    double sum = classes->len ? g_array_index(classes, NetworkClass, classes->len - 1).up_to : 0;
+    g_autoptr(GHashTable) rows = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    guint at[COLUMNS];
+    double sum = 0;
+    if (!sheet_open(&table, path, 3, error) || !sheet_columns(&table, wanted, COLUMNS, at, error)) return NULL;
+    for (guint row = 0; row < table.rows; row++) {
+        NetworkClass class = { .up_to = sum };
+        if (sheet_count(&table, row) < table.needed || (!table.titles && *sheet_cell(&table, row, COLUMNS)))
+            return sheet_fault(&table, row, SIM_ERROR_SYNTAX, error, "wrong line; write 'SHARE, UPLOAD, DOWNLOAD' and, "
+                               "if you like, ', NAME'"), NULL;
+        if (!read_who(&table, row, at[WHO], &class, error) || !read_rate(&table, row, at[UPLOAD], &class.upload, error) ||
+            !read_rate(&table, row, at[DOWNLOAD], &class.download, error) ||
+            !read_name(&table, row, at[NAME], rows, &class, error)) return NULL;
+        sum = class.up_to;
+        g_array_append_val(classes, class);
+    }
     if (fabs(sum - 1) > 1e-6) {
         g_autofree char *percent = format_number(round(sum * 1e8) / 1e6);
         return error_set(error, SIM_ERROR_RANGE, "%s: the shares sum to %s %%; change them to 100 %%", path,
                          percent), NULL;
     }
+    sheet_tell(&table);
     *count = classes->len;
     return (NetworkClass *)g_array_free(g_steal_pointer(&classes), FALSE);
 }

@@ -18,13 +18,13 @@ typedef struct {
 
 static const Param params[] = {
     { "file", PARAM_FILE, FIELD(path), NULL, 0, 0,
-      "square matrix, with or without labels, or list of pairs; separated by TABs, commas, semicolons or blanks; can "
-      "be compressed with gzip", NULL },
+      "matrix, with or without labels, or list of pairs; as CSV, TSV, Markdown or JSON; can be compressed with gzip",
+      NULL },
     { "unit", PARAM_CHOICE, FIELD(unit), NULL, 0, 0, "unit of the values", "ns|us|ms|s" },
     { "direction", PARAM_CHOICE, FIELD(direction), NULL, 0, 0,
       "type of the values: round-trip times, which are divided by two, or one-way latencies", "rtt|one-way" },
     { "from", PARAM_TEXT, FIELD(from), "", 0, 0,
-      "column with the first place of each pair; required if the file has more than three columns", NULL },
+      "column with the first place of each pair; not set: found by its title", NULL },
     { "to", PARAM_TEXT, FIELD(to), "", 0, 0, "column with the second place of each pair", NULL },
     { "value", PARAM_TEXT, FIELD(value), "", 0, 0,
       "column with the latency; if there are several, choose the mean or the minimum, not the maximum", NULL },
@@ -78,7 +78,7 @@ static void check(void *data, const Keys *keys)
     Config *config = data;
     if (!columns_make_sense(config, keys)) return;
     LatencyFile file = { config->path, config->from, config->to, config->value, (Repeats)config->repeats,
-                         (LatencyLayout)config->form };
+                         (LatencyLayout)config->form, ns[config->unit] };
     g_autoptr(GError) error = NULL;
     g_autoptr(Latencies) l = latencies_load(&file, &error);
     double factor = ns[config->unit] * (config->direction == DIRECTION_RTT ? 0.5 : 1);

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Latencies of single pairs of nodes, from a file or from sections such as [link 3-7]. */
+#include <math.h>
 #include <stdlib.h>
 
 #include "core/compare.h"
 #include "core/condition.h"
-#include "core/text.h"
+#include "core/table/sheet.h"
 #include "network/network.h"
 
 static void add(GArray *list, uint64_t from, uint64_t to, SimTime ns)
@@ -13,20 +14,33 @@ static void add(GArray *list, uint64_t from, uint64_t to, SimTime ns)
     g_array_append_val(list, override);
 }
 
-/* Appends the latencies of one line, for both directions.  Returns false and sets *error if the line is wrong. */
-static bool read_line(const char *line, uint32_t nodes, GArray *list, GError **error)
+enum { FROM, TO, THERE, BACK, COLUMNS };
+
+static bool read_latency(Sheet *table, guint row, guint column, SimTime *out, GError **error)
 {
-    g_auto(GStrv) fields = parse_list(line);
-    guint count = g_strv_length(fields);
+    double ns;
+    if (!sheet_quantity(table, row, column, UNIT_TIME, &ns, error)) return false;
+    if (ns >= 0x1p63)
+        return sheet_fault(table, row, SIM_ERROR_RANGE, error, "'%s' is out of range; use at most 292 years",
+                           sheet_cell(table, row, column));
+    *out = (SimTime)llround(ns);
+    return true;
+}
+
+/* Appends the latencies of one row, for both directions.  Returns false and sets *error if the row is wrong. */
+static bool read_row(Sheet *table, guint row, const guint *at, uint32_t nodes, GArray *list, GError **error)
+{
+    const char *from = sheet_cell(table, row, at[FROM]), *to = sheet_cell(table, row, at[TO]);
     uint64_t a, b;
-    SimTime there, back;
-    if (count != 3 && count != 4)
-        return error_set(error, SIM_ERROR_SYNTAX, "wrong line '%s'; write 'NODE, NODE, LATENCY'", line);
-    if (!parse_count(fields[0], &a, error) || !parse_count(fields[1], &b, error) ||
-        !parse_duration(fields[2], &there, error) || !parse_duration(fields[count - 1], &back, error)) return false;
-    if (a >= nodes || b >= nodes || a == b)
-        return error_set(error, SIM_ERROR_RANGE, "wrong nodes in '%s'; use two different nodes from 0 to %u", line,
-                         nodes - 1);
+    SimTime there = 0, back = 0;
+    if (sheet_count(table, row) < table->needed || (!table->titles && *sheet_cell(table, row, COLUMNS)))
+        return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "wrong line; write 'NODE, NODE, LATENCY'");
+    if (!cell_whole(from, &a) || !cell_whole(to, &b) || a >= nodes || b >= nodes || a == b)
+        return sheet_fault(table, row, SIM_ERROR_RANGE, error, "wrong nodes '%s' and '%s'; use two different nodes from 0 "
+                           "to %u", from, to, nodes - 1);
+    guint reverse = cell_is_missing(sheet_cell(table, row, at[BACK])) ? at[THERE] : at[BACK];
+    if (!read_latency(table, row, at[THERE], &there, error) || !read_latency(table, row, reverse, &back, error))
+        return false;
     add(list, a, b, there);
     add(list, b, a, back);
     return true;
@@ -34,13 +48,17 @@ static bool read_line(const char *line, uint32_t nodes, GArray *list, GError **e
 
 LatencyOverride *network_overrides_read(const char *path, uint32_t nodes, uint32_t *count, GError **error)
 {
-    g_auto(Text) text = { 0 };
-    g_autoptr(GError) reason = NULL;
+    static const SheetColumn wanted[COLUMNS] = {
+        { "first node", "from|source|src|node1|a", false }, { "second node", "to|target|destination|dst|node2|b", false },
+        { "latency", "latency|delay|there|value", false }, { "latency back", "back|reverse|return", true },
+    };
+    g_auto(Sheet) table = { 0 };
     g_autoptr(GArray) list = g_array_new(FALSE, FALSE, sizeof(LatencyOverride));
-    if (!text_open(&text, path, error)) return NULL;
-    for (char *line; (line = text_data_line(&text)); )
-        if (!read_line(line, nodes, list, &reason))
-            return text_fault(&text, reason->code, error, "%s", reason->message), NULL;
+    guint at[COLUMNS];
+    if (!sheet_open(&table, path, 3, error) || !sheet_columns(&table, wanted, COLUMNS, at, error)) return NULL;
+    for (guint row = 0; row < table.rows; row++)
+        if (!read_row(&table, row, at, nodes, list, error)) return NULL;
+    sheet_tell(&table);
     g_array_sort(list, compare_u64);
     for (guint i = 1; i < list->len; i++) {
         uint64_t pair = g_array_index(list, LatencyOverride, i).pair;

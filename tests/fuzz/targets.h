@@ -13,6 +13,7 @@
 #include "core/loss.h"
 #include "core/names.h"
 #include "core/nodes.h"
+#include "dataset/cities.h"
 #include "dataset/coordinates.h"
 #include "dataset/latencies.h"
 #include "dataset/trace.h"
@@ -99,6 +100,24 @@ static void feed_coordinates(const Input *input)
     GError *error = NULL;
     g_autoptr(GArray) coordinates = coordinates_load(input->path, &error);
     expect_answer(coordinates, error);
+}
+
+/* The other loaders of tables. */
+static void feed_tables(const Input *input)
+{
+    GError *errors[4] = { NULL };
+    uint32_t count;
+    Distribution law;
+    g_autoptr(GArray) towns = cities_load(input->path, &errors[0]);
+    expect_answer(towns, errors[0]);
+    g_autofree NetworkClass *classes = network_classes_read(input->path, &count, &errors[1]);
+    expect_answer(classes, errors[1]);
+    g_free(network_overrides_read(input->path, 100, &count, &errors[2]));       /* an empty list is NULL */
+    expect_answer(!errors[2], errors[2]);
+    g_autofree char *call = g_strdup_printf("empirical(%s)", input->path);
+    bool ok = distribution_parse(call, UNIT_TIME, "/", &law, &errors[3]);
+    expect_answer(ok, errors[3]);
+    if (ok) distribution_clear(&law);
 }
 
 static void feed_trace(const Input *input)
@@ -249,7 +268,7 @@ static void feed_live(const Input *input)
 
 static const struct { const char *name; void (*feed)(const Input *); } targets[] = {
     { "latencies", feed_latencies }, { "coordinates", feed_coordinates }, { "trace", feed_trace },
-        { "units", feed_units },
+    { "tables", feed_tables }, { "units", feed_units },
     { "distribution", feed_distribution }, { "nodes", feed_nodes }, { "scenario", feed_scenario },
     { "run", feed_run }, { "wire", feed_wire }, { "database", feed_database }, { "live", feed_live },
 };

@@ -47,7 +47,7 @@ static void nodes_are_placed_by_weight(void)
 static void wrong_files_are_refused(void)
 {
     static const struct { const char *text, *said; } rows[] = {
-        { "# nothing\n", "no cities found" }, { "A, 1, 2\n", ":1: wrong line 'A, 1, 2'" },
+        { "# nothing\n", "no cities found" }, { "A, 1\n", ":1: latitude 'A' is not" },
         { "A, 1, 2, 3\nB, 91, 0, 1\n", ":2: 'B, 91, 0, 1' is out of range" }, { "A, 1, 2, 0\n", "is out of range" },
         { "A, x, 2, 3\n", ":1: " },
     };

@@ -211,15 +211,17 @@ static void wrong_files_are_refused_with_their_line(void)
         { "0,1,2\n\n1,0,2\n", "ms, rtt", "m.txt:3: 2 lines, but 3 columns; use a square matrix, or add form = pairs" },
         { "0,1\n0x10,0\n", "ms, rtt",
             "m.txt:2: value '0x10' in column 1 is not a finite number; write NaN if there is no value" },
-        { "0,1\n1 ms,0\n", "ms, rtt",
-            "m.txt:2: value '1 ms' in column 1 is not a finite number; write NaN if there is no value" },
-        { "0,1e400\n1,0\n", "ms, rtt", "m.txt:1: the first line has fewer than three column names; use a "
+        { "0,1\n1 km,0\n", "ms, rtt",
+            "m.txt:2: value '1 km' in column 1 is not a finite number; write NaN if there is no value" },
+        { "0,1e400\n1,0\n", "ms, rtt",
+            "m.txt:1: value '1e400' in column 2 is not a finite number; write NaN if there is no value" },
+        { "a,b\nc,1\n", "ms, rtt", "m.txt:1: the first line has fewer than three column names; use a "
             "matrix, or a table with the columns from, to and value" },
         { "0,1\n1e400,0\n", "ms, rtt",
             "m.txt:2: value '1e400' in column 1 is not a finite number; write NaN if there is no value" },
         { "0,1\ninf,0\n", "ms, rtt",
             "m.txt:2: value 'inf' in column 1 is not a finite number; write NaN if there is no value" },
-        { "0,1\n1,0\n\xff\n", "ms, rtt",
+        { "0,1\n1,0\n\x81\n", "ms, rtt",
             "m.txt:3: a byte that is not UTF-8; save the file as UTF-8, or convert it with iconv" },
         { "<html>\n", "ms, rtt", "m.txt: is a web page, not data; download the raw file instead" },
         { "\x1f\x8bxyz", "ms, rtt", "m.txt: damaged or incomplete gzip data; copy the file again (" },
@@ -239,8 +241,8 @@ static void wrong_files_are_refused_with_their_line(void)
         { "from,to,value\na,b,3\na,b,4\n", "ms, rtt",
             "m.txt: the pair from a to b has 2 values; add repeats = min, mean or median" },
         { "1,2 3\n1,3,4\n", "ms, rtt", "m.txt:2: wrong line '1,3,4'; write 'i,j value' as in the first line" },
-        { "1,2 3\n1,3 x\n", "ms, rtt",
-            "m.txt:2: value 'x' in column 3 is not a finite number; write NaN if there is no value" },
+        { "1,2 3\n1,3 y\n", "ms, rtt",
+            "m.txt:2: value 'y' in column 3 is not a finite number; write NaN if there is no value" },
         { "0,1\n1,0\n", "ms, rtt, a, b, c", "m.txt:1: the first line has no column names; "
           "remove the keys 'from', 'to' and 'value'" },
         { "0,-1\n5,0\n", "ms, rtt, missing = refuse", "m.txt: 1 of 2 ordered pairs have no latency (first: row 1, "

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "graph/format/draft.h"
 
+#include <math.h>
 #include <string.h>
+
+#include "core/spelling.h"
 
 enum { ATTRIBUTES_MOST = 500 };
 
@@ -138,6 +141,13 @@ void draft_mention_link(Draft *draft, const char *from, const char *to)
     draft_link(draft, a, draft_mention(draft, to));
 }
 
+void draft_typed_link(Draft *draft, const char *from, const char *to)
+{
+    g_autofree char *a = name_tidy(from), *b = name_tidy(to);
+    draft->typed = true;
+    draft_mention_link(draft, a ? a : from, b ? b : to);
+}
+
 static DraftColumn *add_column(GPtrArray *columns, const char *name, GArray *values)
 {
     DraftColumn *column = g_new(DraftColumn, 1);
@@ -179,6 +189,23 @@ void draft_replace_text(Draft *draft, NodeId node, const char *name, const char 
 {
     gpointer *cell = find_cell(find_column(draft, draft->attributes, name), node);
     if (cell) *cell = g_string_chunk_insert_const(draft->strings, value);
+}
+
+void draft_link_text(Draft *draft, guint link, const char *name, const char *value)
+{
+    gpointer *cell = find_cell(find_column(draft, draft->columns, name), link);
+    if (cell) *cell = g_string_chunk_insert_const(draft->strings, value);
+}
+
+void draft_default_weights(Draft *draft, DraftColumn *weights)
+{
+    double *values = (double *)weights->values->data;
+    bool some = false;
+    for (guint i = 0; i < weights->values->len; i++) {
+        some = some || !isnan(values[i]);
+        if (isnan(values[i])) values[i] = 1;
+    }
+    if (!some) g_ptr_array_remove(draft->columns, weights);
 }
 
 DraftColumn *draft_column(Draft *draft, const char *name)

@@ -31,6 +31,7 @@ typedef struct {
     Edges links;
     GPtrArray *columns,         /* array of DraftColumn *: attributes of the links */
               *attributes;      /* array of DraftColumn *: attributes of the nodes */
+    bool typed;                 /* the names of the nodes come from a table or list that people edit */
     bool full;                  /* true if the file has too many attributes, so that some are ignored */
     GStringChunk *strings;      /* memory of all names and texts */
     GString *notes;
@@ -74,12 +75,29 @@ bool draft_named_link(Draft *draft, const char *from, const char *to);
 /* Adds a link between two nodes, given by their text ids.  Also adds the nodes if they are new. */
 void draft_mention_link(Draft *draft, const char *from, const char *to);
 
+/* Like draft_mention_link(), but names that differ only in blanks or in the form of an accent are one name. */
+void draft_typed_link(Draft *draft, const char *from, const char *to);
+
 /* Sets an attribute of the last node if `node` is true, else of the last link.  If the attribute already has a value,
  * keeps this value and returns false.  Does nothing if `name` or `value` is NULL. */
 bool draft_text(Draft *draft, bool node, const char *name, const char *value);
 
 /* Sets an attribute of `node`.  If the attribute already has a value, replaces it. */
 void draft_replace_text(Draft *draft, NodeId node, const char *name, const char *value);
+
+/* Sets an attribute of a link, given by its position in the file.  If the attribute already has a value, replaces it. */
+void draft_link_text(Draft *draft, guint link, const char *name, const char *value);
+
+/* Reads attributes of a link as NetworkX writes them: {'weight': 5, 'delay': '3 ms'}.  `text` starts after the opening
+ * bracket, and is changed. */
+bool link_read_dictionary(Draft *draft, guint link, char *text);
+
+/* Splits a line of an edge list like text_fields().  A field can be in quotes or in parentheses, and a comment can
+ * follow the fields. */
+unsigned link_fields(char *line, char **fields, unsigned room);
+
+/* Gives links without a weight the weight 1, or removes the column if no link has a weight. */
+void draft_default_weights(Draft *draft, DraftColumn *weights);
 
 /* Adds a column of numbers for the links.  Call draft_value() once per link and column. */
 DraftColumn *draft_column(Draft *draft, const char *name);

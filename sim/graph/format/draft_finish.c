@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/spelling.h"
 #include "graph/format/draft.h"
 
 #define LINKS_MOST (((uint64_t)1 << 31) - 1)
@@ -181,7 +182,9 @@ static char **make_names(Draft *draft)
         if (!name && i < draft->names->len) name = draft->names->pdata[i];
         names[i] = name ? g_strdup(name) : g_strdup_printf("%" G_GUINT64_FORMAT, ids[i]);
     }
-    if (named) note_repeated_names(draft, names);
+    g_autofree char *cases = draft->typed ? names_case_note(names, nodes) : NULL;
+    if (cases) draft_note(draft, "%s", cases);
+    else if (named && !draft->typed) note_repeated_names(draft, names);
     return names;
 }
 

@@ -1,89 +1,113 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Tables of links, as written by pandas, Excel, Gephi and R: two columns for the ends of a
  * link, further columns for its attributes. */
-#include "core/csv.h"
+#include <math.h>
+#include <string.h>
+
+#include "core/spelling.h"
+#include "dataset/pair_ends.h"
 #include "graph/format/draft.h"
 
+enum { SAMPLE = 1000, COLUMNS_MOST = 500 };
+
 typedef struct {
-    Csv table;
+    Sheet table;
     Draft *draft;
-    GPtrArray *cells;               /* array of char *: all fields of all links */
-    GPtrArray *titles;              /* array of char *: the name of each column */
-    guint from, to;                 /* indices of the two columns that contain the ends of a link */
+    guint ends[2];                  /* the two columns that contain the ends of a link */
+    bool named;                     /* their titles say so */
 } Reader;
 
-/* Names of the columns with the ends of a link, in lower case. */
-static const struct { const char *from, *to; } ends[] = {
-    { "source", "target" }, { "from", "to" }, { "src", "dst" }, { "source", "destination" }, { "src", "dest" },
-    { "node1", "node2" }, { "node_1", "node_2" }, { "node1_id", "node2_id" }, { "a", "b" }, { "u", "v" }, { "i", "j" },
-    { "start", "end" }, { "origin", "destination" }, { "fromnodeid", "tonodeid" }, { "from_node", "to_node" },
-    { "source_id", "target_id" }, { "x", "y" }, { "head", "tail" }, { "node_a", "node_b" }, { "node a", "node b" },
-};
+static bool is_text(const char *cell) { return !cell_is_missing(cell) && !cell_is_quantity(cell) && *cell != '{'; }
 
-static const char *title(const Reader *reader, guint column) { return reader->titles->pdata[column]; }
-
-/* Returns the column with this name, or the number of columns if there is none. */
-static guint find_title(const Reader *reader, const char *name)
+/* True if `name` is in one of two columns, in a row from `first` on. */
+static bool occurs(const Sheet *table, guint first, guint a, guint b, const char *name)
 {
-    guint i = 0;
-    while (i < reader->titles->len && g_ascii_strcasecmp(title(reader, i), name) != 0) i++;
-    return i;
+    for (guint row = first; row < MIN(table->rows, SAMPLE); row++)
+        if (strcmp(sheet_cell(table, row, a), name) == 0 || strcmp(sheet_cell(table, row, b), name) == 0) return true;
+    return false;
 }
 
-/* Finds the two columns with the ends of a link, by titles such as "source" and "target".  Without such titles, a
- * table with two or three columns uses its first two columns, and a wider table is an error. */
-static bool find_ends(Reader *reader)
+/* Decides whether a first row without known titles is a header. */
+static bool is_header(Sheet *table)
 {
-    guint width = reader->titles->len;
-    for (size_t i = 0; i < G_N_ELEMENTS(ends); i++) {
-        reader->from = find_title(reader, ends[i].from);
-        reader->to = find_title(reader, ends[i].to);
-        if (reader->from < width && reader->to < width) return true;
+    bool above_numbers = false;
+    if (table->width > 2 && !*sheet_cell(table, 0, 0) && strcmp(sheet_cell(table, 0, 1), "0") == 0) return true;
+    for (guint c = 0; c < table->width; c++) {
+        const char *cell = sheet_cell(table, 0, c);
+        if (cell_is_quantity(cell) || *cell == '{') return false;
+        guint numbers = 0, rows = MIN(table->rows, SAMPLE);
+        for (guint row = 1; row < rows && c < COLUMNS_MOST; row++) numbers += cell_is_quantity(sheet_cell(table, row, c));
+        above_numbers |= is_text(cell) && numbers && (c > 1 || numbers + 1 == rows);
+        if (c > 1 && numbers && *cell && cell_is_missing(cell)) return false;
     }
-    reader->from = !*title(reader, 0) && width > 2 ? 1 : 0;     /* skip the column of row numbers that pandas adds */
-    reader->to = reader->from + 1;
-    if (width - reader->from > 3) {
-        g_ptr_array_add(reader->titles, NULL);
-        g_autofree char *names = g_strjoinv(", ", (char **)reader->titles->pdata);
-        return draft_fault(reader->draft,
-                           "the columns are %s; rename the two with the nodes of a link to source and target", names);
-    }
-    draft_note(reader->draft, "the columns %s and %s are read as the ends of a link", title(reader, reader->from),
-               title(reader, reader->to));
-    return true;
+    const char *a = sheet_cell(table, 0, 0), *b = sheet_cell(table, 0, 1);
+    if (above_numbers) return true;
+    if (occurs(table, 1, 0, 1, a) || occurs(table, 1, 0, 1, b)) return false;
+    if (table->width > 2) return table->rows < 2 || !occurs(table, 1, 2, 2, sheet_cell(table, 0, 2));
+    g_autofree char *key = title_key(a, false);
+    if (strcmp(key, "source") == 0 || strcmp(key, "from") == 0 || strcmp(key, "src") == 0) return true;
+    size_t stem = strlen(a) - 1;            /* such as "Knoten 1" and "Knoten 2" */
+    if (table->rows > 2 && *a && stem > 2 && strlen(b) == stem + 1 && strncmp(a, b, stem) == 0 && strchr("1Aa", a[stem]) &&
+        b[stem] == a[stem] + 1 && strncmp(a, sheet_cell(table, 1, 0), stem) != 0) return true;
+    if (table->rows > 2)
+        sheet_note(table, "the first line is read as a link from %s to %s; if it is a header, write source and target",
+                   a, b);
+    return false;
 }
 
-static bool is_header(const Reader *reader)
+/* True if the first two columns have texts, and share one of them. */
+static bool starts_with_names(const Sheet *table)
 {
-    double value;
-    for (guint i = 0; i < reader->table.fields->len; i++)
-        if (csv_is_number(&reader->table, csv_field(&reader->table, i), &value)) return false;
-    /* Look for known titles.  A single letter such as "a" does not count, because it can also be the name of a node. */
-    for (guint i = 0; i < reader->table.fields->len; i++)
-        for (size_t e = 0; e < G_N_ELEMENTS(ends); e++)
-            if (ends[e].from[1] && g_ascii_strcasecmp(csv_field(&reader->table, i), ends[e].from) == 0) return true;
-    return reader->table.fields->len > 2;       /* three or more fields without any number are column names */
+    for (guint row = 0; row < MIN(table->rows, 50); row++)
+        if (is_text(sheet_cell(table, row, 0)) && strcmp(sheet_cell(table, row, 0), sheet_cell(table, row, 1)) != 0 &&
+            occurs(table, 0, 1, 1, sheet_cell(table, row, 0))) return true;
+    return false;
 }
 
-static bool read_rows(Reader *reader)
+static void make_titles(Sheet *table)
 {
     static const char *const defaults[] = { "source", "target", "weight" };
-    const GPtrArray *fields = reader->table.fields;
-    if (!csv_next(&reader->table, reader->draft->error)) return false;
-    if (fields->len < 2) return draft_fault(reader->draft, "1 column; write at least 'source,target'");
-    bool header = is_header(reader);
-    for (guint i = 0; i < fields->len; i++) {
-        const char *name = header ? fields->pdata[i] : i < G_N_ELEMENTS(defaults) ? defaults[i] : NULL;
-        g_ptr_array_add(reader->titles, name ? g_strdup(name) : g_strdup_printf("column%u", i + 1));
+    table->titles = g_new0(char *, table->width + 1);
+    for (guint c = 0; c < table->width; c++)
+        table->titles[c] = c < G_N_ELEMENTS(defaults) ? g_strdup(defaults[c]) : g_strdup_printf("column%u", c + 1);
+}
+
+/* Takes the header, and finds the two columns with the ends of a link, by titles such as "source" and "target".
+ * Without such titles, they are the first two columns, if the table is narrow or they share names. */
+static bool find_ends(Reader *reader)
+{
+    Sheet *table = &reader->table;
+    guint *ends = reader->ends, header = pair_ends_find(table, ends, false);
+    bool sure = header != SHEET_NONE;
+    /* Titles such as node1 and node2 can also be the first link. */
+    if (sure && !header && occurs(table, 1, ends[0], ends[1], sheet_cell(table, 0, ends[0])) !=
+                           occurs(table, 1, ends[1], ends[1], sheet_cell(table, 0, ends[1]))) sure = false;
+    if (!sure && table->width < 2)
+        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, reader->draft->error, "1 column; write at least 'source,target'");
+    bool start_end = table->width == 2 && pair_ends_find(table, ends, true) == 0 && strlen(sheet_cell(table, 0, 0)) > 2 &&
+                     !occurs(table, 1, 0, 1, sheet_cell(table, 0, 0)) && !occurs(table, 1, 0, 1, sheet_cell(table, 0, 1));
+    if (!sure && !start_end && !is_header(table)) {
+        ends[0] = 0, ends[1] = 1;
+        make_titles(table);
+        if (table->width > 2 && strcmp(sheet_cell(table, 0, 0), "0") == 0 && strcmp(sheet_cell(table, 0, 1), "1") == 0 &&
+            strcmp(sheet_cell(table, 0, 2), "2") == 0)
+            sheet_note(table, "the first line is read as a link; if it is a header of pandas, remove it");
+        return true;
     }
-    if (header && !csv_next(&reader->table, reader->draft->error)) return false;
-    /* The program R writes no title above the row names, so the first line has one field less than the others. */
-    if (fields->len == reader->titles->len + 1) g_ptr_array_insert(reader->titles, 0, g_strdup(""));
-    while (fields->len) {
-        if (!csv_check_width(&reader->table, reader->titles->len, reader->draft->error)) return false;
-        for (guint i = 0; i < fields->len; i++) g_ptr_array_add(reader->cells, fields->pdata[i]);
-        if (!csv_next(&reader->table, reader->draft->error)) return false;
+    reader->named = sure || pair_ends_find(table, ends, true) == 0;
+    guint moved = sheet_take_header(table, sure ? header : 0);
+    ends[0] += moved, ends[1] += moved;
+    if (reader->named && !sure && MIN(ends[0], ends[1]) > 1 && starts_with_names(table)) reader->named = false;
+    if (reader->named) return reader->named = sure, true;
+    ends[0] = table->width > 2 && (!*table->titles[0] || sheet_is_index(table, 0));
+    ends[1] = ends[0] + 1;
+    if (table->width < 2 || (table->width - ends[0] > 3 && (ends[0] || !starts_with_names(table)))) {
+        g_autofree char *names = g_strjoinv(", ", table->titles);
+        return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->draft->error,
+                           "the columns are %s; rename the two with the nodes of a link to source and target", names);
     }
+    draft_note(reader->draft, "the columns %s and %s are read as the ends of a link", table->titles[ends[0]],
+               table->titles[ends[1]]);
     return true;
 }
 
@@ -91,13 +115,31 @@ static bool read_rows(Reader *reader)
  * nodes. */
 static bool check_ends(const Reader *reader)
 {
-    for (guint end = 0; end < 2 && reader->cells->len; end++) {
-        const char *field = reader->cells->pdata[end ? reader->to : reader->from];
+    for (guint end = 0; end < 2 && reader->table.rows && !reader->named; end++) {
+        const char *cell = sheet_cell(&reader->table, 0, reader->ends[end]);
         uint64_t id;
-        double value;
-        if (!csv_is_number(&reader->table, field, &value) || parse_count(field, &id, NULL)) continue;
-        return draft_fault(reader->draft, "'%s' in column %u is not a node id; rename the two columns with the nodes "
-                           "of a link to source and target", field, (end ? reader->to : reader->from) + 1);
+        Numeral numeral;
+        if (!numeral_read(cell, &numeral) || *numeral.rest || cell_whole(cell, &id) ||
+            (!numeral.mark && *cell != '-')) continue;
+        return sheet_fault(&reader->table, 0, SIM_ERROR_SYNTAX, reader->draft->error, "'%s' in column %u is not a node "
+                           "id; rename the two columns with the nodes of a link to source and target", cell,
+                           reader->ends[end] + 1);
+    }
+    return true;
+}
+
+/* A row can end early, but only where the first row has texts or nothing. */
+static bool check_rows(const Reader *reader)
+{
+    const Sheet *table = &reader->table;
+    guint least = MAX(reader->ends[0], reader->ends[1]) + 1;
+    for (guint c = least; table->rows && c < table->width; c++)
+        if (cell_is_quantity(sheet_cell(table, 0, c))) least = c + 1;
+    for (guint row = 0; row < table->rows; row++) {
+        if (!sheet_check_row(table, row, least, reader->draft->error)) return false;
+        if (!*sheet_cell(table, row, reader->ends[0]) || !*sheet_cell(table, row, reader->ends[1]))
+            return sheet_fault(table, row, SIM_ERROR_SYNTAX, reader->draft->error,
+                               "link %u has an end without a name; write both nodes", row + 1);
     }
     return true;
 }
@@ -105,57 +147,97 @@ static bool check_ends(const Reader *reader)
 /* Appends all links to `pairs`.  Returns false if an end of a link is not a whole number. */
 static bool read_numbers(const Reader *reader, GArray *pairs)
 {
-    for (guint i = 0; i < reader->cells->len; i += reader->titles->len) {
+    for (guint row = 0; row < reader->table.rows; row++) {
         IdPair pair;
-        if (!parse_count(reader->cells->pdata[i + reader->from], &pair.a, NULL) ||
-            !parse_count(reader->cells->pdata[i + reader->to], &pair.b, NULL)) return false;
+        if (!cell_whole(sheet_cell(&reader->table, row, reader->ends[0]), &pair.a) ||
+            !cell_whole(sheet_cell(&reader->table, row, reader->ends[1]), &pair.b)) return false;
         g_array_append_val(pairs, pair);
     }
     return true;
 }
 
-/* Sets one attribute of the last link; a decimal comma becomes a point. */
-static bool set_value(Reader *reader, guint column, char *field)
+/* Adds the column as numbers, if it has only numbers and missing values, and then sets *done. */
+static bool add_numbers(Reader *reader, guint column, bool *done)
 {
-    const char *name = title(reader, column);
-    double value;
-    if (!*field || !*name) return true;
-    if (csv_is_number(&reader->table, field, &value)) {
-        if (!csv_number(&reader->table, field, name, &value, reader->draft->error)) return false;
-        g_strdelimit(field, ",", '.');
+    Sheet *table = &reader->table;
+    g_autoptr(GArray) values = g_array_sized_new(FALSE, FALSE, sizeof(double), table->rows);
+    g_autoptr(GError) reason = NULL;
+    bool some = false;
+    g_array_set_size(values, table->rows);
+    for (guint row = 0; row < table->rows; row++) {
+        double *value = &g_array_index(values, double, row);
+        const char *rest = "";
+        if (!sheet_numeral(table, row, column, value, &rest, reason ? NULL : &reason)) continue;
+        if (isnan(*value) ? !cell_is_missing(sheet_cell(table, row, column)) : *rest != '\0') return true;
+        some = some || !isnan(*value);
     }
-    draft_text(reader->draft, false, name, field);
+    if (reason) return g_propagate_error(reader->draft->error, g_steal_pointer(&reason)), false;
+    if (some) g_array_append_vals(draft_column(reader->draft, table->titles[column])->values, values->data, values->len);
+    *done = some;
     return true;
 }
 
-static bool add_links(Reader *reader)
+/* Sets a text of a link.  In a quantity such as "1,5 ms", the number gets a decimal point. */
+static bool add_text(Reader *reader, guint row, guint column)
+{
+    Sheet *table = &reader->table;
+    const char *cell = sheet_cell(table, row, column), *rest;
+    double value;
+    if (*cell == '{') {
+        g_autofree char *copy = g_strdup(cell);
+        reader->draft->text->line = sheet_row(table, row)->line;
+        if (strchr(cell, ':') || cell[1] == '}') return link_read_dictionary(reader->draft, row, copy + 1);
+    }
+    g_autofree char *plain = NULL;
+    if (strpbrk(cell, ",.") && cell_is_quantity(cell) && sheet_numeral(table, row, column, &value, &rest, NULL)) {
+        g_autofree char *number = format_number(value);
+        if (strchr(cell, ',') || table->commas) plain = g_strchomp(g_strjoin(" ", number, rest, NULL));
+    }
+    if (*cell) draft_link_text(reader->draft, row, table->titles[column], plain ? plain : cell);
+    return true;
+}
+
+static bool add_attributes(Reader *reader)
+{
+    Sheet *table = &reader->table;
+    if (table->width > COLUMNS_MOST)
+        draft_note(reader->draft, "more than %d attributes; the others are ignored", COLUMNS_MOST);
+    for (guint c = 0; c < MIN(table->width, COLUMNS_MOST); c++) {
+        bool done = c == reader->ends[0] || c == reader->ends[1] || !*table->titles[c];
+        for (guint before = 0; before < c && !done; before++) done = strcmp(table->titles[before], table->titles[c]) == 0;
+        if (!done && g_ascii_strcasecmp(table->titles[c], "type") == 0) {
+            for (guint row = 0; row < table->rows; row++)
+                if (g_ascii_strcasecmp(sheet_cell(table, row, c), "undirected") == 0) reader->draft->directed = false;
+            continue;
+        }
+        if (!done && !add_numbers(reader, c, &done)) return false;
+        for (guint row = 0; !done && row < table->rows; row++)
+            if (!add_text(reader, row, c)) return false;
+    }
+    return true;
+}
+
+static bool read_links(Reader *reader)
 {
     Draft *draft = reader->draft;
+    Sheet *table = &reader->table;
     g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(IdPair));
-    bool numbered = read_numbers(reader, pairs);
-    guint type = find_title(reader, "type"), width = reader->titles->len;
+    if (!sheet_read(table, draft->text, 2, draft->error) || !find_ends(reader) || !check_ends(reader) ||
+        !check_rows(reader)) return false;
     draft->directed = true;
-    for (guint i = 0; i < reader->cells->len; i += width) {
-        char **cells = (char **)reader->cells->pdata + i;
-        if (!*cells[reader->from] || !*cells[reader->to])
-            return draft_fault(draft, "link %zu has an end without a name", draft->links.count + 1);
-        if (numbered) draft_link(draft, 0, 0);          /* links_number() replaces this link */
-        else draft_mention_link(draft, cells[reader->from], cells[reader->to]);
-        for (guint c = 0; c < width; c++)
-            if (c != reader->from && c != reader->to && c != type && !set_value(reader, c, cells[c])) return false;
-        if (type < width && g_ascii_strcasecmp(cells[type], "undirected") == 0) draft->directed = false;
-    }
-    if (numbered) links_number(draft, pairs);
+    if (read_numbers(reader, pairs)) links_number(draft, pairs);
+    else for (guint row = 0; row < table->rows; row++)
+        draft_typed_link(draft, sheet_cell(table, row, reader->ends[0]), sheet_cell(table, row, reader->ends[1]));
+    if (!add_attributes(reader)) return false;
+    if (table->commas) draft_note(draft, "numbers have decimal commas");
+    if (table->notes->len) draft_note(draft, "%s", table->notes->str);
     return true;
 }
 
 bool format_csv(Draft *draft)
 {
-    g_autoptr(GPtrArray) cells = g_ptr_array_new(), titles = g_ptr_array_new_with_free_func(g_free);
-    Reader reader = { .draft = draft, .cells = cells, .titles = titles };
-    csv_start(&reader.table, draft->text);
-    bool ok = read_rows(&reader) && find_ends(&reader) && check_ends(&reader) && add_links(&reader);
-    if (ok && reader.table.commas) draft_note(draft, "numbers have decimal commas");
-    csv_clear(&reader.table);
+    Reader reader = { .draft = draft };
+    bool ok = read_links(&reader);
+    sheet_clear(&reader.table);
     return ok;
 }

@@ -12,6 +12,8 @@ typedef struct {
     const char *p;
     GString *word;                  /* the identifier that was read last */
     GHashTable *of_nodes, *of_edges;    /* default attributes of nodes and edges */
+    GHashTable *subgraphs;          /* maps the name of a subgraph to its nodes, an array of NodeId */
+    GHashTable *links;              /* only in a strict graph: maps a pair of nodes to (the number of its link + 1) */
 } Dot;
 
 /* Skips blanks and comments.  A line that starts with # is also a comment. */
@@ -100,53 +102,107 @@ static bool take_attributes(Dot *dot, GHashTable *out)
 
 static int by_name(gconstpointer a, gconstpointer b) { return strcmp(a, b); }
 
-/* Sets the attributes of a node, or of the last link if `node` is NODE_NONE.  Sorts them by name, so that
+/* Sets the attributes of a node, or of a link if `node` is NODE_NONE.  Sorts them by name, so that
  * the order of the columns does not depend on the hash table. */
-static void set_attributes(Dot *dot, GHashTable *attributes, NodeId node)
+static void set_attributes(Dot *dot, GHashTable *attributes, NodeId node, guint link)
 {
     g_autoptr(GList) names = g_list_sort(g_hash_table_get_keys(attributes), by_name);
     for (GList *at = names; at; at = at->next) {
         const char *value = g_hash_table_lookup(attributes, at->data);
-        if (node == NODE_NONE) draft_text(dot->draft, false, at->data, value);
-        else draft_replace_text(dot->draft, node, at->data, value);
+        if (node == NODE_NONE) {
+            draft_link_text(dot->draft, link, at->data, value);
+            continue;
+        }
+        g_autoptr(GString) text = g_string_new(value);
+        const char *own = strcmp(at->data, "label") == 0 ? strstr(value, "\\N") : NULL;      /* the name of the node */
+        if (own) g_string_insert(g_string_erase(text, own - value, 2), own - value, dot->draft->names->pdata[node]);
+        draft_replace_text(dot->draft, node, at->data, text->str);
     }
+}
+
+static void attributes_add(GHashTable *to, GHashTable *from)
+{
+    GHashTableIter iter;
+    gpointer name, value;
+    g_hash_table_iter_init(&iter, from);
+    while (g_hash_table_iter_next(&iter, &name, &value)) g_hash_table_insert(to, g_strdup(name), g_strdup(value));
 }
 
 /* Creates a table of attributes with a copy of those in `from`, which can be NULL. */
 static GHashTable *attributes_new(GHashTable *from)
 {
     GHashTable *to = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    GHashTableIter iter;
-    gpointer name, value;
-    if (!from) return to;
-    g_hash_table_iter_init(&iter, from);
-    while (g_hash_table_iter_next(&iter, &name, &value)) g_hash_table_insert(to, g_strdup(name), g_strdup(value));
+    if (from) attributes_add(to, from);
     return to;
 }
 
 static bool statements(Dot *dot, GArray *nodes, unsigned depth);
 
-/* Reads what follows the word "graph" or "subgraph": an optional name, and statements in brackets. */
-static bool take_body(Dot *dot, GArray *nodes, unsigned depth, const char *after)
+/* Keeps only the first occurrence of each node. */
+static void remove_repeats(GArray *nodes)
 {
-    skip(dot);
-    if (*dot->p != '{' && !take_word(dot)) return false;
-    return take(dot, "{") ? statements(dot, nodes, depth + 1) : draft_fault(dot->draft, "'{' missing after %s", after);
+    g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
+    guint kept = 0;
+    for (guint i = 0; i < nodes->len; i++)
+        if (g_hash_table_add(seen, GUINT_TO_POINTER(g_array_index(nodes, NodeId, i))))
+            g_array_index(nodes, NodeId, kept++) = g_array_index(nodes, NodeId, i);
+    g_array_set_size(nodes, kept);
 }
 
-/* Reads a node or a subgraph, and appends its nodes to `nodes`. */
+/* Reads an optional name and statements in brackets, and appends their nodes to `nodes`.  A subgraph also has the nodes
+ * of earlier ones with its name. */
+static bool take_subgraph(Dot *dot, GArray *nodes, unsigned depth)
+{
+    skip(dot);
+    bool named = *dot->p != '{';
+    if (named && !take_word(dot)) return false;
+    GArray *known = named ? g_hash_table_lookup(dot->subgraphs, dot->word->str) : NULL;
+    g_autoptr(GArray) all = known ? g_array_ref(known) : g_array_new(FALSE, FALSE, sizeof(NodeId));
+    g_autoptr(GArray) inside = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    if (named && !known) g_hash_table_insert(dot->subgraphs, g_strdup(dot->word->str), g_array_ref(all));
+    if (take(dot, "{") ? !statements(dot, inside, depth + 1)
+                       : !known && !draft_fault(dot->draft, "'{' missing after subgraph")) return false;
+    g_array_append_vals(all, inside->data, inside->len);
+    remove_repeats(all);
+    g_array_append_vals(nodes, all->data, all->len);
+    return true;
+}
+
+/* Reads a subgraph, or nodes with commas between them, and appends these nodes to `nodes`. */
 static bool take_ends(Dot *dot, GArray *nodes, unsigned depth)
 {
-    if (take(dot, "{")) return statements(dot, nodes, depth + 1);
-    if (!take_word(dot)) return false;
-    if (g_ascii_strcasecmp(dot->word->str, "subgraph") == 0) return take_body(dot, nodes, depth, "subgraph");
-    guint before = dot->draft->ids->len;
-    NodeId node = draft_mention(dot->draft, dot->word->str);
-    if (dot->draft->ids->len > before) set_attributes(dot, dot->of_nodes, node);
-    while (take(dot, ":"))                                  /* skip ports, such as `:n` in `a:n` */
+    for (bool more = true; more; ) {
+        skip(dot);
+        bool quoted = *dot->p == '"';
+        if (*dot->p == '{') return take_subgraph(dot, nodes, depth);
         if (!take_word(dot)) return false;
-    g_array_append_val(nodes, node);
+        if (!quoted && g_ascii_strcasecmp(dot->word->str, "subgraph") == 0) return take_subgraph(dot, nodes, depth);
+        guint before = dot->draft->ids->len;
+        NodeId node = draft_mention(dot->draft, dot->word->str);
+        if (dot->draft->ids->len > before) set_attributes(dot, dot->of_nodes, node, 0);
+        while (take(dot, ":"))                                  /* skip ports, such as `:n` in `a:n` */
+            if (!take_word(dot)) return false;
+        g_array_append_val(nodes, node);
+        more = take(dot, ",") && (skip(dot), *dot->p != '}');
+    }
     return true;
+}
+
+/* Adds a link with the default attributes and with its own.  In a strict graph, a repeated link changes the first. */
+static void add_link(Dot *dot, NodeId a, NodeId b, GHashTable *attributes)
+{
+    bool turn = !dot->draft->directed && b < a;
+    guint64 low = turn ? b : a, high = turn ? a : b;
+    gpointer pair = (gpointer)(guintptr)(low << 32 | (guint32)(high + low * 2654435761u));      /* the hash has 32 bits */
+    guint link = dot->links ? GPOINTER_TO_UINT(g_hash_table_lookup(dot->links, pair)) : 0;
+    g_autoptr(GHashTable) all = attributes_new(link ? NULL : dot->of_edges);
+    if (!link) {
+        draft_link(dot->draft, a, b);
+        link = (guint)dot->draft->links.count;
+        if (dot->links) g_hash_table_insert(dot->links, pair, GUINT_TO_POINTER(link));
+    }
+    attributes_add(all, attributes);
+    set_attributes(dot, all, NODE_NONE, link - 1);
 }
 
 /* Reads the rest of a statement such as "a -- b -- {c d} [latency=5]".  `from` contains its first nodes. */
@@ -154,7 +210,7 @@ static bool edges(Dot *dot, GArray *from, GArray *all, unsigned depth)
 {
     g_auto(Edges) links = { 0 };
     g_autoptr(GArray) left = g_array_copy(from);
-    g_autoptr(GHashTable) attributes = attributes_new(dot->of_edges);
+    g_autoptr(GHashTable) attributes = attributes_new(NULL);
     while (take(dot, "--") || take(dot, "->")) {
         g_autoptr(GArray) right = g_array_new(FALSE, FALSE, sizeof(NodeId));
         if (!take_ends(dot, right, depth)) return false;
@@ -168,10 +224,7 @@ static bool edges(Dot *dot, GArray *from, GArray *all, unsigned depth)
         left = g_steal_pointer(&right);
     }
     if (!take_attributes(dot, attributes)) return false;
-    for (size_t i = 0; i < links.count; i++) {
-        draft_link(dot->draft, links.a[i], links.b[i]);
-        set_attributes(dot, attributes, NODE_NONE);
-    }
+    for (size_t i = 0; i < links.count; i++) add_link(dot, links.a[i], links.b[i], attributes);
     return true;
 }
 
@@ -183,9 +236,11 @@ static bool statement(Dot *dot, GArray *nodes, unsigned depth)
     if (*start != '{') {
         if (!take_word(dot)) return false;
         if (take(dot, "=")) return take_word(dot);          /* skip an attribute of the graph */
+        g_string_ascii_down(dot->word);
         if (*start != '"' && g_strv_contains(defaults, dot->word->str) && (skip(dot), *dot->p == '[')) {
             g_autoptr(GHashTable) unused = attributes_new(NULL);
-            return take_attributes(dot, *start == 'g' ? unused : *start == 'n' ? dot->of_nodes : dot->of_edges);
+            char kind = *dot->word->str;
+            return take_attributes(dot, kind == 'g' ? unused : kind == 'n' ? dot->of_nodes : dot->of_edges);
         }
         dot->p = start;
         dot->draft->text->line = line;
@@ -197,7 +252,7 @@ static bool statement(Dot *dot, GArray *nodes, unsigned depth)
     if (strncmp(dot->p, "--", 2) == 0 || strncmp(dot->p, "->", 2) == 0) return edges(dot, from, nodes, depth);
     g_autoptr(GHashTable) attributes = attributes_new(NULL);
     if (!take_attributes(dot, attributes)) return false;
-    if (from->len == 1) set_attributes(dot, attributes, g_array_index(from, NodeId, 0));
+    for (guint i = 0; i < from->len; i++) set_attributes(dot, attributes, g_array_index(from, NodeId, i), 0);
     return true;
 }
 
@@ -207,7 +262,7 @@ static bool statements(Dot *dot, GArray *nodes, unsigned depth)
 {
     if (depth > DEPTH_MOST) return draft_fault(dot->draft, "more than 64 nested subgraphs");
     g_autoptr(GHashTable) of_nodes = attributes_new(dot->of_nodes), of_edges = attributes_new(dot->of_edges);
-    Dot inner = { dot->draft, dot->p, dot->word, of_nodes, of_edges };
+    Dot inner = { dot->draft, dot->p, dot->word, of_nodes, of_edges, dot->subgraphs, dot->links };
     while (!take(&inner, "}")) {
         if (!*inner.p) return draft_fault(dot->draft, "'}' missing at the end of the file");
         if (!take(&inner, ";") && !take(&inner, ",") && !statement(&inner, nodes, depth)) return false;
@@ -220,12 +275,22 @@ bool format_dot(Draft *draft)
 {
     g_autoptr(GArray) nodes = g_array_new(FALSE, FALSE, sizeof(NodeId));
     g_autoptr(GString) word = g_string_new(NULL);
-    Dot dot = { .draft = draft, .p = draft->text->data, .word = word };
+    g_autoptr(GHashTable) subgraphs = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_array_unref);
+    g_autoptr(GHashTable) links = g_hash_table_new(NULL, NULL);
+    Dot dot = { .draft = draft, .p = draft->text->data, .word = word, .subgraphs = subgraphs };
     draft->text->line = 1;
     if (!take_word(&dot)) return false;
-    if (g_ascii_strcasecmp(word->str, "strict") == 0 && !take_word(&dot)) return false;
+    if (g_ascii_strcasecmp(word->str, "strict") == 0) dot.links = links;
+    if (dot.links && !take_word(&dot)) return false;
     draft->directed = g_ascii_strcasecmp(word->str, "digraph") == 0;
     if (!draft->directed && g_ascii_strcasecmp(word->str, "graph") != 0)
         return draft_fault(draft, "no 'graph { … }' or 'digraph { … }' found; use a DOT file");
-    return take_body(&dot, nodes, 0, "the name of the graph");
+    skip(&dot);
+    if (*dot.p != '{' && !take_word(&dot)) return false;
+    if (!take(&dot, "{")) return draft_fault(draft, "'{' missing after the name of the graph");
+    if (!statements(&dot, nodes, 1)) return false;
+    (void)take(&dot, ";");
+    skip(&dot);
+    if (*dot.p) draft_note(draft, "only the first graph is used; the text from line %u on is ignored", draft->text->line);
+    return true;
 }

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/table/sheet.h"
 #include "graph/format/draft.h"
 
 typedef struct {
@@ -11,6 +12,7 @@ typedef struct {
     GArray *pairs;                  /* array of IdPair; empty if the nodes have names */
     unsigned columns;               /* number of fields per link: 2, or 3 if the links have weights */
     bool named;
+    bool counted;                   /* the first line has only the number of nodes */
     unsigned after_header;          /* line number of the second link if only the first one has no weight, else 0 */
     const char *comment;            /* the line "# Nodes: 5 Edges: 7" of the file; NULL if there is none */
 } Reader;
@@ -46,15 +48,42 @@ static char *unquoted(char *text)
     return text + 1;
 }
 
-/* Reads the attributes of the last link, such as {'weight': 5, 'delay': '3 ms'}. */
-static bool read_attributes(Draft *draft, char *p)
+/* Returns the value in a text such as np.float64(1.5), which NumPy 2 writes for its numbers; else the text. */
+static char *unwrapped(char *text)
+{
+    char *open = strchr(g_strstrip(text), '(');
+    if (!open || !g_str_has_suffix(text, ")") || (!g_str_has_prefix(text, "np.") && !g_str_has_prefix(text, "Decimal(")))
+        return text;
+    text[strlen(text) - 1] = '\0';
+    return open + 1;
+}
+
+unsigned link_fields(char *line, char **fields, unsigned room)
+{
+    unsigned count = 0;
+    bool tuples = true;
+    for (char *p = line + strspn(line, " \t\r"); *p; p += strspn(p, " \t\r")) {
+        if (*p == '#' && count > 1) break;
+        char *close = *p == '"' ? strchr(p + 1, '"') : *p == '(' && tuples ? strchr(p, ')') : NULL;
+        tuples = tuples && (*p != '(' || close);
+        bool quoted = close && *p == '"' && (!close[1] || g_ascii_isspace(close[1]));
+        if (count < room) fields[count] = p + quoted;
+        count++;
+        if (close) p = close;
+        if (!quoted) p += strcspn(p, " \t\r");
+        if (*p) *p++ = '\0';
+    }
+    return count;
+}
+
+bool link_read_dictionary(Draft *draft, guint link, char *p)
 {
     for (p += strspn(p, " {"); *p && *p != '}'; p += strspn(p, " ,")) {
         char *colon = strchr(p, ':'), *end = colon ? value_end(colon + 1) : NULL;
         if (!colon || !*end) return draft_fault(draft, "'}' missing after the attributes");
         bool last = *end == '}';
         *colon = *end = '\0';
-        draft_text(draft, false, unquoted(p), unquoted(colon + 1));
+        draft_link_text(draft, link, unquoted(p), unquoted(unwrapped(colon + 1)));
         if (last) return true;
         p = end + 1;
     }
@@ -68,10 +97,11 @@ static bool add_link(Reader *reader, char **fields)
     if (reader->pairs->len == G_MAXINT32)
         return text_fault(draft->text, SIM_ERROR_RANGE, draft->error, "more than 2147483647 links");
     if (reader->named) {
-        draft_mention_link(draft, fields[0], fields[1]);
+        draft_typed_link(draft, fields[0], fields[1]);
         return true;
     }
-    if (!draft_read_id(draft, fields[0], &pair.a) || !draft_read_id(draft, fields[1], &pair.b)) return false;
+    if ((!cell_whole(fields[0], &pair.a) && !draft_read_id(draft, fields[0], &pair.a)) ||
+        (!cell_whole(fields[1], &pair.b) && !draft_read_id(draft, fields[1], &pair.b))) return false;
     g_array_append_val(reader->pairs, pair);
     draft_link(draft, 0, 0);            /* links_number() replaces this link */
     return true;
@@ -86,10 +116,16 @@ static bool wrong_width(const Draft *draft, unsigned here, unsigned first)
 static bool read_line(Reader *reader, char *line)
 {
     Draft *draft = reader->draft;
-    char *fields[4], *attributes = strchr(line, '{');
+    char *fields[4], *attributes = line + strcspn(line, "{#");
+    attributes = *attributes == '#' && attributes[1] == ' ' ? NULL : strchr(attributes, '{');
     double number;
+    uint64_t nodes;
     if (attributes) *attributes++ = '\0';
-    unsigned count = drop_arrow(fields, text_fields(line, fields, 4));
+    unsigned count = drop_arrow(fields, link_fields(line, fields, 4));
+    if (count == 1 && !reader->columns && !reader->counted && cell_whole(fields[0], &nodes)) {
+        draft_note(draft, "the first line is read as the number of nodes, and is not used");
+        return reader->counted = true;
+    }
     if (count < 2 || count > 3)
         return draft_fault(draft, "%u field%s; write 'a b' or 'a b weight'", count, count == 1 ? "" : "s");
     if (!reader->columns) {
@@ -107,7 +143,7 @@ static bool read_line(Reader *reader, char *line)
         if (!draft_read_number(draft, fields[2], "weight", &number)) return false;
         draft_value(draft->columns->len ? draft->columns->pdata[0] : draft_column(draft, "weight"), number);
     }
-    return !attributes || read_attributes(draft, attributes);
+    return !attributes || link_read_dictionary(draft, (guint)draft->links.count - 1, attributes);
 }
 
 /* True if the first pair is not a link, but contains the numbers of nodes and links. */
@@ -158,7 +194,7 @@ bool format_edgelist(Draft *draft)
         if (!comment && !read_line(&reader, line)) return false;
         if (comment && !reader.comment && strstr(line, "Nodes:")) reader.comment = line;
     }
-    if ((reader.columns == 2 || reader.after_header) && is_header((const IdPair *)pairs->data, pairs->len)) {
+    if (!reader.counted && (reader.columns == 2 || reader.after_header) && is_header((const IdPair *)pairs->data, pairs->len)) {
         drop_header(draft, pairs);
     } else if (reader.after_header) {
         draft->text->line = reader.after_header;

@@ -5,33 +5,92 @@
 #include "core/xml.h"
 #include "graph/format/draft.h"
 
-/* Returns a table that maps the id of each attribute of the nodes, or of the edges, to its title.  The file declares
- * them in <attributes class="node|edge">, as elements <attribute id="0" title="latency" type="double"/>. */
-static GHashTable *read_titles(const XmlElement *graph, bool node)
+enum { DEPTH_MOST = 64 };
+
+/* The attributes of the nodes, or of the edges.  The file declares them in <attributes class="node|edge">, as elements
+ * <attribute id="0" title="latency" type="double"/>. */
+typedef struct {
+    GHashTable *titles;         /* maps the id of an attribute to its title */
+    GPtrArray *defaults;        /* array of const XmlElement *: the attributes that have a <default> */
+} Declared;
+
+static Declared read_declared(const XmlElement *graph, bool node)
 {
-    GHashTable *titles = g_hash_table_new(g_str_hash, g_str_equal);
+    Declared declared = { g_hash_table_new(g_str_hash, g_str_equal), g_ptr_array_new() };
+    if (!node) g_hash_table_insert(declared.titles, "weight", "weight");
     for (const XmlElement *list = xml_child(graph, "attributes"); list; list = xml_named(list->next, "attributes")) {
         if (node == (g_strcmp0(xml_attribute(list, "class"), "edge") == 0)) continue;
         for (const XmlElement *e = xml_child(list, "attribute"); e; e = xml_named(e->next, "attribute")) {
             const char *id = xml_attribute(e, "id"), *title = xml_attribute(e, "title");
-            if (id && title) g_hash_table_insert(titles, (gpointer)id, (gpointer)title);
+            if (id && title) g_hash_table_insert(declared.titles, (gpointer)id, (gpointer)title);
+            if (xml_child(e, "default")) g_ptr_array_add(declared.defaults, (gpointer)e);
         }
     }
-    return titles;
+    return declared;
 }
 
-static void read_values(Draft *draft, GHashTable *titles, const XmlElement *item, bool node)
+static void declared_clear(Declared *declared)
+{
+    g_hash_table_unref(declared->titles);
+    g_ptr_array_unref(declared->defaults);
+}
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Declared, declared_clear)
+
+static void read_values(Draft *draft, const Declared *declared, const XmlElement *item, bool node)
 {
     const XmlElement *place = xml_child(item, "position"), *values = xml_child(item, "attvalues");
     for (const XmlElement *e = xml_child(values, "attvalue"); e; e = xml_named(e->next, "attvalue")) {
         const char *id = xml_attribute(e, "for");
         if (!id) id = xml_attribute(e, "id");                       /* GEXF 1.0 has `id` instead of `for` */
-        if (id) draft_text(draft, node, g_hash_table_lookup(titles, id), xml_attribute(e, "value"));
+        if (id) draft_text(draft, node, g_hash_table_lookup(declared->titles, id), xml_attribute(e, "value"));
     }
     draft_text(draft, node, "label", xml_attribute(item, "label"));
     if (!node) draft_text(draft, node, "weight", xml_attribute(item, "weight"));
     if (place) draft_text(draft, node, "x", xml_attribute(place, "x"));
     if (place) draft_text(draft, node, "y", xml_attribute(place, "y"));
+    for (guint i = 0; i < declared->defaults->len; i++) {
+        const XmlElement *attribute = declared->defaults->pdata[i];
+        draft_text(draft, node, xml_attribute(attribute, "title"), xml_child(attribute, "default")->text);
+    }
+}
+
+/* Reads the nodes in `parent`, and those within them. */
+static bool read_nodes(Draft *draft, const Declared *declared, const XmlElement *parent, unsigned depth)
+{
+    if (depth > DEPTH_MOST) return draft_fault(draft, "more than 64 nested nodes; export a flat graph");
+    for (const XmlElement *list = xml_child(parent, "nodes"); list; list = xml_named(list->next, "nodes"))
+        for (const XmlElement *e = xml_child(list, "node"); e; e = xml_named(e->next, "node")) {
+            draft->text->line = e->line;
+            if (!draft_named_node(draft, xml_attribute(e, "id"))) return false;
+            read_values(draft, declared, e, true);
+            if (!read_nodes(draft, declared, e, depth + 1)) return false;
+        }
+    return true;
+}
+
+static bool read_edges(Draft *draft, const Declared *declared, const XmlElement *parent)
+{
+    for (const XmlElement *list = xml_child(parent, "edges"); list; list = xml_named(list->next, "edges"))
+        for (const XmlElement *e = xml_child(list, "edge"); e; e = xml_named(e->next, "edge")) {
+            draft->text->line = e->line;
+            if (!draft_named_link(draft, xml_attribute(e, "source"), xml_attribute(e, "target"))) return false;
+            if (g_strcmp0(xml_attribute(e, "type"), "directed") == 0) draft->directed = true;
+            read_values(draft, declared, e, false);
+        }
+    for (const XmlElement *list = xml_child(parent, "nodes"); list; list = xml_named(list->next, "nodes"))
+        for (const XmlElement *e = xml_child(list, "node"); e; e = xml_named(e->next, "node"))
+            if (!read_edges(draft, declared, e)) return false;
+    return true;
+}
+
+/* The default weight is 1, and Gephi leaves it out. */
+static void add_default_weights(Draft *draft)
+{
+    for (guint c = 0; c < draft->columns->len; c++) {
+        const DraftColumn *column = draft->columns->pdata[c];
+        for (guint i = 0; strcmp(column->name, "weight") == 0 && i < draft->links.count; i++)
+            if (i >= column->texts->len || !column->texts->pdata[i]) draft_link_text(draft, i, "weight", "1");
+    }
 }
 
 bool format_gexf(Draft *draft)
@@ -42,18 +101,8 @@ bool format_gexf(Draft *draft)
     draft->text->line = xml.root->line;
     if (!graph) return draft_fault(draft, "no <gexf> with a <graph> found; use a GEXF file");
     draft->directed = g_strcmp0(xml_attribute(graph, "defaultedgetype"), "directed") == 0;
-    g_autoptr(GHashTable) of_nodes = read_titles(graph, true), of_edges = read_titles(graph, false);
-    for (const XmlElement *e = xml_child(xml_child(graph, "nodes"), "node"); e; e = xml_named(e->next, "node")) {
-        draft->text->line = e->line;
-        if (xml_child(e, "nodes"))
-            return draft_fault(draft, "nodes within a node are not supported; export a flat graph");
-        if (!draft_named_node(draft, xml_attribute(e, "id"))) return false;
-        read_values(draft, of_nodes, e, true);
-    }
-    for (const XmlElement *e = xml_child(xml_child(graph, "edges"), "edge"); e; e = xml_named(e->next, "edge")) {
-        draft->text->line = e->line;
-        if (!draft_named_link(draft, xml_attribute(e, "source"), xml_attribute(e, "target"))) return false;
-        read_values(draft, of_edges, e, false);
-    }
+    g_auto(Declared) of_nodes = read_declared(graph, true), of_edges = read_declared(graph, false);
+    if (!read_nodes(draft, &of_nodes, graph, 0) || !read_edges(draft, &of_edges, graph)) return false;
+    add_default_weights(draft);
     return true;
 }

@@ -4,6 +4,7 @@
  * Source: M. Himsolt, "GML: a portable graph file format", University of Passau, 1997. */
 #include <string.h>
 
+#include "core/table/sheet.h"
 #include "graph/format/draft.h"
 #include "graph/format/entities.h"
 
@@ -48,26 +49,35 @@ static bool take_key(Gml *gml, Item *item)
 {
     const char *start = gml->p;
     if (g_ascii_isalpha(*start) || *start == '_')
-        while (g_ascii_isalnum(*gml->p) || *gml->p == '_') gml->p++;
+        while (g_ascii_isalnum(*gml->p) || (*gml->p && strchr("_.-", *gml->p) && (*gml->p == '_' || g_ascii_isalpha(gml->p[1]))))
+            gml->p++;
     item->key = copy_from(gml, start);
     return gml->p > start || draft_fault(gml->draft, "'%.1s' is not a key; use a GML file", *start > 0 ? start : "?");
 }
 
-/* Reads a number or a quoted string. */
+/* Returns the quote that ends the string at `start`, or NULL.  Some programs write a quote in a string as \". */
+static const char *string_end(const char *start)
+{
+    const char *end = strchr(start + 1, '"');
+    while (end && end[-1] == '\\' && end[1 + strcspn(end + 1, "\"\n")] == '"') {
+        unsigned quotes = 0;
+        for (const char *p = end + 1; *p && *p != '\n' && p < end + 1000; p++) quotes += *p == '"' && p[-1] != '\\';
+        if (quotes % 2 == 0) break;
+        end = strchr(end + 1, '"');
+    }
+    return end;
+}
+
+/* Reads a number, a word or a quoted string. */
 static bool take_value(Gml *gml, Item *item)
 {
-    const char *start = gml->p, *end = *start == '"' ? strchr(start + 1, '"') : start + strcspn(start, " \t\r\n[]\"#");
-    double value;
+    const char *start = gml->p, *end = *start == '"' ? string_end(start) : start + strcspn(start, " \t\r\n[]\"#");
     if (!end) return draft_fault(gml->draft, "closing quote missing");
     for (const char *p = start; p < end; p++) gml->draft->text->line += *p == '\n';
     gml->p = end + (*start == '"');
     item->value = copy_from(gml, start);
     item->line = gml->draft->text->line;
-    const char *magnitude = item->value + (*start == '-' || *start == '+');
-    if (*start == '"' || text_is_number(item->value, &value) || g_ascii_strcasecmp(magnitude, "nan") == 0 ||
-        g_ascii_strcasecmp(magnitude, "inf") == 0) return true;
-    if (!*item->value) return draft_fault(gml->draft, "a key without a value");
-    return draft_fault(gml->draft, "wrong value '%.40s'; write texts in quotes", item->value);
+    return *item->value || draft_fault(gml->draft, "a key without a value");
 }
 
 /* Reads the entries of a list up to its closing bracket.  If `depth` is 0, reads up to the end of the file. */
@@ -89,27 +99,41 @@ static bool take_list(Gml *gml, Item *list, unsigned depth)
     }
 }
 
-/* Sets *id to the value of `key`, a whole number.  `missing` is the error message for a list without this key. */
-static bool read_id(Draft *draft, const Item *list, const char *key, const char *missing, uint64_t *id)
-{
-    bool found = false;
-    for (const Item *i = list->first; i; i = i->next) {
-        if (!i->value || strcmp(i->key, key) != 0) continue;
-        draft->text->line = i->line;
-        if (found) return draft_fault(draft, "repeated key '%s'", key);
-        if (!draft_read_count(draft, i->value, key, G_MAXUINT64, id)) return false;
-        found = true;
-    }
-    draft->text->line = list->line;
-    return found || draft_fault(draft, "%s", missing);
-}
-
 static char *text_of(const Item *item)
 {
     bool quoted = *item->value == '"';
     char *text = g_strndup(item->value + quoted, strlen(item->value) - 2u * quoted);
     return quoted ? entities_decode(text) : text;
 }
+
+/* Sets *id to the value of `key`; free it.  `missing` is the error message for a list without this key. */
+static bool read_id(Draft *draft, const Item *list, const char *key, const char *missing, char **id)
+{
+    for (const Item *i = list->first; i; i = i->next) {
+        uint64_t number;
+        if (!i->value || strcmp(i->key, key) != 0) continue;
+        draft->text->line = i->line;
+        if (*id) return draft_fault(draft, "repeated key '%s'", key);
+        *id = cell_whole(i->value, &number) ? g_strdup_printf("%" G_GUINT64_FORMAT, number) : text_of(i);
+    }
+    draft->text->line = list->line;
+    return *id || draft_fault(draft, "%s", missing);
+}
+
+/* True if all ids of nodes, sources and targets are whole numbers, as the format demands. */
+static bool has_whole_ids(const Item *graph)
+{
+    uint64_t number;
+    for (const Item *i = graph->first; i; i = i->next)
+        for (const Item *k = i->first; k; k = k->next) {
+            bool is_id = strcmp(i->key, "node") == 0 ? strcmp(k->key, "id") == 0
+                       : strcmp(i->key, "edge") == 0 && (strcmp(k->key, "source") == 0 || strcmp(k->key, "target") == 0);
+            if (is_id && k->value && !cell_whole(k->value, &number)) return false;
+        }
+    return true;
+}
+
+static uint64_t number_of(const char *id) { return g_ascii_strtoull(id, NULL, 10); }
 
 /* Stores the attributes of the last node or link.  If a key is repeated, stores only its first value.  The exception is
  * `pos`: NetworkX writes this key twice, for x and for y. */
@@ -133,14 +157,16 @@ static void read_attributes(Gml *gml, const Item *list, bool node)
 static bool read_graph(Gml *gml, const Item *graph)
 {
     Draft *draft = gml->draft;
-    uint64_t id, source, target;
+    bool whole = has_whole_ids(graph);
     for (const Item *i = graph->first; i; i = i->next) {
         bool node = strcmp(i->key, "node") == 0;
         draft->text->line = i->line;
         if (i->value && (node || strcmp(i->key, "edge") == 0))
             return draft_fault(draft, "'%s' without a list; write %s [ … ]", i->key, i->key);
         if (node) {
-            if (!read_id(draft, i, "id", "a node without an id", &id) || !draft_node(draft, id)) return false;
+            g_autofree char *id = NULL;
+            if (!read_id(draft, i, "id", "a node without an id", &id) ||
+                !(whole ? draft_node(draft, number_of(id)) : draft_named_node(draft, id))) return false;
             read_attributes(gml, i, true);
         } else if (i->value && strcmp(i->key, "directed") == 0) {
             if (strcmp(i->value, "0") != 0 && strcmp(i->value, "1") != 0)
@@ -150,9 +176,11 @@ static bool read_graph(Gml *gml, const Item *graph)
     }
     for (const Item *i = graph->first; i; i = i->next) {
         if (strcmp(i->key, "edge") != 0) continue;
+        g_autofree char *source = NULL, *target = NULL;
         if (!read_id(draft, i, "source", "an edge without a source", &source) ||
             !read_id(draft, i, "target", "an edge without a target", &target) ||
-            !draft_id_link(draft, source, target)) return false;
+            !(whole ? draft_id_link(draft, number_of(source), number_of(target)) : draft_named_link(draft, source, target)))
+            return false;
         read_attributes(gml, i, false);
     }
     return true;

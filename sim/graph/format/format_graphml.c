@@ -10,6 +10,8 @@
 
 #define NAMESPACE "http://graphml.graphdrawing.org/xmlns"
 
+enum { DEPTH_MOST = 64 };
+
 /* A <key> element: the declaration of an attribute. */
 typedef struct {
     const char *name, *type, *fallback;
@@ -18,35 +20,46 @@ typedef struct {
 
 typedef struct {
     Draft *draft;
-    GHashTable *keys;               /* maps the id of a key to its Key */
+    GHashTable *keys[2];            /* map the id of a key to its Key; [0]: keys for edges and others, [1]: for nodes */
+    GPtrArray *all;                 /* array of Key * */
+    GHashTable *linked;             /* set of the ids that are the source or target of an edge */
+    unsigned groups;                /* number of nodes that contain a graph */
     GPtrArray *defaults;            /* array of Key *: the keys with a default value */
     unsigned unknown;               /* number of values whose key is not declared */
 } Reader;
 
 static bool read_key(Reader *reader, const XmlElement *element)
 {
-    /* "integer" is not in the standard, but the Topology Zoo uses it. */
-    static const char *const types[] = { "boolean", "int", "integer", "long", "float", "double", "string", NULL };
+    /* "integer" is not in the standard, but the Topology Zoo uses it.  Values of other types are read as texts. */
+    static const char *const types[] = { "boolean", "int", "integer", "long", "float", "double", NULL };
     const char *id = xml_attribute(element, "id"), *name = xml_attribute(element, "attr.name");
     const char *of = xml_attribute(element, "for"), *type = xml_attribute(element, "attr.type");
     const XmlElement *fallback = xml_child(element, "default");
     bool all = !of || strcmp(of, "all") == 0;
     reader->draft->text->line = element->line;
     if (!id) return draft_fault(reader->draft, "a key without an id");
-    if (g_hash_table_contains(reader->keys, id)) return draft_fault(reader->draft, "repeated key '%s'", id);
     Key *key = g_new(Key, 1);
-    *key = (Key){ name ? name : id, type ? type : "string", fallback ? fallback->text : NULL,
-                  all || strcmp(of, "node") == 0, all || strcmp(of, "edge") == 0 };
-    g_hash_table_insert(reader->keys, (gpointer)id, key);
+    *key = (Key){ name ? name : id, type && g_strv_contains(types, type) ? type : "string",
+                  fallback ? fallback->text : NULL, all || strcmp(of, "node") == 0, all || strcmp(of, "edge") == 0 };
+    g_ptr_array_add(reader->all, key);
     if (fallback) g_ptr_array_add(reader->defaults, key);
-    if (g_strv_contains(types, key->type)) return true;
-    return draft_fault(reader->draft, "unknown attr.type '%s'; use boolean, int, long, float, double or string", type);
+    /* Gephi uses one id for a key of nodes and for a key of edges. */
+    for (int node = 0; node < 2; node++) {
+        const Key *known = g_hash_table_lookup(reader->keys[node], id);
+        bool own = node ? key->node : key->edge, taken = known && (node ? known->node : known->edge);
+        if (own && taken && strcmp(known->name, key->name) != 0)
+            return draft_fault(reader->draft, "repeated key '%s'; give each key its own id", id);
+        if (!taken) g_hash_table_insert(reader->keys[node], (gpointer)id, key);
+    }
+    return true;
 }
 
 static bool is_valid(const Key *key, const char *value)
 {
-    static const char *const words[] = { "NaN", "nan", "INF", "-INF", "inf", "-inf", NULL };
-    static const char *const booleans[] = { "true", "false", "True", "False", "1", "0", NULL };
+    static const char *const words[] = {
+        "NaN", "nan", "INF", "-INF", "inf", "-inf", "Inf", "-Inf", "Infinity", "-Infinity", NULL
+    };
+    static const char *const booleans[] = { "true", "false", "True", "False", "TRUE", "FALSE", "1", "0", NULL };
     double number;
     if (!*value || strcmp(key->type, "string") == 0) return true;
     if (strcmp(key->type, "boolean") == 0) return g_strv_contains(booleans, value);
@@ -73,7 +86,7 @@ static bool read_data(Reader *reader, const XmlElement *item, bool node)
         const char *id = xml_attribute(data, "key");
         draft->text->line = data->line;
         if (!id) return draft_fault(draft, "data without a key");
-        const Key *key = g_hash_table_lookup(reader->keys, id);
+        const Key *key = g_hash_table_lookup(reader->keys[node], id);
         if (!key) {
             reader->unknown++;
             continue;
@@ -92,48 +105,82 @@ static bool read_data(Reader *reader, const XmlElement *item, bool node)
     return true;
 }
 
-static bool read_graph(Reader *reader, const XmlElement *graph)
+typedef bool (*Visit)(Reader *reader, const XmlElement *element);
+
+/* Calls `visit` for each element with this name in a graph, and in the graphs within its nodes. */
+static bool walk(Reader *reader, const XmlElement *graph, const char *name, Visit visit, unsigned depth)
 {
-    Draft *draft = reader->draft;
-    const char *edges = xml_attribute(graph, "edgedefault");
-    const XmlElement *hyperedge = xml_child(graph, "hyperedge");
-    draft->text->line = hyperedge ? hyperedge->line : graph->line;
-    if (hyperedge) return draft_fault(draft, "hyperedges are not supported; use edges with a source and a target");
-    draft->directed = g_strcmp0(edges, "directed") == 0;
-    if (!draft->directed && g_strcmp0(edges, "undirected") != 0)
-        return draft_fault(draft, "edgedefault missing; use directed or undirected");
-    for (const XmlElement *e = xml_child(graph, "node"); e; e = xml_named(e->next, "node")) {
-        const XmlElement *inner = xml_child(e, "graph");
-        draft->text->line = inner ? inner->line : e->line;
-        if (inner) return draft_fault(draft, "a graph within a node is not supported; export a graph without groups");
-        if (!draft_named_node(draft, xml_attribute(e, "id")) || !read_data(reader, e, true)) return false;
-    }
-    for (const XmlElement *e = xml_child(graph, "edge"); e; e = xml_named(e->next, "edge")) {
-        const char *from = xml_attribute(e, "source"), *to = xml_attribute(e, "target");
-        const char *directed = xml_attribute(e, "directed");
-        draft->text->line = e->line;
-        if (directed && (strcmp(directed, "true") == 0) != draft->directed)
-            return draft_fault(draft, "directed='%s' differs from the edgedefault of the graph; use the same for all "
-                               "edges", directed);
-        if (!draft_named_link(draft, from, to) || !read_data(reader, e, false)) return false;
+    if (depth > DEPTH_MOST) return draft_fault(reader->draft, "more than 64 nested graphs; export a graph without groups");
+    for (const XmlElement *e = graph->first; e; e = e->next) {
+        const XmlElement *inner = strcmp(e->name, "node") == 0 ? xml_child(e, "graph") : NULL;
+        reader->draft->text->line = e->line;
+        if ((strcmp(e->name, name) == 0 && !visit(reader, e)) || (inner && !walk(reader, inner, name, visit, depth + 1)))
+            return false;
     }
     return true;
+}
+
+static bool refuse_hyperedge(Reader *reader, const XmlElement *edge)
+{
+    return draft_fault(reader->draft, "hyperedges are not supported; use edges with a source and a target");
+}
+
+static bool note_ends(Reader *reader, const XmlElement *edge)
+{
+    const char *from = xml_attribute(edge, "source"), *to = xml_attribute(edge, "target");
+    if (from && to) g_hash_table_add(reader->linked, (gpointer)from), g_hash_table_add(reader->linked, (gpointer)to);
+    return true;
+}
+
+static bool count_group(Reader *reader, const XmlElement *node)
+{
+    reader->groups += xml_child(node, "graph") != NULL;
+    return true;
+}
+
+/* A node that contains a graph is a group, as in yEd.  It counts as a node only if it has links. */
+static bool read_node(Reader *reader, const XmlElement *node)
+{
+    const char *id = xml_attribute(node, "id");
+    if (id && xml_child(node, "graph") && !g_hash_table_contains(reader->linked, id)) return true;
+    return draft_named_node(reader->draft, id) && read_data(reader, node, true);
+}
+
+static bool read_edge(Reader *reader, const XmlElement *edge)
+{
+    const char *directed = xml_attribute(edge, "directed");
+    if (g_strcmp0(directed, "true") == 0 || g_strcmp0(directed, "1") == 0) reader->draft->directed = true;
+    return draft_named_link(reader->draft, xml_attribute(edge, "source"), xml_attribute(edge, "target")) &&
+           read_data(reader, edge, false);
+}
+
+static bool read_graph(Reader *reader, const XmlElement *graph)
+{
+    reader->draft->directed = g_strcmp0(xml_attribute(graph, "edgedefault"), "directed") == 0;
+    if (!walk(reader, graph, "hyperedge", refuse_hyperedge, 0) || !walk(reader, graph, "node", count_group, 0) ||
+        (reader->groups && !walk(reader, graph, "edge", note_ends, 0))) return false;
+    if (reader->groups)
+        draft_note(reader->draft, "%u group%s dissolved; a group is a node only if it has links", reader->groups,
+                   reader->groups == 1 ? "" : "s");
+    return walk(reader, graph, "node", read_node, 0) && walk(reader, graph, "edge", read_edge, 0);
 }
 
 bool format_graphml(Draft *draft)
 {
     g_auto(Xml) xml = { 0 };
     if (!xml_parse(&xml, draft->text, draft->error)) return false;
-    g_autoptr(GHashTable) keys = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free);
-    g_autoptr(GPtrArray) defaults = g_ptr_array_new();
-    Reader reader = { .draft = draft, .keys = keys, .defaults = defaults };
+    g_autoptr(GHashTable) of_edges = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GHashTable) of_nodes = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GHashTable) linked = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GPtrArray) all = g_ptr_array_new_with_free_func(g_free), defaults = g_ptr_array_new();
+    Reader reader = { .draft = draft, .keys = { of_edges, of_nodes }, .all = all, .linked = linked, .defaults = defaults };
     const XmlElement *root = xml.root, *graph = xml_child(root, "graph");
     const char *space = xml_attribute(root, "xmlns");
     unsigned graphs = 0, integers = 0;
     draft->text->line = root->line;
     if (strcmp(root->name, "graphml") != 0)
         return draft_fault(draft, "<%s> instead of <graphml>; use a GraphML file", root->name);
-    if (space && strcmp(space, NAMESPACE) != 0)
+    if (space && !strstr(space, "//graphml.graphdrawing.org/"))
         return draft_fault(draft, "unknown namespace '%s'; use " NAMESPACE, space);
     for (const XmlElement *e = xml_child(root, "key"); e; e = xml_named(e->next, "key")) {
         if (!read_key(&reader, e)) return false;

@@ -6,33 +6,41 @@
  * Source: M. Conoscenti, A. Vetrò, J. C. De Martin, "CLoTH: a Lightning Network simulator", SoftwareX 15, 2021. */
 #include <string.h>
 
-#include "core/csv.h"
+#include "core/table/sheet.h"
 #include "graph/format/draft.h"
 
-/* Reads the first line and sets places[i] to the position of the column titles[i]. */
-static bool find_titles(const Draft *draft, Csv *table, const char *const *titles, guint *places)
+/* Reads a table and sets places[i] to the position of the column titles[i]. */
+static bool read_table(const Draft *draft, Sheet *table, const char *const *titles, guint *places)
 {
-    if (!csv_next(table, draft->error)) return false;
-    for (unsigned t = 0; titles[t]; t++)
-        if (!g_ptr_array_find_with_equal_func(table->fields, titles[t], g_str_equal, &places[t]))
-            return draft_fault(draft, "column '%s' missing in the first line", titles[t]);
+    if (!sheet_read(table, draft->text, 2, draft->error)) return false;
+    if (table->rows) sheet_take_header(table, 0);
+    for (unsigned t = 0; titles[t]; t++) {
+        for (places[t] = 0; places[t] < table->width && g_ascii_strcasecmp(table->titles[places[t]], titles[t]) != 0; )
+            places[t]++;
+        if (places[t] == table->width)
+            return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, draft->error, "column '%s' missing in the first line",
+                               titles[t]);
+    }
     return true;
+}
+
+static bool read_id(Draft *draft, const Sheet *table, guint row, guint column, uint64_t *id)
+{
+    draft->text->line = sheet_row(table, row)->line;
+    return sheet_check_row(table, row, table->width, draft->error) &&
+           draft_read_id(draft, sheet_cell(table, row, column), id);
 }
 
 static bool read_nodes(Draft *draft)
 {
     static const char *const titles[] = { "id", NULL };
-    g_auto(Csv) table = { 0 };
+    g_auto(Sheet) table = { 0 };
     guint place;
     uint64_t id;
-    csv_start(&table, draft->text);
-    if (!find_titles(draft, &table, titles, &place)) return false;
-    for (guint width = table.fields->len; csv_next(&table, draft->error); ) {
-        if (!table.fields->len) return true;
-        if (!csv_check_width(&table, width, draft->error) ||
-            !draft_read_id(draft, csv_field(&table, place), &id) || !draft_node(draft, id)) return false;
-    }
-    return false;
+    if (!read_table(draft, &table, titles, &place)) return false;
+    for (guint row = 0; row < table.rows; row++)
+        if (!read_id(draft, &table, row, place, &id) || !draft_node(draft, id)) return false;
+    return true;
 }
 
 /* Returns the path of the file with the nodes, or NULL if it does not exist.  Its name has "nodes" instead of
@@ -53,7 +61,7 @@ static bool read_nodes_file(Draft *draft, const char *path)
     g_auto(Text) text = { 0 };
     Text *channels = draft->text;
     draft->text = &text;
-    bool ok = text_open(&text, path, draft->error) && text_check_encoding(&text, draft->error) && read_nodes(draft);
+    bool ok = text_open(&text, path, draft->error) && read_nodes(draft);
     draft->text = channels;
     return ok;
 }
@@ -63,23 +71,19 @@ static bool read_channels(Draft *draft, GArray *pairs)
 {
     static const char *const titles[] = { "node1_id", "node2_id", "capacity", NULL };
     DraftColumn *capacities = draft_column(draft, "capacity");
-    g_auto(Csv) table = { 0 };
+    g_auto(Sheet) table = { 0 };
     guint places[3];
     IdPair pair;
     double capacity;
-    csv_start(&table, draft->text);
-    if (!find_titles(draft, &table, titles, places)) return false;
-    for (guint width = table.fields->len; csv_next(&table, draft->error); ) {
-        if (!table.fields->len) return true;
-        if (!csv_check_width(&table, width, draft->error) ||
-            !draft_read_id(draft, csv_field(&table, places[0]), &pair.a) ||
-            !draft_read_id(draft, csv_field(&table, places[1]), &pair.b) ||
-            !draft_read_number(draft, csv_field(&table, places[2]), "capacity", &capacity)) return false;
+    if (!read_table(draft, &table, titles, places)) return false;
+    for (guint row = 0; row < table.rows; row++) {
+        if (!read_id(draft, &table, row, places[0], &pair.a) || !read_id(draft, &table, row, places[1], &pair.b) ||
+            !sheet_number(&table, row, places[2], "capacity", &capacity, draft->error)) return false;
         if (pairs) g_array_append_val(pairs, pair);
         else if (!draft_id_link(draft, pair.a, pair.b)) return false;
         draft_value(capacities, capacity);
     }
-    return false;
+    return true;
 }
 
 bool format_lightning(Draft *draft)

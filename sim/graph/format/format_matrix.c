@@ -2,6 +2,7 @@
 /* Reads adjacency matrices, with or without labels, as written by pandas and R.  A number above 0 is the weight of a
  * link. */
 #include <math.h>
+#include <string.h>
 
 #include "dataset/latencies.h"
 #include "graph/format/draft.h"
@@ -12,6 +13,8 @@ bool format_matrix(Draft *draft)
     g_autoptr(Latencies) matrix = latencies_read(draft->text, &form, draft->error);
     if (!matrix) return false;
     DraftColumn *weight = draft_column(draft, "weight");
+    const char *guesses = strstr(matrix->notes->str, "; ");
+    if (guesses) draft_note(draft, "%s", guesses + 2);
     draft->directed = true;
     for (uint32_t i = 0; i < matrix->rows; i++) {
         g_autofree char *number = g_strdup_printf("%u", i);

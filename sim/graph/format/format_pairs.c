@@ -37,10 +37,11 @@ bool format_rocketfuel(Draft *draft)
     draft->directed = true;
     for (char *line, *fields[3]; (line = text_filled_line(draft->text)); ) {
         double value;
-        unsigned count = text_fields(line, fields, 3);
+        if (*line == '#') continue;
+        unsigned count = link_fields(line, fields, 3);
         if (count != 3) return draft_fault(draft, "%u fields; write 'from to weight'", count);
         if (!draft_read_number(draft, fields[2], "weight", &value)) return false;
-        draft_mention_link(draft, fields[0], fields[1]);
+        draft_typed_link(draft, fields[0], fields[1]);
         draft_value(weight, value);
     }
     return true;

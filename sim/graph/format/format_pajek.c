@@ -10,14 +10,16 @@
 
 enum { UNLISTED_MOST = 1 << 20 };
 
-typedef enum { BEFORE, VERTICES, ARCS, EDGES, ARCS_LIST, EDGES_LIST, MATRIX } Part;
+typedef enum { BEFORE, VERTICES, ARCS, EDGES, ARCS_LIST, EDGES_LIST, MATRIX, OTHER } Part;
 
 typedef struct {
     Draft *draft;
     Part part;
     unsigned *lines;                /* for each vertex, the number of the line that describes it; 0: none */
     uint64_t count,                 /* number of vertices */
+             first_mode,            /* in a two-mode network, the number of vertices of the first kind; else 0 */
              row;                   /* number of matrix rows read so far */
+    unsigned more;                  /* number of further networks in the file */
     bool placed;                    /* true if some vertex has coordinates */
     GArray *edges;                  /* array of size_t: the indices of the undirected links */
     DraftColumn *weights;           /* weight of each link; NaN if it has none */
@@ -31,7 +33,7 @@ static bool start_vertices(Pajek *pajek, const char *count)
     /* A wrong number could use all memory.  Therefore a large number must not exceed the file size in bytes. */
     if (pajek->count > UNLISTED_MOST && pajek->count > pajek->draft->text->size)
         return draft_fault(pajek->draft, "the number of vertices is too large for this file; correct it");
-    pajek->lines = g_new0(unsigned, pajek->count);
+    pajek->lines = g_new0(unsigned, pajek->count + 1);
     g_ptr_array_set_size(pajek->draft->names, (gint)pajek->count);
     for (uint64_t id = 1; id <= pajek->count; id++) {
         g_array_append_val(pajek->draft->ids, id);
@@ -46,16 +48,40 @@ static bool vertices_missing(Pajek *pajek, char *line)
     return draft_fault(pajek->draft, "*Vertices missing; write it before all other lines");
 }
 
+static uint64_t matrix_rows(const Pajek *pajek) { return pajek->first_mode ? pajek->first_mode : pajek->count; }
+
+static bool check_matrix(Pajek *pajek)
+{
+    return pajek->part != MATRIX || pajek->row == matrix_rows(pajek) ||
+           draft_fault(pajek->draft, "the file ends before the last row of the matrix");
+}
+
+static bool skip_line(Pajek *pajek, char *line) { return true; }
+
 static bool start_part(Pajek *pajek, char *line)
 {
     static const char *const names[] = {
         [ARCS] = "*arcs", [EDGES] = "*edges", [ARCS_LIST] = "*arcslist", [EDGES_LIST] = "*edgeslist",
         [MATRIX] = "*matrix",
     };
-    char *fields[2];
-    unsigned count = text_fields(line, fields, 2);
-    if (g_ascii_strcasecmp(fields[0], "*network") == 0 && pajek->part == BEFORE) return true;
-    if (g_ascii_strcasecmp(fields[0], "*vertices") == 0) return start_vertices(pajek, count > 1 ? fields[1] : NULL);
+    static const char *const others[] = {
+        "*partition", "*vector", "*permutation", "*cluster", "*hierarchy", "*network", NULL
+    };
+    char *fields[3];
+    unsigned count = text_fields(line, fields, 3);
+    g_autofree char *name = g_ascii_strdown(fields[0], -1);
+    if (strcmp(name, "*network") == 0 && !pajek->lines) return pajek->part = BEFORE, true;
+    if (g_strv_contains(others, name)) {
+        /* A project has further networks and data about the vertices, each with its own *Vertices. */
+        if (pajek->lines && strcmp(name, "*network") == 0 && !pajek->more++)
+            draft_note(pajek->draft, "several networks in the file; only the first is used");
+        return check_matrix(pajek) && (pajek->part = OTHER, true);
+    }
+    if (pajek->part == OTHER) return true;
+    if (strcmp(name, "*vertices") == 0)
+        return start_vertices(pajek, count > 1 ? fields[1] : NULL) &&
+               (count < 3 || !g_ascii_isdigit(*fields[2]) ||
+                draft_read_count(pajek->draft, fields[2], "number of vertices", pajek->count, &pajek->first_mode));
     if (pajek->part == BEFORE) return vertices_missing(pajek, line);
     pajek->row = 0;
     for (pajek->part = ARCS; pajek->part <= MATRIX; pajek->part++)
@@ -118,7 +144,9 @@ static bool read_pair(Pajek *pajek, char *line)
     unsigned count = text_fields(line, fields, 3);
     if (count < 2) return draft_fault(pajek->draft, "wrong link; write 'FROM TO' or 'FROM TO WEIGHT'");
     if (!find_vertex(pajek, fields[0], &a) || !find_vertex(pajek, fields[1], &b)) return false;
-    if (count > 2 && !draft_read_number(pajek->draft, fields[2], "weight", &weight)) return false;
+    /* Without a weight, the parameters of the drawing can follow at once, such as the color in "1 2 c Blue". */
+    bool drawing = count > 3 && g_ascii_isalpha(*fields[2]);
+    if (count > 2 && !drawing && !draft_read_number(pajek->draft, fields[2], "weight", &weight)) return false;
     add_link(pajek, a, b, pajek->part == ARCS, weight);
     return true;
 }
@@ -137,8 +165,8 @@ static bool read_list(Pajek *pajek, char *line)
 
 static bool read_row(Pajek *pajek, char *line)
 {
-    uint64_t column = 0;
-    if (pajek->row == pajek->count) return draft_fault(pajek->draft, "more rows in the matrix than vertices");
+    uint64_t column = pajek->first_mode;        /* a two-mode matrix links the first kind of vertices to the second */
+    if (pajek->row == matrix_rows(pajek)) return draft_fault(pajek->draft, "more rows in the matrix than vertices");
     for (char *field = strtok_r(line, " \t", &line); field; field = strtok_r(NULL, " \t", &line), column++) {
         double weight;
         if (!draft_read_number(pajek->draft, field, "weight", &weight)) return false;
@@ -146,24 +174,21 @@ static bool read_row(Pajek *pajek, char *line)
     }
     pajek->row++;
     if (column == pajek->count) return true;
-    return draft_fault(pajek->draft, "%" G_GUINT64_FORMAT " numbers in a row; write %" G_GUINT64_FORMAT, column,
-                       pajek->count);
+    return draft_fault(pajek->draft, "%" G_GUINT64_FORMAT " numbers in a row; write %" G_GUINT64_FORMAT,
+                       column - pajek->first_mode, pajek->count - pajek->first_mode);
 }
 
 static bool read_lines(Pajek *pajek)
 {
     static bool (*const read[])(Pajek *, char *line) = {
         [BEFORE] = vertices_missing, [VERTICES] = read_vertex, [ARCS] = read_pair, [EDGES] = read_pair,
-        [ARCS_LIST] = read_list, [EDGES_LIST] = read_list, [MATRIX] = read_row,
+        [ARCS_LIST] = read_list, [EDGES_LIST] = read_list, [MATRIX] = read_row, [OTHER] = skip_line,
     };
     for (char *line; (line = text_filled_line(pajek->draft->text)); ) {
         char first = line[strspn(line, " \t")];
         if (first != '%' && !(first == '*' ? start_part(pajek, line) : read[pajek->part](pajek, line))) return false;
     }
-    if (pajek->part == BEFORE) return draft_fault(pajek->draft, "no *Vertices found");
-    if (pajek->part == MATRIX && pajek->row < pajek->count)
-        return draft_fault(pajek->draft, "the file ends before the last row of the matrix");
-    return true;
+    return pajek->lines ? check_matrix(pajek) : draft_fault(pajek->draft, "no *Vertices found");
 }
 
 /* Adds the opposite direction of each undirected link.  Needed if the file also has directed links. */
@@ -183,6 +208,7 @@ bool format_pajek(Draft *draft)
     Pajek pajek = { .draft = draft, .edges = edges, .weights = draft_column(draft, "weight") };
     bool ok = read_lines(&pajek);
     if (ok && draft->directed && edges->len) turn_edges(&pajek);
+    draft_default_weights(draft, pajek.weights);
     if (!pajek.placed) g_array_set_size(draft->x, 0), g_array_set_size(draft->y, 0);
     g_free(pajek.lines);
     return ok;

@@ -21,9 +21,8 @@ Topology *topology_load(const char *path, TopologyFormat format, GError **error)
     g_autofree char *guess = NULL;
     if (format == FORMAT_AUTO && !topology_guess(path, &format, &guess, error)) return NULL;
     if (!text_open(&text, path, error)) return NULL;
-    /* If an XML file declares its encoding, do not check the encoding here: the XML parser converts the text. */
-    if (!g_strstr_len(text.data, 200, "encoding=") && !text_check_encoding(&text, error)) return NULL;
     g_autoptr(Draft) draft = draft_new(&text, error);
+    if (text.converted && format != FORMAT_CSV && format != FORMAT_MATRIX) draft_note(draft, TEXT_CONVERTED);
     Topology *topology = formats[format].read(draft) ? draft_finish(draft) : NULL;
     if (topology && guess) g_string_append_printf(topology->notes, "%s\n", guess);
     return topology;

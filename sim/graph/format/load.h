@@ -32,7 +32,9 @@
     X(DOT, dot, "dot")                      /* DOT of Graphviz */ \
     X(SNDLIB, sndlib, "sndlib")             /* files of the network library SNDlib, as XML or plain text */ \
     X(MATRIX, matrix, "matrix")             /* adjacency matrix, with or without labels; link attribute: weight */ \
-    X(SIF, sif, "sif")                      /* SIF of Cytoscape: lines of the form NODE RELATION NODE */
+    X(SIF, sif, "sif")                      /* SIF of Cytoscape: lines of the form NODE RELATION NODE */ \
+    X(ADJLIST, adjlist, "adjlist")          /* a line for each node with its neighbors */ \
+    X(MATRIX_MARKET, matrix_market, "matrix-market")    /* .mtx; link attribute: weight */
 
 #define FORMAT_CONSTANT(constant, function, name) FORMAT_##constant,
 #define FORMAT_CHOICE(constant, function, name) name "|"

@@ -2,9 +2,9 @@
 /* Detection of the format of a file from its name and its first lines. */
 #include <string.h>
 
-#include "core/csv.h"
 #include "dataset/latencies.h"
-#include "graph/format/load.h"
+#include "dataset/pair_ends.h"
+#include "graph/format/draft.h"
 
 #define BIT(format) (1u << (format))
 
@@ -15,6 +15,8 @@ static const struct { const char *suffix; unsigned formats; } suffixes[] = {
     { ".orbis", BIT(FORMAT_ORBIS) }, { ".alt", BIT(FORMAT_GT_ITM) }, { ".graph", BIT(FORMAT_REPETITA) },
     { ".json", BIT(FORMAT_JSON) }, { ".cyjs", BIT(FORMAT_JSON) }, { ".gexf", BIT(FORMAT_GEXF) },
     { ".dot", BIT(FORMAT_DOT) }, { ".gv", BIT(FORMAT_DOT) }, { ".sif", BIT(FORMAT_SIF) },
+    { ".jsonl", BIT(FORMAT_JSON) }, { ".ndjson", BIT(FORMAT_JSON) }, { ".adjlist", BIT(FORMAT_ADJLIST) },
+    { ".multiline_adjlist", BIT(FORMAT_ADJLIST) }, { ".mtx", BIT(FORMAT_MATRIX_MARKET) },
     { ".matrix", BIT(FORMAT_MATRIX) }, { ".tsv", BIT(FORMAT_CSV) | BIT(FORMAT_MATRIX) },
     { ".csv", BIT(FORMAT_CSV) | BIT(FORMAT_MATRIX) | BIT(FORMAT_LIGHTNING) },
 };
@@ -28,21 +30,50 @@ static unsigned fits_name(const char *path)
     return 0;
 }
 
+/* Returns the text after the comments at its start. */
+static const char *after_comments(const char *p)
+{
+    for (;; ) {
+        p += strspn(p, " \t\r\n");
+        if (*p == '#' || *p == '%' || g_str_has_prefix(p, "//")) p += strcspn(p, "\n");
+        else if (g_str_has_prefix(p, "/*") && strstr(p + 2, "*/")) p = strstr(p + 2, "*/") + 2;
+        else return p;
+    }
+}
+
+static unsigned fits_xml(const char *start)
+{
+    if (strstr(start, "<graphml") || strstr(start, ":graphml")) return BIT(FORMAT_GRAPHML);
+    if (strstr(start, "<gexf") || strstr(start, ":gexf")) return BIT(FORMAT_GEXF);
+    return strstr(start, "<networkStructure") ? BIT(FORMAT_SNDLIB) : 0;
+}
+
+/* True for the start of a DOT file: "graph" or "digraph", an optional name, and an opening bracket. */
+static bool is_dot(const char *p)
+{
+    size_t word = g_ascii_strncasecmp(p, "graph", 5) == 0 ? 5 : g_ascii_strncasecmp(p, "digraph", 7) == 0 ? 7 : 0;
+    if (!word || g_ascii_isalnum(p[word])) return false;
+    p = after_comments(p + word);
+    p = *p == '"' && strchr(p + 1, '"') ? strchr(p + 1, '"') + 1 : p + strcspn(p, "{[ \t\r\n");
+    return *after_comments(p) == '{';
+}
+
 /* Detects the format from a typical word near the start of the file.  Returns the bit of this format, or 0. */
 static unsigned fits_opening(const char *data)
 {
     static const struct { const char *word; TopologyFormat format; } words[] = {
-        { "<graphml", FORMAT_GRAPHML }, { "<gexf", FORMAT_GEXF }, { "*vertices", FORMAT_PAJEK },
-        { "*network", FORMAT_PAJEK }, { "Topology: (", FORMAT_BRITE }, { "GRAPH (", FORMAT_GT_ITM },
+        { "*vertices", FORMAT_PAJEK }, { "*network", FORMAT_PAJEK }, { "Topology: (", FORMAT_BRITE },
+        { "GRAPH (", FORMAT_GT_ITM },
         { "NODES ", FORMAT_REPETITA }, { "?SNDlib", FORMAT_SNDLIB }, { "{", FORMAT_JSON }, { "digraph", FORMAT_DOT },
         { "strict ", FORMAT_DOT },
     };
     const char *start = data + strspn(data, " \t\r\n");
-    if (g_str_has_prefix(start, "<?xml") || g_str_has_prefix(start, "<!--"))
-        for (size_t i = 0; i < 2; i++)
-            if (strstr(start, words[i].word)) return BIT(words[i].format);
-    if (*start == '<' && strstr(start, "<networkStructure")) return BIT(FORMAT_SNDLIB);
-    if (*start == '[' && start[1 + strspn(start + 1, " \t\r\n")] == '{') return BIT(FORMAT_JSON);
+    if (*start == '%' && g_ascii_strncasecmp(start + strspn(start, "%"), "MatrixMarket", 12) == 0)
+        return BIT(FORMAT_MATRIX_MARKET);
+    if (*start == '<' && fits_xml(start)) return fits_xml(start);
+    start = after_comments(start);
+    if (*start == '[' && strchr("{[", start[1 + strspn(start + 1, " \t\r\n")])) return BIT(FORMAT_JSON);
+    if (is_dot(start)) return BIT(FORMAT_DOT);
     for (size_t i = 0; i < G_N_ELEMENTS(words); i++) {
         size_t length = strlen(words[i].word);
         bool pajek = words[i].format == FORMAT_PAJEK;
@@ -53,7 +84,6 @@ static unsigned fits_opening(const char *data)
         if (p > data && !g_ascii_isspace(p[-1])) continue;
         const char *after = p + 5 + strspn(p + 5, " \t\r\n");
         if (*after == '[') return BIT(FORMAT_GML);
-        if (p == start && after[strcspn(after, "{\n")] == '{') return BIT(FORMAT_DOT);
     }
     return 0;
 }
@@ -75,7 +105,8 @@ typedef struct {
 
 static bool is_whole(const char *field)
 {
-    return *field && strspn(field, "0123456789") == strlen(field);
+    uint64_t id;
+    return *field && (strspn(field, "0123456789") == strlen(field) || cell_whole(field, &id));
 }
 
 static bool is_decimal(const char *field)
@@ -98,13 +129,13 @@ static void add_line(Shape *shape, char *line, bool first)
     char *fields[4] = { NULL }, *braces = strchr(line, '{');
     double value;
     if (braces) *braces = '\0';
-    unsigned count = text_fields(line, fields, 4);
+    unsigned count = link_fields(line, fields, 4);
     bool whole = count >= 2 && is_whole(fields[0]) && is_whole(fields[1]);
     bool mark = count == 4 && (strcmp(fields[0], "R") == 0 || strcmp(fields[0], "N") == 0);
     if (first) {
         shape->first = count;
         shape->header_whole = whole;
-        shape->titles = count > 1 && has_titles(fields, count);
+        shape->titles = count > 1 && !braces && has_titles(fields, count);
     }
     if (!first || count != 2) {
         shape->least = MIN(shape->least, count);
@@ -133,6 +164,10 @@ static Shape shape_of(Text *text)
         }
         const char *second = line + strspn(line, " \t");
         second += strcspn(second, " \t");
+        if (!lines && !shape.comments && is_whole(g_strstrip(line))) {         /* the number of nodes */
+            shape.comments = true;
+            continue;
+        }
         if (!lines) parse_count(second, &links, NULL);
         if (lines < LINES) add_line(&shape, line, !lines);
         lines++;
@@ -155,25 +190,68 @@ static unsigned fits_shape(const Shape *shape)
     return edgelist | (shape->comments || shape->counts || shape->other_ids ? 0 : BIT(FORMAT_ORBIS));
 }
 
+/* What the reader of tables finds in a file. */
+typedef struct {
+    char separator;
+    bool matrix;
+    bool titled;                /* the table has a header with titles for the ends of links, or stands below a title */
+    bool links;                 /* its rows have the form "a b number …" */
+} Look;
+
+static Look look_at(const Text *text)
+{
+    enum { SAMPLE = 100, MATRIX_MOST = 2 * LATENCIES_MOST_ROWS + SAMPLE };
+    const char *end = text->data, *sample = NULL;
+    for (unsigned line = 0; *end && line < MATRIX_MOST; line++) {
+        if (line == SAMPLE) sample = end;
+        end += strcspn(end, "\n");
+        end += *end == '\n';
+    }
+    g_auto(Text) copy = { .file = g_strdup(""), .data = g_strndup(text->data, (gsize)((*end ? sample : end) - text->data)) };
+    g_auto(Sheet) table = { 0 };
+    guint ends[2];
+    uint64_t id;
+    copy.next = copy.data;
+    if (!sheet_read(&table, &copy, 2, NULL) || !table.rows) return (Look){ .separator = sheet_separator(text, 2) };
+    guint last = table.rows - 1;
+    const char *first = sheet_cell(&table, last, 0), *second = sheet_cell(&table, last, 1);
+    Look look = { .separator = table.separator, .titled = pair_ends_find(&table, ends, false) != SHEET_NONE };
+    look.titled = look.titled || (table.width > 1 && !cell_is_quantity(sheet_cell(&table, 0, 0)) && last &&
+                                  !cell_is_quantity(sheet_cell(&table, 0, 1)) && cell_whole(first, &id) &&
+                                  cell_whole(second, &id) && cell_whole(sheet_cell(&table, 1, 0), &id) &&
+                                  !cell_is_quantity(sheet_cell(&table, 0, 2)));
+    look.links = last && sheet_count(&table, last) == sheet_count(&table, last - 1) && !is_decimal(first) &&
+                 !is_decimal(second) && cell_is_quantity(sheet_cell(&table, last, 2)) &&
+                 sheet_count(&table, 0) + 1 >= sheet_count(&table, last) && table.width < 8;
+    look.matrix = !*end && latencies_is_matrix(&table);
+    return look;
+}
+
 /* Returns the set of formats that the content of the file allows, with one bit per format.  `name` is the set of
  * formats that the file name allows. */
 static unsigned fits_content(Text *text, unsigned name)
 {
-    unsigned fits = fits_opening(text->data);
+    unsigned fits = fits_opening(text->data), sparse = name & (BIT(FORMAT_ADJLIST) | BIT(FORMAT_MATRIX_MARKET));
     if (fits || *text->data == '<') return fits;
-    Text copy = *text;
-    g_auto(Csv) table = { 0 };
-    csv_start(&table, &copy);
-    bool matrix = latencies_is_matrix(text), blanks = table.separator == ' ' || table.separator == '\t';
+    if (sparse) return sparse;
+    bool networkx = g_strstr_len(text->data, 500, "\n# GMT ") != NULL;         /* the comment of write_adjlist() */
+    Look look = look_at(text);
+    bool matrix = look.matrix, blanks = look.separator == ' ' || look.separator == '\t';
     Shape shape = shape_of(text);
-    bool commas = table.separator == ',' && (shape.weights || (shape.attributes && shape.first == 2));
+    if (networkx && !name) return BIT(FORMAT_ADJLIST);
+    bool commas = look.separator == ',' && (shape.weights || (shape.attributes && shape.first == 2));
     if (matrix && (shape.titles || !blanks)) return BIT(FORMAT_MATRIX);
-    if (!blanks && !commas) return BIT(FORMAT_CSV);
+    if ((!blanks && !commas) || (look.titled && !matrix && !(name & BIT(FORMAT_SIF)))) return BIT(FORMAT_CSV);
     fits = fits_shape(&shape) | (matrix ? BIT(FORMAT_MATRIX) : 0);
-    if (table.separator == '\t' && shape.names && !matrix) fits = BIT(FORMAT_CSV);
+    if (look.separator == '\t' && shape.names && !matrix) fits = BIT(FORMAT_CSV);
+    if (!fits && look.links && !(name & BIT(FORMAT_SIF))) return BIT(FORMAT_CSV);
+    /* Nothing tells the header of Orbis from a link, so the name of the file must say that it has one. */
+    g_autofree char *base = g_path_get_basename(text->file), *lower = g_ascii_strdown(base, -1);
+    if (!strstr(lower, "orbis")) fits &= ~BIT(FORMAT_ORBIS);
     /* The content does not identify a SIF file, and does not always tell CSV from an edge list.  So also allow these
      * formats if the file name suggests them. */
-    return fits | (name & BIT(FORMAT_SIF)) | (fits && !matrix ? name & (BIT(FORMAT_CSV) | BIT(FORMAT_EDGELIST)) : 0);
+    unsigned lists = BIT(FORMAT_CSV) | (fits == BIT(FORMAT_CSV) && shape.most > 3 ? 0 : BIT(FORMAT_EDGELIST));
+    return fits | (name & BIT(FORMAT_SIF)) | (fits && !matrix ? name & lists : 0);
 }
 
 static char *names_of(unsigned fits)
@@ -202,6 +280,9 @@ bool topology_guess(const char *path, TopologyFormat *format, char **reason, GEr
     g_auto(Text) text = { 0 };
     if (!text_open(&text, path, error)) return false;
     unsigned name = fits_name(path), content = fits_content(&text, name);
+    /* The endings of lists and tables are used for each other. */
+    const unsigned lists = BIT(FORMAT_EDGELIST) | BIT(FORMAT_CSV) | BIT(FORMAT_MATRIX) | BIT(FORMAT_LIGHTNING);
+    if (!(name & content) && !(name & ~lists) && content && !(content & ~(lists | BIT(FORMAT_MATRIX_MARKET)))) name = 0;
     unsigned both = name ? name & content : content;
     if (!both || (both & (both - 1))) return undecided(path, name, content, error);
     *format = (TopologyFormat)g_bit_nth_lsf(both, -1);

@@ -4,6 +4,7 @@
 
 #include "core/error.h"
 #include "core/suggest.h"
+#include "core/table/sheet.h"
 #include "graph/format/load.h"
 
 #define EARTH_KM 6371.0088              /* mean radius of the earth */
@@ -55,6 +56,12 @@ static bool great_circle(const Topology *topology, double *out_ns, GError **erro
 static const LinkColumn *find_column(const Topology *topology, const char *attribute, GError **error)
 {
     const LinkColumn *column = topology_column(topology, attribute);
+    g_autofree char *key = title_key(attribute, false);
+    for (guint i = 0; !column && *key && i < 2 * topology->columns->len; i++) {
+        const LinkColumn *other = topology->columns->pdata[i % topology->columns->len];
+        g_autofree char *title = title_key(other->name, i >= topology->columns->len);
+        if (strcmp(title, key) == 0) column = other;
+    }
     if (column) return column;
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     for (guint i = 0; i < topology->columns->len; i++)
@@ -80,6 +87,7 @@ static char *value_ns(const LinkColumn *column, uint32_t place, double factor, d
 {
     g_autoptr(GError) reason = NULL;
     const char *text = column->texts ? column->texts[place] : NULL;
+    if (text && cell_is_missing(text)) text = NULL;
     double number = column->values ? column->values[place] : NAN;
     bool bare = !text || parse_number(text, &number, NULL);
     if (!bare && !parse_quantity(text, UNIT_TIME, ns, &reason))
@@ -102,6 +110,7 @@ bool topology_latencies(const Topology *topology, const char *attribute, const c
     if (strcmp(attribute, "great-circle") == 0) return great_circle(topology, out_ns, error);
     const LinkColumn *column = find_column(topology, attribute, error);
     if (!column || !find_unit(unit, &factor, error)) return false;
+    if (!factor) find_unit(title_unit(column->name, UNIT_TIME), &factor, NULL);
     for (NodeId a = 0; a < graph->nodes; a++)
         for (uint32_t i = graph->first[a]; i < graph->first[a + 1]; i++) {
             g_autofree char *wrong = value_ns(column, i, factor, &out_ns[i]);
@@ -135,7 +144,8 @@ static const char *unit_in_name(const char *name)
         if (end > length && g_str_has_suffix(lower, units[i].name) && strchr("_ ([-", lower[end - length - 1]))
             return units[i].name;
     }
-    return "UNIT";
+    const char *spelled = title_unit(name, UNIT_TIME);
+    return spelled && strlen(spelled) == 2 ? spelled : "UNIT";
 }
 
 char *topology_latency_hint(const Topology *topology)

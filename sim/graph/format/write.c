@@ -22,6 +22,7 @@ typedef struct {
     bool directed;              /* true if both directions of each link are written, because their values differ */
     bool latencies;             /* at least one link has a latency */
     const LinkColumn *weights;  /* first link attribute that has a number for every link; NULL: none */
+    GHashTable *labels;         /* set of the labels written so far; only if the form needs labels */
     unsigned attributes;        /* number of attributes written for the current node or link */
 } Out;
 
@@ -35,6 +36,7 @@ struct Form {
     const char *link_end;                   /* text after a link's attributes */
     const char *list_end;                   /* text after the last attribute; NULL: none */
     const char *tail;
+    bool needs_labels;                      /* true if NetworkX needs a unique label for each node */
     bool joins_x_and_y;                     /* true if one attribute, `pos`, contains both coordinates */
     /* Writes one attribute; only GraphML uses `id`.  This function is NULL if the format has no attributes. */
     void (*attribute)(const Out *out, const char *id, const char *name, const char *value, bool is_number);
@@ -95,9 +97,13 @@ static void gml_attribute(const Out *out, const char *id, const char *name, cons
 {
     g_autofree char *encoded = entities_encode(value);
     /* A key in GML must start with a letter.  Replace all characters other than letters and digits by "_". */
-    fputs(g_ascii_isalpha(*name) ? " " : " column", out->file);
+    bool reserved = strcmp(name, "source") == 0 || strcmp(name, "target") == 0;
+    fputs(g_ascii_isalpha(*name) && !reserved ? " " : " column", out->file);
     for (; *name; name++) fputc(g_ascii_isalnum(*name) ? *name : '_', out->file);
-    fprintf(out->file, is_number ? " %s" : " \"%s\"", encoded);
+    /* A number with an exponent needs a point. */
+    const char *exponent = is_number && !strchr(value, '.') ? strchr(value, 'e') : NULL;
+    if (exponent) fprintf(out->file, " %.*s.0%s", (int)(exponent - value), value, exponent);
+    else fprintf(out->file, is_number ? " %s" : " \"%s\"", encoded);
 }
 
 /* Starts a file in the format DOT of Graphviz: https://graphviz.org/doc/info/lang.html */
@@ -136,7 +142,7 @@ static void edges_head(const Out *out)
 static const Form forms[] = {
     { ".graphml", graphml_head, .node = "    <node id=\"%u\">", .node_end = "</node>\n", .attribute = graphml_attribute,
       .link = "    <edge source=\"%u\" target=\"%u\">", .link_end = "</edge>\n", .tail = "  </graph>\n</graphml>\n" },
-    { ".gml", gml_head, .node = "  node [ id %u", .node_end = " ]\n", .attribute = gml_attribute,
+    { ".gml", gml_head, .node = "  node [ id %u", .node_end = " ]\n", .attribute = gml_attribute, .needs_labels = true,
       .link = "  edge [ source %u target %u", .link_end = " ]\n", .tail = "]\n" },
     { ".dot", dot_head, .node = "  %u", .node_end = ";\n", .attribute = dot_attribute, .joins_x_and_y = true,
       .link = "  %u -- %u", .arc = "  %u -> %u", .link_end = ";\n", .list_end = "]", .tail = "}\n" },
@@ -177,11 +183,24 @@ static void put_place(Out *out, double x, double y)
     }
 }
 
+/* The label is the name or the number of the node.  A repeated name gets the number after it. */
+static void put_unique_label(Out *out, NodeId v)
+{
+    char *label = out->topology->names ? clean(out->topology->names[v]) : g_strdup_printf("%u", v);
+    while (g_hash_table_contains(out->labels, label)) {
+        g_autofree char *taken = label;
+        label = g_strdup_printf("%s (%u)", taken, v);
+    }
+    g_hash_table_add(out->labels, label);
+    put(out, "name", "label", label, false);
+}
+
 static void put_node(Out *out, NodeId v)
 {
     const Topology *topology = out->topology;
     fprintf(out->file, out->form->node, v);
-    if (topology->names) put(out, "name", "label", topology->names[v], false);
+    if (out->labels) put_unique_label(out, v);
+    else if (topology->names) put(out, "name", "label", topology->names[v], false);
     if (topology->x) put_place(out, topology->x[v], topology->y[v]);
     put_end(out, out->form->node_end);
 }
@@ -309,6 +328,8 @@ bool topology_write(const Topology *topology, const char *path, GError **error)
     Out out = { .form = form, .topology = topology, .graph = all ? all : topology->graph };
     for (uint32_t i = 0; i < out.graph->first[out.graph->nodes] && !out.latencies; i++)
         out.latencies = out.graph->links[i].latency != 0;
+    g_autoptr(GHashTable) labels = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    if (form->needs_labels) out.labels = labels;
     out.directed = directions_differ(&out);
     out.weights = weights_of(topology, out.graph);
     return write_or_nothing(&out, path, error);

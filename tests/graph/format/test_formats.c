@@ -65,12 +65,12 @@ static void tables_of_links_are_read(void)
         { "a.tsv", "a\tb c\nb c\td\n", "csv: a b c d; 0-1; 1-2" },
         /* No nodes: coordinates, and columns without known names */
         { "a.csv", "Oslo,59.9,10.7\nRome,41.9,12.5\n",
-          "a.csv:2: '59.9' in column 2 is not a node id; rename the two columns with the nodes of a link to source "
+          "a.csv:1: '59.9' in column 2 is not a node id; rename the two columns with the nodes of a link to source "
           "and target" },
         { "a.csv", "p,q,r,s\n1,2,3,4\n",
-          "a.csv:2: the columns are p, q, r, s; rename the two with the nodes of a link to source and target" },
+          "a.csv:1: the columns are p, q, r, s; rename the two with the nodes of a link to source and target" },
         { "a.csv", "a,b,1.5\nb,\"c\",\"2,5\"\n",
-            "a.csv:2: this number has a decimal comma, but line 2 has a decimal point; use the same character in the "
+            "a.csv:2: this number has a decimal comma, but line 1 has a decimal point; use the same character in the "
             "whole file" },
     };
     compare(rows, G_N_ELEMENTS(rows));
@@ -89,6 +89,10 @@ static void lists_of_links_are_read(void)
         { "a.txt", "5 4\n0 1\n1 2\n2 3\n3 4\n", "edgelist: 0 1 2 3 4; 0-1; 1-2; 2-3; 3-4" },
         { "a.txt", "3 3\n0 1 7\n0 2 8\n1 2 9\n", "edgelist: 0 1 2; 0-1 weight=7; 0-2 weight=8; 1-2 weight=9" },
         { "a.edgelist", "4 3\n0 1\n0 2\n1 2\n", "edgelist: 0 1 2 3 4; 0-1; 0-2; 1-2; 3-4" },
+        { "a.adjlist", "2 1\n1 {'w': 4}\n1 0\n7 0\n", "adjlist: 1 2 7; 0-1 w=4" },
+        { "a.mtx", "%%MatrixMarket matrix array real symmetric\n3 3\n0\n5\n0\n0\n6\n0\n",
+          "matrix-market: 1 2 3; 0-1 weight=5; 1-2 weight=6" },
+        { "a.edges", "% KONECT\n1 2 5 100\n2 3 6 200\n", "csv: 1 2 3; 0-1 weight=5 column4=100; 1-2 weight=6 column4=200" },
         { "a.sif", "1 pp 2\n1 pp 3 4\n", "sif: 1 2 3 4; 0-1 relation=pp; 0-2 relation=pp; 0-3 relation=pp" },
     };
     compare(rows, G_N_ELEMENTS(rows));
@@ -124,6 +128,8 @@ static void graphml_gexf_and_sndlib_are_read(void)
           "edgedefault='undirected'><node id='a'/><node id='b'/><edge source='a' target='b'><data key='l'>5</data>"
           "</edge></graph></graphml>",
           "graphml: a b; 0-1 latency=5" },
+        { "a.graphml", GRAPHML "<graph><node id='g'><graph><node id='a'/><node id='b'/><edge source='a' target='b'/>"
+          "</graph></node></graph></graphml>", "graphml: a b; 0-1" },
         /* yEd */
         { "a.graphml", GRAPHML "<key id='d6' for='node' yfiles.type='nodegraphics'/><key id='d9' for='edge' "
           "yfiles.type='edgegraphics'/><graph edgedefault='directed'><node id='n0'><data key='d6'><y:ShapeNode>"
@@ -172,6 +178,9 @@ static void json_dot_and_gml_are_read(void)
         { "a.dot", "graph \"x y\" {\n  rankdir=LR; node [shape=box] edge [ms=1]\n  // a comment\n  a [label=\"A "
           "\\\"1\\\"\", pos=\"1,2!\"];\n  a -- b -- {c; d} [ms=5]\n  subgraph cluster_0 { b -- e:n }\n}\n",
           "dot: A \"1\"@1,2 b@nan,nan c@nan,nan d@nan,nan e@nan,nan; 0-1 ms=5; 1-2 ms=5; 1-3 ms=5; 1-4 ms=1" },
+        { "a.gv", "// x\nDiGraph\n{ Edge [w=3] {a a} -> b }", "dot: a b; 0-1 w=3" },
+        { "a.json", "{\"a\": {\"b\": {\"w\": 2}}, \"b\": {}}", "json: a b; 0-1 w=2" },
+        { "a.json", "{\"edges\": [[1, 2, 5], [2, 3, 6]]}", "json: 1 2 3; 0-1 weight=5; 1-2 weight=6" },
         { "a.gv", "digraph { a -> b; b -> a [w=2] }", "dot: a b; 0-1 w=nan" },
         /* GML with entities, and coordinates as a list as from NetworkX */
         { "a.gml", "graph [ node [ id 0 label \"Z&#252;rich &auml;&amp;&x;\" pos 1.5 pos 2 ] node [ id 7 label \"b\" "

@@ -278,7 +278,7 @@ static void changes_of_a_copy_do_not_affect_the_original(void)
 static void formats_are_detected_from_the_content(void)
 {
     static const struct { const char *text; TopologyFormat format; const char *message; } rows[] = {
-        { "0 1\n1 2\n", FORMATS, "can be edgelist or orbis" },
+        { "0 1\n1 2\n", FORMAT_EDGELIST, NULL },
         { "# c\n0 1\n1 2\n", FORMAT_EDGELIST, NULL },
         { "0 1 5\n1 2 6\n", FORMAT_EDGELIST, NULL },
         { "a b 5\nb c 6\n", FORMAT_ROCKETFUEL, NULL },

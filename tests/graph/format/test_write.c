@@ -100,7 +100,8 @@ static void a_graph_without_attributes_is_written(void)
                        "<graphml xmlns=\"http://graphml.graphdrawing.org/xmlns\">\n"
                        "  <graph edgedefault=\"undirected\">\n    <node id=\"0\"></node>\n    <node id=\"1\"></node>\n"
                        "    <edge source=\"0\" target=\"1\"></edge>\n  </graph>\n</graphml>\n" },
-        { "b.gml", "graph [\n  directed 0\n  node [ id 0 ]\n  node [ id 1 ]\n  edge [ source 0 target 1 ]\n]\n" },
+        { "b.gml", "graph [\n  directed 0\n  node [ id 0 label \"0\" ]\n  node [ id 1 label \"1\" ]\n"
+                   "  edge [ source 0 target 1 ]\n]\n" },
         { "b.dot", "graph {\n  0;\n  1;\n  0 -- 1;\n}\n" },
         { "b.edges", "# 2 nodes, undirected; a b\n0 1\n" },
     };

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What `topology` shows of files that are not, or not only, graphs: latencies, places, classes, traces and values. */
+#pragma once
+#include <glib.h>
+#include <stdbool.h>
+
+/* Prints one line of the output of `topology`. */
+void topology_row(const char *name, const char *format, ...) G_GNUC_PRINTF(2, 3);
+
+/* Shows a file that is certainly no graph: cities, classes, a trace of churn, or coordinates with titles.  These
+ * functions return false and print nothing if the file has other content. */
+bool topology_show_table(const char *path);
+
+/* Shows a matrix or a list of latencies. */
+bool topology_show_latencies(const char *path, bool after_graph);
+
+/* Shows any other table that a scenario can use. */
+bool topology_show_rest(const char *path);

@@ -1,0 +1,144 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Numbers, quantities and missing values in the cells of a table. */
+#include <math.h>
+#include <string.h>
+
+#include "core/spelling.h"
+#include "core/table/sheet.h"
+
+enum { DECIMAL = 1, THOUSANDS };        /* values of Sheet.doubts */
+
+bool cell_is_missing(const char *cell)
+{
+    static const char *const words[] = {
+        "-", "--", "---", "–", "—", "−", "?", ".", "na", "n/a", "n.a.", "n.a", "#n/a", "#nv", "<na>", "nan", "-nan",
+        "null", "none", "nil", "\\n", "missing", "#value!", "#div/0!",
+    };
+    if (g_ascii_isdigit(*cell)) return false;
+    for (size_t i = 0; i < G_N_ELEMENTS(words); i++)
+        if (g_ascii_strcasecmp(cell, words[i]) == 0) return true;
+    return !*cell;
+}
+
+bool cell_is_quantity(const char *cell)
+{
+    Numeral numeral;
+    return numeral_read(cell, &numeral) && (!*numeral.rest || unit_is_known(numeral.rest));
+}
+
+bool cell_whole(const char *cell, uint64_t *out)
+{
+    uint64_t whole = 0;
+    const char *p = cell;
+    for (; g_ascii_isdigit(*p); p++) {
+        if (whole > (G_MAXUINT64 - (uint64_t)(*p - '0')) / 10) return false;
+        whole = whole * 10 + (uint64_t)(*p - '0');
+    }
+    if (p == cell) return false;
+    if (*p && strcmp(p, ".0") != 0) {
+        double value;           /* numpy.savetxt() writes 1.000000000000000000e+00; but 1e5 can be a name */
+        if (*p != '.' || !strstr(p, "e+") || !text_is_number(cell, &value) || value != floor(value) || value > 0x1p53)
+            return false;
+        whole = (uint64_t)value;
+    }
+    *out = whole;
+    return true;
+}
+
+/* What the other numbers of a table say about a number such as 1,200. */
+typedef struct {
+    bool same, other;           /* some number certainly has this decimal mark, or the other one */
+    bool hundreds;              /* a column has such a number and a whole number from 100 to 999 */
+} Evidence;
+
+static Evidence evidence_for(const Sheet *table, char mark)
+{
+    Evidence evidence = { false };
+    for (guint column = 0; column < table->width && !evidence.same; column++) {
+        bool doubtful = false, hundreds = false, thousands = false;
+        for (guint row = 0; row < table->rows && !evidence.same; row++) {
+            Numeral n;
+            const char *cell = sheet_cell(table, row, column);
+            if (!numeral_read(cell, &n) || (*n.rest && !unit_is_known(n.rest))) continue;
+            if (n.doubtful) doubtful |= n.mark == mark;
+            else if (n.mark) *(n.mark == mark ? &evidence.same : &evidence.other) = true;
+            else if (strlen(n.plain) == 3) hundreds = true;
+            else if (strlen(n.plain) > 6 && strchr(cell, mark)) hundreds = true;        /* such as 1,200,000 */
+            else thousands |= strlen(n.plain) > 3;
+        }
+        evidence.hundreds |= doubtful && hundreds && !thousands;
+    }
+    return evidence;
+}
+
+static char decide(Sheet *table, const char *cell, const Numeral *numeral)
+{
+    Evidence evidence = evidence_for(table, numeral->mark);
+    if (evidence.same) return DECIMAL;
+    bool comma = numeral->mark == ',';
+    bool thousands = evidence.other || (comma && (evidence.hundreds || table->separator == ','));
+    Numeral whole = *numeral;
+    numeral_as_thousands(&whole);
+    g_autofree char *small = format_number(g_ascii_strtod(numeral->plain, NULL));
+    if (comma || thousands || evidence.hundreds)
+        sheet_note(table, "'%s' is ambiguous and is read as %s, not as %s; to be sure, write numbers without a "
+                   "separator of thousands", cell, thousands ? whole.plain : small, thousands ? small : whole.plain);
+    return thousands ? THOUSANDS : DECIMAL;
+}
+
+static bool check_mark(Sheet *table, guint row, char mark, GError **error)
+{
+    bool comma = mark == ',';
+    unsigned *seen = comma ? &table->commas : &table->points, other = comma ? table->points : table->commas;
+    if (!*seen) *seen = sheet_row(table, row)->line;
+    return !other || sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "this number has a decimal %s, but line %u has a "
+                                 "decimal %s; use the same character in the whole file", comma ? "comma" : "point",
+                                 other, comma ? "point" : "comma");
+}
+
+bool sheet_numeral(Sheet *table, guint row, guint column, double *out, const char **rest, GError **error)
+{
+    const char *cell = sheet_cell(table, row, column);
+    Numeral numeral;
+    *rest = "";
+    if (!numeral_read(cell, &numeral)) {
+        if (!text_is_number(cell, out)) *out = NAN, *rest = cell;       /* a number with very many digits */
+        return true;
+    }
+    if (numeral.doubtful) {
+        char *doubt = &table->doubts[numeral.mark == ','];
+        if (!*doubt) *doubt = decide(table, cell, &numeral);
+        if (*doubt == THOUSANDS) numeral_as_thousands(&numeral);
+    }
+    *out = g_ascii_strtod(numeral.plain, NULL);
+    if (!isfinite(*out)) *out = NAN;
+    *rest = numeral.rest;
+    return !numeral.mark || check_mark(table, row, numeral.mark, error);
+}
+
+bool sheet_number(Sheet *table, guint row, guint column, const char *what, double *out, GError **error)
+{
+    const char *rest;
+    if (!sheet_numeral(table, row, column, out, &rest, error)) return false;
+    if (!isnan(*out) && !*rest) return true;
+    const char *cell = sheet_cell(table, row, column);
+    if (!*cell) return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "%s missing; write a number", what);
+    return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "%s '%s' is not a finite number", what, cell);
+}
+
+bool sheet_quantity(Sheet *table, guint row, guint column, Unit unit, double *out, GError **error)
+{
+    const char *cell = sheet_cell(table, row, column), *rest;
+    double value;
+    g_autoptr(GError) reason = NULL;
+    if (parse_quantity(cell, unit, out, NULL) && !strchr(cell, '.') && (unit != UNIT_SHARE || !table->titles))
+        return true;
+    if (!sheet_numeral(table, row, column, &value, &rest, error)) return false;
+    const char *titled = !*rest && table->titles && column < table->width ? title_unit(table->titles[column], unit) : NULL;
+    g_autofree char *number = isnan(value) ? NULL : format_number(value);
+    g_autofree char *text = number ? g_strchomp(g_strjoin(" ", number, titled ? titled : rest, NULL)) : g_strdup(cell);
+    if (parse_quantity(text, unit, out, &reason)) return true;
+    bool bare = number && table->titles && !*rest && !titled && (unit != UNIT_SHARE || value > 1);
+    return sheet_fault(table, row, reason->code, error, "%s%s", reason->message,
+                       bare ? "; the unit can also stand in the title of the column, in brackets" : "");
+}

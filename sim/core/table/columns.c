@@ -1,0 +1,261 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The header of a table, and its columns by name. */
+#include <string.h>
+
+#include "core/spelling.h"
+#include "core/table/sheet.h"
+
+enum { HEADER_LATEST = 20, TITLES_MOST = 1000 };
+
+/* Returns the last word of a title, or what stands in brackets at its end; free it.  Sets *before to the length of the
+ * text before it. */
+static char *last_part(const char *title, size_t *before)
+{
+    size_t end = strlen(title), start = end;
+    bool framed = end && strchr(")]", title[end - 1]);
+    while (start && !strchr(framed ? "([" : " _-.,", title[start - 1])) start--;
+    *before = start;
+    char *part = g_strstrip(g_strndup(title + start, end - start - (framed && end > start)));
+    if (g_str_has_prefix(part, "in ")) memmove(part, part + 3, strlen(part + 3) + 1);
+    return part;
+}
+
+const char *title_unit(const char *title, Unit unit)
+{
+    size_t before;
+    g_autofree char *part = last_part(title, &before);
+    const char *name = unit_spelled(part, unit);
+    bool framed = before && strchr("([", title[before - 1]);
+    if (unit == UNIT_TIME && name && !framed) {
+        /* rtt_min is a minimum, and "US" a country. */
+        if (g_ascii_strcasecmp(part, "min") == 0 || strcmp(part, "US") == 0 || (!before && !part[1])) return NULL;
+        if (strcmp(name, "d") == 0 && !g_str_has_suffix(part, "s")) return NULL;
+    }
+    if (!name && unit == UNIT_TIME && strlen(title) > 2 && g_str_has_suffix(title, "Ms")) return "ms";
+    if (!name && unit == UNIT_BANDWIDTH) {
+        g_autofree char *lower = g_ascii_strdown(part, -1);
+        if (g_str_has_suffix(lower, "bps") && !strstr(part, "Bps")) name = unit_spelled(lower, unit);
+    }
+    return name;
+}
+
+/* Returns the words of a title in lower case, each with a | before and after it. */
+static char *words_of(const char *title, size_t length)
+{
+    GString *words = g_string_new("|");
+    g_autofree char *part = g_strndup(title, length), *tidy = name_tidy(part);
+    const char *start = tidy ? tidy : part;
+    for (const char *p = start; *p; p++) {
+        bool letter = g_ascii_isalnum(*p) || (guchar)*p >= 0x80;
+        bool begins = p > start && g_ascii_isupper(*p) && g_ascii_islower(p[-1]);
+        if ((!letter || begins) && words->str[words->len - 1] != '|') g_string_append_c(words, '|');
+        if (letter) g_string_append_c(words, g_ascii_tolower(*p));
+    }
+    if (words->str[words->len - 1] != '|') g_string_append_c(words, '|');
+    return g_string_free(words, FALSE);
+}
+
+char *title_key(const char *title, bool bare)
+{
+    size_t before = 0, kept = 0;
+    g_autofree char *part = bare ? last_part(title, &before) : NULL;
+    bool cut = before > 1 && (strchr("([", title[before - 1]) || unit_is_known(part));
+    char *key = words_of(title, cut ? before : strlen(title));
+    if (cut && g_str_has_suffix(key, "|in|")) key[strlen(key) - 3] = '\0';
+    for (const char *p = key; *p; p++)
+        if (*p != '|') key[kept++] = *p;
+    key[kept] = '\0';
+    return key;
+}
+
+/* True if `title` is `name`; with `loosely`, if one of its words is. */
+static bool has_name(const char *title, const char *name, bool loosely)
+{
+    if (strlen(title) > 200) return false;
+    if (!loosely) {
+        g_autofree char *whole = title_key(title, false), *bare = title_key(title, true);
+        return strcmp(whole, name) == 0 || strcmp(bare, name) == 0;
+    }
+    g_autofree char *words = words_of(title, strlen(title)), *word = g_strdup_printf("|%s|", name);
+    return strlen(name) > 2 && strstr(words, word);
+}
+
+static bool is_taken(const guint *found, guint count, guint column)
+{
+    for (guint i = 0; i < count; i++)
+        if (found[i] == column) return true;
+    return false;
+}
+
+/* Finds the columns whose titles stand in `row`.  True if only optional ones are missing. */
+static bool match_titles(const Sheet *table, guint row, const SheetColumn *wanted, guint count, guint *found)
+{
+    guint cells = MIN(sheet_count(table, row), TITLES_MOST);
+    bool all = true;
+    for (guint i = 0; i < count; i++) found[i] = SHEET_NONE;
+    for (int loosely = 0; loosely < 2; loosely++)
+        for (guint i = 0; i < count; i++) {
+            g_auto(GStrv) names = g_strsplit(wanted[i].names, "|", -1);
+            for (char **name = names; *name && found[i] == SHEET_NONE; name++)
+                for (guint c = 0; c < cells && found[i] == SHEET_NONE; c++) {
+                    const char *title = sheet_cell(table, row, c);
+                    if (*title && !g_ascii_isdigit(*title) && !is_taken(found, count, c) &&
+                        has_name(title, *name, loosely)) found[i] = c;
+                }
+            if (loosely) all = all && (wanted[i].optional || found[i] != SHEET_NONE);
+        }
+    return all;
+}
+
+/* True if the row has a value: a number, a date, or the bandwidth "unlimited". */
+static bool has_value(const Sheet *table, guint row)
+{
+    for (guint c = 0; c < sheet_count(table, row); c++) {
+        const char *cell = sheet_cell(table, row, c);
+        if (cell_is_quantity(cell) || (g_ascii_isdigit(*cell) && strpbrk(cell, ":-/.°")) ||
+            g_ascii_strcasecmp(cell, "unlimited") == 0) return true;
+    }
+    return false;
+}
+
+guint sheet_find_header(const Sheet *table, const SheetColumn *wanted, guint count, guint *found)
+{
+    for (guint row = 0, values = 0; row < MIN(table->rows, HEADER_LATEST) && values < 4; row++) {
+        if (has_value(table, row)) values++;
+        else if (match_titles(table, row, wanted, count, found)) return row;
+    }
+    return SHEET_NONE;
+}
+
+static bool repeats_header(const Sheet *table, guint row)
+{
+    for (guint c = 0; c < table->width; c++)
+        if (strcmp(sheet_cell(table, row, c), table->titles[c]) != 0) return false;
+    return true;
+}
+
+/* If the first row has only units, adds them to the titles and returns true. */
+static bool take_units(Sheet *table)
+{
+    guint empty = 0;
+    if (table->rows < 2) return false;
+    for (int pass = 0; pass < 2; pass++) {
+        for (guint c = 0; c < table->width; c++) {
+            g_autofree char *copy = g_strdelimit(g_strdup(sheet_cell(table, 0, c)), "()[]", ' ');
+            const char *unit = g_strstrip(copy);
+            if (!*unit || strcmp(unit, "-") == 0) empty++;
+            else if (!unit_is_known(unit) || (!unit[1] && g_ascii_isalpha(*unit) && *unit != 's')) return false;
+            else if (pass) {
+                g_autofree char *title = table->titles[c];
+                table->titles[c] = g_strdup_printf("%s (%s)", title, unit);
+            }
+        }
+        if (!pass && (!empty || empty == table->width || strcmp(sheet_cell(table, 0, 0), "us") == 0)) return false;
+    }
+    return true;
+}
+
+guint sheet_take_header(Sheet *table, guint row)
+{
+    if (row) sheet_note(table, "the text above line %u is ignored", sheet_row(table, row)->line);
+    guint count = sheet_count(table, row), below = row + 1 < table->rows ? sheet_count(table, row + 1) : 0;
+    guint moved = below == count + 1 && *sheet_cell(table, row, count - 1) && *sheet_cell(table, row + 1, count);
+    for (guint r = row + 2; moved && r < MIN(table->rows, row + HEADER_LATEST); r++)
+        moved = sheet_count(table, r) == below;
+    if (row || moved) table->width = count + moved;
+    table->titles = g_new0(char *, table->width + 1);
+    for (guint c = 0; c < table->width; c++)
+        table->titles[c] = c < moved ? g_strdup("") : g_strdup(sheet_cell(table, row, c - moved));
+    table->top += row + 1;
+    table->rows -= row + 1;
+    if (take_units(table)) table->top++, table->rows--;
+    if (!table->width || strlen(table->titles[table->width > 1]) < 2) return moved;
+    guint kept = 0;
+    for (guint r = 0; r < table->rows; r++)
+        if (!repeats_header(table, r)) g_array_index(table->kept, SheetRow, table->top + kept++) = *sheet_row(table, r);
+    table->rows = kept;
+    return moved;
+}
+
+bool sheet_is_index(const Sheet *table, guint column)
+{
+    static const char *const names[] = { "", "unnamed0", "index", "no", "nr", "row", NULL };
+    g_autofree char *key = title_key(table->titles[column], false);
+    uint64_t number;
+    if (!g_strv_contains(names, key)) return false;
+    for (guint row = 0; row < MIN(table->rows, HEADER_LATEST); row++)
+        if (!cell_whole(sheet_cell(table, row, column), &number)) return false;
+    return true;
+}
+
+void sheet_role(Sheet *table, const char *what, guint column)
+{
+    g_string_append_printf(table->roles, "%s%s: column ", table->roles->len ? ", " : "", what);
+    if (table->titles && column < table->width && *table->titles[column])
+        g_string_append_printf(table->roles, "'%s'", table->titles[column]);
+    else g_string_append_printf(table->roles, "%u", column + 1);
+}
+
+/* True for the header ",0,1" that pandas writes for columns without names. */
+static bool has_numbered_header(const Sheet *table)
+{
+    uint64_t number;
+    for (guint c = 1; c < table->width; c++)
+        if (!cell_whole(sheet_cell(table, 0, c), &number) || number != c - 1) return false;
+    return table->width > 1 && table->rows > 1 && !*sheet_cell(table, 0, 0) && strcmp(sheet_cell(table, 1, 0), "0") == 0;
+}
+
+/* Gives the columns that have no known title to the roles that have no column, if only one way is possible. */
+static bool assign_others(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error)
+{
+    guint unused = 0, open = 0, required = 0, next = 0;
+    for (guint c = 0; c < table->width; c++) unused += !is_taken(found, count, c) && !sheet_is_index(table, c);
+    for (guint i = 0; i < count; i++) {
+        open += found[i] == SHEET_NONE;
+        required += found[i] == SHEET_NONE && !wanted[i].optional;
+    }
+    guint spare = unused - MIN(unused, required);
+    for (guint i = 0; i < count; i++) {
+        if (found[i] != SHEET_NONE || (wanted[i].optional && !spare)) continue;
+        if (unused < required || unused > open) {
+            if (wanted[i].optional) continue;
+            g_autofree char *all = g_strjoinv(", ", table->titles);
+            return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, error, "the columns are %s; give the column with "
+                               "the %s the title '%.*s'", all, wanted[i].what, (int)strcspn(wanted[i].names, "|"),
+                               wanted[i].names);
+        }
+        spare -= wanted[i].optional;
+        while (is_taken(found, count, next) || sheet_is_index(table, next)) next++;
+        found[i] = next;
+        if (count > 1) sheet_note(table, "the column '%s' is read as the %s", table->titles[next], wanted[i].what);
+    }
+    return true;
+}
+
+bool sheet_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error)
+{
+    guint header = sheet_find_header(table, wanted, count, found), required = 0;
+    bool named = header != SHEET_NONE;
+    if (!named && table->rows && (!has_value(table, 0) || has_numbered_header(table)))
+        match_titles(table, header = 0, wanted, count, found);
+    for (guint i = 0; i < count; i++) required += !wanted[i].optional;
+    if (header != SHEET_NONE) {
+        guint moved = sheet_take_header(table, header);
+        for (guint i = 0; i < count; i++) found[i] += found[i] == SHEET_NONE ? 0 : moved;
+        if (!named && !assign_others(table, wanted, count, found, error)) return false;
+    } else {
+        /* Optional columns at the end can be in some rows only.  Others are present if the table is wide enough. */
+        guint spare = table->width - MIN(table->width, required), next = 0, left = required;
+        for (guint i = 0; i < count; i++) {
+            bool present = !wanted[i].optional || !left || spare;
+            spare -= wanted[i].optional && spare;
+            left -= !wanted[i].optional;
+            found[i] = present ? next++ : SHEET_NONE;
+        }
+    }
+    for (guint i = 0; i < count; i++) {
+        if (found[i] < table->width) sheet_role(table, wanted[i].what, found[i]);
+        if (!wanted[i].optional) table->needed = MAX(table->needed, found[i] + 1);
+    }
+    return true;
+}

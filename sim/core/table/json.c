@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/table/json.h"
+
+#include <string.h>
+
+enum { DEPTH_MOST = 100, DIGITS_MOST = 18 };
+
+bool json_begins(const char *text)
+{
+    text += strspn(text, " \t\r\n");
+    if (*text != '{' && *text != '[') return false;
+    char next = text[1 + strspn(text + 1, " \t\r\n")];
+    return *text == '{' ? next == '"' || next == '\'' || next == '}' : next == '{' || next == '[';
+}
+
+/* Returns the end of the string that starts at `p`. */
+static const char *string_end(const char *p)
+{
+    char quote = *p++;
+    while (*p && *p != quote) p += 1 + (*p == '\\' && p[1] && quote == '"');
+    return p + (*p != '\0');
+}
+
+/* Appends a number or a word in the form that the parser needs. */
+static void append_word(GString *out, const char *word, size_t length)
+{
+    static const char *const words[][2] = {
+        { "NaN", "null" }, { "None", "null" }, { "True", "true" }, { "False", "false" }, { "Infinity", "\"inf\"" },
+        { "-Infinity", "\"-inf\"" },
+    };
+    for (size_t i = 0; g_ascii_isupper(word[*word == '-']) && i < G_N_ELEMENTS(words); i++)
+        if (strlen(words[i][0]) == length && strncmp(word, words[i][0], length) == 0) {
+            g_string_append(out, words[i][1]);
+            return;
+        }
+    bool large = length > DIGITS_MOST && strspn(word, "-0123456789") == length;
+    if (large) g_string_append_c(out, '"');
+    g_string_append_len(out, word, (gssize)length);
+    if (large) g_string_append_c(out, '"');
+}
+
+/* Returns the text as a list of its values in strict JSON, with the same lines.  Returns NULL if the brackets are too
+ * deep for the parser, which is recursive. */
+static GString *strict_json(Text *text)
+{
+    g_autoptr(GString) out = g_string_new("[");
+    unsigned depth = 0, values = 0;
+    text->line = 1;
+    for (const char *p = text->data, *end; *p; p = end) {
+        size_t word = strspn(p, "+-.0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz");
+        bool comment = *p == '#' || (*p == '/' && (p[1] == '/' || p[1] == '*'));
+        const char *close = comment && *p == '/' && p[1] == '*' ? strstr(p + 2, "*/") : NULL;
+        end = close ? close + 2 : comment && p[1] == '*' ? p + strlen(p) : comment ? p + strcspn(p, "\n")
+            : *p == '"' || *p == '\'' ? string_end(p) : p + MAX(word, 1);
+        if ((*p == '{' || *p == '[') && !depth++ && values++) g_string_append_c(out, ',');
+        if ((*p == '}' || *p == ']') && depth) depth--;
+        if (depth > DEPTH_MOST) return NULL;
+        if (word) append_word(out, p, word);
+        else if (!comment) g_string_append_len(out, p, end - p);
+        for (const char *q = p; q < end; q++) {
+            text->line += *q == '\n';
+            if (comment && *q == '\n') g_string_append_c(out, '\n');
+        }
+    }
+    g_string_append_c(out, ']');
+    return g_steal_pointer(&out);
+}
+
+JsonNode *json_load(Text *text, GError **error)
+{
+    g_autoptr(GString) strict = strict_json(text);
+    if (!strict) return text_fault(text, SIM_ERROR_SYNTAX, error, "more than %d nested brackets", DEPTH_MOST), NULL;
+    g_autoptr(JsonParser) parser = json_parser_new();
+    g_autoptr(GError) reason = NULL;
+    if (!json_parser_load_from_data(parser, strict->str, (gssize)strict->len, &reason)) {
+        const char *what = strstr(reason->message, "Parse error: ");
+        if (g_str_has_prefix(reason->message, "<data>:"))
+            text->line = (unsigned)g_ascii_strtoull(reason->message + strlen("<data>:"), NULL, 10);
+        return text_fault(text, SIM_ERROR_SYNTAX, error, "invalid JSON: %s",
+                          what ? what + strlen("Parse error: ") : reason->message), NULL;
+    }
+    JsonArray *values = json_list(json_parser_get_root(parser));
+    text->line = 1;
+    if (!values) return text_fault(text, SIM_ERROR_SYNTAX, error, "invalid JSON: a bracket too many"), NULL;
+    return json_node_copy(json_array_get_length(values) == 1 ? json_array_get_element(values, 0)
+                                                             : json_parser_get_root(parser));
+}
+
+char *json_value_text(JsonNode *node)
+{
+    if (!node || json_node_is_null(node)) return NULL;
+    if (!JSON_NODE_HOLDS_VALUE(node)) return json_to_string(node, FALSE);
+    GType type = json_node_get_value_type(node);
+    if (type == G_TYPE_STRING) return g_utf8_make_valid(json_node_get_string(node), -1);
+    if (type == G_TYPE_BOOLEAN) return g_strdup(json_node_get_boolean(node) ? "true" : "false");
+    if (type == G_TYPE_INT64) return g_strdup_printf("%" G_GINT64_FORMAT, json_node_get_int(node));
+    return format_number(json_node_get_double(node));
+}
+
+JsonNode *json_member_among(JsonObject *from, const char *names)
+{
+    char name[32];
+    for (const char *p = names; from && *p; p += *p == '|') {
+        size_t length = strcspn(p, "|");
+        g_strlcpy(name, p, MIN(length + 1, sizeof name));
+        JsonNode *found = json_object_get_member(from, name);
+        if (found) return found;
+        p += length;
+    }
+    return NULL;
+}

@@ -1,0 +1,211 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Finds the table in the lines of a file: leaves out titles, remarks, and empty rows and columns. */
+#include <string.h>
+
+#include "core/file.h"
+#include "core/spelling.h"
+#include "core/table/json.h"
+#include "core/table/split.h"
+
+enum { TITLES_MOST = 20 };
+
+/* What a row contains. */
+typedef struct { guint filled, numbers, first; } Content;
+
+static Content content_of(const Sheet *table, guint row)
+{
+    Content content = { 0 };
+    for (guint column = 0; column < sheet_count(table, row); column++) {
+        const char *cell = sheet_cell(table, row, column);
+        if (!*cell) continue;
+        if (!content.filled++) content.first = column;
+        content.numbers += cell_is_quantity(cell) || cell_is_missing(cell);
+    }
+    return content;
+}
+
+/* The number of cells of a row up to its last filled one. */
+static guint extent(const Sheet *table, guint row)
+{
+    guint count = sheet_count(table, row);
+    while (count && !*sheet_cell(table, row, count - 1)) count--;
+    return count;
+}
+
+static void drop_empty_rows(Sheet *table)
+{
+    guint kept = 0;
+    for (guint row = 0; row < table->rows; row++)
+        if (extent(table, row)) g_array_index(table->kept, SheetRow, kept++) = *sheet_row(table, row);
+    table->rows = kept;
+}
+
+/* Returns the number of rows above the table.  They have one text; or they have fewer cells than a row of texts below
+ * them, which is followed by numbers. */
+static guint count_titles(const Sheet *table)
+{
+    Content rows[TITLES_MOST];
+    guint count = MIN(table->rows, TITLES_MOST), most = 0, titles = 0;
+    for (guint row = 0; row < count; row++) {
+        rows[row] = content_of(table, row);
+        if (row && (rows[row].numbers || table->separator != ' ')) most = MAX(most, rows[row].filled);
+    }
+    if (!most && count > 1) most = rows[count - 1].filled;
+    while (most > 1 && titles + 1 < count && rows[titles].filled == 1 && !rows[titles].numbers &&
+           !(most == 2 && rows[titles].first > rows[titles + 1].first)) titles++;
+    while (most == 1 && titles + 2 < count && !rows[titles].numbers && !rows[titles + 1].numbers) titles++;
+    for (guint row = titles; row + 1 < count; row++) {
+        guint cells = sheet_count(table, row), below = sheet_count(table, row + 1);
+        bool fits = table->separator != ' ' || cells == below || cells + 1 == below;
+        if (!rows[row].numbers && rows[row].filled > 1 && rows[row].filled + 1 >= most && fits && rows[row + 1].numbers)
+            return row;
+        bool narrow = table->separator == ' ' ? cells != sheet_count(table, count - 1) : rows[row].filled + 1 < most ||
+                      cells < below;
+        if (!narrow || cell_is_quantity(sheet_cell(table, row, rows[row].first))) break;
+    }
+    /* Between blanks, a title has as many cells as words. */
+    bool words = table->separator == ' ' && titles + 2 < count && !rows[titles].numbers && rows[titles + 1].numbers &&
+                 rows[titles].filled > most;
+    return titles + words;
+}
+
+/* True if the last row is a remark such as "Source: …", or a sum. */
+static bool ends_with_remark(const Sheet *table)
+{
+    static const char *const sums[] = { "total", "totals", "sum", "summe", "gesamt", "average", "grandtotal", NULL };
+    if (table->rows < 3) return false;
+    guint last = table->rows - 1;
+    Content content = content_of(table, last), top = content_of(table, 0);
+    const char *cell = sheet_cell(table, last, content.first);
+    for (guint column = 0; column < sheet_count(table, 0); column++)
+        if (strcmp(cell, sheet_cell(table, 0, column)) == 0) return false;      /* the label of a row of a matrix */
+    g_autofree char *key = title_key(cell, false);
+    if (g_strv_contains(sums, key)) return content.filled < top.filled && content.numbers + 1 == content.filled;
+    bool apart = sheet_row(table, last)->line > sheet_row(table, last - 1)->line + 1;
+    bool values = top.filled > 1 || (strchr(cell, ':') && content_of(table, last - 1).numbers);
+    return values && content.filled == 1 && !content.numbers && !g_ascii_isdigit(*cell) &&
+           (apart || (strchr(cell, ' ') && !strpbrk(cell, ",;\t")) || g_str_has_suffix(cell, "."));
+}
+
+static void find_columns(Sheet *table)
+{
+    guint left = G_MAXUINT, right = 0;
+    for (guint row = 0; row < table->rows; row++) {
+        guint first = 0;
+        while (first < left && !*sheet_cell(table, row, first)) first++;
+        left = first;
+        if (sheet_count(table, row) > right) right = MAX(right, extent(table, row));
+    }
+    if (!table->rows) return;
+    table->left = left;
+    table->width = MIN(sheet_count(table, 0), right - left);
+}
+
+static void keep_all(Sheet *table)
+{
+    g_array_set_size(table->kept, 0);
+    g_array_append_vals(table->kept, table->written->data, table->written->len);
+    table->rows = table->written->len;
+    table->top = table->left = 0;
+}
+
+bool sheet_read(Sheet *table, Text *text, guint least, GError **error)
+{
+    table->text = text;
+    table->notes = g_string_new(text->converted ? TEXT_CONVERTED : NULL);
+    table->roles = g_string_new(NULL);
+    table->cells = g_array_new(FALSE, FALSE, sizeof(guint32));
+    table->written = g_array_new(FALSE, FALSE, sizeof(SheetRow));
+    table->kept = g_array_new(FALSE, FALSE, sizeof(SheetRow));
+    table->json = json_begins(text->data);
+    if ((table->json && !sheet_from_json(text, error)) || !sheet_split(table, least, error)) return false;
+    keep_all(table);
+    drop_empty_rows(table);
+    guint titles = table->json ? 0 : count_titles(table), remarks = 0;
+    if (titles) sheet_note(table, "the text above line %u is ignored", sheet_row(table, titles)->line);
+    table->top = titles;
+    table->rows -= titles;
+    for (; !table->json && remarks < TITLES_MOST && ends_with_remark(table); remarks++) table->rows--;
+    if (remarks) sheet_note(table, "the text below line %u is ignored", sheet_row(table, table->rows - 1)->line);
+    find_columns(table);
+    return true;
+}
+
+bool sheet_open(Sheet *table, const char *path, guint least, GError **error)
+{
+    return text_open(&table->own, path, error) && sheet_read(table, &table->own, least, error);
+}
+
+bool sheet_restore_square(Sheet *table, int extra)
+{
+    const GArray *all = table->written;
+    guint width = all->len ? g_array_index(all, SheetRow, 0).count : 0;
+    if (width < 2 || (gint64)all->len != (gint64)width + extra || (table->rows == all->len && table->width == width))
+        return false;
+    for (guint row = 0; row < all->len; row++)
+        if (g_array_index(all, SheetRow, row).count != width) return false;
+    keep_all(table);
+    table->width = width;
+    g_string_assign(table->notes, table->text->converted ? TEXT_CONVERTED : "");
+    return true;
+}
+
+void sheet_clear(Sheet *table)
+{
+    if (table->cells) {
+        g_string_free(table->notes, TRUE);
+        g_string_free(table->roles, TRUE);
+        g_array_unref(table->cells);
+        g_array_unref(table->written);
+        g_array_unref(table->kept);
+    }
+    g_strfreev(table->titles);
+    text_clear(&table->own);
+    *table = (Sheet){ 0 };
+}
+
+char *sheet_name(const Sheet *table, guint row, guint column)
+{
+    const char *cell = sheet_cell(table, row, column);
+    char *tidy = name_tidy(cell);
+    return tidy ? tidy : g_strdup(cell);
+}
+
+bool sheet_check_row(const Sheet *table, guint row, guint least, GError **error)
+{
+    guint count = sheet_count(table, row);
+    if (count >= least && (count <= table->width || extent(table, row) <= table->width)) return true;
+    return sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
+                       "this line has %u field%s, but the first line has %u; use the same number in all lines", count,
+                       count == 1 ? "" : "s", table->width);
+}
+
+bool sheet_fault(const Sheet *table, guint row, SimError code, GError **error, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    g_autofree char *what = g_strdup_vprintf(format, args);
+    va_end(args);
+    Text at = { .file = table->text->file, .line = table->text->line };
+    if (row == SHEET_NONE && table->titles) at.line = g_array_index(table->kept, SheetRow, table->top - 1).line;
+    else if (table->rows) at.line = sheet_row(table, row < table->rows ? row : 0)->line;
+    if (!table->json) return text_fault(&at, code, error, "%s", what);
+    at.line = 1;
+    if (row == SHEET_NONE) return text_fault(&at, code, error, "in the JSON: %s", what);
+    return text_fault(&at, code, error, "entry %u of the JSON: %s", row + 1, what);
+}
+
+void sheet_note(Sheet *table, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    g_autofree char *note = g_strdup_vprintf(format, args), *shown = error_text(note);
+    va_end(args);
+    if (!strstr(table->notes->str, shown))
+        g_string_append_printf(table->notes, "%s%s", table->notes->len ? "; " : "", shown);
+}
+
+void sheet_tell(const Sheet *table)
+{
+    file_note(table->text->file, table->notes->str, table->roles->str);
+}

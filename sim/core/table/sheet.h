@@ -1,0 +1,146 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The reader of all tables: CSV, TSV, columns between blanks, Markdown and JSON, as people and programs save them.
+ *
+ * It settles encoding, separator, quotes, titles above and remarks below the table, empty rows and columns, the header,
+ * and the decimal mark.  A loader asks for its columns by name, and for the values in them:
+ *
+ *     static const SheetColumn wanted[] = { { "node", "node|name|id", false }, { "weight", "weight|stake", false } };
+ *     g_auto(Sheet) table = { 0 };
+ *     guint at[2];
+ *     if (!sheet_open(&table, path, 2, error) || !sheet_columns(&table, wanted, 2, at, error)) return false;
+ *     for (guint row = 0; row < table.rows; row++)
+ *         if (!sheet_check_row(&table, row, table.needed, error) ||
+ *             !sheet_number(&table, row, at[1], "weight", &weight, error)) return false;
+ *     sheet_tell(&table);
+ *
+ * Errors have the form "FILE:LINE: cause; remedy".
+ */
+#pragma once
+#include "core/text.h"
+
+#define SHEET_NONE G_MAXUINT            /* in place of a column that the table does not have */
+
+typedef struct { guint32 first, count; unsigned line; } SheetRow;       /* `count` cells, from cells[first] on */
+
+typedef struct {
+    Text *text;
+    guint rows, width;          /* size of the table; the header is no row once it has been taken */
+    guint needed;               /* set by sheet_columns(): a row needs this many cells */
+    char **titles;              /* the header, `width` texts and NULL; NULL: it has none, or has not been taken */
+    char separator;             /* ' ': blanks; '\n': the table has one column */
+    GString *notes;             /* what was guessed or ignored, separated by "; " */
+    GString *roles;             /* set by sheet_columns(): which column was taken for what */
+    /* The other members are private. */
+    Text own;
+    GArray *cells;              /* array of guint32: the position of each cell in text->data */
+    GArray *written, *kept;     /* arrays of SheetRow: all rows of the file, and those of the table */
+    guint top, left;            /* the first row in `kept` and the first column that belong to the table */
+    bool json;
+    unsigned points, commas;    /* line of the first number with a decimal point, and with a decimal comma; or 0 */
+    char doubts[2];             /* how 1.200 and 1,200 are read; 0: not yet decided */
+    char date_order;            /* how 01/02/2024 is read; 0: not yet decided */
+} Sheet;
+
+/* Reads a file, or the rest of a text, which it changes and does not own.  `least` is the number of columns that the
+ * caller needs at least; with 1, the line "21,5" is one number.  Call sheet_clear() also after a failure. */
+bool sheet_open(Sheet *table, const char *path, guint least, GError **error);
+bool sheet_read(Sheet *table, Text *text, guint least, GError **error);
+void sheet_clear(Sheet *table);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Sheet, sheet_clear)
+
+/* Returns the separator that sheet_read() would find. */
+char sheet_separator(const Text *text, guint least);
+
+static inline const SheetRow *sheet_row(const Sheet *table, guint row)
+{
+    return &g_array_index(table->kept, SheetRow, table->top + row);
+}
+
+/* The number of cells in a row, including empty ones. */
+static inline guint sheet_count(const Sheet *table, guint row)
+{
+    guint count = sheet_row(table, row)->count;
+    return count - MIN(count, table->left);
+}
+
+/* A cell without quotes and without blanks around it; "" if the row has no such cell, or `column` is SHEET_NONE. */
+static inline const char *sheet_cell(const Sheet *table, guint row, guint column)
+{
+    if (column >= sheet_count(table, row)) return "";
+    return table->text->data + g_array_index(table->cells, guint32, sheet_row(table, row)->first + table->left + column);
+}
+
+/* A cell as a name (see name_tidy()).  Free it. */
+char *sheet_name(const Sheet *table, guint row, guint column);
+
+/* Checks that the row has at least `least` cells, and nothing to the right of the table. */
+bool sheet_check_row(const Sheet *table, guint row, guint least, GError **error);
+
+/* Sets *error for the line of a row, and returns false.  With SHEET_NONE, it is the line of the header. */
+bool sheet_fault(const Sheet *table, guint row, SimError code, GError **error, const char *format, ...)
+    G_GNUC_PRINTF(5, 6);
+void sheet_note(Sheet *table, const char *format, ...) G_GNUC_PRINTF(2, 3);
+
+/* Passes the notes to file_note(), for loaders that have no notes of their own. */
+void sheet_tell(const Sheet *table);
+
+/* If the rows of the file, with its empty ones, are `extra` more than its columns, and some of them were left out,
+ * takes them all and returns true.  A matrix can have empty rows. */
+bool sheet_restore_square(Sheet *table, int extra);
+
+/* ---- columns ---- */
+
+typedef struct {
+    const char *what;           /* the role of the column in messages, such as "latitude" */
+    const char *names;          /* its titles, the best first, in lower case and only letters and digits: "lat|y" */
+    bool optional;
+} SheetColumn;
+
+/* Takes the header, if there is one, and sets found[i] to the column of wanted[i], or to SHEET_NONE.  Without known
+ * titles, the columns are in the order of `wanted`.  Fails if a column is missing or cannot be identified. */
+bool sheet_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error);
+
+/* Returns the first row near the top that has a title for each column that is not optional, and sets `found`.  Returns
+ * SHEET_NONE if there is none. */
+guint sheet_find_header(const Sheet *table, const SheetColumn *wanted, guint count, guint *found);
+
+/* Makes this row the header.  Removes the rows above it, a row of units below it, and its repetitions.  Adds the title
+ * "" if the header leaves out the column of row names, as R does, and then returns 1: the columns have moved. */
+guint sheet_take_header(Sheet *table, guint row);
+
+/* True if the column only numbers the rows, as pandas and R write it.  Needs a header. */
+bool sheet_is_index(const Sheet *table, guint column);
+
+/* Adds "WHAT: column 'TITLE'" to table->roles. */
+void sheet_role(Sheet *table, const char *what, guint column);
+
+/* Returns a title in lower case, with only its letters and digits, and without its unit if `bare`.  Free it. */
+char *title_key(const char *title, bool bare);
+
+/* Returns the unit in a title such as "delay_ms" or "Upload (Mbps)", as unit_spelled() does; NULL if it has none. */
+const char *title_unit(const char *title, Unit unit);
+
+/* ---- cells ---- */
+
+/* True for an empty cell, N/A, NaN, a dash and the like. */
+bool cell_is_missing(const char *cell);
+
+/* True if the cell is a number, in any notation, with or without a unit. */
+bool cell_is_quantity(const char *cell);
+
+/* True if the cell is a whole number, also if it is written as 3.0 or 3e0. */
+bool cell_whole(const char *cell, uint64_t *out);
+
+/* Reads the number at the start of a cell, with the decimal mark of the table, and sets *rest to the text after it.
+ * Sets *out to NaN if the cell does not start with a finite number.  Fails if the table mixes decimal marks. */
+bool sheet_numeral(Sheet *table, guint row, guint column, double *out, const char **rest, GError **error);
+
+/* Reads a number without a unit.  `what` describes it in the error message. */
+bool sheet_number(Sheet *table, guint row, guint column, const char *what, double *out, GError **error);
+
+/* Reads a quantity like parse_quantity().  The unit stands in the cell or in the title of the column. */
+bool sheet_quantity(Sheet *table, guint row, guint column, Unit unit, double *out, GError **error);
+
+/* Reads a date, a time of day or both, as ns since 1970 or since midnight; UTC unless the cell names an offset.  Sets
+ * *out to -1 if the cell is none of these.  Fails if day and month cannot be told apart in the whole column. */
+bool sheet_date(Sheet *table, guint row, guint column, SimTime *out, GError **error);

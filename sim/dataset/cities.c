@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "dataset/cities.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "core/table/sheet.h"
+
+enum { NAME, LATITUDE, LONGITUDE, WEIGHT, COLUMNS };
+
+static const SheetColumn wanted[COLUMNS] = {
+    { "name", "name|city|place|town|label|location|site|region|node|capital|stadt|ort|ville", true },
+    { "latitude", "latitude|lat|breite|breitengrad|latitud|y", false },
+    { "longitude", "longitude|lon|lng|long|länge|längengrad|longitud|x", false },
+    { "weight", "weight|population|pop|inhabitants|nodes|count|share|stake|users|peers|einwohner|gewicht", true },
+};
+
+/* Reads degrees, also as 59.9° N and 59°54′36″N.  `sides` has the letters of the positive and the negative side. */
+static bool read_degrees(Sheet *table, guint row, guint column, const char *sides, double *out, GError **error)
+{
+    const char *rest, *what = wanted[*sides == 'N' ? LATITUDE : LONGITUDE].what;
+    if (!sheet_numeral(table, row, column, out, &rest, error)) return false;
+    if (isnan(*out) || !*rest) return sheet_number(table, row, column, what, out, error);
+    for (int part = 60; ; part *= 60) {
+        rest += strspn(rest, "°º′″’”'\" ");
+        if (!g_ascii_isdigit(*rest) || part > 3600) break;
+        *out += copysign(g_ascii_strtod(rest, (char **)&rest) / part, *out);
+    }
+    if (*rest == sides[1]) *out = -fabs(*out);
+    return !*rest || (strchr(sides, *rest) && !rest[1]) ||
+           sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "%s '%s' is not a number; write degrees, such as 59.91", what,
+                       sheet_cell(table, row, column));
+}
+
+static bool read_town(Sheet *table, guint row, const guint *at, Town *town, GError **error)
+{
+    const char *rest = "";
+    town->weight = 1;
+    if (!sheet_check_row(table, row, table->titles ? table->needed : table->width, error) ||
+        !read_degrees(table, row, at[LATITUDE], "NS", &town->latitude, error) ||
+        !read_degrees(table, row, at[LONGITUDE], "EW", &town->longitude, error)) return false;
+    if (at[WEIGHT] < table->width) {
+        if (!sheet_numeral(table, row, at[WEIGHT], &town->weight, &rest, error)) return false;
+        if ((isnan(town->weight) || (*rest && strcmp(rest, "%") != 0)) &&
+            !sheet_number(table, row, at[WEIGHT], "weight", &town->weight, error)) return false;
+    }
+    if (fabs(town->latitude) <= 90 && fabs(town->longitude) <= 180 && town->weight > 0) return true;
+    return sheet_fault(table, row, SIM_ERROR_RANGE, error, "'%s, %g, %g, %g' is out of range; use latitude -90 to 90, "
+                       "longitude -180 to 180 and a weight above 0", sheet_cell(table, row, at[NAME]), town->latitude,
+                       town->longitude, town->weight);
+}
+
+static void town_clear(gpointer town) { g_free(((Town *)town)->name); }
+
+GArray *cities_load(const char *path, GError **error)
+{
+    g_auto(Sheet) table = { 0 };
+    guint at[COLUMNS];
+    if (!sheet_open(&table, path, 2, error) || !sheet_columns(&table, wanted, COLUMNS, at, error)) return NULL;
+    if (!table.rows)
+        return text_fault(table.text, SIM_ERROR_SYNTAX, error,
+                          "no cities found; write lines 'NAME, LATITUDE, LONGITUDE, WEIGHT'"), NULL;
+    bool unnamed = table.width < COLUMNS && cell_is_quantity(sheet_cell(&table, 0, 0));
+    if (!table.titles && (table.width > COLUMNS || unnamed))
+        return sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error, "%u columns without titles; write 'NAME, LATITUDE, "
+                           "LONGITUDE, WEIGHT', or add a header with these words", table.width), NULL;
+    g_autoptr(GArray) towns = g_array_new(FALSE, FALSE, sizeof(Town));
+    g_array_set_clear_func(towns, town_clear);
+    for (guint row = 0; row < table.rows; row++) {
+        Town town;
+        if (table.titles && at[WEIGHT] != SHEET_NONE && cell_is_missing(sheet_cell(&table, row, at[WEIGHT]))) continue;
+        if (!read_town(&table, row, at, &town, error)) return NULL;
+        town.name = sheet_name(&table, row, at[NAME]);
+        g_array_append_val(towns, town);
+    }
+    if (!towns->len)
+        return sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error, "no city has a weight; add them, or remove the column"), NULL;
+    if (towns->len < table.rows) sheet_note(&table, "%u without a weight left out", table.rows - towns->len);
+    if (at[WEIGHT] >= table.width) sheet_note(&table, "no column 'weight', so all cities have the same weight");
+    sheet_tell(&table);
+    return g_steal_pointer(&towns);
+}

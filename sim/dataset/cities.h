@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Places on the earth, from a table with the columns name, latitude, longitude and weight. */
+#pragma once
+#include "core/error.h"
+
+typedef struct {
+    char *name;                 /* "" if the table has no names */
+    double latitude, longitude; /* degrees */
+    double weight;              /* above 0; 1 if the table has no weights */
+} Town;
+
+/* Returns an array of Town, which owns the names.  On failure, returns NULL and sets *error (SIM_ERROR_FILE, SYNTAX or
+ * RANGE). */
+GArray *cities_load(const char *path, GError **error);

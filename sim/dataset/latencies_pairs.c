@@ -1,0 +1,242 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Reads a list of pairs of places with their latencies. */
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/compare.h"
+#include "core/spelling.h"
+#include "core/suggest.h"
+#include "dataset/latencies_form.h"
+#include "dataset/pair_ends.h"
+
+enum { HEADER_LATEST = 10 };
+
+typedef struct {
+    const LatencyFile *file;
+    Sheet *table;
+    GError **error;
+    GHashTable *ids;            /* maps the name of a place to (its number + 1); the keys are stored in `names` */
+    GPtrArray *names;           /* names of the places, in the order of the file */
+    GArray *samples;            /* array of Sample, one per line with a value */
+} Reader;
+
+typedef struct { double value; uint32_t from, to; } Sample;         /* `value` is first, for compare_doubles() */
+
+/* Returns the number of the place with this name.  A new name gets a new number. */
+static uint32_t row_of(Reader *reader, const char *name)
+{
+    gpointer known = g_hash_table_lookup(reader->ids, name);
+    if (known) return GPOINTER_TO_UINT(known) - 1;
+    uint64_t number;
+    g_autofree char *tidy = strchr(name, '.') && cell_whole(name, &number) ? g_strdup_printf("%" G_GUINT64_FORMAT, number)
+                                                                         : name_tidy(name);
+    if (tidy) return row_of(reader, tidy);
+    char *copy = g_strdup(name);
+    g_ptr_array_add(reader->names, copy);
+    g_hash_table_insert(reader->ids, copy, GUINT_TO_POINTER(reader->names->len));
+    return reader->names->len - 1;
+}
+
+static int by_pair(const void *a, const void *b)
+{
+    const Sample *x = a, *y = b;
+    return x->from != y->from ? compare_u32(&x->from, &y->from) : compare_u32(&x->to, &y->to);
+}
+
+static double reduce(Sample *samples, guint count, Repeats repeats)
+{
+    if (count == 1) return samples->value;
+    double sum = 0;
+    for (guint i = 0; i < count; i++) sum += samples[i].value;
+    if (repeats == REPEATS_MEAN) return sum / count;
+    qsort(samples, count, sizeof *samples, compare_doubles);
+    if (repeats == REPEATS_MIN) return samples->value;
+    return (samples[(count - 1) / 2].value + samples[count / 2].value) / 2;
+}
+
+/* Compares two names that are whole numbers. */
+static int by_number(const void *a, const void *b)
+{
+    uint64_t x = 0, y = 0;
+    parse_count(*(char *const *)a, &x, NULL);
+    parse_count(*(char *const *)b, &y, NULL);
+    return compare_u64(&x, &y);
+}
+
+/* If the names of all places are whole numbers, sorts the places by these numbers. */
+static void sort_rows(Reader *reader)
+{
+    GPtrArray *names = reader->names;
+    uint64_t number;
+    for (guint i = 0; i < names->len; i++)
+        if (!parse_count(names->pdata[i], &number, NULL)) return;
+    g_ptr_array_sort(names, by_number);
+    g_autofree uint32_t *new_of = g_new(uint32_t, names->len);
+    for (guint i = 0; i < names->len; i++) new_of[row_of(reader, names->pdata[i])] = i;
+    for (guint i = 0; i < reader->samples->len; i++) {
+        Sample *sample = &g_array_index(reader->samples, Sample, i);
+        sample->from = new_of[sample->from];
+        sample->to = new_of[sample->to];
+    }
+}
+
+/* True if some pair has values for both directions. */
+static bool has_both_directions(const Latencies *l)
+{
+    for (size_t i = 0; i < l->rows; i++)
+        for (size_t j = 0; j < i; j++)
+            if (!isnan(l->cells[i * l->rows + j]) && !isnan(l->cells[j * l->rows + i])) return true;
+    return false;
+}
+
+/* Makes a matrix of all pairs that were read.  The matrix takes the names of the places from the reader. */
+static Latencies *join_pairs(Reader *reader)
+{
+    uint32_t rows = reader->names->len, pairs = 0;
+    GArray *samples = reader->samples;
+    if (rows < 2)
+        return error_set(reader->error, SIM_ERROR_SYNTAX, "%s: only %u place%s; add at least 2 places",
+                         reader->table->text->file, rows, rows == 1 ? "" : "s"), NULL;
+    sort_rows(reader);
+    g_autoptr(Latencies) l = latencies_new(rows, g_new(double, (size_t)rows * rows));
+    for (size_t i = 0; i < (size_t)rows * rows; i++) l->cells[i] = NAN;
+    g_ptr_array_add(reader->names, NULL);
+    l->names = (char **)g_ptr_array_steal(reader->names, NULL);
+    g_array_sort(samples, by_pair);             /* stable: the values of a pair stay in the order of the file */
+    for (guint i = 0, count; i < samples->len; i += count, pairs++) {
+        Sample *first = &g_array_index(samples, Sample, i);
+        for (count = 1; i + count < samples->len && by_pair(first, first + count) == 0; ) count++;
+        if (count > 1 && reader->file->repeats == REPEATS_REFUSE)
+            return error_set(reader->error, SIM_ERROR_SYNTAX,
+                             "%s: the pair from %s to %s has %u values; add repeats = min, mean or median",
+                             reader->table->text->file, l->names[first->from], l->names[first->to], count), NULL;
+        l->cells[(size_t)first->from * rows + first->to] = reduce(first, count, reader->file->repeats);
+    }
+    g_string_append_printf(l->notes, "%u rows, %u pairs from %u lines", rows, pairs, reader->table->rows);
+    if (pairs < samples->len) g_string_append(l->notes, ", repeated pairs combined");
+    if (!has_both_directions(l)) {
+        latencies_fill_reverse(l);
+        g_string_append(l->notes, ", each value is used for both directions");
+    }
+    return g_steal_pointer(&l);
+}
+
+static bool add_pair(Reader *reader, guint row, const guint *columns)
+{
+    Sheet *table = reader->table;
+    const char *from = sheet_cell(table, row, columns[0]), *to = sheet_cell(table, row, columns[1]);
+    Sample sample;
+    if (!*from || !*to)
+        return sheet_fault(table, row, SIM_ERROR_SYNTAX, reader->error,
+                           "a place of the pair has no name; write both names");
+    if (!latency_value(table, row, columns[2], reader->file, &sample.value, reader->error)) return false;
+    sample.from = row_of(reader, from);
+    sample.to = row_of(reader, to);
+    if (!isnan(sample.value)) g_array_append_val(reader->samples, sample);
+    return reader->names->len <= LATENCIES_MOST_ROWS ||
+           sheet_fault(table, row, SIM_ERROR_RANGE, reader->error, "more than %u places", LATENCIES_MOST_ROWS);
+}
+
+/* Returns the cell of a row that has this title; if there is none, one that differs only in case, blanks or unit. */
+static guint find_title(const Sheet *table, guint row, const char *title)
+{
+    g_autofree char *key = title_key(title, false);
+    for (int loosely = 0; loosely < 3; loosely++)
+        for (guint c = 0; c < sheet_count(table, row); c++) {
+            g_autofree char *other = loosely ? title_key(sheet_cell(table, row, c), loosely == 2) : NULL;
+            if (other ? *key && strcmp(other, key) == 0 : strcmp(sheet_cell(table, row, c), title) == 0) return c;
+        }
+    return SHEET_NONE;
+}
+
+/* Finds the three columns that the user has named. */
+static bool find_named_columns(const Reader *reader, guint *columns)
+{
+    Sheet *table = reader->table;
+    const char *const titles[] = { reader->file->from, reader->file->to, reader->file->value };
+    guint header = 0;
+    while (header < MIN(table->rows, HEADER_LATEST) && find_title(table, header, titles[0]) == SHEET_NONE) header++;
+    if (header == MIN(table->rows, HEADER_LATEST)) header = 0;
+    for (int i = 0; i < 3; i++) columns[i] = find_title(table, header, titles[i]);
+    guint moved = sheet_take_header(table, header);
+    for (int i = 0; i < 3; columns[i++] += moved) {
+        if (columns[i] != SHEET_NONE) continue;
+        g_autofree char *hint = suggest_among(titles[i], table->titles, table->width);
+        return sheet_fault(table, SHEET_NONE, SIM_ERROR_UNKNOWN, reader->error, "unknown column '%s'%s", titles[i], hint);
+    }
+    return true;
+}
+
+/* The higher the result, the more likely the column has the typical latency of a pair; 0: it has not. */
+static int rank_value(const char *title)
+{
+    static const struct { const char *part; int points; } parts[] = {
+        { "latency", 4 }, { "delay", 4 }, { "rtt", 4 }, { "ping", 4 }, { "value", 2 }, { "avg", 3 }, { "mean", 3 },
+        { "average", 3 }, { "median", 2 }, { "p50", 2 }, { "max", -9 }, { "dev", -9 }, { "std", -9 }, { "jitter", -9 },
+        { "loss", -9 }, { "count", -9 }, { "p9", -9 }, { "timestamp", -9 }, { "min", -1 },
+    };
+    g_autofree char *key = title_key(title, false);
+    int rank = title_unit(title, UNIT_TIME) != NULL;
+    for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) rank += strstr(key, parts[i].part) ? parts[i].points : 0;
+    return MAX(rank, 0);
+}
+
+/* Finds the three columns by their titles.  Without known titles, the table must have three columns. */
+static bool find_columns(const Reader *reader, guint *columns)
+{
+    Sheet *table = reader->table;
+    guint header = pair_ends_find(table, columns, true), others = 0, equals = 0;
+    bool named = header != SHEET_NONE;
+    guint moved = sheet_take_header(table, named ? header : 0), first = table->width > 3 && sheet_is_index(table, 0);
+    int best = -1;
+    if (table->width < 3)
+        return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->error, "the first line has fewer than three "
+                           "column names; use a matrix, or a table with the columns from, to and value");
+    bool value_first = !named && rank_value(table->titles[first]) > 3 && !rank_value(table->titles[first + 2]);
+    for (guint i = 0; i < 2; i++) columns[i] = named ? columns[i] + moved : first + value_first + i;
+    for (guint c = first; c < table->width; c++) {
+        if (c == columns[0] || c == columns[1]) continue;
+        int rank = rank_value(table->titles[c]);
+        others++;
+        equals = rank == best ? equals + 1 : rank > best ? 1 : equals;
+        if (rank > best) best = rank, columns[2] = c;
+    }
+    if (named && others > 1 && best && equals == 1)
+        sheet_note(table, "the column '%s' is read as the latency", table->titles[columns[2]]);
+    if (others == 1 || (named && best > 0 && equals == 1)) return true;
+    g_autofree char *all = g_strjoinv(", ", table->titles);
+    return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->error,
+                       "the columns are %s; set 'from', 'to' and 'value' to three of them", all);
+}
+
+/* Notes if the title of the values names another unit than the scenario. */
+static void check_unit(Sheet *table, const char *title, const LatencyFile *file)
+{
+    const char *unit = title_unit(title, UNIT_TIME);
+    g_autofree char *one = g_strconcat("1 ", unit, NULL);
+    double ns;
+    if (unit && file->unit_ns && parse_quantity(one, UNIT_TIME, &ns, NULL) && ns != file->unit_ns)
+        sheet_note(table, "the title '%s' says %s, but the unit of the scenario is used", title, unit);
+}
+
+Latencies *latencies_of_pairs(Sheet *table, bool titles, const LatencyFile *file, GError **error)
+{
+    static const char *const roles[] = { "from", "to", "latency" };
+    g_autoptr(GHashTable) ids = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GArray) samples = g_array_new(FALSE, FALSE, sizeof(Sample));
+    Reader reader = { .file = file, .table = table, .error = error, .ids = ids, .names = names, .samples = samples };
+    guint columns[] = { 0, 1, 2 };
+    if (titles && !(file->from ? find_named_columns(&reader, columns) : find_columns(&reader, columns))) return NULL;
+    guint width = table->rows ? MAX(table->width, sheet_count(table, 0)) : 3;
+    if (width < 3 && !titles)
+        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, error, "%u column%s; write 'from to value'", width,
+                           width == 1 ? "" : "s"), NULL;
+    for (int i = 0; i < 3; i++) sheet_role(table, roles[i], columns[i]);
+    if (titles && columns[2] < table->width) check_unit(table, table->titles[columns[2]], file);
+    guint least = MAX(columns[0], MAX(columns[1], columns[2])) + 1;
+    for (guint row = 0; row < table->rows; row++)
+        if (!sheet_check_row(table, row, least, error) || !add_pair(&reader, row, columns)) return NULL;
+    return join_pairs(&reader);
+}

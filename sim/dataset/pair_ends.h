@@ -1,0 +1,9 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The titles of the two columns that name the ends of a link, or the places of a latency. */
+#pragma once
+#include "core/table/sheet.h"
+
+/* Returns the row of the header that has such titles, and sets ends[0] and ends[1] to their columns.  Returns
+ * SHEET_NONE if there is none.  With `weak`, also accepts titles that can mean something else, such as a and b or
+ * start and end, but only in the first row. */
+guint pair_ends_find(const Sheet *table, guint ends[2], bool weak);
