@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "scenario/ini.h"
+
 static void block_clear(gpointer block) { g_string_free(((CommentBlock *)block)->text, TRUE); }
 
 GArray *comment_blocks(const char *scenario)
@@ -40,14 +42,25 @@ static const char *line_before(const char *scenario, const char *line)
     return line;
 }
 
+/* True if the line is the title of this section, in any spelling. */
+static bool opens(const char *line, const char *section)
+{
+    if (line[strspn(line, " \t")] != '[') return false;
+    Faults *ignored = faults_new("");
+    g_autoptr(Ini) file = ini_parse(line, strcspn(line, "\n"), ignored);
+    faults_free(ignored);
+    return file && file->sections->len && strcmp(((const Section *)file->sections->pdata[0])->title, section) == 0;
+}
+
 char *comment_above(const char *scenario, const char *section)
 {
-    g_autofree char *head = g_strdup_printf("[%s]", section);
+    const char *name = strchr(section, ' ') ? strchr(section, ' ') + 1 : section;
     GString *text = g_string_new(NULL);
     const char *line = NULL;
-    for (const char *at = scenario; !line && (at = strstr(at, head)); at++) {
+    for (const char *at = scenario; !line && *name && (at = strstr(at, name)); at++) {
+        if (at[strlen(name) + strspn(at + strlen(name), " \t")] != ']') continue;
         line = line_before(scenario, at + 1);
-        if (line + strspn(line, " \t") != at) line = NULL;
+        if (!opens(line, section)) line = NULL;
     }
     while (line && line > scenario) {
         line = line_before(scenario, line);

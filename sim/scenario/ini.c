@@ -3,6 +3,10 @@
 
 #include <string.h>
 
+#include "core/spelling.h"
+#include "core/text.h"
+#include "scenario/typed.h"
+
 typedef struct {
     Faults *faults;
     Ini *text;
@@ -100,6 +104,8 @@ static const char *title_fault(char *const *words, guint count)
     return NULL;
 }
 
+static bool is_comment(const char *text) { return *text == '#' || *text == ';' || g_str_has_prefix(text, "//"); }
+
 static void open_section(Reader *reader, const char *line)
 {
     const char *close = strchr(line, ']');
@@ -108,13 +114,14 @@ static void open_section(Reader *reader, const char *line)
         faults_add(reader->faults, reader->line, NULL, NULL, "']' missing in '%s'", line);
         return;
     }
-    if (close[1]) {
-        const char *rest = close + 1 + strspn(close + 1, " \t");
-        faults_add(reader->faults, reader->line, NULL, NULL, *rest == '#'
-                   ? "comment after a section title; move '%s' to its own line"
-                   : "text after a section title; move '%s' to its own line", rest);
-    }
+    const char *rest = close + 1 + strspn(close + 1, " \t");
+    if (*rest && !is_comment(rest))
+        faults_add(reader->faults, reader->line, NULL, NULL, "text after a section title; move '%s' to its own line", rest);
     g_autofree char *inside = g_strndup(line + 1, (size_t)(close - line - 1)), *copy = g_strdup(inside);
+    /* A no-break space can follow the first word, but it can also be part of a name. */
+    char *after = copy + strspn(copy, " \t");
+    while (*after && !blank_length(after)) after++;
+    memset(after, ' ', blank_length(after));
     char *words[3] = { NULL }, *next = copy;
     guint count = 0;
     while (count < 3 && (words[count] = strtok_r(next, " \t", &next))) count++;
@@ -123,7 +130,8 @@ static void open_section(Reader *reader, const char *line)
         faults_add(reader->faults, reader->line, *inside ? inside : NULL, NULL, "%s", wrong);
         return;
     }
-    Section section = ini_describe(reader->text, words[0], words[1], reader->line);
+    g_autofree char *usual = typed_word(words[0]);
+    Section section = ini_describe(reader->text, section_kind(usual) ? usual : words[0], words[1], reader->line);
     for (guint i = 0; i < reader->text->sections->len; i++) {
         const Section *first = reader->text->sections->pdata[i];
         if (strcmp(first->title, section.title) != 0) continue;
@@ -134,28 +142,43 @@ static void open_section(Reader *reader, const char *line)
     reader->section = ini_add(reader->text, &section);
 }
 
-static void cut_comment(const Reader *reader, const char *key, char *value)
+/* Removes a comment, which starts with a # after a blank.  A # is part of the value if it stands in quotes, starts a
+ * color, or starts a word in a title or label, as in "Tree #2". */
+static void cut_comment(const char *key, char *value)
 {
-    char *mark = strchr(value + (*value && strcmp(key, "color") == 0), '#');        /* a colour begins with # */
-    while (mark && mark > value && !g_ascii_isspace(mark[-1])) mark = strchr(mark + 1, '#');
+    g_autofree char *word = typed_word(key);
+    bool prose = g_str_has_suffix(word, "title") || g_str_has_suffix(word, "label") || strcmp(word, "caption") == 0;
+    char *close = *value == '"' ? strchr(value + 1, '"') : NULL;
+    char *mark = strchr(close ? close : value + (*value && strcmp(word, "color") == 0), '#');
+    for (; mark; mark = strchr(mark + 1, '#')) {
+        bool apart = mark == value || g_ascii_isspace(mark[-1]) || (mark > value + 1 && blank_length(mark - 2) == 2);
+        if (apart && !(prose && g_ascii_isdigit(mark[1]))) break;
+    }
     if (!mark) return;
-    faults_add(reader->faults, reader->line, reader->section->title, key,
-               "comment after a value; move '%s' to its own line", mark);
     *mark = '\0';
-    g_strchomp(value);
+    const char *trimmed = blanks_trim(value);
+    memmove(value, trimmed, strlen(trimmed) + 1);
+}
+
+/* Returns the = or : after the key; NULL if there is none. */
+static char *find_equals(char *line)
+{
+    char *equals = strchr(line, '='), *colon = strchr(line, ':');
+    return colon && (!equals || colon + 1 < equals) ? colon : equals;
 }
 
 static void read_entry(Reader *reader, char *line)
 {
     Section *section = reader->section;
     const char *title = section->title;
-    char *equals = strchr(line, '=');
+    char *equals = find_equals(line);
     if (!equals) {
         faults_add(reader->faults, reader->line, title, NULL, "'=' missing in '%s'; write key = value", line);
         return;
     }
     *equals = '\0';
-    char *key = g_strchomp(line), *value = g_strchug(equals + 1);
+    if (equals > line && equals[-1] == ':') equals[-1] = '\0';
+    char *key = blanks_trim(line), *value = g_strchug(equals + 1);
     if (!*key) {
         faults_add(reader->faults, reader->line, title, NULL, "key missing before '= %s'; write key = value", value);
         return;
@@ -166,9 +189,8 @@ static void read_entry(Reader *reader, char *line)
                    first->value);
         return;
     }
-    bool commented = *value == '#';
-    cut_comment(reader, key, value);
-    if (!*value && !commented) faults_add(reader->faults, reader->line, title, key, "value missing");
+    cut_comment(key, value);
+    if (!*value) faults_add(reader->faults, reader->line, title, key, "value missing");
     GStringChunk *strings = reader->text->strings;
     Entry entry = { g_string_chunk_insert_const(strings, key), g_string_chunk_insert_const(strings, value),
                     reader->line, LAYER_FILE };
@@ -183,39 +205,41 @@ static void read_line(Reader *reader, char *line)
                        (unsigned char)*p);
             return;
         }
-    g_strstrip(line);
-    if (!*line || *line == '#') return;
-    if (*line == ';') faults_add(reader->faults, reader->line, NULL, NULL, "comment starts with ';'; use '#'");
-    else if (*line == '[') open_section(reader, line);
+    while (blank_length(line)) line += blank_length(line);
+    g_strchomp(line);
+    if (!*line || is_comment(line)) return;
+    if (*line == '[') open_section(reader, line);
     else if (reader->section) read_entry(reader, line);
     else faults_add(reader->faults, reader->line, NULL, NULL,
                     "'%s' is not in a section; add a section such as [overlay] before it", line);
 }
 
-static bool is_utf8(const char *bytes, gsize length, Faults *faults)
+char *ini_text(const char *bytes, gsize length, Faults *faults)
 {
-    const char *end;
+    Text text = { .data = g_strndup(bytes, length), .size = length };
+    const char *nul = memchr(bytes, '\0', length), *wrong = nul ? text.data + (nul - bytes) : text_mend(&text);
+    if (!wrong) return text.data;
     int line = 1;
-    if (g_utf8_validate_len(bytes, length, &end)) return true;
-    for (const char *p = bytes; p < end; p++) line += *p == '\n';
-    faults_add(faults, line, NULL, NULL, "byte %d is not UTF-8; save the file as UTF-8", (unsigned char)*end);
-    return false;
+    for (const char *p = text.data; p < wrong; p++) line += *p == '\n';
+    faults_add(faults, line, NULL, NULL, "byte %d is not UTF-8; save the file as UTF-8", (unsigned char)*wrong);
+    g_free(text.data);
+    return NULL;
 }
 
 Ini *ini_parse(const char *bytes, gsize length, Faults *faults)
 {
     static const char byte_order_mark[] = "\xEF\xBB\xBF";
-    if (!is_utf8(bytes, length, faults)) return NULL;
-    g_autofree char *copy = g_strndup(bytes, length);
+    g_autofree char *copy = ini_text(bytes, length, faults);
+    if (!copy) return NULL;
     g_auto(GStrv) lines = g_strsplit(g_str_has_prefix(copy, byte_order_mark) ? copy + 3 : copy, "\n", -1);
     g_autoptr(Ini) lost = ini_new();
     Ini *text = ini_new();
     Reader reader = { .faults = faults, .text = text, .lost = lost };
     for (guint i = 0; lines[i]; i++) {
-        size_t end = strlen(lines[i]);
-        if (end && lines[i][end - 1] == '\r') lines[i][end - 1] = '\0';
+        lines[i][strcspn(lines[i], "\r")] = '\0';
         reader.line = (int)i + 1;
         read_line(&reader, lines[i]);
     }
+    typed_file(text, faults);
     return text;
 }

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Parses a scenario file into sections with keys and values, each with its line number.
  *
- * The format is that of GKeyFile, with stricter checks: repeated sections or keys, a comment
- * after a value, a line without '=' and an empty value are errors.  A byte order mark and CRLF
- * are accepted.  Values have no escape sequences.
+ * A line is `[section]`, `key = value`, `key: value` or a comment.  Repeated sections or keys and an empty value are
+ * errors.  Values have no escape sequences.  Keys and values get their usual spelling (typed.h).
  */
 #pragma once
 #include "scenario/sections.h"
@@ -32,8 +31,11 @@ typedef struct {
     GStringChunk *strings;      /* owns all strings of the sections */
 } Ini;
 
-/* Parses a scenario file.  Reports errors and returns the lines without errors; NULL if the bytes are not UTF-8. */
+/* Parses a scenario file.  Reports errors and returns the lines without errors; NULL if the bytes are no text. */
 Ini *ini_parse(const char *bytes, gsize length, Faults *faults);
+
+/* Returns the file as UTF-8 (see text_mend()); free it.  Reports an error and returns NULL if the bytes are no text. */
+char *ini_text(const char *bytes, gsize length, Faults *faults);
 Ini *ini_new(void);
 void ini_free(Ini *text);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Ini, ini_free)

@@ -6,6 +6,7 @@
 #include "core/file.h"
 
 static GHashTable *files, *plugins;     /* map the path of a file to its SHA-256 */
+static GPtrArray *notes;
 
 static void add(GHashTable **table, const char *path, const char *data, gsize size)
 {
@@ -16,8 +17,17 @@ static void add(GHashTable **table, const char *path, const char *data, gsize si
 
 static void add_file(const char *path, const char *data, gsize size) { add(&files, path, data, size); }
 
-void inputs_begin(void)
+static void add_note(const char *path, const char *text, const char *roles)
 {
+    g_autofree char *name = g_path_get_basename(path), *note = g_strdup_printf("%s: %s", name, text);
+    if (*text && !g_ptr_array_find_with_equal_func(notes, note, g_str_equal, NULL))
+        g_ptr_array_add(notes, g_steal_pointer(&note));
+}
+
+void inputs_begin(GPtrArray *list)
+{
+    notes = list;
+    file_listener = add_note;
     file_observer = add_file;
 }
 
@@ -32,6 +42,7 @@ char *inputs_end(const char *directory)
     GHashTable *const tables[] = { files, plugins };
     size_t length = strlen(directory);
     file_observer = NULL;
+    file_listener = NULL;
     for (size_t t = 0; t < G_N_ELEMENTS(tables); t++) {
         GHashTableIter iter;
         gpointer path, sum;

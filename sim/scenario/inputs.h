@@ -2,8 +2,9 @@
 /* Lists the files that a scenario reads, with a hash of their content, to detect changes later. */
 #pragma once
 
-/* Starts a list of all files that file_read() reads from now on. */
-void inputs_begin(void);
+/* Starts a list of all files that file_read() reads from now on.  The notes of loaders (file_note()) are
+ * appended to `notes`, an array of char *. */
+void inputs_begin(GPtrArray *notes);
 
 /* Ends the list that inputs_begin() has started.  Returns a line "SHA-256 NAME" for each file and plug-in, sorted.
  * Names of files in `directory` are relative to this directory.  Free the result. */

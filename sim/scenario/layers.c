@@ -5,10 +5,11 @@
 #include "scenario/layers.h"
 #include "scenario/make.h"
 #include "scenario/sweep.h"
+#include "scenario/typed.h"
 
 /* ---- the file ---- */
 
-/* Reports unknown keys from the layer `first` and later layers.  Corrects keys that have "_" in place of "-". */
+/* Reports unknown keys from the layer `first` and later layers. */
 static void check_keys(const Section *section, Layer first, Faults *faults)
 {
     Vocabulary words = section_vocabulary(section);
@@ -17,8 +18,6 @@ static void check_keys(const Section *section, Layer first, Faults *faults)
         if (entry->layer < first || vocabulary_find(&words, entry->key)) continue;
         g_autofree char *fault = vocabulary_fault(&words, entry->key);
         faults_add(faults, entry->line, section->title, entry->key, "%s", fault);
-        const char *right = vocabulary_hyphens(&words, entry->key);
-        if (right) entry->key = right;
     }
 }
 
@@ -197,9 +196,10 @@ static void read_set(Layers *layers, const char *text, Faults *faults)
     g_autofree char *value = g_strstrip(g_strdup(equals + 1));
     if (!*value) faults_add(faults, 0, NULL, path, "value missing");
     Entry entry = { .key = path, .value = value };
+    typed_override(layers->file, &entry, faults);
     Section *section = add_entry(layers->sets, LAYER_SET, &entry, NULL, faults);
     for (const Axis *axis = layers->axes; section && axis->key; axis++) {
-        if (strcmp(axis->key, path) != 0) continue;
+        if (strcmp(axis->key, entry.key) != 0) continue;
         faults_add(faults, 0, NULL, path, "conflicts with [sweep] in line %d; remove one of them", axis->line);
         g_ptr_array_remove(layers->sets->sections, g_steal_pointer(&section));
     }

@@ -157,7 +157,7 @@ static void make_points(Plan *plan, Faults *faults)
     for (uint32_t i = 0; i < plan->point_count; i++) set_values(plan, &plan->points[i], i);
     g_autoptr(GPtrArray) settings = g_ptr_array_new_with_free_func((GDestroyNotify)ini_free);
     g_autofree char *directory = g_path_get_dirname(plan->path);
-    inputs_begin();
+    inputs_begin(plan->notes);
     make_scenarios(plan, settings, directory, faults);
     plan->inputs = inputs_end(directory);
     describe_points(plan, settings, faults);
@@ -194,7 +194,8 @@ Plan *plan_read(const char *path, const char *const *overrides, GError **error)
 Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *const *overrides, GError **error)
 {
     Faults *faults = faults_new(path);
-    Ini *file = ini_parse(bytes, length, faults);
+    g_autofree char *text = ini_text(bytes, length, faults);
+    Ini *file = text ? ini_parse(text, strlen(text), faults) : NULL;
     g_autoptr(Plan) plan = file ? plan_new(path, layers_read(file, overrides, faults)) : NULL;
     if (plan) {
         read_requests(plan, faults);
@@ -204,7 +205,7 @@ Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *
     g_autofree char *warnings = faults_text(faults_warnings(faults));
     faults_free(faults);
     if (errors) return error_set(error, SIM_ERROR_SCENARIO, "%s", errors), NULL;
-    plan->text = g_strndup(bytes, length);
+    plan->text = g_steal_pointer(&text);
     plan->warnings = g_strsplit(warnings, "\n", -1);
     take_settings(plan);
     take_notes(plan);

@@ -250,17 +250,8 @@ const Param *vocabulary_find(const Vocabulary *words, const char *key)
     return NULL;
 }
 
-const char *vocabulary_hyphens(const Vocabulary *words, const char *key)
-{
-    g_autofree char *right = g_strdelimit(g_strdup(key), "_", '-');
-    const Param *found = strchr(key, '_') ? vocabulary_find(words, right) : NULL;
-    return found ? found->name : NULL;
-}
-
 char *vocabulary_fault(const Vocabulary *words, const char *key)
 {
-    const char *right = vocabulary_hyphens(words, key);
-    if (right) return g_strdup_printf("unknown key; did you mean '%s'?", right);
     g_autoptr(GPtrArray) keys = all_keys(words), names = g_ptr_array_new();
     for (guint i = 0; i < keys->len; i++) {
         const char *name = ((const Param *)keys->pdata[i])->name;

@@ -44,9 +44,6 @@ typedef struct {
 const Param *vocabulary_find(const Vocabulary *words, const char *key);
 char *vocabulary_fault(const Vocabulary *words, const char *key);
 
-/* Replaces underscores in `key` by hyphens.  Returns the result if it is a known key, else NULL. */
-const char *vocabulary_hyphens(const Vocabulary *words, const char *key);
-
 /* True if this key of [scenario] applies to the whole experiment, so that variants and the sweep cannot set it. */
 bool settings_are_common(const char *key);
 

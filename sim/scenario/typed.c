@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/typed.h"
+
+#include <string.h>
+
+#include "core/spelling.h"
+
+char *typed_word(const char *word)
+{
+    char *folded = name_folded(word);
+    return g_strdelimit(folded, "_ ", '-');
+}
+
+/* Returns the description of a key in any spelling; NULL if it is unknown. */
+static const Param *find_key(const Vocabulary *words, const char *key)
+{
+    const Param *param = vocabulary_find(words, key);
+    g_autofree char *usual = param ? NULL : typed_word(key);
+    return param ? param : vocabulary_find(words, usual);
+}
+
+static Typed typed_of(const SectionKind *type, const Param *param, const Section *section, const Entry *entry,
+                      Faults *faults)
+{
+    const char *key = param ? param->name : "";
+    bool is_kind = type->kind && (strcmp(key, "kind") == 0 || strcmp(key, "mesh") == 0) && param->type == PARAM_TEXT;
+    return (Typed){ .param = param, .kinds = is_kind ? category_of(type->name) : NULL, .faults = faults,
+                    .latency = strcmp(type->name, "network") == 0 && strcmp(key, "latency") == 0,
+                    .title = section ? section->title : NULL, .key = entry->key, .line = entry->line };
+}
+
+static const char *stored(const Ini *file, char *text)
+{
+    const char *copy = g_string_chunk_insert_const(file->strings, text);
+    g_free(text);
+    return copy;
+}
+
+static void rename_key(const Ini *file, const Section *section, Entry *entry, const char *key, Faults *faults)
+{
+    const Entry *other = section && strcmp(key, entry->key) != 0 ? section_entry(section, key) : NULL;
+    if (other)
+        faults_add(faults, entry->line, section->title, entry->key, "key is repeated; line %d sets it to '%s'",
+                   other->line, other->value);
+    entry->key = g_string_chunk_insert_const(file->strings, key);
+}
+
+/* Returns the kind that a section of the scenario has in a variant, else in the file; or NULL. */
+static const Variant *kind_of(const Ini *file, const Section *variant, const SectionKind *type, const char *name)
+{
+    if (!type->kind) return NULL;
+    g_autofree char *path = g_strdup_printf("%s%s%s.kind", type->name, name ? "." : "", name ? name : "");
+    const Section *own = ini_section(file, type, name);
+    const Entry *kind = variant ? section_entry(variant, path) : NULL;
+    if (!kind && own) kind = section_entry(own, "kind");
+    return kind ? category_find(category_of(type->name), kind->value, NULL) : NULL;
+}
+
+/* Returns the usual spelling of a key such as Failure.NAME.recover_after; free it.  Sets *type and *param, to NULL if
+ * they are unknown. */
+static char *find_path(const Ini *file, const Section *variant, const char *path, const SectionKind **type,
+                       const Param **param)
+{
+    const char *first = strchr(path, '.'), *last = strrchr(path, '.');
+    g_autofree char *word = g_strndup(path, first ? (gsize)(first - path) : 0), *usual = typed_word(word);
+    g_autofree char *name = last > first ? g_strndup(first + 1, (gsize)(last - first - 1)) : NULL;
+    *type = section_kind(usual);
+    *param = NULL;
+    if (!*type) return g_strdup(path);
+    *param = find_key(&(Vocabulary){ .kind = *type, .variant = kind_of(file, variant, *type, name) }, last + 1);
+    if (!*param) *param = find_key(&(Vocabulary){ .kind = *type }, last + 1);
+    return g_strdup_printf("%s%.*s.%s", usual, (int)(last - first), first, *param ? (*param)->name : last + 1);
+}
+
+/* True if kinds have this key with different types, and the key does not belong to one known kind.  Then a value such
+ * as 1e3 can be valid for one of them. */
+static bool has_other_type(const Ini *file, const Section *section, const SectionKind *type, const Param *param)
+{
+    bool sweep = !section || !section->name;
+    const Category *category = type->kind ? category_of(type->name) : NULL;
+    for (guint i = 0; category && sweep && i < file->sections->len; i++) {
+        const Section *other = file->sections->pdata[i];
+        for (guint e = 0; strcmp(other->kind, "variant") == 0 && e < other->entries->len; e++) {
+            const Entry *entry = &g_array_index(other->entries, Entry, e);
+            const Variant *kind = g_str_has_prefix(entry->key, type->name) && g_str_has_suffix(entry->key, ".kind")
+                                ? category_find(category, entry->value, NULL) : NULL;
+            const Param *same = kind ? params_find(kind->params, param->name) : NULL;
+            if (same && same->type != param->type) return true;
+        }
+    }
+    return false;
+}
+
+/* Rewrites an entry of a variant, of the sweep, or of --set (`section` is NULL).  With `kinds`, only if it sets a kind;
+ * else only if it does not. */
+static void rewrite_path(const Ini *file, const Section *section, Entry *entry, bool kinds, Faults *faults)
+{
+    const SectionKind *type;
+    const Param *param;
+    bool sweep = section && strcmp(section->kind, "sweep") == 0;
+    g_autofree char *key = find_path(file, sweep ? NULL : section, entry->key, &type, &param);
+    if (!type) return;
+    Typed typed = typed_of(type, param, section, entry, faults);
+    if (kinds != (typed.kinds != NULL)) return;
+    rename_key(file, section, entry, key, faults);
+    if (!param || has_other_type(file, section, type, param)) return;
+    entry->value = stored(file, sweep ? typed_sweep(&typed, entry->value, section_entry(section, "zip") != NULL)
+                                      : typed_value(&typed, entry->value));
+}
+
+static gboolean replace_path(const GMatchInfo *match, GString *out, gpointer file)
+{
+    const SectionKind *type;
+    const Param *param;
+    g_autofree char *path = g_match_info_fetch(match, 0), *usual = find_path(file, NULL, path, &type, &param);
+    g_string_append(out, param ? usual : path);
+    return FALSE;
+}
+
+/* Rewrites a value that names things of the scenario: keys of the sweep, metrics, variants or groups. */
+static const char *rewrite_references(const Ini *file, const char *value)
+{
+    g_autofree char *plain = typed_plain(value);
+    if (!strchr(plain, '.')) return stored(file, g_steal_pointer(&plain));
+    g_autoptr(GRegex) paths = g_regex_new("(?<![\\w\\[.-])[A-Za-z]+(\\.[^\\s=,.\\[\\]]+){1,2}", 0, 0, NULL);
+    char *usual = g_regex_replace_eval(paths, plain, -1, 0, 0, replace_path, (gpointer)file, NULL);
+    return usual ? stored(file, usual) : value;
+}
+
+/* Rewrites the keys that have no section in their name: zip of [sweep], and label and color of a variant. */
+static void rewrite_own(const Ini *file, const Section *section, Entry *entry, Faults *faults)
+{
+    static const Param yes_or_no = { .type = PARAM_BOOL };
+    g_autofree char *key = typed_word(entry->key);
+    bool zip = strcmp(key, "zip") == 0;
+    if (zip || (section->type->params && params_find(section->type->params, key)) || strcmp(key, "label") == 0 ||
+        strcmp(key, "color") == 0) rename_key(file, section, entry, key, faults);
+    if (zip) entry->value = rewrite_references(file, stored(file, typed_value(&(Typed){ .param = &yes_or_no }, entry->value)));
+}
+
+static void rewrite_entry(const Ini *file, const Section *section, Entry *entry, bool kinds, Faults *faults)
+{
+    static const char *const references[] = {
+        "metric", "of", "against", "where", "value", "x", "y", "curves", "panels", "at", "precision-metric", "answer", NULL
+    };
+    bool paths = strcmp(section->kind, "variant") == 0 || strcmp(section->kind, "sweep") == 0;
+    if (paths && strchr(entry->key, '.')) rewrite_path(file, section, entry, kinds, faults);
+    else if (paths && kinds) rewrite_own(file, section, entry, faults);
+    if (paths) return;
+    Vocabulary words = kinds ? (Vocabulary){ .kind = section->type } : section_vocabulary(section);
+    g_autofree char *usual = typed_word(entry->key);
+    if (kinds != (strcmp(usual, "kind") == 0 || strcmp(usual, "mesh") == 0)) return;
+    const Param *param = find_key(&words, entry->key);
+    if (!param) return;
+    rename_key(file, section, entry, param->name, faults);
+    Typed typed = typed_of(section->type, param, section, entry, faults);
+    bool own = !section->type->affects_runs || strcmp(section->kind, "scenario") == 0;
+    if (own && param->type == PARAM_TEXT && g_strv_contains(references, param->name))
+        entry->value = rewrite_references(file, entry->value);
+    else if (own && param->type == PARAM_TEXT) entry->value = stored(file, quotes_removed(entry->value));
+    else if (!words.variant && section->type->kind && !kinds &&
+             has_other_type(file, NULL, section->type, param)) return;
+    else entry->value = stored(file, typed_value(&typed, entry->value));
+}
+
+void typed_file(Ini *file, Faults *faults)
+{
+    /* The kinds come first, because they determine the other keys. */
+    for (int kinds = 1; kinds >= 0; kinds--)
+        for (guint i = 0; i < file->sections->len; i++) {
+            const Section *section = file->sections->pdata[i];
+            for (guint e = 0; section->type && e < section->entries->len; e++)
+                rewrite_entry(file, section, &g_array_index(section->entries, Entry, e), kinds, faults);
+        }
+}
+
+void typed_override(const Ini *file, Entry *entry, Faults *faults)
+{
+    rewrite_path(file, NULL, entry, true, faults);
+    rewrite_path(file, NULL, entry, false, faults);
+}
