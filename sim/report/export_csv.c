@@ -3,7 +3,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "core/compare.h"
 #include "core/units.h"
 #include "report/export.h"
 #include "report/sweep.h"
@@ -34,8 +33,19 @@ static void add_text(GString *out, const char *text)
 /* Adds a field with a number; the field is empty if the number is NaN or infinite. */
 static void add_value(GString *out, double value)
 {
-    g_autofree char *text = isfinite(value) ? format_number(value) : g_strdup("");
-    g_string_append_printf(out, ",%s", text);
+    /* To format a number is slow, and many numbers occur again, so remember the last texts. */
+    static struct { double value; char text[G_ASCII_DTOSTR_BUF_SIZE]; } known[1 << 12];
+    uint64_t bits;
+    g_string_append_c(out, ',');
+    if (!isfinite(value)) return;
+    memcpy(&bits, &value, sizeof bits);
+    size_t slot = (bits ^ bits >> 32) * 0x9e3779b97f4a7c15u >> 52;
+    if (!*known[slot].text || known[slot].value != value) {
+        g_autofree char *text = format_number(value);
+        known[slot].value = value;
+        g_strlcpy(known[slot].text, text, sizeof known[slot].text);
+    }
+    g_string_append(out, known[slot].text);
 }
 
 /* Adds a line with the names of a variant, a sweep point and a metric, followed by `count` numbers. */
@@ -65,18 +75,27 @@ char *export_csv(const Samples *samples)
 
 /* ---- quantiles ---- */
 
-static void write_quantiles(const Samples *samples, guint variant, guint point, guint metric, GString *out)
+static const double shares[] = { 0.1, 0.5, 0.9 };
+
+/* The ranks that enclose a quantile of `count` values.  Most metrics have the same count. */
+typedef struct { guint count; bool enclosed; size_t low, high; double coverage; } QuantileRanks;
+
+static void write_quantiles(const Samples *samples, guint variant, guint point, guint metric, QuantileRanks *ranks,
+                            GString *out)
 {
-    static const double shares[] = { 0.1, 0.5, 0.9 };
     guint count;
     g_autofree double *sorted = samples_sorted(samples, variant, point, metric, &count);
     if (!count || samples_measures_machine(samples_metric(samples, metric))) return;
     for (size_t i = 0; i < G_N_ELEMENTS(shares); i++) {
-        size_t low = 0, high = 0, rank = (size_t)ceil(shares[i] * count);
-        double coverage = NAN;
-        bool enclosed = statistics_quantile_ranks(count, shares[i], SAMPLES_CONFIDENCE, &low, &high, &coverage);
-        double values[] = { shares[i], sorted[rank - 1], enclosed ? sorted[low - 1] : NAN,
-                            enclosed ? sorted[high - 1] : NAN, coverage, count };
+        QuantileRanks *r = &ranks[i];
+        if (r->count != count) {
+            *r = (QuantileRanks){ .count = count, .coverage = NAN };
+            r->enclosed = statistics_quantile_ranks(count, shares[i], SAMPLES_CONFIDENCE, &r->low, &r->high,
+                                                    &r->coverage);
+        }
+        size_t rank = (size_t)ceil(shares[i] * count);
+        double values[] = { shares[i], sorted[rank - 1], r->enclosed ? sorted[r->low - 1] : NAN,
+                            r->enclosed ? sorted[r->high - 1] : NAN, r->coverage, count };
         add_line(out, samples, variant, point, metric, values, G_N_ELEMENTS(values));
     }
 }
@@ -84,32 +103,40 @@ static void write_quantiles(const Samples *samples, guint variant, guint point, 
 char *export_quantiles(const Samples *samples)
 {
     GString *out = g_string_new("variant,point,metric,quantile,value,ci_low,ci_high,coverage,n\n");
+    QuantileRanks ranks[G_N_ELEMENTS(shares)] = { 0 };
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < samples->points->len; p++)
-            for (guint m = 0; m < samples->metrics->len; m++) write_quantiles(samples, v, p, m, out);
+            for (guint m = 0; m < samples->metrics->len; m++) write_quantiles(samples, v, p, m, ranks, out);
     return g_string_free(out, FALSE);
 }
 
 /* ---- runs ---- */
 
+/* The values of a metric that are not written yet. */
+typedef struct { const Sample *next; guint count; bool shown; } MetricRest;
+
 /* Writes one line for each replication of a variant at a sweep point.  Skips replications without results. */
 static void write_runs(const Samples *samples, guint variant, guint point, GString *out)
 {
-    g_autoptr(GArray) all = g_array_new(FALSE, FALSE, sizeof(uint32_t));
-    for (guint m = 0, count; m < samples->metrics->len; m++) {
-        const Sample *list = samples_of(samples, variant, point, m, &count);
-        for (guint i = 0; i < count; i++) g_array_append_val(all, list[i].replication);
+    guint columns = samples->metrics->len;
+    g_autofree MetricRest *rest = g_new(MetricRest, columns + 1);
+    for (guint m = 0; m < columns; m++) {
+        rest[m].next = samples_of(samples, variant, point, m, &rest[m].count);
+        rest[m].shown = !samples_measures_machine(samples_metric(samples, m));
     }
-    g_array_sort(all, compare_u32);
-    for (guint r = 0; r < all->len; r++) {
-        uint32_t replication = g_array_index(all, uint32_t, r);
-        if (r && replication == g_array_index(all, uint32_t, r - 1)) continue;
+    for (;;) {
+        uint64_t replication = UINT64_MAX;
+        for (guint m = 0; m < columns; m++)
+            if (rest[m].count) replication = MIN(replication, rest[m].next->replication);
+        if (replication == UINT64_MAX) return;
         add_text(out, samples_variant(samples, variant));
         for (guint i = 0; i < samples->keys->len; i++) add_text(out, sweep_value(samples, point, i)->raw);
-        g_string_append_printf(out, ",%u", replication);
-        for (guint m = 0; m < samples->metrics->len; m++)
-            if (!samples_measures_machine(samples_metric(samples, m)))
-                add_value(out, samples_at(samples, variant, point, m, replication));
+        g_string_append_printf(out, ",%u", (uint32_t)replication);
+        for (MetricRest *r = rest; r < rest + columns; r++) {
+            double value = NAN;
+            for (; r->count && r->next->replication == replication; r->count--) value = (r->next++)->value;
+            if (r->shown) add_value(out, value);
+        }
         g_string_append_c(out, '\n');
     }
 }

@@ -7,6 +7,7 @@
 #include "core/compare.h"
 #include "experiment/database.h"
 #include "experiment/history.h"
+#include "experiment/unpack.h"
 #include "report/query.h"
 #include "report/sweep.h"
 #include "scenario/ini.h"
@@ -93,15 +94,42 @@ bool samples_add(Samples *samples, const char *sql)
     return !samples->error;
 }
 
-/* Selects the metrics of all runs, sorted by run.  An unfinished run gives one row whose metric is NULL, so that
- * variants and sweep points keep the order of the scenario file. */
-static const char all_metrics[] =
-    "SELECT run.id, variant, point, replication, name, value, numerator, denominator, metric.rowid "
-    "FROM run CROSS JOIN metric ON metric.run = run.id "
-    "WHERE status = 'done' AND replication BETWEEN ?1 AND ?2 AND (?3 = 0 OR run.id = ?3) "
-    "UNION ALL SELECT id, variant, point, replication, NULL, NULL, NULL, NULL, 0 FROM run "
-    "WHERE (status <> 'done' OR NOT EXISTS (SELECT 1 FROM metric WHERE metric.run = run.id)) "
-    "AND replication BETWEEN ?1 AND ?2 AND (?3 = 0 OR id = ?3) ORDER BY 1, 9";
+static void add_metrics(Samples *samples, guint variant, guint point, uint32_t replication, const GArray *rows)
+{
+    for (guint i = 0, metric = G_MAXUINT; i < rows->len; i++) {
+        const MetricRow *row = &g_array_index(rows, MetricRow, i);
+        Sample sample = { replication, row->value, row->numerator, row->denominator };
+        metric = place_of(samples->metrics, row->name, metric + 1);
+        if (isfinite(sample.value)) add(samples, cell_key(variant, point, metric), &sample);
+    }
+}
+
+/* Reads the metrics of all runs.  An unfinished run still adds its variant and its sweep point, so that these keep the
+ * order of the scenario file. */
+static bool add_runs(Samples *samples)
+{
+    const SampleRange *range = &samples->range;
+    g_autoptr(Unpacker) unpacker = unpacker_new(samples->db);
+    g_autoptr(sqlite3_stmt) row = query_new(
+        samples, "SELECT id, variant, point, replication, status = 'done' FROM run WHERE replication BETWEEN ?1 AND ?2 "
+        "AND (?3 = 0 OR id = ?3) ORDER BY id", "iii", (gint64)range->first, (gint64)range->last, (gint64)range->run);
+    int64_t earlier = -1;
+    guint variant = 0, point = 0;
+    while (query_next(samples, row)) {
+        uint32_t replication = (uint32_t)sqlite3_column_int64(row, 3);
+        samples->replications += replication != earlier;
+        earlier = replication;
+        const GArray *rows = unpacker_metrics(unpacker, sqlite3_column_int64(row, 0));
+        if (!rows) return database_fail(samples->db, sqlite3_db_filename(samples->db, "main"), &samples->error);
+        bool has_metrics = sqlite3_column_int(row, 4) && rows->len;
+        if (!has_metrics && range->finished) continue;
+        guint next = (point + 1) % MAX(samples->points->len, 1);
+        point = place_of(samples->points, query_text(row, 2), next);
+        variant = place_of(samples->variants, query_text(row, 1), point ? variant : variant + 1);
+        if (has_metrics) add_metrics(samples, variant, point, replication, rows);
+    }
+    return !samples->error;
+}
 
 /* Prints the notes on earlier versions, but not again if a command reads the same results twice. */
 static void print_history(sqlite3 *db)
@@ -187,7 +215,7 @@ Samples *samples_read_as(const char *path, const char *now, SampleRange range, G
         samples->title = g_key_file_get_value(samples->scenario, "scenario", "title", NULL);
     }
     if (!samples->title) samples->title = g_strdup(samples->stem);
-    if (samples_add(samples, all_metrics) && read_labels(samples) && sweep_read(samples))
+    if (add_runs(samples) && read_labels(samples) && sweep_read(samples))
         return g_steal_pointer(&samples);
     g_propagate_error(error, g_steal_pointer(&samples->error));
     return NULL;

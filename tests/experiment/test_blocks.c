@@ -6,6 +6,7 @@
 #include "../experiment/synthetic.h"
 #include "core/error.h"
 #include "experiment/schema.h"
+#include "experiment/unpack.h"
 #include "experiment/upgrade.h"
 
 static sqlite3 *database_new(void)
@@ -160,6 +161,34 @@ static void views_can_be_changed_like_tables(void)
     sqlite3_close(db);
 }
 
+static void metrics_are_unpacked_without_the_view(void)
+{
+    sqlite3 *db = random_database(8);
+    g_assert_true(database_exec(db, "", "DELETE FROM metric WHERE name = '12'", NULL));
+    Unpacker *unpacker = unpacker_new(db);
+    sqlite3_stmt *row;
+    sqlite3_prepare_v2(db, "SELECT * FROM plain_metric WHERE run = ? AND name <> '12'", -1, &row, NULL);
+    for (int run = 0; run < 8; run++) {
+        const GArray *rows = unpacker_metrics(unpacker, run);
+        guint count = 0;
+        sqlite3_bind_int(row, 1, run);
+        for (; sqlite3_step(row) == SQLITE_ROW; count++) {
+            g_assert_cmpuint(count, <, rows->len);
+            const MetricRow *got = &g_array_index(rows, MetricRow, count);
+            const double values[] = { got->value, got->numerator, got->denominator };
+            g_assert_cmpstr(got->name, ==, (const char *)sqlite3_column_text(row, 1));
+            for (int i = 0; i < 3; i++)
+                g_assert_true(sqlite3_column_type(row, 2 + i) == SQLITE_NULL
+                              ? isnan(values[i]) : values[i] == sqlite3_column_double(row, 2 + i));
+        }
+        g_assert_cmpuint(count, ==, rows->len);
+        sqlite3_reset(row);
+    }
+    sqlite3_finalize(row);
+    unpacker_free(unpacker);
+    sqlite3_close(db);
+}
+
 static void names_are_stored_once(void)
 {
     sqlite3 *db = database_new();
@@ -224,6 +253,7 @@ int main(int argc, char **argv)
     CASE(views_have_the_same_rows_in_the_same_order);
     CASE(copies_and_conversions_keep_all_rows);
     CASE(views_can_be_changed_like_tables);
+    CASE(metrics_are_unpacked_without_the_view);
     CASE(names_are_stored_once);
     CASE(damaged_bytes_are_not_read_beyond_their_end);
     CASE(only_the_views_of_the_schema_are_accepted);
