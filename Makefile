@@ -114,6 +114,7 @@ bench: $(BENCHES) $(PROGRAM)    ## measure the speed of the engine and of the st
 
 bench-peers: $(PROGRAM)         ## compare the speed with other simulators that are installed
 	@BANYAN="$(abspath $(PROGRAM))" tests/bench/peers/run
+	@BANYAN="$(abspath $(PROGRAM))" tests/bench/peers/tcp
 
 run-tests: $(if $(wildcard sim/main.c),$(PROGRAM)) $(TESTS)
 	@BANYAN="$(abspath $(PROGRAM))" MODE="$(MODE)" tests/run $(TESTS) $(SCRIPTS)
@@ -126,11 +127,11 @@ run-tsan: $(patsubst %.c,$(BUILD)/%.o,tests/world/test_threads.c $(filter-out $(
 run-verify: $(BUILD)/tests/world/real/test_agreement
 	@MODE=slow tests/run $<
 
-run-real: $(LIB)
+run-real: $(LIB) $(PROGRAM)
 	@mkdir -p $(BUILD)/real
 	@CC="$(CC)" REAL_BUILD="$(abspath $(BUILD))/real" SIM_LIB="$(abspath $(LIB))" SIM_LIBS="$(LDLIBS)" \
 	SIM_FLAGS="$(patsubst -I%,-I$(CURDIR)/%,$(filter -Isim -Itests,$(FLAGS))) $(filter-out -Isim -Itests -MMD -MP,$(FLAGS)) $(STRICT) $(CFLAGS)" \
-	tests/real/run
+	BANYAN="$(abspath $(PROGRAM))" tests/real/run
 
 layers:                         ## check which directory may include which
 	@tests/layers sim

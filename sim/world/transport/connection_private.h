@@ -72,6 +72,7 @@ typedef struct {
     };
     Incoming *in;
 } Peer;
+G_STATIC_ASSERT(sizeof(Peer) <= 32);
 
 typedef struct Host {
     Peer *peers;                /* sorted by Peer.node */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The rule for loss on connections, on the overlays that have them. */
+#include "core/engine.h"
 #include "run_text.h"
 
 static RunResult *run(const char *network, const char *overlay, const char *protocol, const char *rest)
@@ -98,7 +99,7 @@ static void a_hop_does_not_depend_on_the_one_before(void)
     "[failure mean]\nkind = free-rider\nfraction = 10 %\nforwards = 50 %\n"
 
 /* Each run also checks that sent = arrived + dropped + in flight. */
-static void threads_give_equal_rows(void)
+static void threads_and_node_order_give_equal_rows(void)
 {
     static const char *const rows[][3] = {
         { SLOW "loss = 3 %", "random-regular\ndegree = 4\nnodes = 200", "flood\nover = connection\nover-queue = 2" },
@@ -125,6 +126,12 @@ static void threads_give_equal_rows(void)
             g_assert_null(several->one_thread);
             g_assert_true(g_str_equal(found, expected));
         }
+        uint32_t usual = engine_node_order_from;
+        engine_node_order_from = 0;
+        g_autoptr(RunResult) by_node = run_threads(text, 0, 1);
+        g_autofree char *reordered = result_rows(by_node);
+        engine_node_order_from = usual;
+        g_assert_true(g_str_equal(reordered, expected));
     }
 }
 
@@ -136,6 +143,6 @@ int main(int argc, char **argv)
     g_test_add_func("/resend/each_segment_can_be_lost", each_segment_can_be_lost);
     g_test_add_func("/resend/only_a_long_partition_breaks", only_a_long_partition_breaks);
     g_test_add_func("/resend/a_hop_does_not_depend_on_the_one_before", a_hop_does_not_depend_on_the_one_before);
-    g_test_add_func("/resend/threads_give_equal_rows", threads_give_equal_rows);
+    g_test_add_func("/resend/threads_and_node_order_give_equal_rows", threads_and_node_order_give_equal_rows);
     return g_test_run();
 }

@@ -29,7 +29,8 @@ static double median_ms(const RunResult *result, uint32_t first, uint32_t last)
     }
     g_assert_cmpuint(times->len, ==, 59 * (last - first + 1));
     g_array_sort(times, compare_u64);
-    return (double)g_array_index(times, uint64_t, times->len / 2) / SIM_MS;
+    uint64_t median = g_array_index(times, uint64_t, times->len / 2);
+    return (double)median / SIM_MS;
 }
 
 static void a_flood_takes_as_long_as_in_ns3(void)
