@@ -65,7 +65,7 @@ const Param network_params[] = {
 KEY_CONDITIONS(network_params,
     { "placement", "the network has places" },
     { "asymmetric", "the latency is a random distribution" },
-    { "reorder", "jitter is random or a failure delays messages" },
+    { "reorder", "jitter is random or a failure delays messages or sharing = equal" },
     { "sharing", "the network limits bandwidth and protocol.over != connection" },
     { "connection-timeout", "the overlay is live or protocol.over = connection" },
     { "queue", "the network limits bandwidth or rate is set or protocol.over = connection" },

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Remarks about publications that were made too early or too late to be judged fairly. */
+/* Remarks about publications that were made too early or too late to be judged fairly, or are too large. */
 #include <string.h>
 
 #include "scenario/effect/effects.h"
@@ -7,6 +7,7 @@
 #include "world/publications.h"
 #include "world/remarks.h"
 #include "world/shard.h"
+#include "world/transport/signal.h"
 
 /* ---- the end of the run ---- */
 
@@ -165,9 +166,29 @@ static void remark_sources(World *world)
                    "random-up to publish only at nodes that are up.", skipped, were);
 }
 
+/* ---- large messages without connections ---- */
+
+/* A message is large if it does not fit into the first window of a connection. */
+static void remark_optimistic(World *world)
+{
+    enum { LARGE = 10 * SEGMENT };
+    bool large = false;
+    for (uint32_t i = 0; i < world->publication_count; i++) {
+        const PublicationState *publication = &world->publications[i];
+        bool coded = !publication->block && publication->packets > 1;       /* only its packets are sent */
+        large |= !coded && publication->public.size > LARGE;
+    }
+    const ProtocolSettings *settings = &world->scenario->protocol_settings;
+    bool windows = world->hosts || (settings->over == CARRIER_STREAM && settings->congestion != CONGESTION_NONE);
+    if (large && !windows && scenario_meets(world, "the network limits bandwidth"))
+        run_remark(world, "optimistic", "the latencies are optimistic: over TCP or QUIC, messages of this size take "
+                   "longer.  Set over = connection in [protocol].");
+}
+
 void remarks_of_publications(World *world)
 {
     remark_end(world);
     remark_start(world);
     remark_sources(world);
+    remark_optimistic(world);
 }

@@ -111,6 +111,26 @@ static void the_order_is_kept(void)
     g_assert_cmpfloat(metric_value(result, "out_of_order_ratio"), ==, 0);
 }
 
+static void large_datagrams_are_called_optimistic(void)
+{
+    static const struct { const char *network, *protocol, *workload; guint remarks; } rows[] = {
+        { "upload = " RATE, "", "size = 15 kB", 1 },
+        { "download = " RATE, "", "size = 100 kB\npackets = 4", 1 },
+        { "upload = " RATE, "", "size = 14 kB", 0 },
+        { "upload = " RATE, "", "size = 100 kB\npackets = 10", 0 },
+        { "upload = " RATE, "over = connection", "size = 100 kB", 0 },
+        { "", "", "size = 100 kB", 0 },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *text = g_strdup_printf(
+            "[network]\nlatency = 1 ms\n%s\n[overlay]\nkind = star\nnodes = 2\n[protocol]\nkind = flood\n%s\n"
+            "[workload w]\nkind = publish\n%s\n", rows[i].network, rows[i].protocol, rows[i].workload);
+        g_autoptr(RunResult) result = run_text(text, 0);
+        g_assert_cmpuint(result->remarks->len, ==, rows[i].remarks);
+        if (rows[i].remarks) g_assert_nonnull(strstr(g_array_index(result->remarks, RemarkRow, 0).text, "optimistic"));
+    }
+}
+
 static GString *calls;
 
 static void note(Node *self, const char *what, uint64_t number)
@@ -223,6 +243,7 @@ int main(int argc, char **argv)
     g_test_add_func("/connection/each_stage_adds_its_time", each_stage_adds_its_time);
     g_test_add_func("/connection/queues_are_measured_and_bounded", queues_are_measured_and_bounded);
     g_test_add_func("/connection/the_order_is_kept", the_order_is_kept);
+    g_test_add_func("/connection/large_datagrams_are_called_optimistic", large_datagrams_are_called_optimistic);
     g_test_add_func("/connection/a_protocol_sees_its_queues", a_protocol_sees_its_queues);
     g_test_add_func("/connection/one_end_has_opened", one_end_has_opened);
     g_test_add_func("/connection/breaks_are_reported", breaks_are_reported);
