@@ -5,7 +5,7 @@
 #include "report/figure/plot_private.h"
 #include "scenario/metrics.h"
 
-enum { MOST_METRICS = 3, MOST_RANK = 100, MOST_DRAWN_NODES = 2000, MOST_SEQUENCES = 6, MOST_ROWS = 12 };
+enum { MOST_METRICS = 3, MOST_RANK = 100, MOST_DRAWN_NODES = 2000, MOST_SEQUENCES = 12, MOST_ROWS = 12 };
 enum { MOST_CURVES = 5 };
 
 /* True if a figure of the metric is useful: its mean differs between variants or sweep points, and at least 90 % of the

@@ -50,3 +50,6 @@ PlotMaker plot_time;            /* draws the series y over time, and marks the f
 PlotMaker plot_overlay;         /* draws nodes and links, and which nodes one publication reached */
 PlotMaker plot_film;            /* makes a film of how one publication spreads */
 PlotMaker plot_sequence;        /* draws what the nodes of a run send each other, as a message-sequence chart */
+
+/* Like plot_sequence(), for this variant and sweep point. */
+PlotSheet *plot_sequence_of(Samples *samples, const PlotAsk *ask, guint variant, guint point);

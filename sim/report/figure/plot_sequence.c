@@ -10,6 +10,7 @@
 
 static const char ink[] = "#14181d", soft[] = "#59626d", faint[] = "#a3abb5", blue[] = "#2b5fae", red[] = "#d4260a";
 
+enum { WIDEST = 260 };          /* greatest width before a chart is scaled to the paper, mm */
 enum { NARROW = 2 };            /* greatest number of lifelines that fit one column of a paper */
 
 /* ---- times ---- */
@@ -72,7 +73,16 @@ static void add_times(Canvas *canvas, const ChartPlan *plan, const Clock *clock)
 
 /* ---- lifelines ---- */
 
-static void add_heads(Canvas *canvas, const ChartPlan *plan, double top)
+static char *names_of(const ChartColumn *column)
+{
+    GString *names = g_string_new("");
+    for (guint k = 0; k < column->names->len; k++)
+        g_string_append_printf(names, "%s%s", k ? ", " : "", (char *)column->names->pdata[k]);
+    return g_string_free(names, FALSE);
+}
+
+/* Names that have no room are added to `key`, the caption. */
+static void add_heads(Canvas *canvas, const ChartPlan *plan, double top, GString *key)
 {
     const Chart *chart = plan->chart;
     double room = chart->columns->len > 1 ? plan->x[1] - plan->x[0] - 6 : plan->width / 2;
@@ -81,11 +91,16 @@ static void add_heads(Canvas *canvas, const ChartPlan *plan, double top)
     for (guint i = 0; i < chart->columns->len; i++) {
         const ChartColumn *column = chart_column_at(chart, i);
         g_autofree char *node = g_strdup_printf("node %u", column->node);
-        g_autoptr(GString) names = g_string_new(column->names->len ? NULL : node);
-        for (guint k = 0; k < column->names->len; k++)
-            g_string_append_printf(names, "%s%s", k ? ", " : "", (char *)column->names->pdata[k]);
+        g_autofree char *names = column->names->len ? names_of(column) : g_strdup(node);
         double half = fmin(room, 2 * fmin(plan->x[i], plan->width - plan->x[i]));
-        g_autofree char *text = font_shorten(names->str, half, BIG, true);
+        if (font_width(names, BIG, true) > half) {
+            g_string_append_printf(key, "  Node %u: %s.", column->node, names);
+            if (column->names->len > 1) {
+                g_free(names);
+                names = g_strdup_printf("%s +%u", (char *)column->names->pdata[0], column->names->len - 1);
+            }
+        }
+        g_autofree char *text = font_shorten(names, half, BIG, true);
         canvas_text(canvas, plan->x[i], top + 11, &bold, text);
         if (column->names->len) canvas_text(canvas, plan->x[i], top + 22, &small, node);
     }
@@ -207,37 +222,73 @@ static void add_rows(Canvas *canvas, const ChartPlan *plan)
     }
 }
 
-/* Returns the part of the caption that explains the marks in this chart.  Free it. */
-static char *key_of(const ChartPlan *plan)
+/* Returns the part of the caption that explains the marks in this chart. */
+static GString *key_of(const ChartPlan *plan)
 {
-    GString *key = g_string_new("Time runs downwards, not to scale.");
+    GString *key = g_string_new("The messages of one run.  Time runs downwards, not to scale.");
     bool cut = false, has[CHART_LINE + 1] = { false };
     for (guint i = 0; i < plan->stops->len; i++) cut = cut || plan->cut[i];
     for (guint i = 0; i < plan->chart->marks->len; i++) has[chart_mark(plan->chart, i)->kind] = true;
     if (has[CHART_OUTAGE] || has[CHART_LINE]) g_string_append(key, "  Only the time around the failure is shown.");
+    else if (plan->chart->shortened) g_string_append(key, "  Only a part of the run is shown.");
+    if (plan->chart->columns->len < plan->chart->nodes)
+        g_string_append_printf(key, "  The chart shows %u of the %u nodes that exchange messages.",
+                               plan->chart->columns->len, plan->chart->nodes);
     if (cut) g_string_append(key, "  Two short lines mark where idle time is left out.");
     if (has[CHART_WAITS]) g_string_append(key, "  White bar: blocked, waiting.");
     if (has[CHART_WORKS]) g_string_append(key, "  Dark bar: executing a call.");
-    return g_string_free(key, FALSE);
+    return key;
+}
+
+/* The width at which no label of an arrow and no name of a process must be shortened, px. */
+static double needed_width(const Chart *chart)
+{
+    double gap = 0, first = 0;
+    for (guint i = 0; i < chart->rows->len; i++) {
+        const ChartRow *row = chart_row(chart, i);
+        if (!row->tail) gap = fmax(gap, font_width(row->text, CHART_SMALL, true) + 12);
+    }
+    for (guint i = 0; i < chart->columns->len; i++) {
+        const GPtrArray *names = chart_column_at(chart, i)->names;
+        if (names->len) gap = fmax(gap, font_width(names->pdata[0], BIG, true) + 6);
+        if (!i) first = gap;
+    }
+    return fmin(fmax(first / 2, 80) + gap * (chart->columns->len - 1) + 96, WIDEST * CANVAS_MM);
 }
 
 PlotSheet *plot_sequence(Samples *samples, const PlotAsk *ask)
 {
-    guint variant = ask->of ? (guint)samples_find(samples->variants, ask->of) : 0;
-    gint64 run = plot_recorded_run(samples, variant, samples->points->len - 1, "packet");
+    PlotAsk one = *ask;
+    one.variants = ask->of ? ask->of : samples_variant(samples, 0);
+    g_autoptr(PlotRoles) roles = ask->at ? plot_roles(samples, &one, &(RoleRules){ .most_curves = G_MAXUINT,
+        .most_panels = 1, .most_parts = G_MAXUINT }) : NULL;
+    if (samples->error) return NULL;
+    guint point = roles ? plot_cell(roles, roles->cells->len - 1)->point : samples->points->len - 1;
+    return plot_sequence_of(samples, ask, ask->of ? (guint)samples_find(samples->variants, ask->of) : 0, point);
+}
+
+PlotSheet *plot_sequence_of(Samples *samples, const PlotAsk *ask, guint variant, guint point)
+{
+    gint64 run = plot_recorded_run(samples, variant, point, "packet");
     g_autoptr(Chart) chart = chart_read(samples, run, &(ChartPart){ ask->from, ask->until, ask->transport });
     if (!chart || !chart->rows->len || !chart->columns->len)
         return query_fail(samples, SIM_ERROR_RESULT, "no run recorded packets of a communication model in that time; "
                           "set sequence = yes in [record]"), NULL;
-    bool wide = ask->width > 0 ? ask->width > 100 : chart->columns->len > NARROW;
+    double needed = needed_width(chart);
+    bool wide = ask->width > 0 ? ask->width > 100 : chart->columns->len > NARROW || needed > 100 * CANVAS_MM;
     Clock clock = clock_of(chart);
-    double width = (!wide ? 85 : chart->columns->len < 4 ? 135 : 175) * CANVAS_MM, top = 0;
+    double width = fmax((!wide ? 85 : chart->columns->len < 4 ? 135 : 175) * CANVAS_MM, needed), top = 0;
     g_autoptr(Canvas) canvas = canvas_new(width);
+    canvas_paper(canvas, wide ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN, 0);
     g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", width, BIG, false);
     CanvasFont font = { .size = BIG, .colour = ink, .anchor = CANVAS_CENTER };
     for (guint i = 0; title[i]; i++, top += 13) canvas_text(canvas, width / 2, top + 11, &font, title[i]);
     g_autoptr(ChartPlan) plan = chart_plan_new(chart, width, top, widest_time(chart, &clock));
-    add_heads(canvas, plan, top);
+    g_autoptr(GString) key = key_of(plan);
+    g_autofree char *setting = sweep_label(samples, point, G_MAXUINT, G_MAXUINT);
+    if (samples->variants->len > 1) g_string_append_printf(key, "  Variant: %s.", samples_label(samples, variant));
+    if (*setting) g_string_append_printf(key, "  Setting: %s.", setting);
+    add_heads(canvas, plan, top, key);
     add_outages(canvas, plan);
     add_lifelines(canvas, plan, top);
     add_lines(canvas, plan);
@@ -245,8 +296,7 @@ PlotSheet *plot_sequence(Samples *samples, const PlotAsk *ask)
     add_cuts(canvas, plan);
     add_times(canvas, plan, &clock);
     add_rows(canvas, plan);
-    g_autofree char *key = key_of(plan);
     PlotAsk own = *ask;
     own.of = samples_variant(samples, variant);
-    return plot_caption_sheet(canvas, samples, &own, key, width, plan->depth);
+    return plot_caption_sheet(canvas, samples, &own, key->str, width, plan->depth);
 }

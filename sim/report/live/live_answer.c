@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "report/live/live_private.h"
+#include "scenario/look.h"
 
 char *live_answer_text(const char *say, const char *text)
 {
@@ -25,6 +26,23 @@ static void add_senders(JsonBuilder *json, const LiveWorld *world, const RunResu
     json_add(json, "]");
 }
 
+/* The value of a key in a section, or `fallback`. */
+static const char *value_of(const LiveWorld *world, const char *kind, const char *name, const char *key,
+                            const char *fallback)
+{
+    const Section *section = ini_section(world->text, section_kind(kind), name);
+    const Entry *entry = section ? section_entry(section, key) : NULL;
+    return entry ? entry->value : fallback;
+}
+
+static void add_look(JsonBuilder *json, const LiveWorld *world, const char *variant)
+{
+    uint32_t rgb;
+    bool own = look_color(value_of(world, "variant", variant, "color", ""), &rgb, NULL);
+    g_autofree char *color = own ? g_strdup_printf("#%06x", rgb) : g_strdup("");
+    json_add(json, "label: %s, color: %s", value_of(world, "variant", variant, "label", variant), color);
+}
+
 char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArray *results)
 {
     JsonBuilder *json = json_builder_new();
@@ -40,9 +58,11 @@ char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArra
         }
         json_add(json, "]");
         add_senders(json, world, result);
+        add_look(json, world, plan->variants[i]);
         json_add(json, "}");
     }
-    json_add(json, "], choices:");
+    json_add(json, "], network: { latency: %s, loss: %s }, choices:", value_of(world, "network", NULL, "latency", ""),
+             value_of(world, "network", NULL, "loss", "0 %"));
     live_choices_write(json);
     json_add(json, "}");
     return json_end(json);
@@ -57,8 +77,10 @@ char *live_answer_spread(const LiveWorld *world, const RunResult *result, guint 
         at[row->node] = (double)(row->delivered - row->published) / SIM_MS;
     }
     at[world->source] = 0;
+    double messages = result_metric(result, "messages");
     JsonBuilder *json = json_builder_new();
-    json_add(json, "{ say: %s, variant: %d, messages: %f, at: [", "spread", variant, result_metric(result, "messages"));
+    json_add(json, "{ say: %s, variant: %d, messages: %f, copies: %f, at: [", "spread", variant,
+             messages, messages - result_metric(result, "control_messages"));
     for (uint32_t i = 0; i < world->nodes; i++) json_add(json, "%f", at[i]);
     json_add(json, "]");
     add_senders(json, world, result);

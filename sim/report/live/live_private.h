@@ -11,6 +11,9 @@
 /* Time of a failure that begins before the publication, in ms relative to the publication. */
 #define LIVE_BEFORE (-1000.0)
 
+/* If a protocol learns, there are this many earlier publications, one in each interval of LIVE_PAUSE_S seconds. */
+enum { LIVE_EARLIER = 3, LIVE_PAUSE_S = 5 };
+
 /* A node, or a link, that is down for some time. */
 typedef struct {
     NodeId node;                /* the node, or the first end of the link */
@@ -26,6 +29,7 @@ struct LiveWorld {
     bool has_models;
     uint64_t seed;
     SimTime start;              /* time of the publication in the run */
+    bool learns;                /* a protocol may learn from earlier publications, so the run begins with some */
     GArray *failures;           /* array of LiveFailure */
     NodeId source;
     NodeId *order;              /* all nodes in random order; "crash 20 %" takes the nodes from the beginning */

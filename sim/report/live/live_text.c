@@ -18,7 +18,7 @@ static bool is_unused_section(const char *kind, bool has_models)
 static bool is_unused_key(const char *key, bool has_models)
 {
     static const char *const always[] = { "replications", "replications-max", "first-replication", "precision",
-                                          "precision-metric", NULL };
+                                          "precision-metric", "answer", NULL };
     static const char *const with_publications[] = { "title", "seed", "duration", "warmup", NULL };
     return g_strv_contains(always, key) || (!has_models && g_strv_contains(with_publications, key));
 }
@@ -109,6 +109,7 @@ char *live_text(const LiveWorld *world, uint64_t seed, double share)
     g_autofree char *start = time_text(world, 0);
     g_string_append_printf(out, "[scenario]\ntitle = %s\nseed = %" G_GUINT64_FORMAT "\nreplications = 1\n",
                            world->title, seed);
+    if (world->learns) g_string_append_printf(out, "warmup = %s ms\n", start);
     for (guint i = 0; i < sections->len; i++)
         if (strcmp(((Section *)sections->pdata[i])->kind, "scenario") == 0) write_entries(out, sections->pdata[i]);
     g_string_append_c(out, '\n');
@@ -119,10 +120,16 @@ char *live_text(const LiveWorld *world, uint64_t seed, double share)
         if (strcmp(section->kind, "scenario") != 0)
             live_text_write(out, section, keeps && !section_entry(section, "seed") ? "seed = 1\n" : "");
     }
+    g_autofree char *earlier = time_text(world, LIVE_BEFORE - 1000.0 * LIVE_EARLIER * LIVE_PAUSE_S);
+    if (world->learns)
+        g_string_append_printf(out, "# These let a protocol build its tree; they do not count.\n[workload earlier]\n"
+                               "kind = publish\npublications = %d\nstart = %s ms\ninterval = %d s\n\n", LIVE_EARLIER,
+                               earlier, LIVE_PAUSE_S);
     g_string_append_printf(out, "[workload news]\nkind = publish\npublications = 1\nstart = %s ms\n\n", start);
-    g_autofree char *fraction = digits_format("%.4f", share);
+    g_autofree char *fraction = digits_format("%.4f", share), *before = time_text(world, LIVE_BEFORE);
     if (isnan(share)) write_failures(world, out);
     if (share > 0)
-        g_string_append_printf(out, "[failure crashes]\nkind = crash\nfraction = %s\nspare = source\n", fraction);
+        g_string_append_printf(out, "[failure crashes]\nkind = crash\nfraction = %s\nspare = source\nat = %s ms\n",
+                               fraction, before);
     return g_string_free(out, FALSE);
 }

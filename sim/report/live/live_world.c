@@ -11,7 +11,7 @@ static const double MOST_MESSAGES = 5e6;                /* limit per run, so tha
 static const double LONGEST_TIME = 1e7;                 /* latest time that a viewer can choose, ms */
 
 static const char tree_and_mesh[] =
-    "[scenario]\ntitle = A tree and a mesh\ndrain = 5 s\n"
+    "[scenario]\ntitle = A tree and a mesh\ndrain = 20 s\n"
     "[network]\nlatency = uniform(10 ms, 100 ms)\n[overlay]\nnodes = 121\n"
     "[workload news]\nkind = publish\npublications = 1\n"
     "[variant tree]\noverlay.kind = kary-tree\noverlay.arity = 3\nprotocol.kind = tree\n"
@@ -40,6 +40,19 @@ static Plan *plan_of(const LiveWorld *world, double share, uint64_t seed, GError
     g_autofree char *text = live_text(world, seed, share);
     g_autoptr(Plan) plan = plan_parse(text, strlen(text), world->path, NULL, error);
     return plan && is_small_enough(plan, error) ? g_steal_pointer(&plan) : NULL;
+}
+
+/* Sets the time of the publication: after live overlays have formed, and after protocols have had time to learn. */
+static void set_start(LiveWorld *world, const Plan *plan)
+{
+    static const char *const simple[] = { "tree", "flood", "gossip", NULL };
+    world->start = 2 * SIM_S;
+    world->learns = false;
+    for (uint32_t i = 0; i < plan->variant_count; i++) {
+        if (scenario_overlay(plan->scenarios[i])->live) world->start = 30 * SIM_S;
+        if (!g_strv_contains(simple, plan->scenarios[i]->protocol.variant->name)) world->learns = true;
+    }
+    if (world->learns) world->start += SIM_S * LIVE_EARLIER * LIVE_PAUSE_S;
 }
 
 /* Runs all variants.  If `drawn` is true, records the overlay and the deliveries.  Returns an array of RunResult *.  On
@@ -279,10 +292,14 @@ static bool do_set(const Request *request)
     if (changed) {
         GArray *before = changed->entries;
         changed->entries = live_choice_set(world->text, before, section, key, value);
-        g_autoptr(Plan) plan = plan_of(world, NAN, world->seed, request->error);
+        const LiveWorld earlier = *world;
+        g_autoptr(Plan) first = plan_of(world, NAN, world->seed, request->error);
+        if (first) set_start(world, first);
+        g_autoptr(Plan) plan = first ? plan_of(world, NAN, world->seed, request->error) : NULL;
         g_array_unref(plan ? before : changed->entries);
         if (!plan) {
             changed->entries = before;
+            *world = earlier;
             return false;
         }
     }
@@ -340,8 +357,7 @@ static bool prepare_publications(LiveWorld *world, GError **error)
 {
     g_autoptr(Plan) plan = plan_of(world, NAN, world->seed, error);
     if (!plan) return false;
-    for (uint32_t i = 0; i < plan->variant_count; i++)
-        if (scenario_overlay(plan->scenarios[i])->live) world->start = 30 * SIM_S;
+    set_start(world, plan);
     world->order = g_new(NodeId, world->nodes);
     for (uint32_t i = 0; i < world->nodes; i++) world->order[i] = i;
     Random random = random_stream(world->seed, "live/order", 0);

@@ -1,6 +1,6 @@
 /* The live page.  The program simulates a whole publication at once and sends it; the page plays it slowly. */
 "use strict";
-const MOST = .6, LINK_REACH = 7;
+const MOST = .6, LINK_REACH = 7, EARLIER_CURVES = 2;
 const socket = new WebSocket(`ws://${location.host}${location.pathname}live`), send = (message) => socket.send(JSON.stringify(message));
 const live = { world: null, panels: [], failures: [], published: false, running: false, drives: false };
 const slider = el($("#axis"), "input", { type: "range", min: 0, max: MOST, step: .01, value: 0, "aria-label": "share of the nodes crashed" });
@@ -16,12 +16,12 @@ const said = {
         $("#title").textContent = `Live: ${message.title}`;
         $("#pair").replaceChildren();
         live.panels = message.variants.map(makePanel);
-        fillNetwork(message.choices);
+        fillNetwork();
     },
     spread(message) {
         const panel = live.panels[message.variant], none = message.at.map((_, n) => n === live.world.source ? 0 : -1);
         live.failures = message.failures;
-        panel.messages = message.messages;
+        panel.messages = message.messages, panel.copies = message.copies;
         panel.spread = { at: live.published ? message.at : none, by: live.published ? message.by : none.map(() => -1),
             down: openFailures().filter((f) => f[1] < 0).map((f) => f[0]), cuts: openFailures().filter((f) => f[1] >= 0).flatMap((f) => [f[0], f[1]]) };
         panel.overlay.show(panel.spread);
@@ -44,7 +44,7 @@ const said = {
         $("#role").textContent = (message.drives ? "You decide what happens" : "You watch; another viewer decides") + (others ? `; ${others} other viewer${others > 1 ? "s" : ""}.` : ".");
     },
     talk(message) {
-        $("#stage").hidden = true, $("#talk").hidden = false;
+        $("#stage").hidden = $("#buttons").hidden = true, $("#talk").hidden = false;
         $("#title").textContent = `Live: ${message.title}`;
         $("#answer").textContent = "Let a process, a host or a link fail: what do the others notice, and when?";
         live.talk = message, fillTargets();
@@ -55,10 +55,20 @@ const said = {
             new Sequence(el($("#charts"), "div", { class: "talk" })).show(chart);
         });
     },
-    problem(message) { $("#answer").textContent = message.text; },
+    problem(message) {
+        complain(message.text);
+        for (const list of document.querySelectorAll("select[data-chosen]")) list.value = list.dataset.chosen;
+        if (live.asked) live.asked.before === null ? chosen.delete(live.asked.name) : chosen.set(live.asked.name, live.asked.before);
+        live.asked = null, live.running = false;
+    },
 };
-socket.addEventListener("message", (event) => { const message = JSON.parse(event.data); if (said[message.say]) said[message.say](message); });
-socket.addEventListener("close", () => { $("#answer").textContent = "The program has ended. Start it again with: banyan live"; });
+function complain(text) { $("#problem").textContent = text, $("#problem").hidden = !text; }
+socket.addEventListener("message", (event) => {
+    const message = JSON.parse(event.data);
+    if (["spread", "talk"].includes(message.say)) complain(""), live.asked = null;
+    if (said[message.say]) said[message.say](message);
+});
+socket.addEventListener("close", () => complain("The program has ended. Start it again with: banyan live"));
 
 /* ---- the URL stores the state, as in #down=3,17&cut=0-2&mesh.protocol=gossip&loss=5 % ---- */
 
@@ -71,7 +81,10 @@ function keep() {
     history.replaceState(null, "", `#${kept}`);
 }
 function choose(message) {
-    chosen.set(message.variant ? `${message.variant}.${message.section}` : message.key, message.value);
+    const name = message.variant ? `${message.variant}.${message.section}` : message.key;
+    live.asked = { name, before: chosen.get(name) };
+    chosen.set(name, message.value);
+    if (timeline.playing) timeline.pause(), live.running = false;       /* the replay belongs to the earlier settings */
     change({ do: "set", ...message });
 }
 /* Restores the state from the URL. This happens only once, and only for the viewer that controls the simulation. */
@@ -94,16 +107,18 @@ function select(box, name, values, chosen, change) {
     const label = el(box, "label", {}, name), list = el(label, "select");
     if (!values.includes(chosen)) el(list, "option", { value: "" }, chosen);
     for (const value of values) el(list, "option", { value }, value);
-    list.value = values.includes(chosen) ? chosen : "";
+    list.value = list.dataset.chosen = values.includes(chosen) ? chosen : "";
     list.addEventListener("change", () => { if (list.value) change(list.value); });
 }
 function makePanel(variant, i) {
     const { nodes, source, choices } = live.world, box = el($("#pair"), "div", { class: `overlay v${i % 12}` });
-    el(box, "h3", {}, variant.name);
+    for (const part of variant.color ? ["", "-ink"] : []) document.documentElement.style.setProperty(`--v${i % 12}${part}`, variant.color);
+    el(box, "h3", {}, variant.label);
     const kinds = el(box, "div", { class: "kinds" });
     for (const section of ["overlay", "protocol"])
         select(kinds, "", choices[section], variant[section], (value) => choose({ variant: variant.name, section, key: "kind", value }));
-    const counts = el(box, "ul", { class: "counts" }), canvas = el(box, "div", { class: "canvas" });
+    const counts = el(box, "ul", { class: "counts" }), cost = el(box, "p", { class: "cost" });
+    const canvas = el(box, "div", { class: "canvas" });
     const overlay = new Overlay(canvas, { nodes, source, links: variant.links }, variant.by, `v${i % 12}`);
     overlay.canvas.addEventListener("pointermove", (event) => hover(overlay.pick(event), overlay));
     overlay.canvas.addEventListener("pointerleave", () => hover(-1));
@@ -113,14 +128,28 @@ function makePanel(variant, i) {
         if (step) event.preventDefault(), hover((Math.max(0, overlay.hover) + step + nodes) % nodes, overlay);
         if (event.key === "Enter" && overlay.hover >= 0) toggle(overlay.hover);
     });
-    const old = live.panels[i];
-    return { name: variant.name, overlay, counts, messages: 0, dots: old && old.name === variant.name ? old.dots : [] };
+    const { latency, loss } = live.world.network;
+    const setting = { overlay: variant.overlay, protocol: variant.protocol, latency, loss: `loss ${loss}` };
+    return { name: variant.label, overlay, counts, cost, messages: 0, copies: 0, setting, ...curvesAfter(live.panels[i], setting) };
 }
-function fillNetwork(choices) {
+
+/* Dots of different settings must not form one curve: the old ones become an earlier curve. */
+function curvesAfter(old, setting) {
+    if (!old) return { dots: [], earlier: [] };
+    const all = [...old.earlier, { setting: old.setting, dots: old.dots }].filter((curve) => curve.dots.length);
+    const same = all.find((curve) => !differences(curve.setting, setting).length);
+    return { dots: same ? same.dots : [], earlier: all.filter((curve) => curve !== same).slice(-EARLIER_CURVES) };
+}
+
+const differences = (setting, other) => Object.keys(setting).filter((key) => setting[key] !== other[key]).map((key) => setting[key]);
+
+function fillNetwork() {
+    const { choices, network } = live.world;
     $("#network").replaceChildren();
     for (const key of ["latency", "loss"])
-        select($("#network"), key, choices[key], "as in the scenario", (value) => choose({ section: "network", key, value }));
+        select($("#network"), key, choices[key], network[key], (value) => choose({ section: "network", key, value }));
 }
+
 function hover(node, from) {
     for (const { overlay } of live.panels) if (overlay.hover !== node) overlay.hover = node, overlay.draw();
     if (node < 0) return tip.hide();
@@ -170,14 +199,25 @@ function moment(time, end) {
     for (const { overlay, counts } of live.panels) overlay.time = end && live.published ? Infinity : time, overlay.draw(), overlay.tally(counts);
     $("#clock").textContent = !live.published ? "ready" : end ? "at the end" : `after ${duration(time)}`;
     if (end && live.running) live.running = false, record();
+    for (const panel of live.panels) panel.cost.textContent = live.published && end ? costOf(panel) : "";
     if (!live.running) say();
+    else $("#answer").textContent = "The message spreads. Click a node to crash it on the way.";
 }
-/* Counts the nodes that were up at the time of the publication, even if they crashed later.  The metric delivery_ratio
- * counts in the same way. */
+/* Counts as the legends do: the nodes that are up at the end.  `late` of the `down` nodes crashed on the way. */
 function outcome({ spread }) {
-    const down = live.failures.filter((f) => f[1] < 0 && f[2] === 0).length, others = live.world.nodes - 1 - down;
-    return { down, others, reached: spread.at.filter((t, n) => t >= 0 && n !== live.world.source).length };
+    const down = new Set(spread.down), late = openFailures().filter((f) => f[1] < 0 && f[2] > 0).length;
+    const reached = spread.at.filter((t, n) => t >= 0 && n !== live.world.source && !down.has(n)).length;
+    return { down: down.size, late, others: live.world.nodes - 1 - down.size, reached };
 }
+
+const counted = (count, one, many) => `${group(count)} ${count === 1 ? one : many}`;
+
+/* For example "601 copies: 5.0 per node reached", or "120 copies: 1.0 per node, and 481 small messages". */
+function costOf({ spread, messages, copies }) {
+    const reached = spread.at.filter((t) => t >= 0).length - 1, each = reached ? ` (${(copies / reached).toFixed(1)} per node)` : "";
+    return `${counted(copies, "copy", "copies")}${each}${messages > copies ? `, ${group(messages - copies)} small` : ""}`;
+}
+
 function record() {
     for (const panel of live.panels) {
         const { down, others, reached } = outcome(panel);
@@ -189,11 +229,17 @@ function say() {
     const box = $("#answer");
     if (!live.panels.length) return;
     if (!live.published) { box.textContent = "Crash some nodes, then publish: which nodes does the message still reach?"; return; }
-    box.replaceChildren(`With ${group(outcome(live.panels[0]).down)} of ${group(live.world.nodes)} nodes down, `);
+    const { down, late, others } = outcome(live.panels[0]), before = down - late;
+    const crashed = `${counted(late, "node", "nodes")} crashed on the way`;
+    box.replaceChildren(!late ? `${before ? `${group(before)} of ${group(live.world.nodes)} nodes ${before > 1 ? "are" : "is"}` : "No node is"} down: `
+        : before ? `${counted(before, "node was", "nodes were")} down, and ${crashed}: ` : `${crashed}: `);
     live.panels.forEach((panel, i) => {
-        const { others, reached } = outcome(panel), last = i === live.panels.length - 1;
+        const { reached } = outcome(panel), { copies, messages } = panel, small = messages - copies;
+        const cost = small ? `${counted(copies, "copy", "copies")} and ${counted(small, "small message", "small messages")}`
+            : counted(messages, "message", "messages");
         el(box, "span", { class: `t v${i % 12}` }, panel.name);
-        box.append(` reaches ${reached === others ? "all" : `${group(reached)} of the`} ${group(others)} others${last ? "." : i === live.panels.length - 2 ? " and " : ", "}`);
+        box.append(` reaches ${reached === others ? "all" : `${group(reached)} of the`} ${group(others)} others with ${cost}`,
+            i === live.panels.length - 1 ? "." : "; ");
     });
 }
 
@@ -204,7 +250,12 @@ function draw() {
     if (!w || !live.panels.length) return;
     box.replaceChildren();
     const svg = el(box, "svg", { width: w, height: h, role: "img", "aria-label": "share of the nodes reached by the share of the nodes crashed" });
-    const names = widest(svg, live.panels.map((p) => p.name), "font-size:15px;font-weight:640") + 14, x = linear(0, MOST, 56, w - names), y = linear(0, 1, h - 14, 18);
+    const earlier = live.panels.flatMap((p, i) => p.earlier.map(({ setting, dots }) =>
+        ({ i, dots, name: `${p.name}, ${differences(setting, p.setting).join(", ")}`, old: true })));
+    const curves = [...earlier, ...live.panels.map(({ name, dots }, i) => ({ i, name, dots }))];
+    const style = (curve) => curve.old ? "font-size:12px" : "font-size:15px;font-weight:640;fill:var(--t)";
+    const names = Math.min(.4 * w, Math.max(...curves.map((curve) => widest(svg, [curve.name], style(curve))))) + 14;
+    const x = linear(0, MOST, 56, w - names), y = linear(0, 1, h - 14, 18);
     for (const v of [0, .2, .4, .6, .8, 1]) {
         el(svg, "line", { x1: 46, x2: w - names, y1: y(v), y2: y(v), stroke: "var(--rule)" });
         el(svg, "text", { x: 38, y: y(v) + 4.5, "text-anchor": "end" }, `${Math.round(v * 100)}\u00a0%`);
@@ -212,12 +263,15 @@ function draw() {
     slider.style.left = `${x(0) - 12}px`, slider.style.width = `${x(MOST) - x(0) + 24}px`;
     for (const [v, label] of labels) label.style.left = `${x(v)}px`;
     el(svg, "line", { x1: x(+slider.value), x2: x(+slider.value), y1: 10, y2: h, stroke: "var(--ink)", "stroke-width": 1.5 });
-    const ends = live.panels.map((panel, i) => drawDots(svg, panel, i, x, y)).filter(Boolean);
+    const ends = curves.map((curve) => drawDots(svg, curve, x, y)).filter(Boolean);
     apart(ends, 18, y(0));
-    for (const end of ends) el(svg, "text", { class: `v${end.i % 12}`, x: w - names + 8, y: end.y + 5, style: "font-size:15px;font-weight:640;fill:var(--t)" }, end.name);
+    for (const end of ends)
+        shorten(el(svg, "text", { class: `v${end.i % 12}`, x: w - names + 8, y: end.y + 5, style: style(end) }, end.name), names - 8);
 }
-function drawDots(svg, { name, dots }, i, x, y) {
-    const g = el(svg, "g", { class: `v${i % 12}` }), bins = new Map();
+
+/* An earlier curve is pale. */
+function drawDots(svg, { i, name, dots, old }, x, y) {
+    const g = el(svg, "g", { class: `curve v${i % 12}`, opacity: old ? .3 : 1 }), bins = new Map();
     for (const [a, b] of dots) {
         const bin = Math.round(a * 20);
         bins.set(bin, [...(bins.get(bin) || []), [a, b]]);
@@ -226,7 +280,7 @@ function drawDots(svg, { name, dots }, i, x, y) {
     const mean = (bin, k) => bin.reduce((sum, dot) => sum + dot[k], 0) / bin.length;
     const means = [...bins.values()].map((bin) => [mean(bin, 0), mean(bin, 1)]).sort((a, b) => a[0] - b[0]);
     if (means.length > 1) el(g, "path", { d: `M${means.map(([a, b]) => `${x(Math.min(a, MOST))},${y(b)}`).join("L")}`, fill: "none", stroke: "var(--c)", "stroke-width": 2.5, "stroke-dasharray": dash(i) });
-    return means.length ? { i, name, y: y(means.at(-1)[1]) } : null;
+    return means.length ? { i, name, old, y: y(means.at(-1)[1]) } : null;
 }
 
 /* ---- processes that communicate ---- */

@@ -2,6 +2,7 @@
 /* The messages between processes, as JSON for sequence.js.
  *
  * "charts": [null or { "packets": N, "from", "until",             the time span that is shown first
+ *                      "figure", "key",                           the SVG of `banyan plot`, and how to read it
  *                      "focus": [node, …],                        the nodes whose lifelines are shown first
  *                      "columns": [{ "node", "names": [text, …] }],
  *                      "rows": [[begin, end, from, to, fate, text, plain text, packets, flags, note, …], …],
@@ -11,13 +12,14 @@
  * Times are in ns; an end of -1 means the end of the run.  report/sequence/chart.h explains the fields.
  */
 #include "report/answer/answer.h"
-#include "report/figure/plot_setting.h"
+#include "report/figure/plot_private.h"
 #include "report/page/page_private.h"
 #include "report/sequence/chart.h"
 
 enum { BAD = 1, SETUP = 2, TRANSPORT = 4 };         /* bits that describe a row of a chart */
 
 enum { MOST_ALL = 6000 };       /* maximum number of rows in all charts together; keeps the page below 1.5 MB */
+enum { MOST_FIGURES = 48 };     /* number of charts that also have the drawing of `banyan plot` */
 enum { LEAST_ROWS = 200 };      /* each chart may have this many rows, even if the total exceeds MOST_ALL */
 
 static void add_columns(JsonBuilder *json, const Chart *chart)
@@ -83,7 +85,26 @@ static void add_part(JsonBuilder *json, const Chart *figure)
     json_add(json, "]");
 }
 
-static void add_chart(JsonBuilder *json, Samples *samples, guint variant, guint point, guint most)
+/* Returns the [plot] section that asks for a sequence chart of this variant, or else the default. */
+static PlotAsk ask_for(const Samples *samples, const GPtrArray *asked, guint variant)
+{
+    for (guint i = 0; i < asked->len; i++) {
+        const PlotAsk *ask = asked->pdata[i];
+        if (ask->make == plot_sequence && (ask->of ? samples_find(samples->variants, ask->of) : 0) == (int)variant)
+            return (PlotAsk){ .from = ask->from, .until = ask->until, .transport = ask->transport };
+    }
+    return (PlotAsk){ .from = -1, .until = -1 };
+}
+
+static void add_figure(JsonBuilder *json, Samples *samples, const PlotAsk *ask, guint variant, guint point)
+{
+    if (samples->error) return;
+    g_autoptr(PlotSheet) sheet = plot_sequence_of(samples, ask, variant, point);
+    g_clear_error(&samples->error);                     /* without a drawing, the page arranges the rows itself */
+    if (sheet) json_add(json, "figure: %s, key: %s", sheet->svg, sheet->key->str);
+}
+
+static void add_chart(JsonBuilder *json, Samples *samples, const PlotAsk *ask, guint variant, guint point, guint most)
 {
     gint64 run = plot_recorded_run(samples, variant, point, "packet");
     g_autoptr(Chart) chart = chart_read_all(samples, run);
@@ -91,9 +112,10 @@ static void add_chart(JsonBuilder *json, Samples *samples, guint variant, guint 
         json_builder_add_null_value(json);
         return;
     }
-    g_autoptr(Chart) figure = chart_read(samples, run, &(ChartPart){ .from = -1, .until = -1 });
+    g_autoptr(Chart) figure = chart_read(samples, run, &(ChartPart){ ask->from, ask->until, ask->transport });
     guint count = MIN(chart->rows->len, most);
     json_add(json, "{ packets: %d", chart->packets);
+    if (variant * samples->points->len + point < MOST_FIGURES) add_figure(json, samples, ask, variant, point);
     add_part(json, figure);
     add_columns(json, chart);
     add_rows(json, chart, count);
@@ -104,8 +126,16 @@ static void add_chart(JsonBuilder *json, Samples *samples, guint variant, guint 
 void page_charts(JsonBuilder *json, Samples *samples)
 {
     guint points = samples->points->len, cells = samples->variants->len * points;
+    bool models = choice_of_models(samples);
+    g_autoptr(GPtrArray) asked = g_ptr_array_new_with_free_func(g_free);
+    if (models && !samples->error) {
+        plot_choice_asked(asked, samples);
+        g_clear_error(&samples->error);                 /* the section of the figures reports it */
+    }
     json_add(json, "charts: [");
-    for (guint cell = 0; cell < cells && choice_of_models(samples); cell++)
-        add_chart(json, samples, cell / points, cell % points, MAX(MOST_ALL / cells, LEAST_ROWS));
+    for (guint cell = 0; cell < cells && models; cell++) {
+        PlotAsk ask = ask_for(samples, asked, cell / points);
+        add_chart(json, samples, &ask, cell / points, cell % points, MAX(MOST_ALL / cells, LEAST_ROWS));
+    }
     json_add(json, "]");
 }

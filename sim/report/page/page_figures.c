@@ -38,14 +38,18 @@ bool page_figure_files(Page *page, const PageOrder *report, GError **error)
     return true;
 }
 
-/* Appends an image of gnuplot as an element of the page.  Leaves out its titles, which a browser shows as tooltips. */
-static void append_image(Page *page, const char *file, const char *caption)
+/* Appends an image of gnuplot as an element of the page.  Leaves out its titles, which a browser shows as tooltips,
+ * and makes the names of its marks unique. */
+static void append_image(Page *page, const char *file, const char *caption, guint number)
 {
     g_autofree char *svg = NULL;
     const char *start = g_file_get_contents(file, &svg, NULL, NULL) ? strstr(svg, "<svg") : NULL;
     if (!start) return;
-    g_autoptr(GRegex) titles = g_regex_new("<(title|desc)>[^<]*</\\1>", 0, 0, NULL);
-    g_autofree char *plain = g_regex_replace_literal(titles, start + strlen("<svg"), -1, 0, "", 0, NULL);
+    g_autoptr(GRegex) titles = g_regex_new("<(title|desc)>[^<]*</\\1>|(?<=<g) id=\"[^\"]*\"", 0, 0, NULL);
+    g_autoptr(GRegex) names = g_regex_new("<[^<>]*?(?: id=['\"]|href=['\"]#|url\\(#)", 0, 0, NULL);
+    g_autofree char *bare = g_regex_replace_literal(titles, start + strlen("<svg"), -1, 0, "", 0, NULL);
+    g_autofree char *prefix = g_strdup_printf("\\g<0>figure-%u-", number);
+    g_autofree char *plain = bare ? g_regex_replace(names, bare, -1, 0, prefix, 0, NULL) : NULL;
     g_autofree char *safe = table_escape(caption, TABLE_HTML);
     const char *box = strstr(start, "viewBox=\"0 0 ");
     int width = box ? (int)(1.4 * g_ascii_strtod(box + strlen("viewBox=\"0 0 "), NULL)) : 0;
@@ -72,7 +76,7 @@ void page_figures_inline(Page *page)
     if (work) (void)plot_samples(&order, page->samples, drawn, &why);
     if (drawn->len || why) {
         g_string_append(page->out, "<section class=\"more\" id=\"figures\">\n<h2>Figures</h2>\n<div>\n");
-        for (guint i = 0; i < drawn->len; i++) append_image(page, drawn->pdata[i], captions->pdata[i]);
+        for (guint i = 0; i < drawn->len; i++) append_image(page, drawn->pdata[i], captions->pdata[i], i);
         if (why) page_paragraph(page, why->message);
         g_string_append(page->out, "</div>\n</section>\n");
     }

@@ -12,6 +12,8 @@
 typedef struct {
     NodeId node;
     GPtrArray *names;           /* array of char *: names of its processes, brokers or queues */
+    bool late;                  /* it connects when other nodes have already received data */
+    bool slow;                  /* it reads so slowly that a sender must wait */
 } ChartColumn;
 
 /* A row of the chart: an arrow, a note without an arrow, or a box that replaces many rows. */
@@ -27,6 +29,7 @@ typedef struct {
     guint cycle;                /* if the row is a box for a repeated sequence: length of the sequence, in rows */
     bool setup;                 /* true if the packet is part of the set-up of a connection */
     bool transport;             /* true for a packet without data, such as a SYN */
+    bool empty;                 /* like `transport`, but also true if the packet was lost */
     GPtrArray *notes;           /* array of char *: notes on what happened at the receiver when the message arrived */
     bool bad;                   /* true if something was lost, dropped or failed */
 } ChartRow;
@@ -51,6 +54,9 @@ typedef struct {
     GArray *rows;               /* array of ChartRow */
     GArray *marks;              /* array of ChartMark */
     guint packets;              /* number of packets that were read */
+    guint nodes;                /* number of nodes that sent or received them */
+    bool shortened;             /* rows at the start or at the end were left out */
+    bool calls;                 /* the notes include the socket calls */
 } Chart;
 
 typedef struct {
@@ -89,6 +95,9 @@ void chart_focus(Chart *chart);
 
 /* Removes the lifelines that have no messages. */
 void chart_remove_idle(Chart *chart);
+
+/* Keeps only the first of very many equal notes at a lifeline. */
+void chart_thin_notes(Chart *chart);
 
 /* Replaces repeated rows by one box. */
 void chart_fold(Chart *chart);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Chooses the nodes that get a lifeline in the chart: those that fail first, and those that exchange messages with
- * them. */
+ * them.  If nothing fails, nodes that are late or slow take the place of those that fail. */
 #include "report/sequence/chart.h"
 
 enum {
@@ -19,8 +19,11 @@ const ChartMark *chart_first_outage(const Chart *chart)
     return first;
 }
 
+enum { NO_FAILURE = -1, ODD_NODES = -2 };       /* values of `first` if no node fails */
+
 static bool fails_first(const Chart *chart, guint column, SimTime first)
 {
+    if (first == ODD_NODES) return chart_column_at(chart, column)->late || chart_column_at(chart, column)->slow;
     for (guint i = 0; i < chart->marks->len; i++) {
         const ChartMark *mark = chart_mark(chart, i);
         if (mark->kind == CHART_OUTAGE && mark->column == column && mark->begin == first) return true;
@@ -37,7 +40,7 @@ static guint64 importance_of(const Chart *chart, guint column, SimTime first)
         const ChartRow *row = chart_row(chart, i);
         if (row->tail || (row->from != column && row->to != column)) continue;
         guint peer = row->from == column ? row->to : row->from;
-        bool counts = first < 0 || fails_first(chart, peer, first);
+        bool counts = first == NO_FAILURE || fails_first(chart, peer, first);
         importance += row->fate == CHART_LOST ? LOST_PACKET : counts && !row->setup ? row->packets : 0;
     }
     return importance;
@@ -67,7 +70,12 @@ static void remove_column(Chart *chart, guint column)
 static void remove_unimportant(Chart *chart, guint most)
 {
     const ChartMark *outage = chart_first_outage(chart);
-    SimTime first = outage ? outage->begin : -1;
+    SimTime first = outage ? outage->begin : NO_FAILURE;
+    guint odd = 0;
+    for (guint i = 0; i < chart->columns->len; i++) odd += fails_first(chart, i, ODD_NODES);
+    bool fails = outage != NULL;
+    for (guint i = 0; i < chart->marks->len; i++) fails = fails || chart_mark(chart, i)->kind == CHART_LINE;
+    if (!fails && odd && odd < most && chart->columns->len > most) first = ODD_NODES;
     while (chart->columns->len > 2) {
         guint last = 0;
         guint64 least = G_MAXUINT64;
@@ -80,6 +88,22 @@ static void remove_unimportant(Chart *chart, guint most)
     }
 }
 
+/* If the first of three nodes talks to both others and they do not talk, puts it between them. */
+static void center_hub(Chart *chart)
+{
+    if (chart->columns->len != 3) return;
+    for (guint i = 0; i < chart->rows->len; i++)
+        if (chart_row(chart, i)->from * chart_row(chart, i)->to == 2) return;
+    for (guint i = 0; i < chart->rows->len; i++) {
+        ChartRow *row = chart_row(chart, i);
+        if (row->from < 2) row->from ^= 1;
+        if (row->to < 2) row->to ^= 1;
+    }
+    for (guint i = 0; i < chart->marks->len; i++)
+        if (chart_mark(chart, i)->column < 2) chart_mark(chart, i)->column ^= 1;
+    g_ptr_array_insert(chart->columns, 1, g_ptr_array_steal_index(chart->columns, 0));
+}
+
 void chart_focus(Chart *chart)
 {
     /* If a node with a lifeline fails, do not show the failures of nodes without a lifeline. */
@@ -87,6 +111,7 @@ void chart_focus(Chart *chart)
         for (guint i = chart->marks->len; i-- > 0;)
             if (chart_mark(chart, i)->elsewhere) g_array_remove_index(chart->marks, i);
     remove_unimportant(chart, MOST_COLUMNS);
+    center_hub(chart);
 }
 
 void chart_remove_idle(Chart *chart)

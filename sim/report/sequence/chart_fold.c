@@ -7,6 +7,7 @@
 enum {
     LONGEST_CYCLE = 6,          /* maximum length of a repeated sequence, in rows */
     MOST_ROWS = 40,             /* maximum number of rows if the user chose the time span */
+    MANY_NOTES = 12,            /* equal notes at one lifeline are shown only once if there are more */
     BEFORE = 3,                 /* number of rows to keep before the first failure */
     AFTER = 7,                  /* number of rows to keep after the start of the first failure, and after its end */
 };
@@ -15,6 +16,33 @@ char *chart_duration(SimTime time)
 {
     double seconds = (double)time / SIM_S;
     return seconds >= 1 ? g_strdup_printf("%.3g s", seconds) : g_strdup_printf("%.3g ms", 1000 * seconds);
+}
+
+/* Returns the words of a note without the number in front of them. */
+static const char *note_words(const char *note)
+{
+    const char *words = note + strspn(note, G_CSET_DIGITS);
+    return *words == ' ' ? words + 1 : note;
+}
+
+typedef struct { guint rows; bool shown; } NoteTally;
+
+void chart_thin_notes(Chart *chart)
+{
+    g_autoptr(GHashTable) tallies = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    for (int pass = 0; pass < 2; pass++)
+        for (guint i = 0; i < chart->rows->len; i++) {
+            ChartRow *row = chart_row(chart, i);
+            if (row->from != row->to || !row->notes || row->notes->len != 1) continue;
+            g_autofree char *key = g_strdup_printf("%u %s", row->to, note_words(row->notes->pdata[0]));
+            NoteTally *tally = g_hash_table_lookup(tallies, key);
+            if (!tally) g_hash_table_insert(tallies, g_steal_pointer(&key), tally = g_new0(NoteTally, 1));
+            if (!pass) tally->rows++;
+            if (!pass || tally->rows <= MANY_NOTES) continue;
+            if (tally->shown) g_array_remove_index(chart->rows, i--);
+            else g_ptr_array_add(row->notes, g_strdup("and many more later"));
+            tally->shown = true;
+        }
 }
 
 static bool same_notes(const GPtrArray *a, const GPtrArray *b)
@@ -152,6 +180,7 @@ void chart_fold(Chart *chart)
             packets += chart_row(chart, end++)->packets;
         if (end > i + 2) {
             replace(chart, i, end - 1, g_strdup("set-up of the connection"), g_strdup_printf("%u messages", packets));
+            chart_row(chart, i)->setup = true;
             i++;
         } else i += fold_repeats(chart, i);
     }
@@ -173,8 +202,17 @@ static void find_failure(const Chart *chart, SimTime *begin, SimTime *end)
         if (*begin < 0 || mark->begin < *begin) *begin = mark->begin, *end = -1;
         else if (*end < 0) *end = mark->begin;
     }
+    if (*begin >= 0) return;
     for (guint i = 0; i < chart->rows->len && *begin < 0; i++)
         if (chart_row(chart, i)->bad) *begin = chart_row(chart, i)->begin;
+    /* A node that joins later is shown like a recovery. */
+    for (guint i = 0; i < chart->rows->len && *begin >= 0; i++) {
+        const ChartRow *row = chart_row(chart, i);
+        bool late = chart_column_at(chart, row->from)->late || chart_column_at(chart, row->to)->late;
+        if (!late || row->from == row->to || (row->tail && !row->setup)) continue;
+        if (row->begin > *begin) *end = row->begin;
+        break;
+    }
 }
 
 static guint row_at(const Chart *chart, SimTime time)
@@ -193,6 +231,7 @@ static void skip(Chart *chart, guint first, guint last)
     for (guint i = first; i <= last; i++) packets += chart_row(chart, i)->packets;
     bool inside = first > 0 && last + 1 < chart->rows->len;
     if (inside && last - first < 2) return;
+    chart->shortened = chart->shortened || !inside;
     if (inside) replace(chart, first, last, g_strdup_printf("%u more messages", packets), g_strdup("not shown"));
     else g_array_remove_range(chart->rows, first, last - first + 1);
 }
@@ -213,8 +252,12 @@ void chart_select(Chart *chart, bool whole)
 {
     SimTime begin, end;
     find_failure(chart, &begin, &end);
+    /* If nothing fails, a chart with the socket calls shows all of them. */
+    bool fails = false;
+    for (guint i = 0; i < chart->marks->len; i++) fails = fails || chart_mark(chart, i)->kind >= CHART_OUTAGE;
+    whole = whole || (!fails && chart->calls && chart->rows->len <= MOST_ROWS);
     if (whole || begin < 0) {
-        skip(chart, whole ? MOST_ROWS : BEFORE + AFTER, chart->rows->len - 1);
+        skip(chart, whole ? MOST_ROWS : 2 * AFTER, chart->rows->len - 1);
     } else {
         guint failure = row_at(chart, begin), recovery = end < 0 ? failure : row_at(chart, end);
         guint rows = chart->rows->len;

@@ -30,6 +30,8 @@ static void separate_arrows(Chart *chart)
     g_autofree SimTime *shift = g_new0(SimTime, chart->rows->len);
     for (guint i = 0; i < chart->rows->len; i++) {
         const ChartRow *row = chart_row(chart, i);
+        for (guint k = 0; k < chart->marks->len; k++)           /* a label must not lie on the line of a failure */
+            if (chart_mark(chart, k)->kind == CHART_LINE && chart_mark(chart, k)->begin == row->begin) shift[i] = 1;
         for (guint k = 0; k < i; k++) {
             const ChartRow *other = chart_row(chart, k);
             bool noted = other->notes && MIN(row->from, row->to) <= other->to && right_of(row) > other->to;
@@ -146,15 +148,19 @@ static double *first_gaps(ChartPlan *plan)
     for (guint i = 1; i < plan->stops->len; i++) {
         SimTime begin = g_array_index(plan->stops, SimTime, i - 1), end = g_array_index(plan->stops, SimTime, i);
         bool box = false;
+        guint calls = 0;                /* socket calls at `begin`; they end above the next time, so each has its own */
         for (guint r = 0; r < plan->chart->rows->len; r++) {
             const ChartRow *row = chart_row(plan->chart, r);
             box = box || (row->tail && row->begin == begin && row->end == end);
+            if (plan->chart->calls && row->notes && row->end == begin)
+                calls = MAX(calls, row->notes->len + (row->from > row->to));
         }
         plan->cut[i] = !box && (double)(end - begin) > 2.5 * usual;
         /* Arrows that start together need a larger distance, so that there is room for their labels. */
         bool equal = end - begin < SIMULTANEOUS;
         gaps[i] = box ? CHART_BOX + 9 : plan->cut[i] ? 24
                   : CLAMP(15 * (double)(end - begin) / usual, equal ? 13 : 8, 20);
+        if (calls) gaps[i] = fmax(gaps[i], CHART_LEAD * calls + (plan->cut[i] ? 14 : 3));
     }
     return gaps;
 }

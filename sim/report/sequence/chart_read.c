@@ -37,7 +37,7 @@ guint chart_column(Chart *chart, guint node, bool add)
         if (chart_column_at(chart, i)->node == node) return i;
     if (!add) return G_MAXUINT;
     ChartColumn *column = g_new(ChartColumn, 1);
-    *column = (ChartColumn){ node, g_ptr_array_new_with_free_func(g_free) };
+    *column = (ChartColumn){ .node = node, .names = g_ptr_array_new_with_free_func(g_free) };
     g_ptr_array_add(chart->columns, column);
     return chart->columns->len - 1;
 }
@@ -84,7 +84,7 @@ static void add_packet(Chart *chart, ChartRow *row)
         ChartRow *earlier = chart_row(chart, i);
         if (earlier->begin != row->begin) break;
         if (earlier->end != row->end || earlier->from != row->from || earlier->to != row->to ||
-            earlier->fate != row->fate)
+            earlier->fate != row->fate || earlier->empty != row->empty)
             continue;
         bool continues = strcmp(row->plain, payload) == 0, continued = strcmp(earlier->plain, payload) == 0;
         if (continued && !continues) {
@@ -138,6 +138,7 @@ static void read_packet(Chart *chart, sqlite3_stmt *packet, bool transport)
     row.plain = plain_text(row.text);
     g_auto(GStrv) words = g_strsplit(row.text, " ", 2);
     row.transport = carries_nothing && !lost;
+    row.empty = carries_nothing;
     row.setup = words[0] && !lost && (g_strv_contains(of_setup, words[0]) || answers_setup(chart, &row));
     add_packet(chart, &row);
 }
@@ -150,6 +151,23 @@ static void read_packets(Chart *chart, Samples *samples, gint64 run, const Chart
         (double)MAX(part->from, 0) / 1e9 - 1e-10, part->until < 0 ? INFINITY : (double)part->until / 1e9 + 1e-10,
         (gint64)MOST_PACKETS);
     for (; query_next(samples, rows); chart->packets++) read_packet(chart, rows, part->transport);
+}
+
+/* Finds the nodes whose first message sets up a connection after data has arrived elsewhere. */
+static void find_late(Chart *chart)
+{
+    g_autofree bool *seen = g_new0(bool, chart->columns->len);
+    SimTime first_data = SIM_NEVER;
+    for (guint i = 0; i < chart->rows->len; i++) {
+        const ChartRow *row = chart_row(chart, i);
+        if (row->empty) continue;
+        const guint ends[] = { row->from, row->to };
+        for (int k = 0; k < 2; k++) {
+            if (!seen[ends[k]]) chart_column_at(chart, ends[k])->late = row->setup && row->begin > first_data;
+            seen[ends[k]] = true;
+        }
+        if (!row->setup) first_data = MIN(first_data, row->end);
+    }
 }
 
 /* ---- the time span to read ---- */
@@ -183,6 +201,8 @@ static Chart *read_rows(Samples *samples, gint64 run, const ChartPart *part)
     g_array_set_clear_func(chart->rows, row_clear);
     read_packets(chart, samples, run, &read);
     if (!chart->rows->len) return NULL;
+    chart->nodes = chart->columns->len;
+    find_late(chart);
     /* If there were too many packets, also leave out the events after the last packet. */
     bool cut = chart->packets >= MOST_PACKETS;
     SimTime last = cut ? chart_row(chart, chart->rows->len - 1)->end : G_MAXINT64;
@@ -200,6 +220,7 @@ Chart *chart_read(Samples *samples, gint64 run, const ChartPart *part)
     g_autoptr(Chart) chart = read_rows(samples, run, part);
     if (chart) chart_focus(chart);
     if (!chart || !chart->rows->len) return NULL;
+    chart_thin_notes(chart);
     chart_fold(chart);
     chart_select(chart, part->from >= 0 || part->until >= 0);
     return g_steal_pointer(&chart);

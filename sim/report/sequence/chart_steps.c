@@ -127,17 +127,19 @@ static char *note_of(const char *event, const char *reason)
     return NULL;
 }
 
-/* Returns the row whose arrow ends at this lifeline at this time.  If there is none, adds a row without an arrow. */
-static ChartRow *row_ending(Chart *chart, SimTime time, guint column)
+/* Returns the row whose arrow ends at this lifeline at this time.  If there is none, adds a row without an arrow.  A
+ * `call` causes what the lifeline sends at this time, so its row comes first.  Packets without data get no notes,
+ * because they may be hidden. */
+static ChartRow *row_ending(Chart *chart, SimTime time, guint column, bool call)
 {
     for (guint i = 0; i < chart->rows->len; i++) {
         ChartRow *row = chart_row(chart, i);
-        if (row->end == time && row->to == column && row->fate != CHART_LOST) return row;
+        if (row->end == time && row->to == column && row->fate != CHART_LOST && !row->transport) return row;
     }
     ChartRow note = { .begin = time, .end = time, .from = column, .to = column, .text = g_strdup(""),
                       .plain = g_strdup("") };
     guint at = chart->rows->len;
-    while (at > 0 && chart_row(chart, at - 1)->begin > time) at--;
+    while (at > 0 && chart_row(chart, at - 1)->begin > time - call) at--;
     g_array_insert_val(chart->rows, at, note);
     return chart_row(chart, at);
 }
@@ -145,7 +147,9 @@ static ChartRow *row_ending(Chart *chart, SimTime time, guint column)
 /* Adds a note to the row that ends at this time.  If the row already has this note, counts it instead: "10 expired". */
 static void add_note(Chart *chart, SimTime time, guint column, const char *text)
 {
-    ChartRow *row = row_ending(chart, time, column);
+    bool call = g_str_has_suffix(text, "()");
+    ChartRow *row = row_ending(chart, time, column, call);
+    chart->calls = chart->calls || call;
     if (!row->notes) row->notes = g_ptr_array_new_with_free_func(g_free);
     row->bad = true;
     for (guint i = 0; i < row->notes->len; i++) {
@@ -253,6 +257,25 @@ static bool shows_calls(Samples *samples, gint64 run)
     return query_next(samples, row) && sqlite3_column_int(row, 0) <= MOST && sqlite3_column_int(row, 1) <= MOST_OF_ONE;
 }
 
+/* Selects for each receiver the time at which a sender first asks whether its buffer has room again.  After a
+ * loss, such a question may have other reasons. */
+static const char full_buffers[] =
+    "SELECT receiver, min(ended_s) FROM packet WHERE run = ?1 AND kind = 'probe' AND fate = 'arrived' AND "
+    "(sender, sent_s) IN (SELECT node, time_s FROM step WHERE run = ?1 AND event = 'stream.probe') AND "
+    "sent_s < coalesce((SELECT min(sent_s) FROM packet WHERE run = ?1 AND fate = 'lost'), 9e99) GROUP BY receiver";
+
+static void note_slow_readers(Chart *chart, Samples *samples, gint64 run, SimTime from, SimTime until)
+{
+    g_autoptr(sqlite3_stmt) rows = query_new(samples, full_buffers, "i", run);
+    for (guint node; query_next(samples, rows);) {
+        guint column = query_index(rows, 0, G_MAXINT32, &node) ? chart_column(chart, node, false) : G_MAXUINT;
+        SimTime time = query_time(rows, 1);
+        if (column == G_MAXUINT || time < from || time > until) continue;
+        chart_column_at(chart, column)->slow = true;
+        add_note(chart, time, column, "reads too slowly: buffer full");
+    }
+}
+
 void chart_read_steps(Chart *chart, Samples *samples, gint64 run, SimTime from, SimTime until)
 {
     g_autoptr(sqlite3_stmt) rows = query_new(samples, both, "i", run);
@@ -271,6 +294,7 @@ void chart_read_steps(Chart *chart, Samples *samples, gint64 run, SimTime from, 
                  (column = chart_column(chart, node, false)) != G_MAXUINT)
             take_step(&reader, time, column, rows);
     }
+    note_slow_readers(chart, samples, run, from, until);
     for (guint i = 0; i < chart->columns->len; i++) {
         g_hash_table_unref(hosts[i].actors);
         g_hash_table_unref(hosts[i].down);

@@ -8,7 +8,8 @@ const { Browser, result, wait } = require("../page/browser.js");
 const [port, url, directory] = process.argv.slice(2), browser = new Browser(port);
 const text = (selector) => browser.run("return document.querySelector(arguments[0]).textContent", selector);
 const click = (selector) => browser.run("document.querySelector(arguments[0]).click()", selector);
-const state = () => browser.run(`return { panels: live.panels.map((p) => ({ name: p.name, messages: p.messages, dots: p.dots.length, ...outcome(p) })), playing: !!timeline.playing }`);
+const state = () => browser.run(`return { panels: live.panels.map((p) => ({ name: p.name, messages: p.messages, copies: p.copies, dots: p.dots.length,
+    earlier: p.earlier.length, ever: (p.spread || { at: [] }).at.filter((t) => t > 0).length, ...p.spread && outcome(p) })), playing: !!timeline.playing }`);
 
 async function until(good, name) {
     for (let i = 0; i < 200; i++) {
@@ -26,8 +27,40 @@ async function strike(node) {
         o.canvas.dispatchEvent(new MouseEvent("click", { clientX: box.left + o.px[arguments[0]], clientY: box.top + o.py[arguments[0]], bubbles: true }))`, node);
 }
 
+const pick = (selector, value) => browser.run(`const list = [...document.querySelectorAll(arguments[0])].pop();
+    list.value = arguments[1]; list.dispatchEvent(new Event("change"))`, selector, value);
+
+async function fits(name) {
+    await browser.settle();
+    const size = await browser.run("return [document.scrollingElement.scrollWidth, document.scrollingElement.scrollHeight]");
+    result(size[0] <= 1280 && size[1] <= 720, name, size);
+    if (process.env.KEEP) fs.writeFileSync(path.join(process.env.KEEP, `${name}.png`), await browser.ask("GET", "/screenshot"), "base64");
+}
+
+async function settings() {
+    await pick("#pair select", "plumtree");
+    await until((now) => now.panels[0].dots === 51 && now.panels[1].dots === 0 && now.panels[1].earlier === 1,
+        "another protocol starts a new curve, only for its variant");
+    await pick("#network select", "20 %");
+    await until((now) => now.panels.every((p) => p.dots === 0 && p.earlier === 1), "loss starts new curves for all variants");
+    const loss = await browser.run(`return [...document.querySelectorAll("#network select")].pop().value`);
+    result(loss === "20 %", "the menu keeps the loss", loss);
+    await click("#publish");
+    await until((now) => now.playing, "plumtree is replayed");
+    await browser.run("timeline.pause(), timeline.go(Infinity)");
+    await until((now) => now.panels[1].dots === 1, "and leaves a dot on the new curve");
+    await fits("it also fits with small messages and earlier curves");
+    const headline = await text("#answer");
+    await browser.run(`send({ do: "nonsense" })`);
+    for (let i = 0; i < 200 && !(await text("#problem")); i++) await wait(50);
+    result(/unknown message/.test(await text("#problem")) && await text("#answer") === headline, "an error is not the headline", headline);
+    await pick("#network select", "0 %");
+    await until((now) => now.panels[0].dots === 51, "an earlier setting continues its curve");
+}
+
 async function main() {
     await browser.start(path.join(directory, "profile"));
+    await browser.size(1280, 720);
     await browser.ask("POST", "/url", { url });
     await until((now) => now.panels.length === 2, "the page shows a tree and a mesh");
     await strike(1);
@@ -41,21 +74,27 @@ async function main() {
     await strike(2);
     const { panels: [tree, mesh] } = await until((now) => !now.playing && now.panels[0].dots === 1, "the replay ends, and leaves a dot for each variant");
     result(tree.reached < mesh.reached && mesh.reached >= mesh.others - 1, "the mesh reaches more nodes than the tree", JSON.stringify([tree, mesh]));
+    const said = await text("#answer"), legends = await text("#pair");
+    result(said.startsWith("30 nodes were down, and 1 node crashed on the way") && mesh.others === 89
+        && [tree, mesh].every((p) => legends.includes(`${p.reached} reached`) && said.includes(`others with ${p.messages} messages`)),
+        "sentence and legends count a crash on the way alike, and name the cost", `${said}\n${legends}`);
+    await fits("the page fits into 1280 x 720");
     await click("#save");
     for (let i = 0; i < 50 && !(await text("#ini")); i++) await wait(50);
     fs.writeFileSync(path.join(directory, "class.ini"), await text("#ini"));
-    fs.writeFileSync(path.join(directory, "counts"), [tree, mesh].map((p) => `${p.name},${p.reached / p.others},${p.messages}\n`).join(""));
+    fs.writeFileSync(path.join(directory, "counts"), [tree, mesh].map((p) => `${p.name},${p.ever / (p.others + p.late)},${p.messages}\n`).join(""));
     await click("#dialog .main");
     await click("#many");
     await until((now) => now.panels.every((p) => p.dots === 51), "50 publications add 50 dots");
+    await settings();
 
     const first = await browser.ask("GET", "/window"), second = await browser.ask("POST", "/window/new", { type: "tab" });
     await browser.ask("POST", "/window", { handle: second.handle });
     await browser.ask("POST", "/url", { url });
-    await until((now) => now.panels.length === 2 && now.panels[0].down === 30, "a second viewer sees the same world");
+    await until((now) => now.panels.length === 2 && now.panels[0].down === 31, "a second viewer sees the same world");
     await browser.run(`send({ do: "share", share: 0 })`);
     await wait(300);
-    result((await state()).panels[0].down === 30, "and cannot change it", JSON.stringify(await state()));
+    result((await state()).panels[0].down === 31, "and cannot change it", JSON.stringify(await state()));
     await browser.ask("POST", "/window", { handle: first });
     await slide(0);
     await until((now) => now.panels[0].down === 0, "the first viewer repairs all nodes");
@@ -65,7 +104,7 @@ async function main() {
     await strike(7);
     await until((now) => now.panels[0].down === 1, "a node is down");
     const address = await browser.run("return location.href");
-    result(address.endsWith("#down=7"), "the address keeps the state", address);
+    result(address.endsWith("down=7"), "the address keeps the state", address);
     await strike(7);
     await until((now) => now.panels[0].down === 0, "the node is repaired");
     await browser.ask("DELETE", "/window");

@@ -54,6 +54,66 @@ static void a_crash_during_the_replay_keeps_the_past(void)
     live_world_free(world);
 }
 
+typedef struct { double reached, last, messages, copies; } Spread;
+
+/* The means of `times` publications over the tree (0) and the mesh (1). */
+static void publish(LiveWorld *world, int times, Spread spreads[2])
+{
+    spreads[0] = spreads[1] = (Spread){ 0 };
+    for (int k = 0; k < times; k++) {
+        g_autoptr(GPtrArray) answers = ask(world, "{\"do\":\"publish\"}");
+        g_assert_cmpuint(answers->len, ==, 3);
+        for (guint v = 0; v < 2; v++) {
+            g_autoptr(JsonNode) root = json_from_string(answers->pdata[1 + v], NULL);
+            JsonObject *spread = json_node_get_object(root);
+            JsonArray *at = json_object_get_array_member(spread, "at");
+            double last = 0;
+            for (guint i = 0; i < json_array_get_length(at); i++) last = MAX(last, json_array_get_double_element(at, i));
+            spreads[v].last += last / times;
+            spreads[v].reached += (reached(answers->pdata[1 + v]) - 1.0) / times;
+            spreads[v].messages += json_object_get_double_member(spread, "messages") / times;
+            spreads[v].copies += json_object_get_double_member(spread, "copies") / times;
+        }
+    }
+}
+
+static void set(LiveWorld *world, const char *section, const char *key, const char *value)
+{
+    g_autofree char *message = g_strdup_printf("{\"do\":\"set\",\"variant\":\"mesh\",\"section\":\"%s\",\"key\":\"%s\","
+                                               "\"value\":\"%s\"}", section, key, value);
+    g_autoptr(GPtrArray) answers = ask(world, message);
+    g_assert_null(said(answers, "problem"));
+}
+
+/* The steps of the lesson in sim/docs/classroom.md.  A flood sends 6 copies from the source and 5 from each other
+ * node. */
+static void the_lesson_shows_what_it_says(void)
+{
+    LiveWorld *world = live_world_open(NULL, NULL);
+    Spread now[2];
+    publish(world, 1, now);
+    g_assert_cmpfloat(now[1].last, <, now[0].last);
+    g_assert_cmpfloat(now[0].messages, ==, 120);
+    g_assert_cmpfloat(now[1].messages, ==, 6 + 5 * 120);
+    set(world, "protocol", "kind", "gossip");
+    publish(world, 8, now);
+    g_test_message("gossip: %g reached, %g copies", now[1].reached, now[1].copies);
+    g_assert_cmpfloat(now[1].copies, <, 0.85 * 606);
+    set(world, "protocol", "kind", "plumtree");
+    publish(world, 1, now);
+    g_test_message("plumtree: %g reached, %g copies, %g messages", now[1].reached, now[1].copies, now[1].messages);
+    g_assert_cmpfloat(now[1].reached, ==, 120);
+    g_assert_cmpfloat(now[1].copies, <, 1.1 * 120);                 /* its tree was built before */
+    g_assert_cmpfloat(now[1].messages, >, 4 * 120);                 /* the other links carry announcements */
+    set(world, "network", "loss", "20 %");
+    publish(world, 8, now);
+    g_test_message("with loss: tree %g, plumtree %g reached, %g copies", now[0].reached, now[1].reached, now[1].copies);
+    g_assert_cmpfloat(now[0].reached, <, 0.6 * 120);                /* most nodes are 4 hops away: 0.8^4 = 0.41 */
+    g_assert_cmpfloat(now[1].reached, >, 0.97 * 120);
+    g_assert_cmpfloat(now[1].copies, <, 0.5 * 606);
+    live_world_free(world);
+}
+
 static void choices_are_checked(void)
 {
     LiveWorld *world = live_world_open(NULL, NULL);
@@ -130,6 +190,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/live/a_crash_cuts_a_branch_of_the_tree", a_crash_cuts_a_branch_of_the_tree);
     g_test_add_func("/live/a_crash_during_the_replay_keeps_the_past", a_crash_during_the_replay_keeps_the_past);
+    g_test_add_func("/live/the_lesson_shows_what_it_says", the_lesson_shows_what_it_says);
     g_test_add_func("/live/choices_are_checked", choices_are_checked);
     g_test_add_func("/live/a_scenario_without_variants_has_choices", a_scenario_without_variants_has_choices);
     g_test_add_func("/live/a_missing_temporary_directory_is_reported", a_missing_temporary_directory_is_reported);

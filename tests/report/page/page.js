@@ -161,8 +161,13 @@ async function variants() {
 
 /* Messages drawn, in boxes and hidden are all that were recorded, with each switch on and off. */
 async function talk() {
-    const faults = [], boxes = await browser.run(`return document.querySelectorAll("#talk .fold").length`);
+    const texts = (svg) => `return [...${svg}.querySelectorAll("text")].map((e) => e.textContent + "@" + e.getAttribute("y")).join("|")`;
+    const file = fs.readFileSync(path.join(directory, "talk", "plots", "sequence.svg"), "utf8");
+    const plotted = await browser.run(texts(`new DOMParser().parseFromString(arguments[0], "image/svg+xml")`), file);
+    const shown = await browser.run(texts(`document.querySelector("#talk .sequence")`));
+    result(/host down/.test(shown) && shown === plotted, "sequence chart: at first it is that of banyan plot", `${plotted}\n${shown}`);
     await browser.run(`document.querySelector("#talk .row button").click()`);
+    const faults = [], boxes = await browser.run(`return document.querySelectorAll("#talk .fold").length`);
     for (const toggled of [null, 0, 1, 0]) {
         if (toggled !== null) await browser.run(`const input = document.querySelectorAll("#talk input")[arguments[0]]; if (!input.disabled) input.click()`, toggled);
         const [drawn, hidden] = await browser.run(`return [[...document.querySelectorAll("#talk [data-packets]")].reduce((sum, e) => sum + +e.dataset.packets, 0),

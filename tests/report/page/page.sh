@@ -86,6 +86,7 @@ sql sweep "
         'packets', $(sql talk 'SELECT count(*) FROM packet WHERE run = (SELECT min(run) FROM packet)'))" >"$work/expected.json" || exit 1
 
 for name in sweep variants single talk; do write $name; done
+"$banyan" plot "$work/talk" >/dev/null || exit 1
 [ -z "${KEEP:-}" ] || cp "$work"/*.html "$work/expected.json" "$KEEP"
 port=$((20000 + $$ % 20000))
 set -m                                      # a process group of its own
