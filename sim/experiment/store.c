@@ -97,6 +97,10 @@ static bool fits(const Store *store, const Plan *plan, const char *set, GError *
     if (g_strcmp0(hash, keys_only ? plan->hash_of_keys : plan->hash) == 0) return true;
     g_autofree char *settings = settings_difference(text, old_set, plan->text, set);
     g_autofree char *files = settings_changed_files(inputs ? inputs : plan->inputs, plan->inputs);
+    if (!*settings && !*files)
+        return refuse(store, SIM_ERROR_RESULT, "has results of other sections, plug-ins or another order of variants; "
+                      "to reorder a figure, use 'banyan plot SCENARIO' or the key 'variants' of [plot]; else use "
+                      "--fresh to delete the old results, or -o DIR to keep both", error);
     g_autofree char *why = g_strdup_printf("has results of other %s:\n%s%s%s",
                                            *settings ? "settings (- earlier, + now)" : "input files",
                                            settings, files, fix);
@@ -274,7 +278,7 @@ bool store_typical(Store *store, uint32_t first, uint64_t replications, uint64_t
         "  FROM (SELECT *, (SELECT value FROM metric WHERE metric.run = run.id AND name = 'delivery_ratio') AS value"
         "  FROM run WHERE status = 'done' AND replication >= %u AND replication < %" G_GUINT64_FORMAT ")) "
         "GROUP BY replication HAVING count(*) = %" G_GUINT64_FORMAT
-        " ORDER BY total(distance * distance), replication LIMIT 1), %u)",
+        " ORDER BY count(*) - count(distance), total(distance * distance), replication LIMIT 1), %u)",
         first, first + replications, groups, UINT32_MAX);
     if (!number(store, sql, &replication, error)) return false;
     *found = (uint32_t)replication;

@@ -62,9 +62,9 @@ bool store_forget_after(Store *store, const RunKey *key, uint32_t last, GError *
 bool store_finished(Store *store, const char *metric, void (*visit)(void *data, uint64_t id, double value), void *data,
                     GError **error);
 
-/* Sets *found to the replication whose delivery ratios are closest to the mean.  The candidates are `replications`
- * replications, starting with number `first`.  A candidate must have `groups` finished runs; if none has, *found is
- * UINT32_MAX. */
+/* Sets *found to the replication whose delivery ratios are closest to the mean.  If possible, all its runs have one,
+ * because a run whose source is down shows nothing.  The candidates are `replications` replications, starting with
+ * number `first`.  A candidate must have `groups` finished runs; if none has, *found is UINT32_MAX. */
 bool store_typical(Store *store, uint32_t first, uint64_t replications, uint64_t groups, uint32_t *found,
                    GError **error);
 

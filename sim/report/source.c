@@ -72,10 +72,11 @@ static char *sections_of(const char *text)
 /* Lists what the plan changes in the runs of the results; "" if nothing.  Free the text. */
 static char *changes_of(sqlite3 *db, const Plan *plan, const char *set)
 {
-    g_autofree char *hash = meta_text(db, "hash"), *text = meta_text(db, "scenario"), *inputs = meta_text(db, "inputs");
+    g_autofree char *hash = meta_text(db, "hash"), *text = meta_text(db, "scenario");
+    g_autofree char *inputs = database_meta(db, "inputs");      /* version 0.1.0 did not record them */
     if (strcmp(hash, plan->hash) == 0) return g_strdup("");
     g_autofree char *settings = settings_difference(text, set, plan->text, set);
-    g_autofree char *files = settings_changed_files(inputs, plan->inputs);
+    g_autofree char *files = settings_changed_files(inputs ? inputs : plan->inputs, plan->inputs);
     g_autofree char *then = sections_of(text), *now = sections_of(plan->text);
     if (*settings || *files || strcmp(then, now) == 0) return g_strconcat(settings, files, NULL);
     return g_strdup("  sections were added, removed or reordered\n");

@@ -77,10 +77,9 @@ char *live_answer_spread(const LiveWorld *world, const RunResult *result, guint 
         at[row->node] = (double)(row->delivered - row->published) / SIM_MS;
     }
     at[world->source] = 0;
-    double messages = result_metric(result, "messages");
     JsonBuilder *json = json_builder_new();
     json_add(json, "{ say: %s, variant: %d, messages: %f, copies: %f, at: [", "spread", variant,
-             messages, messages - result_metric(result, "control_messages"));
+             result_metric(result, "messages"), result_metric(result, "payload_messages"));
     for (uint32_t i = 0; i < world->nodes; i++) json_add(json, "%f", at[i]);
     json_add(json, "]");
     add_senders(json, world, result);
