@@ -20,6 +20,10 @@ picture=$tree/plots/tree-vs-mesh.svg drawn=results/tree-vs-mesh/plots/nodes-reac
 "$BANYAN" run scenarios/tree-vs-mesh.ini --format none && "$BANYAN" plot results/tree-vs-mesh --columns 2 > /dev/null
 [ "$(grep GNUPLOT "$drawn")" != "$(grep GNUPLOT "$picture")" ] && [ -s "$drawn" ] || cmp "$drawn" "$picture"
 outcome $? "the picture is that of: run scenarios/tree-vs-mesh.ini, plot results/tree-vs-mesh --columns 2"
+picture=$tree/plots/assignment.svg drawn=results/assignment/plots/nodes-reached.svg
+"$BANYAN" run scenarios/assignment.ini --format none && "$BANYAN" plot scenarios/assignment.ini > /dev/null
+[ "$(grep GNUPLOT "$drawn")" != "$(grep GNUPLOT "$picture")" ] && [ -s "$drawn" ] || cmp "$drawn" "$picture"
+outcome $? "the picture of the manual is that of: run scenarios/assignment.ini, plot scenarios/assignment.ini"
 version=$("$BANYAN" --version | cut -d ' ' -f 2)
 grep -qF "version = {$version}" "$tree/README.md" && grep -m 1 '^## ' "$tree/.github/RELEASES.md" | grep -qF "## $version ("
 outcome $? "the citation and the release notes have the version of the program, $version"

@@ -77,6 +77,10 @@ static void choose_publication(Reader *reader, const Picture *like)
         "AND publication = ?", "isi", reader->run, like ? like->workload : NULL, like ? like->number : -1);
     g_autoptr(sqlite3_stmt) any = query_new(samples, typical, "i", reader->run);
     sqlite3_stmt *row = query_next(samples, same) ? same : query_next(samples, any) ? any : NULL;
+    g_autoptr(sqlite3_stmt) none = query_new(
+        samples, "SELECT 1 FROM event WHERE run = ?1 AND kind = 'down' AND "
+        "NOT EXISTS (SELECT 1 FROM publication WHERE run = ?1) LIMIT 1", "i", reader->run);
+    reader->picture->unpublished = !row && strstr(samples->text, "[workload") && query_next(samples, none);
     if (!row) return;
     reader->picture->workload = query_copy(row, 0);
     reader->picture->number = sqlite3_column_int64(row, 1);

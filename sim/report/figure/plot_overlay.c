@@ -60,11 +60,11 @@ static char *remarks_of(const GPtrArray *pictures, const PlotRoles *roles)
     guint shown = 0;
     for (guint i = 0; i < pictures->len; i++) {
         const Picture *picture = pictures->pdata[i];
-        source_down |= picture->source != NODE_NONE && picture->node[picture->source].state == PICTURE_DOWN;
+        source_down |= picture->unpublished;
         if (picture->all > picture->nodes) shown = picture->nodes;
     }
     GString *text = g_string_new(roles->omitted->str);
-    if (source_down) g_string_append(text, " The source is down in this run, so it reaches no node.");
+    if (source_down) g_string_append(text, " The source is down in this run, so nothing is published.");
     if (shown) g_string_append_printf(text, " Only the %u nodes nearest to the source are shown and counted.", shown);
     return g_strchug(g_string_free(text, FALSE));
 }

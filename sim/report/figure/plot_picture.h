@@ -34,6 +34,7 @@ typedef struct {
     PictureNode *node;
     char *workload;             /* name of the workload that made the publication */
     gint64 number;              /* number of the publication in its workload; -1: no publication was made */
+    bool unpublished;           /* the scenario has a workload, but its source was down for every publication */
     NodeId source;              /* node that published; NODE_NONE: no publication was made */
     GArray *links;              /* array of PictureLink */
 } Picture;
