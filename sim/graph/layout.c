@@ -1,17 +1,22 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "graph/layout.h"
 
+#include <gsl/gsl_blas.h>
+#include <gsl/gsl_eigen.h>
 #include <math.h>
+#include <string.h>
 
 #include "core/error.h"
+#include "core/random.h"
 #include "graph/door.h"
 #include "graph/places.h"
 #include "graph/tree.h"
 
 enum {
     LEVELS_MOST = 2000,         /* the recursive tree layout of igraph needs too much stack for more levels */
-    SMALL = 1000,
-    ROUNDS = 500,
+    SMALL = 400, LARGE = 2000,
+    PIVOTS = 30,
+    ROUNDS = 500, ROUNDS_LARGE = 30,
 };
 
 /* Returns the number of levels of a tree with root 0; 0 if the graph is not a tree. */
@@ -34,19 +39,91 @@ static igraph_error_t place_tree(const igraph_t *graph, igraph_matrix_t *places)
     return done;
 }
 
-static igraph_error_t place_large(const igraph_t *graph, igraph_matrix_t *places)
+/* Returns the squared hops from PIVOTS nodes that are far apart (rows) to all nodes (columns).  Sets reached[v] for the
+ * nodes that are connected to the node with the most neighbors; the others get the distance 0. */
+static gsl_matrix *pivot_distances(const Graph *graph, bool *reached)
 {
-    igraph_layout_drl_options_t options;
-    igraph_error_t done = igraph_layout_drl_options_init(&options, IGRAPH_LAYOUT_DRL_DEFAULT);
-    return done == IGRAPH_SUCCESS ? igraph_layout_drl(graph, places, false, &options, NULL) : done;
+    uint32_t nodes = graph->nodes;
+    g_autofree uint32_t *hops = g_new(uint32_t, nodes), *nearest = g_new(uint32_t, nodes);
+    g_autofree NodeId *queue = g_new(NodeId, nodes);
+    gsl_matrix *squares = gsl_matrix_calloc(PIVOTS, nodes);
+    memset(nearest, 0xff, nodes * sizeof *nearest);
+    NodeId pivot = 0;
+    for (NodeId v = 0; v < nodes; v++)
+        if (graph_degree(graph, v) > graph_degree(graph, pivot)) pivot = v;
+    for (size_t p = 0; p < PIVOTS; p++) {
+        for (uint32_t i = 0, count = graph_hops(graph, pivot, hops, queue); i < count; i++) {
+            NodeId v = queue[i];
+            gsl_matrix_set(squares, p, v, (double)hops[v] * hops[v]);
+            reached[v] = true;
+            nearest[v] = MIN(nearest[v], hops[v]);
+            if (nearest[v] > nearest[pivot]) pivot = v;
+        }
+    }
+    return squares;
 }
 
-static igraph_error_t place(const igraph_t *graph, uint32_t levels, igraph_matrix_t *places)
+/* Subtracts the mean of each row, and then of each column. */
+static void center(gsl_matrix *matrix, const bool *counts)
 {
-    igraph_integer_t nodes = igraph_vcount(graph);
-    if (levels > 0 && levels <= LEVELS_MOST) return place_tree(graph, places);
-    if (nodes > SMALL) return place_large(graph, places);
-    return igraph_layout_fruchterman_reingold(graph, places, false, ROUNDS, sqrt((double)nodes), IGRAPH_LAYOUT_AUTOGRID,
+    for (size_t p = 0; p < PIVOTS; p++) {
+        double *row = gsl_matrix_ptr(matrix, p, 0), sum = 0, count = 0;
+        for (size_t v = 0; v < matrix->size2; v++) sum += row[v], count += counts[v];
+        for (size_t v = 0; v < matrix->size2; v++) row[v] -= counts[v] * sum / count;
+    }
+    for (size_t v = 0; v < matrix->size2; v++) {
+        gsl_vector_view column = gsl_matrix_column(matrix, v);
+        gsl_vector_add_constant(&column.vector, -gsl_vector_sum(&column.vector) / PIVOTS);
+    }
+}
+
+/* Unfolds the graph so that distances in the plane are close to the numbers of hops (U. Brandes, C. Pich, "Eigensolver
+ * methods for progressive multidimensional scaling of large data", 2006). */
+static void unfold(const Graph *graph, uint64_t seed, igraph_matrix_t *places)
+{
+    g_autofree bool *reached = g_new0(bool, graph->nodes);
+    gsl_matrix *distances = pivot_distances(graph, reached);
+    gsl_matrix *product = gsl_matrix_alloc(PIVOTS, PIVOTS), *axes = gsl_matrix_alloc(PIVOTS, PIVOTS);
+    gsl_vector *values = gsl_vector_alloc(PIVOTS), *along = gsl_vector_alloc(graph->nodes);
+    gsl_eigen_symmv_workspace *work = gsl_eigen_symmv_alloc(PIVOTS);
+    center(distances, reached);
+    gsl_blas_dgemm(CblasNoTrans, CblasTrans, 1, distances, distances, 0, product);
+    gsl_eigen_symmv(product, values, axes, work);
+    gsl_eigen_symmv_sort(values, axes, GSL_EIGEN_SORT_VAL_DESC);
+    Random random = random_stream(seed, "layout", 0);
+    for (int axis = 0; axis < 2; axis++) {
+        gsl_vector_view direction = gsl_matrix_column(axes, (size_t)axis);
+        gsl_blas_dgemv(CblasTrans, 1, distances, &direction.vector, 0, along);
+        double most = fmax(1e-9, fmax(gsl_vector_max(along), -gsl_vector_min(along)));
+        for (NodeId v = 0; v < graph->nodes; v++) {
+            double noise = 2 * random_unit(&random) - 1;            /* separates nodes with equal distances */
+            double share = reached[v] ? gsl_vector_get(along, v) / most + noise / 100 : noise;
+            MATRIX(*places, v, axis) = share * sqrt(graph->nodes);
+        }
+    }
+    gsl_eigen_symmv_free(work);
+    gsl_vector_free(along);
+    gsl_vector_free(values);
+    gsl_matrix_free(axes);
+    gsl_matrix_free(product);
+    gsl_matrix_free(distances);
+}
+
+/* A round of forces between all pairs costs nodes^2.  So larger graphs are unfolded first and get fewer rounds, and in
+ * the largest only near nodes repel each other. */
+static igraph_error_t place(const Graph *graph, const igraph_t *copy, uint32_t levels, uint64_t seed,
+                            igraph_matrix_t *places)
+{
+    double nodes = graph->nodes;
+    if (levels > 0 && levels <= LEVELS_MOST) return place_tree(copy, places);
+    bool small = nodes <= SMALL, large = nodes > LARGE;
+    igraph_error_t done = small ? IGRAPH_SUCCESS : igraph_matrix_resize(places, graph->nodes, 2);
+    if (done != IGRAPH_SUCCESS) return done;
+    if (!small) unfold(graph, seed, places);
+    double rounds = small ? ROUNDS : large ? ROUNDS_LARGE : ROUNDS * pow(SMALL / nodes, 1.5);
+    return igraph_layout_fruchterman_reingold(copy, places, !small, (igraph_integer_t)rounds,
+                                              sqrt(nodes) / (small ? 1 : large ? 40 : 4),
+                                              large ? IGRAPH_LAYOUT_GRID : IGRAPH_LAYOUT_NOGRID,
                                               NULL, NULL, NULL, NULL, NULL);
 }
 
@@ -72,7 +149,7 @@ bool graph_layout(const Graph *graph, uint64_t seed, double *x, double *y, GErro
     if (!door_to_igraph(graph, &copy, error)) return false;
     bool placed = igraph_matrix_init(&places, 0, 0) == IGRAPH_SUCCESS;
     if (placed) {
-        placed = place(&copy, levels, &places) == IGRAPH_SUCCESS;
+        placed = place(graph, &copy, levels, seed, &places) == IGRAPH_SUCCESS;
         for (uint32_t v = 0; placed && v < graph->nodes; v++) {
             x[v] = MATRIX(places, v, 0);
             y[v] = MATRIX(places, v, 1);
