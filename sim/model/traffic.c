@@ -3,6 +3,7 @@
  * of other sections, or receive messages from them. */
 #include "core/condition.h"
 #include "model/keys.h"
+#include "core/hash.h"
 #include "model/zeromq_sections.h"
 
 #include <string.h>
@@ -279,7 +280,7 @@ static Traffic *traffic_new(ModelScope *scope, const char *processes, const char
     GHashTable *seen = NULL;
     for (guint i = 0; i < programs->len; i++) {
         if (!seen || traffic->inlet.copies)
-            seen = ipc_adopt(model_ipc(scope), g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL),
+            seen = ipc_adopt(model_ipc(scope), g_hash_table_new_full(hash_u64, g_int64_equal, g_free, NULL),
                              (GDestroyNotify)g_hash_table_unref);
         Worker *worker = model_new0(scope, Worker);
         *worker = (Worker){ .traffic = traffic, .number = model_serial(scope), .seen = seen,

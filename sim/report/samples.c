@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/compare.h"
+#include "core/hash.h"
 #include "experiment/database.h"
 #include "experiment/history.h"
 #include "experiment/unpack.h"
@@ -206,7 +207,7 @@ Samples *samples_read_as(const char *path, const char *now, SampleRange range, G
         .labels = g_ptr_array_new_with_free_func(g_free),
         .points = g_ptr_array_new_with_free_func(g_free),
         .metrics = g_ptr_array_new_with_free_func(g_free),
-        .cells = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, (GDestroyNotify)g_array_unref),
+        .cells = g_hash_table_new_full(hash_u64, g_int64_equal, g_free, (GDestroyNotify)g_array_unref),
     };
     if (!samples->stem) samples->stem = g_strdup("");
     read_scenario(samples);

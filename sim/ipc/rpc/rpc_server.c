@@ -2,6 +2,8 @@
 /* RPC servers: how they start and end, how they handle arriving messages, and how they recognize repeated calls. */
 #include "ipc/rpc/rpc_private.h"
 
+#include "core/hash.h"
+
 const RpcServerSettings rpc_server_defaults = {
     .name = "rpc", .semantics = RPC_AT_MOST_ONCE, .cache = 64, .threads = 1,
 };
@@ -168,7 +170,7 @@ RpcServer *rpc_serve(Process *owner, uint32_t port, const RpcServerSettings *set
         if (!server->listener) return NULL;
     }
     server->connections = ipc_list(rpc->ipc, NULL);
-    server->remembered = g_hash_table_new_full(g_int64_hash, g_int64_equal, NULL, remembered_free);
+    server->remembered = g_hash_table_new_full(hash_u64, g_int64_equal, NULL, remembered_free);
     g_ptr_array_add(rpc->all_servers, server);
     g_hash_table_insert(rpc->servers, address_key(at), server);
     server->totals->incarnation++;

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "core/hash.h"
 #include "world/host/overlay_route.h"
 #include "world/host/packets.h"
 #include "world/host/sequence.h"
@@ -53,7 +54,7 @@ static Models *models_new(void)
     state->outlets = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     state->inlets = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     state->sums = g_array_new(FALSE, FALSE, sizeof(Sum));
-    state->ports = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL);
+    state->ports = g_hash_table_new_full(hash_u64, g_int64_equal, g_free, NULL);
     return state;
 }
 

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/transport/pair_table.h"
 
+#include "core/hash.h"
+
 typedef struct { gint64 pair; max_align_t value[]; } Entry;
 
 static gint64 pair_of(NodeId from, NodeId to) { return (gint64)((guint64)from << 32 | to); }
 
-GHashTable *pair_table_new(void) { return g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL); }
+GHashTable *pair_table_new(void) { return g_hash_table_new_full(hash_u64, g_int64_equal, g_free, NULL); }
 
 void *pair_table_find(GHashTable *table, NodeId from, NodeId to)
 {
