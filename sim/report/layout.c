@@ -78,7 +78,22 @@ char *layout_list(const GPtrArray *texts)
 
 char *layout_shell(const char *text)
 {
-    return strpbrk(text, " '\"$`\\;&|<>()*?[]#~!") ? g_shell_quote(text) : g_strdup(text);
+    static const char plain[] = G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_-+.,/:@%=";
+    if (*text && *text != '=' && !text[strspn(text, plain)]) return g_strdup(text);
+    bool printable = g_utf8_validate(text, -1, NULL);
+    for (const char *at = text; printable && *at; at = g_utf8_next_char(at))
+        printable = g_unichar_isprint(g_utf8_get_char(at));
+    if (printable) return g_shell_quote(text);
+    GString *out = g_string_new("$'");
+    for (const char *at = text; *at; at++)
+        g_string_append_printf(out, strchr(plain, *at) ? "%c" : "\\%03o", (unsigned char)*at);
+    return g_string_free(g_string_append_c(out, '\''), FALSE);
+}
+
+char *layout_shell_path(const char *path)
+{
+    g_autofree char *relative = g_strconcat(*path == '-' ? "./" : "", path, NULL);
+    return layout_shell(relative);
 }
 
 static char *mark(const char *text, gunichar begin)

@@ -31,8 +31,12 @@ void layout_paragraph(GString *out, const char *text, guint width);
 /* Joins an array of char * to a list: "a, b and c".  Free the result. */
 char *layout_list(const GPtrArray *texts);
 
-/* Returns a copy of `text` for a shell command, in quotes if it has special characters.  Free it. */
+/* Returns a copy of `text` for a shell command, in quotes if it has special characters.  It has no control
+ * characters.  Free it. */
 char *layout_shell(const char *text);
+
+/* The same for the path of a file, which must not look like an option. */
+char *layout_shell_path(const char *path);
 
 /* Marks `text` with the colour of variant number `variant`, and replaces control characters in it.  Free the result. */
 char *layout_variant(const char *text, guint variant);

@@ -30,7 +30,7 @@ static void write_title(const Samples *samples, guint width, GString *out)
 /* Suggests commands that draw figures, write a report page, or compare the variants. */
 static void write_commands(const Samples *samples, const OverviewScreen *screen, GString *out)
 {
-    g_autofree char *results = layout_shell(screen->results), *clean = table_clean(results);
+    g_autofree char *clean = layout_shell_path(screen->results);
     g_string_append_printf(out, "Figures: banyan plot %s\n", clean);
     g_string_append_printf(out, "Page:    banyan report %s\n", clean);
     if (samples->variants->len > 1) g_string_append_printf(out, "Details: banyan compare %s\n", clean);

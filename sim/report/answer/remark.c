@@ -5,6 +5,7 @@
 
 #include "report/caution.h"
 #include "report/expectation.h"
+#include "report/layout.h"
 #include "report/table.h"
 #include "world/result.h"
 
@@ -46,10 +47,11 @@ static char *outlier_text(const Samples *samples, guint variant, guint point, gu
     while (list[run].value != odd) run++;
     const char *name = samples_metric(samples, metric);
     g_autofree char *text = measure_value(name, odd), *label = measure_label(name);
-    g_autofree char *clean = table_clean(samples_variant(samples, variant));
+    g_autofree char *only = g_strdup_printf("%s:%u:%u", samples_variant(samples, variant), point,
+                                            list[run].replication);
+    g_autofree char *quoted = layout_shell(only);
     return g_strdup_printf("One of %u runs is very different from the others (%s: %s).  "
-                           "To repeat this run: --only %s:%u:%u.",
-                           count, label, text, clean, point, list[run].replication);
+                           "To repeat this run: --only %s.", count, label, text, quoted);
 }
 
 /* Adds a remark about the first run whose result is far from all others: by more than 20 percentage points if the

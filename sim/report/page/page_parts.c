@@ -77,6 +77,37 @@ static void add_meta(Table *table, const Samples *samples, const char *words, co
     if (value && *value) table_row(table, words, value, NULL);
 }
 
+static void add_option(GString *command, const char *option, char *quoted)
+{
+    g_string_append_printf(command, " %s%s", option, quoted);
+    g_free(quoted);
+}
+
+/* Returns the command that repeats the experiment in the directory of its scenario. */
+static char *repeat_command(const Samples *samples)
+{
+    g_autofree char *path = database_meta(samples->db, "path"), *set = database_meta(samples->db, "overrides");
+    g_autofree char *inputs = database_meta(samples->db, "inputs");
+    g_autofree char *file = path && *path ? g_path_get_basename(path) : g_strconcat(samples->stem, ".ini", NULL);
+    g_auto(GStrv) sets = g_strsplit(set ? set : "", "\n", -1), files = g_strsplit(inputs ? inputs : "", "\n", -1);
+    /* With `precision`, the number of replications is a result, and the option would set the least number. */
+    bool precise = g_key_file_has_key(samples->scenario, "scenario", "precision", NULL) ||
+                   (set && strstr(set, "scenario.precision="));
+    GString *command = g_string_new("banyan run");
+    add_option(command, "", layout_shell_path(file));
+    for (char **line = sets; *line; line++) {
+        bool follows = g_str_has_prefix(*line, "scenario.seed=") ||
+                       (!precise && g_str_has_prefix(*line, "scenario.replications="));
+        if (**line && !follows) add_option(command, "--set ", layout_shell(*line));
+    }
+    for (char **line = files; *line; line++)            /* "SHA-256 NAME" */
+        if (strchr(*line, ' ') && (g_str_has_suffix(*line, ".so") || g_str_has_suffix(*line, ".py")))
+            add_option(command, "--plugin ", layout_shell_path(strchr(*line, ' ') + 1));
+    g_string_append_printf(command, " --seed %" G_GUINT64_FORMAT, samples->seed);
+    if (!precise) g_string_append_printf(command, " --replications %u", samples->replications);
+    return g_string_free(command, FALSE);
+}
+
 void page_repeat(Page *page)
 {
     const Samples *samples = page->samples;
@@ -91,9 +122,7 @@ void page_repeat(Page *page)
     add_meta(table, samples, "set on the command line", "overrides");
     page_section(page, "How to repeat the experiment", "the command, the scenario, the versions");
     page_table(page, table);
-    g_autofree char *file = g_strconcat(samples->stem, ".ini", NULL), *quoted = layout_shell(file);
-    g_autofree char *command = g_strdup_printf("banyan run %s --seed %" G_GUINT64_FORMAT " --replications %u", quoted,
-                                               samples->seed, samples->replications);
+    g_autofree char *command = repeat_command(samples);
     page_code(page, command);
     page_paragraph(page, "The scenario:");
     page_code(page, samples->text);
