@@ -38,7 +38,7 @@ TESTS   := $(patsubst %.c,$(BUILD)/%,$(sort $(wildcard tests/*/test_*.c tests/*/
 BENCHES := $(patsubst %.c,$(BUILD)/%,$(sort $(wildcard tests/bench/bench_*.c)))
 SCRIPTS := $(sort $(wildcard tests/*/*.sh tests/*/*/*.sh))
 # The scripts that `make asan` runs, in addition to all tests in C.
-SAMPLE  := $(wildcard $(patsubst %,tests/cli/%.sh,faults merge plugin test_run topology verify) tests/released/*.sh)
+SAMPLE  := $(wildcard $(patsubst %,tests/cli/%.sh,faults merge plugin test_run topology verify) tests/report/live/large.sh tests/released/*.sh)
 # Code that never runs on several threads.
 SERIAL  := $(patsubst %,sim/%,main.c cli/% report/% experiment/% scenario/% dataset/% graph/format/% ipc/% model/%)
 
@@ -61,7 +61,7 @@ FUZZ_BUILD     := BUILD=build/fuzz CC=clang CFLAGS="-O1 -g -fsanitize=fuzzer-no-
 PGO_BUILD      := BUILD=build/pgo PROGRAM=build/pgo/banyan
 VALIDATE_BUILD := BUILD=build/validate PROGRAM=build/validate/banyan CFLAGS="-O3 -g"
 
-.PHONY: all deps demo test test-real lint asan tsan fuzz validate verify bench bench-peers run-tests run-tsan run-real run-verify layers pgo install uninstall deb help clean compile_commands.json FORCE
+.PHONY: all deps demo test test-real lint asan tsan fuzz validate verify bench bench-ratios bench-peers run-tests run-tsan run-real run-verify layers pgo install uninstall deb help clean compile_commands.json FORCE
 .SECONDARY:
 
 all:                            ## build the optimised program ./banyan (the default)
@@ -111,6 +111,9 @@ bench: $(BENCHES) $(PROGRAM)    ## measure the speed of the engine and of the st
 	@for bench in $(BENCHES); do ./$$bench || exit 1; done
 	@"$(abspath $(PROGRAM))" bench -o $(BUILD)/bench.json
 	@echo "The figures are in $(BUILD)/bench.json too."
+
+bench-ratios: $(PROGRAM)        ## check that ten times the input costs at most 15 times as much
+	@BANYAN="$(abspath $(PROGRAM))" tests/bench/ratios
 
 bench-peers: $(PROGRAM)         ## compare the speed with other simulators that are installed
 	@BANYAN="$(abspath $(PROGRAM))" tests/bench/peers/run

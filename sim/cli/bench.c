@@ -148,7 +148,7 @@ static bool measure(const BenchTask *task, JsonArray *results, GError **error)
     int runs = task->nodes < LARGE ? repeats : 1;
     g_autofree BenchResult *all = g_new0(BenchResult, (size_t)runs);
     uint64_t needed = bench_estimate(task);
-    if (needed > machine_free_memory()) {
+    if (needed > machine_process_memory()) {
         g_printerr("banyan: bench: %s with %u nodes is skipped: it may need %.1f GB, more than is free\n",
                    task->load->name, task->nodes, (double)needed / 1e9);
         return true;
@@ -208,7 +208,7 @@ static bool write_json(JsonArray *results, GError **error)
     json_object_set_string_member(json, "version", BANYAN_VERSION);
     json_object_set_string_member(json, "libraries", libraries);
     json_object_set_string_member(json, "compiler", __VERSION__);
-    number(json, "processors", g_get_num_processors());
+    number(json, "processors", machine_cores());
     number(json, "threads", threads);
     json_object_set_array_member(json, "results", json_array_ref(results));
     g_autofree char *text = json_to_string(root, TRUE);

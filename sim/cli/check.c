@@ -5,6 +5,7 @@
 
 #include "cli/plugin.h"
 #include "cli/warnings.h"
+#include "experiment/budget.h"
 #include "experiment/machine.h"
 #include "scenario/plan.h"
 #include "world/world.h"
@@ -15,6 +16,7 @@ static const GOptionEntry options[] = {
     { "set", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &overrides, "set a key of the scenario; may be repeated",
       "section.key=value" },
     STRICT_OPTION,
+    FORCE_OPTION,
     PLUGIN_OPTION,
     { 0 }
 };
@@ -63,15 +65,6 @@ static char *about(double value)
     return grouped((double)(uint64_t)(value / unit + 0.5) * unit);
 }
 
-static char *time_text(double seconds)
-{
-    if (seconds < 0.05) return g_strdup("less than 0.1 s");
-    if (seconds < 2) return g_strdup_printf("about %.1f s", seconds);
-    if (seconds < 120) return g_strdup_printf("about %.0f s", seconds);
-    if (seconds < 7200) return g_strdup_printf("about %.0f min", seconds / 60);
-    return g_strdup_printf("about %.0f h", seconds / 3600);
-}
-
 static void print_plan(const Plan *plan)
 {
     uint64_t runs = (uint64_t)plan->variant_count * plan->point_count * plan->replications;
@@ -110,11 +103,11 @@ static void print_end(const Plan *plan)
 
 static void print_effort(const Plan *plan, const Effort *effort)
 {
-    uint32_t cores = effort->sockets ? 1 : g_get_num_processors();
+    uint32_t cores = effort->sockets ? 1 : machine_cores();
     double runs = (double)plan->variant_count * plan->point_count;
     g_autofree char *least = grouped(effort->least_nodes), *most = grouped(effort->most_nodes);
     g_autofree char *messages = about(effort->messages / runs), *memory = about((double)effort->bytes / 1e6 + 1);
-    g_autofree char *time = time_text(effort->seconds / MIN(cores, runs * plan->replications));
+    g_autofree char *time = budget_time_text(effort->seconds / MIN(cores, runs * plan->replications));
     bool same = effort->least_nodes == effort->most_nodes;
     g_print("  nodes         %s%s%s\n", least, same ? "" : " to ", same ? "" : most);
     const char *partly = plan->has_models ? ", without the communication models" : "";
@@ -135,10 +128,7 @@ static bool run(char **arguments, GError **error)
     print_effort(plan, &effort);
     g_print("  expectations  %u\n", plan->expects->len);
     for (guint i = 0; i < plan->notes->len; i++) g_print("  note          %s\n", (char *)plan->notes->pdata[i]);
-    if (effort.bytes <= machine_free_memory()) return true;
-    return error_set(error, SIM_ERROR_MACHINE,
-                     "one run needs about %.1f GiB of memory, but only %.1f GiB are free; use fewer nodes",
-                     (double)effort.bytes / 0x1p30, (double)machine_free_memory() / 0x1p30);
+    return budget_check(plan, error);
 }
 
 const Command command_check = {

@@ -8,6 +8,7 @@
 #include "cli/print.h"
 #include "cli/warnings.h"
 #include "core/suggest.h"
+#include "experiment/budget.h"
 #include "report/comparison.h"
 
 static char *against, *directory, **names;
@@ -20,6 +21,7 @@ static const GOptionEntry options[] = {
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory with the results of a SCENARIO (default: results/<scenario>)",
       "DIR" },
+    FORCE_OPTION,
     PLUGIN_OPTION,
     { 0 }
 };

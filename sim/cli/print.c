@@ -9,6 +9,7 @@
 #include "cli/warnings.h"
 #include "core/error.h"
 #include "core/suggest.h"
+#include "experiment/ranks.h"
 #include "report/answer/answer.h"
 #include "report/caution.h"
 #include "report/export.h"
@@ -85,6 +86,7 @@ guint print_width(void)
 bool print_colored(void)
 {
     const char *no_color = g_getenv("NO_COLOR"), *terminal = g_getenv("TERM");
+    if (ranks_launched()) return false;
     return isatty(STDOUT_FILENO) && !(no_color && *no_color) && terminal && strcmp(terminal, "dumb") != 0;
 }
 

@@ -4,6 +4,7 @@
 #include "cli/plugin.h"
 #include "cli/print.h"
 #include "cli/warnings.h"
+#include "experiment/budget.h"
 
 typedef struct { char **sets, *seed, *format, *jobs; } QuestionOptions;
 extern QuestionOptions question_options;
@@ -16,6 +17,7 @@ extern QuestionOptions question_options;
       "number of worker processes (default: one per core, fewer if memory is short)", "N" }, \
     { "format", 0, 0, G_OPTION_ARG_STRING, &question_options.format, "output format: table (default) or json", \
       "FORMAT" }, \
+    FORCE_OPTION, \
     PLUGIN_OPTION
 
 /* Checks the options, loads the plug-ins, and sets *experiment from them, without its plan.  Free *overrides. */

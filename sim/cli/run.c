@@ -7,6 +7,7 @@
 #include "cli/print.h"
 #include "cli/warnings.h"
 #include "core/suggest.h"
+#include "experiment/budget.h"
 #include "experiment/numbering.h"
 #include "experiment/ranks.h"
 #include "report/export.h"
@@ -34,6 +35,7 @@ static const GOptionEntry options[] = {
     { "only", 0, 0, G_OPTION_ARG_STRING, &only, "repeat one run; the numbers of points and replications start at 0",
       "VARIANT:POINT:REPLICATION" },
     STRICT_OPTION,
+    FORCE_OPTION,
     PLUGIN_OPTION,
     { "trace", 0, 0, G_OPTION_ARG_FILENAME, &trace, "with --only: write one line per event to FILE", "FILE" },
     { 0 }

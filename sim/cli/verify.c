@@ -7,6 +7,7 @@
 #include "cli/plugin.h"
 #include "cli/print.h"
 #include "core/file.h"
+#include "experiment/budget.h"
 #include "report/layout.h"
 #include "report/measure.h"
 #include "report/table.h"
@@ -28,6 +29,7 @@ static const GOptionEntry options[] = {
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results of this directory first", NULL },
     { "listen", 0, 0, G_OPTION_ARG_STRING, &address,
       "run the nodes on other machines, where `banyan agent` connects to this address", "ADDRESS:PORT[/KEY]" },
+    FORCE_OPTION,
     PLUGIN_OPTION,
     { 0 }
 };

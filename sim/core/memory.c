@@ -4,6 +4,7 @@
 #include <malloc.h>
 #include <stdlib.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 enum { BIG = 1 << 20 };         /* arrays with fewer bytes come from the heap */
@@ -28,11 +29,18 @@ void big_free(void *memory, size_t count, size_t size)
     else (void)munmap(memory, count * size);
 }
 
+static gboolean is_limited(int resource)
+{
+    struct rlimit limit;
+    return getrlimit(resource, &limit) != 0 || limit.rlim_cur != RLIM_INFINITY;
+}
+
 /* Extends the heap by RESERVED bytes and allows huge pages in the new part.  To force this growth, it allocates more
  * memory than the heap has free.  malloc() then requests M_TOP_PAD extra bytes from the kernel. */
 void heap_use_huge_pages(void)
 {
     enum { RESERVED = 1 << 30, PAD = 1 << 17, MAPPED = 1 << 25 };
+    if (is_limited(RLIMIT_AS) || is_limited(RLIMIT_DATA)) return;       /* unused reserves would count, too */
     (void)mallopt(M_MMAP_THRESHOLD, MAPPED);
     (void)mallopt(M_TRIM_THRESHOLD, RESERVED + MAPPED);         /* free() must not shrink the heap again */
     (void)mallopt(M_TOP_PAD, RESERVED);

@@ -7,6 +7,7 @@
 
 #include "core/error.h"
 #include "experiment/agreement.h"
+#include "experiment/budget.h"
 #include "experiment/machine.h"
 #include "experiment/numbering.h"
 #include "experiment/pack.h"
@@ -211,24 +212,9 @@ static void add_finished(void *data, uint64_t id, double value)
 
 bool experiment_workers(const Experiment *experiment, unsigned *workers, GError **error)
 {
-    unsigned by_cores = MAX(g_get_num_processors() / MAX(experiment->threads, 1), 1);
-    *workers = experiment->workers ? experiment->workers : by_cores;
-    if (experiment->work) return true;
-    const Plan *plan = experiment->plan;
-    uint64_t most = 1, available = machine_free_memory();
-    for (uint64_t i = 0; i < numbering_groups(plan); i++) {
-        uint64_t bytes;
-        double messages;
-        world_estimate(plan->scenarios[i], &bytes, &messages);
-        most = MAX(most, bytes);
-        /* A run on sockets needs the whole machine. */
-        if (plan->scenarios[i]->settings.run_on == RUN_ON_SOCKETS) *workers = 1;
-    }
-    if (most > available)
-        return error_set(error, SIM_ERROR_MACHINE, "one run needs about %.1f GiB of memory, but only %.1f GiB are "
-                         "free; use fewer nodes or deliveries = no", (double)most / 0x1p30, (double)available / 0x1p30);
-    *workers = (unsigned)MIN(*workers, MAX(1, available / most));
-    return true;
+    if (experiment->work) *workers = experiment->workers ? experiment->workers : machine_cores();
+    else *workers = budget_workers(experiment->plan, experiment->workers, experiment->threads);
+    return experiment->work || budget_check(experiment->plan, error);
 }
 
 static Course course_of(const Experiment *experiment)
@@ -243,6 +229,7 @@ static bool prepare(Course *course, const Experiment *experiment, GError **error
 {
     const Plan *plan = experiment->plan;
     if (experiment->only && !numbering_find(plan, experiment->only, &course->only, error)) return false;
+    if (!experiment->work && !budget_check(plan, error)) return false;          /* before --fresh deletes anything */
     course->groups = g_new0(Replications, course->group_count);
     course->runs = g_try_new0(Run, course->total);
     if (!course->runs)
@@ -333,6 +320,8 @@ static bool run_all(Course *course, GError **error)
         course->progress.total += course->experiment->wanted[g];
     Pool pool = { workers, course, work, next, done, tick, NULL };
     if (ranks_count() > 1) pool.workers = (unsigned)ranks_count() - 1, pool.ranks = course->plan->hash;
+    double least = (double)course->group_count * course->plan->replications - (double)course->progress.finished;
+    if (!course->experiment->work) budget_announce(course->plan, all ? least : 1, pool.workers);
     PoolVerdict verdict = POOL_CONTINUE;
     for (uint64_t g = 0; g < course->group_count; g++) verdict = judge(course, g);
     if (store_earlier(course->store)) {

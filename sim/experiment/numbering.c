@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "experiment/budget.h"
 
 uint32_t numbering_replications(const Plan *plan)
 {
@@ -99,4 +100,6 @@ void numbering_explain(const Experiment *experiment, uint64_t run, const char *w
     for (const char *const *set = experiment->overrides; set && *set; set++) append_option(text, " --set ", *set);
     append_option(text, " --only ", only);
     for (const char *const *file = experiment->plugins; file && *file; file++) append_option(text, " --plugin ", *file);
+    append_option(text, " -o ", experiment->directory);
+    if (budget_forced) g_string_append(text, " --force");
 }

@@ -10,11 +10,13 @@
 #include <unistd.h>
 
 #include "core/error.h"
+#include "experiment/machine.h"
 #include "experiment/ranks.h"
+#include "experiment/shortage.h"
 #include "experiment/wire.h"
 #include "world/real/control.h"
 
-enum { TICK_MS = 100 };
+enum { TICK_MS = 50 };
 
 /* The state of one worker, kept by the process that distributes the jobs. */
 typedef struct {
@@ -25,11 +27,15 @@ typedef struct {
     uint64_t job;
     bool busy;                      /* `job` is not finished yet */
     bool again;                     /* this is the second attempt at `job`, after a crash */
+    uint64_t outgrown;              /* the memory that it had when it was killed for lack of memory; else 0 */
 } Worker;
 
 typedef struct {
     const Pool *pool;
     Worker *workers;
+    unsigned count;                 /* number of workers */
+    unsigned at_once;               /* how many of them may work at the same time; fewer after a lack of memory */
+    Shortage shortage;
     bool no_more;                   /* next() has returned false: there are no more jobs */
 } Crew;
 
@@ -72,6 +78,7 @@ void pool_serve(const Pool *pool, int connection)
     signal(SIGPIPE, SIG_IGN);
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, NULL);
+    shortage_exit_on_failure();
     while (control_read(connection, &job, sizeof job)) {
         g_autoptr(GError) failure = NULL;
         g_autoptr(RunResult) result = pool->work(pool->data, job, &failure);
@@ -99,7 +106,7 @@ static bool start(Worker *worker, const Pool *pool, GError **error)
 }
 
 /* Waits until the worker process ends.  If `kills` is set, kills the process first.  Returns a text such as "was killed
- * by signal 11 (Segmentation fault)".  Free the text. */
+ * by signal 11 (Segmentation fault)".  Free the text.  Returns NULL if the process could not allocate memory. */
 static char *end(Worker *worker, bool kills)
 {
     int status = 0;
@@ -108,6 +115,7 @@ static char *end(Worker *worker, bool kills)
     if (!worker->process) return g_strdup("on another MPI rank has ended");
     if (kills) kill(worker->process, SIGKILL);
     while (waitpid(worker->process, &status, 0) < 0 && errno == EINTR) continue;
+    if (WIFEXITED(status) && WEXITSTATUS(status) == SHORTAGE_STATUS) return NULL;
     if (!WIFSIGNALED(status)) return g_strdup_printf("ended with status %d", WEXITSTATUS(status));
     int number = WTERMSIG(status);
     return g_strdup_printf("was killed by signal %d (%s%s)", number, g_strsignal(number),
@@ -117,8 +125,15 @@ static char *end(Worker *worker, bool kills)
 static unsigned busy_count(const Crew *crew)
 {
     unsigned busy = 0;
-    for (unsigned i = 0; i < crew->pool->workers; i++) busy += crew->workers[i].busy;
+    for (unsigned i = 0; i < crew->count; i++) busy += crew->workers[i].busy;
     return busy;
+}
+
+static unsigned working_count(const Crew *crew)
+{
+    unsigned working = 0;
+    for (unsigned i = 0; i < crew->count; i++) working += crew->workers[i].busy && crew->workers[i].received;
+    return working;
 }
 
 /* Gives each idle worker a job.  Starts a missing worker before it takes a job for it, so that no job is lost if the
@@ -126,18 +141,19 @@ static unsigned busy_count(const Crew *crew)
 static bool hand_out(Crew *crew, GError **error)
 {
     const Pool *pool = crew->pool;
-    for (unsigned i = 0; i < pool->workers; i++) {
+    for (unsigned i = 0, working = working_count(crew); i < crew->count && working < crew->at_once; i++) {
         Worker *worker = &crew->workers[i];
         g_autoptr(GError) failure = NULL;
         if (worker->busy ? worker->received != NULL : crew->no_more) continue;
         if (!worker->received && !start(worker, pool, &failure)) {
             /* Continue if no MPI rank is ready yet, or if other worker processes can do the jobs. */
-            if (!failure || (!pool->ranks && busy_count(crew) > worker->busy)) continue;
+            if (!failure || (!pool->ranks && working)) continue;
             g_propagate_error(error, g_steal_pointer(&failure));
             return false;
         }
         if (!worker->busy) worker->busy = pool->next(pool->data, &worker->job);
         crew->no_more |= !worker->busy;
+        working += worker->busy;
         /* Ignore an error here: if the worker has ended, read_worker() notices it. */
         if (worker->busy) (void)control_write(worker->connection, &worker->job, sizeof worker->job);
     }
@@ -153,10 +169,46 @@ static PoolVerdict took_result(Crew *crew, Worker *worker, GError **error)
     uint64_t job = worker->job;
     worker->received = g_byte_array_new();
     worker->busy = worker->again = false;
-    if (crew->pool->workers > 1 && !hand_out(crew, error)) return POOL_FAILED;
+    worker->outgrown = 0;
+    if (crew->count > 1 && !hand_out(crew, error)) return POOL_FAILED;
     gsize head = sizeof(uint64_t);              /* the first bytes contain the length of the result */
     g_autoptr(RunResult) result = wire_read(received->data + head, received->len - head, &failure);
     return crew->pool->done(crew->pool->data, job, result, failure, error);
+}
+
+/* Handles a worker whose run has outgrown the memory.  If other workers had a part of the memory, the job is repeated
+ * later, with fewer workers.  Otherwise it fails. */
+static PoolVerdict out_of_memory(Crew *crew, Worker *worker, uint64_t bytes, GError **error)
+{
+    if (bytes && working_count(crew)) {
+        crew->at_once = working_count(crew);
+        return POOL_CONTINUE;
+    }
+    worker->busy = worker->again = false;
+    g_autofree char *size = bytes ? g_strdup_printf(", at %.1f GB", (double)bytes / 1e9) : g_strdup("");
+    g_autoptr(GError) failure = g_error_new(SIM_ERROR, SIM_ERROR_MACHINE, "the run was stopped because it outgrew the "
+                                            "available memory%s; use fewer nodes or publications, or a shorter run",
+                                            size);
+    return crew->pool->done(crew->pool->data, worker->job, NULL, failure, error);
+}
+
+/* Kills the largest worker if the machine is about to run out of memory.  First, idle workers give theirs back. */
+static void watch_memory(Crew *crew)
+{
+    if (crew->pool->ranks || !shortage_is_due(&crew->shortage)) return;
+    g_autofree pid_t *processes = g_new0(pid_t, crew->count);
+    for (unsigned i = 0; i < crew->count; i++) {
+        if (crew->workers[i].outgrown) return;          /* its memory is not free yet */
+        if (crew->workers[i].received) processes[i] = crew->workers[i].process;
+    }
+    uint64_t bytes;
+    int largest = shortage_victim(&crew->shortage, processes, crew->count, &bytes);
+    bool idle = false;
+    for (unsigned i = 0; largest >= 0 && i < crew->count; i++)
+        if (processes[i] && !crew->workers[i].busy) g_free(end(&crew->workers[i], true)), idle = true;
+    if (largest < 0 || idle) return;
+    crew->workers[largest].outgrown = bytes;
+    kill(processes[largest], SIGKILL);
 }
 
 /* Handles the crash of a worker.  After the first crash, its job is repeated.  After the second crash, the job
@@ -164,7 +216,10 @@ static PoolVerdict took_result(Crew *crew, Worker *worker, GError **error)
 static PoolVerdict lost_worker(Crew *crew, Worker *worker, GError **error)
 {
     g_autofree char *how = end(worker, false);
+    uint64_t outgrown = worker->outgrown;
+    worker->outgrown = 0;
     if (!worker->busy) return POOL_CONTINUE;
+    if (outgrown || !how) return out_of_memory(crew, worker, outgrown, error);
     worker->busy = worker->again = !worker->again;
     if (worker->busy) return POOL_CONTINUE;
     g_autoptr(GError) failure = g_error_new(SIM_ERROR, SIM_ERROR_MACHINE, "its worker process %s, twice", how);
@@ -192,21 +247,28 @@ static PoolVerdict step(Crew *crew, const sigset_t *outside, GError **error)
 {
     if (!hand_out(crew, error)) return POOL_FAILED;
     if (crew->no_more && !busy_count(crew)) return POOL_ENOUGH;
-    unsigned count = crew->pool->workers;
+    unsigned count = crew->count, connected = 0;
     g_autofree struct pollfd *polled = g_new0(struct pollfd, count + 1);
     for (unsigned i = 0; i < count; i++) {
         const Worker *worker = &crew->workers[i];
         polled[i] = (struct pollfd){ worker->received ? worker->connection : -1, POLLIN, 0 };   /* ppoll() ignores -1 */
+        connected += worker->received != NULL;
     }
-    polled[count] = (struct pollfd){ crew->pool->ranks && !crew->no_more ? ranks_listener() : -1, POLLIN, 0 };
+    bool accepts = crew->pool->ranks && !crew->no_more && connected < count;
+    polled[count] = (struct pollfd){ accepts ? ranks_listener() : -1, POLLIN, 0 };
     struct timespec tick = { .tv_nsec = TICK_MS * 1000000L };
     int news = ppoll(polled, count + 1, &tick, outside);
+    if (news < 0 && errno != EINTR)
+        return error_set(error, SIM_ERROR_MACHINE, "cannot wait for the workers: %s", g_strerror(errno)), POOL_FAILED;
+    /* If a worker is ready, ppoll() returns at once and handles no signal. */
+    if (news > 0) (void)ppoll(NULL, 0, &(struct timespec){ 0 }, outside);
     if (interrupted) return error_set(error, SIM_ERROR_INTERRUPTED, "interrupted"), POOL_FAILED;
     for (unsigned i = 0; i < count && news > 0; i++) {
         if (!polled[i].revents || !crew->workers[i].received) continue;
         PoolVerdict verdict = read_worker(crew, &crew->workers[i], error);
         if (verdict != POOL_CONTINUE) return verdict;
     }
+    watch_memory(crew);
     if (crew->pool->tick) crew->pool->tick(crew->pool->data);
     return POOL_CONTINUE;
 }
@@ -214,13 +276,14 @@ static PoolVerdict step(Crew *crew, const sigset_t *outside, GError **error)
 bool pool_run(const Pool *pool, GError **error)
 {
     g_assert(pool->workers > 0);
-    g_autofree Worker *workers = g_new0(Worker, pool->workers);
-    Crew crew = { .pool = pool, .workers = workers };
+    unsigned count = machine_connections(pool->workers);
+    g_autofree Worker *workers = g_new0(Worker, count);
+    Crew crew = { .pool = pool, .workers = workers, .count = count, .at_once = count, .shortage = shortage_begin() };
     Signals before;
     signals_take(&before);
     PoolVerdict verdict = POOL_CONTINUE;
     while (verdict == POOL_CONTINUE) verdict = step(&crew, &before.mask, error);
-    for (unsigned i = 0; i < pool->workers; i++)
+    for (unsigned i = 0; i < count; i++)
         if (workers[i].received) g_free(end(&workers[i], true));
     signals_give_back(&before);
     return verdict == POOL_ENOUGH;

@@ -3,7 +3,7 @@
  *
  * A worker is a fork of this process.  It reads job numbers from a socket and writes results to it.
  * If a worker crashes, a new one repeats its job once.  Workers end with their parent, even if the
- * parent is killed.
+ * parent is killed.  There are fewer workers than requested if open files or memory are short (shortage.h).
  */
 #pragma once
 #include <stdbool.h>
@@ -23,7 +23,7 @@ typedef struct {
     bool (*next)(void *data, uint64_t *job);
 
     /* Called in the parent when a job has finished.  If the job failed, `result` is NULL and `failure` has the
-     * reason (SIM_ERROR_MACHINE: its worker crashed twice).  Returns POOL_CONTINUE to continue, POOL_ENOUGH to cancel
+     * reason (SIM_ERROR_MACHINE: two crashes, or no memory).  Returns POOL_CONTINUE to continue, POOL_ENOUGH to cancel
      * all other jobs, or POOL_FAILED to cancel them and report *error. */
     PoolVerdict (*done)(void *data, uint64_t job, const RunResult *result, const GError *failure, GError **error);
 

@@ -24,6 +24,8 @@ static uint64_t launched(void)
     return step && parse_count(step, &size, NULL) ? size : 0;
 }
 
+bool ranks_launched(void) { return launched() != 1 || g_getenv("OMPI_COMM_WORLD_SIZE") || g_getenv("PMI_SIZE"); }
+
 #ifndef HAVE_MPI
 
 bool ranks_begin(GError **error)
@@ -55,15 +57,18 @@ int ranks_accept(const char *hash, GError **error)
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "experiment/shortage.h"
 #include "world/real/control.h"
 #include "world/real/remote.h"
 
 enum { LOST_MS = 60000 };       /* if a rank does not answer for this time, another rank gets its job */
+enum { CONNECT_S = 20 };        /* time for the first connection of a rank */
 
 /* The first message of a rank to rank 0.  `word` is the hash of its scenario, or "!" followed by an error message. */
 typedef struct { uint64_t key; int rank; char word[4096]; } Greeting;
 
 static Meeting meeting;         /* the address of rank 0, and a secret key */
+static bool cut_off;            /* this rank cannot connect to rank 0 */
 
 /* Ends MPI.  When rank 0 stops listening, the other ranks end, too. */
 static void leave(int status, void *unused)
@@ -91,6 +96,43 @@ static bool listen_for_ranks(char *text, size_t size)
     return true;
 }
 
+/* Connects to rank 0 once.  Returns 0, or the error number. */
+static int probe(const char *address)
+{
+    if (!meeting_parse(address, false, &meeting, NULL)) return EADDRNOTAVAIL;
+    int made = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    (void)setsockopt(made, SOL_SOCKET, SO_SNDTIMEO, &(struct timeval){ .tv_sec = CONNECT_S }, sizeof(struct timeval));
+    int failure = connect(made, (const struct sockaddr *)&meeting.address, sizeof meeting.address) ? errno : 0;
+    close(made);
+    return failure == EINPROGRESS ? ETIMEDOUT : failure;
+}
+
+/* All ranks try their connection, and tell rank 0 through MPI.  It goes on without those that have failed, if any
+ * others remain. */
+static bool ranks_connect(const char *address, GError **error)
+{
+    int own = number ? probe(address) : 0, first = 0, failed = 0;
+    g_autofree int *reasons = g_new0(int, total);
+    MPI_Request gathering;
+    MPI_Igather(&own, 1, MPI_INT, reasons, 1, MPI_INT, 0, MPI_COMM_WORLD, &gathering);
+    for (int done = 0; !done; g_usleep(done ? 0 : 1000)) {
+        MPI_Test(&gathering, &done, MPI_STATUS_IGNORE);
+        for (int made; !number && (made = accept4(listener, NULL, NULL, SOCK_CLOEXEC)) >= 0;) close(made);
+    }
+    MPI_Barrier(MPI_COMM_WORLD);                /* from now on, rank 0 keeps the connections */
+    cut_off = own != 0;
+    for (int rank = total - 1; rank > 0; rank--)
+        if (reasons[rank]) first = rank, failed++;
+    if (!failed) return true;
+    g_autofree char *text = g_strdup_printf(
+        "%d of the %d other MPI ranks cannot connect to rank 0 at %.*s (rank %d: %s); check the firewall, and that "
+        "this name leads to the machine of rank 0", failed, total - 1, (int)strcspn(address, "/"), address, first,
+        reasons[first] == EADDRNOTAVAIL ? "the name is unknown" : g_strerror(reasons[first]));
+    if (failed == total - 1) return error_set(error, SIM_ERROR_MACHINE, "%s", text);
+    g_printerr("warning: %s.  The others do all runs.\n", text);
+    return true;
+}
+
 bool ranks_begin(GError **error)
 {
     char address[300] = "";
@@ -98,11 +140,20 @@ bool ranks_begin(GError **error)
     if (MPI_Init(NULL, NULL) != MPI_SUCCESS) return error_set(error, SIM_ERROR_MACHINE, "MPI cannot be started");
     MPI_Comm_size(MPI_COMM_WORLD, &total);
     MPI_Comm_rank(MPI_COMM_WORLD, &number);
+    uint64_t rank = 0;
+    if (g_getenv("PMIX_RANK")) (void)parse_count(g_getenv("PMIX_RANK"), &rank, NULL);
+    if ((uint64_t)total < MAX(launched(), rank + 1)) {
+        MPI_Finalize();
+        return error_set(error, SIM_ERROR_MACHINE, "the launcher has started more processes than MPI knows (%d), so it "
+                         "belongs to another MPI library; use the mpirun of the library that built this program",
+                         total);
+    }
     bool listens = listen_for_ranks(address, sizeof address);
     MPI_Bcast(address, sizeof address, MPI_BYTE, 0, MPI_COMM_WORLD);
     on_exit(leave, NULL);
     if (!listens) return error_set(error, SIM_ERROR_MACHINE, "cannot listen for MPI ranks: %s", g_strerror(errno));
-    return !number || !*address || meeting_parse(address, false, &meeting, error);
+    cut_off = !*address;
+    return cut_off || ranks_connect(address, error);
 }
 
 /* Waits until a worker process ends.  Kills the process if rank 0 has closed the connection. */
@@ -110,9 +161,15 @@ static void wait_for_worker(pid_t process, int connection)
 {
     int status = 0;
     struct pollfd closed = { connection, POLLRDHUP, 0 };
-    while (process > 0 && waitpid(process, &status, WNOHANG) == 0)
-        if (poll(&closed, 1, 100) > 0) kill(process, SIGKILL);
-    if (!closed.revents && WIFSIGNALED(status))
+    Shortage shortage = shortage_begin();
+    bool outgrown = false;
+    for (uint64_t bytes; process > 0 && waitpid(process, &status, WNOHANG) == 0;) {
+        outgrown |= shortage_victim(&shortage, &process, 1, &bytes) == 0;
+        if (outgrown || poll(&closed, 1, 50) > 0) kill(process, SIGKILL);
+    }
+    if (outgrown || (WIFEXITED(status) && WEXITSTATUS(status) == SHORTAGE_STATUS))
+        g_printerr("banyan: on MPI rank %d, a run was stopped because it outgrew the available memory\n", number);
+    else if (!closed.revents && WIFSIGNALED(status))
         g_printerr("banyan: on MPI rank %d, a worker process was killed by signal %d (%s)\n", number, WTERMSIG(status),
                    g_strsignal(WTERMSIG(status)));
 }
@@ -123,7 +180,7 @@ void ranks_serve(const Pool *work, const char *hash, const GError *failure)
     g_snprintf(greeting.word, sizeof greeting.word, "%s%s", failure ? "!" : "", failure ? failure->message : hash);
     signal(SIGINT, SIG_IGN);                    /* ignore Ctrl-C: rank 0 decides when other ranks end */
     signal(SIGTERM, SIG_IGN);
-    for (int connection; (connection = meeting_connect(&meeting, 1)) >= 0; close(connection)) {
+    for (int connection; !cut_off && (connection = meeting_connect(&meeting, 1)) >= 0; close(connection)) {
         if (!control_write(connection, &greeting, sizeof greeting)) continue;
         if (failure) {
             (void)poll(&(struct pollfd){ connection, POLLRDHUP, 0 }, 1, -1);

@@ -13,6 +13,9 @@
  * (SIM_ERROR_MACHINE). */
 bool ranks_begin(GError **error);
 
+/* True if a launcher has started this process.  Its output may then look like a terminal although it goes to a file. */
+bool ranks_launched(void);
+
 int ranks_count(void);          /* number of ranks; 1 without a launcher */
 int ranks_number(void);         /* rank of this process, from 0 */
 int ranks_listener(void);       /* the socket on which rank 0 listens */

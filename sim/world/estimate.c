@@ -3,7 +3,9 @@
 #include <math.h>
 #include <string.h>
 
+#include "world/cost/burden.h"
 #include "world/live/live_overlay.h"
+#include "world/publications.h"
 #include "world/stress.h"
 
 /* Memory in bytes and processor time in seconds for each part of a run, measured with the files in scenarios/. */
@@ -11,6 +13,10 @@ enum { BYTES_FIXED = 15 << 20, BYTES_NODE = 40, BYTES_LINK = 8, BYTES_PENDING = 
 enum { BYTES_OPEN = 7500 };     /* memory for the histograms of a publication that is not evaluated yet */
 /* Memory in bytes for one queue, and for one message in a queue. */
 enum { BYTES_STATION = 64, BYTES_WAITING = 48 };
+/* Memory in bytes for a planned publication besides its state, a planned failure or repair, and a message in flight. */
+enum { BYTES_PLANNED = 60, BYTES_CHANGE = 140, BYTES_IN_FLIGHT = 16 };
+#define SECONDS_EVENT 50e-9
+#define SECONDS_PLANNED 1.5e-6  /* processor time for a planned publication, failure or repair */
 #define LATENCY_NS 50e6         /* assumed one-way latency, ns */
 #define SECONDS_RUN 0.5e-3
 #define SECONDS_NODE 0.3e-6
@@ -28,13 +34,15 @@ static double value_of(const Part *part, const char *key)
     if (!param) return 0;
     switch (param->type) {
     case PARAM_COUNT: return *(const uint32_t *)at == PARAM_NO_COUNT ? 0 : *(const uint32_t *)at;
-    case PARAM_NUMBER: case PARAM_SHARE: return fmax(*(const double *)at, 0);
+    case PARAM_NUMBER: case PARAM_SHARE: case PARAM_RATE: return fmax(*(const double *)at, 0);
     case PARAM_DURATION: return fmax((double)*(const SimTime *)at, 0);
     case PARAM_DURATION_LAW: case PARAM_SIZE_LAW:
         return ((const Distribution *)at)->kind == LAW_ABSENT ? 0 : distribution_mean(at);
     default: return 0;
     }
 }
+
+double estimate_value(const Part *part, const char *key) { return value_of(part, key); }
 
 static double degree_guess(const Scenario *scenario)
 {
@@ -70,13 +78,21 @@ static double published_at(const Part *part, double number)
     return value_of(part, "start") + number * value_of(part, "interval");
 }
 
+/* Number of publications of a workload that are made before the end of the run. */
+static double made_guess(const Scenario *scenario, const Part *part)
+{
+    double count = value_of(part, "publications"), interval = value_of(part, "interval");
+    if (scenario->end < 0 || interval <= 0) return count;
+    return fmin(count, fmax(0, ((double)scenario->end - published_at(part, 0)) / interval + 1));
+}
+
 /* Number of publications after the time `since` (ns).  For coded publications, this is the number of their packets. */
 static double publications_guess(const Scenario *scenario, double since)
 {
     double sum = 0;
     for (guint i = 0; i < scenario->workloads->len; i++) {
         const Part *part = scenario->workloads->pdata[i];
-        double own = value_of(part, "publications"), interval = value_of(part, "interval");
+        double own = made_guess(scenario, part), interval = value_of(part, "interval");
         double before = since > published_at(part, 0) ? (since - published_at(part, 0)) / fmax(interval, 1) : 0;
         sum += fmax(0, own - before) * fmax(value_of(part, "packets"), 1);
     }
@@ -113,6 +129,8 @@ static RunSize size_of(const Scenario *scenario)
     return run;
 }
 
+RunSize estimate_size(const Scenario *scenario) { return size_of(scenario); }
+
 /* The share of nodes that a publication reaches over a static overlay with failed nodes. */
 static double reach_guess(const Scenario *scenario, const RunSize *run)
 {
@@ -139,7 +157,8 @@ static double copies_guess(const Scenario *scenario)
     double reached = run.nodes * reach_guess(scenario, &run);
     if (protocol->copies) return reached * protocol->copies(scenario->protocol.config, &run);
     if (protocol->fixed_overlay || protocol->paths || protocol->routed || protocol->clustered) return reached;
-    return reached * MAX(1, run.degree - 1);
+    double hops = value_of(&scenario->protocol, "hop-limit"), all = reached * MAX(1, run.degree - 1);
+    return hops > 0 && run.degree > 2 ? fmin(all, pow(run.degree, hops)) : all;
 }
 
 /* Number of control messages in the first `seconds` of a run.  The protocol, a live overlay and a failure detector send
@@ -205,9 +224,9 @@ static Stream stream_of(const Scenario *scenario, const Part *part)
 
 /* Estimates the largest number of queued messages.  `tau` is the time to send one message, ns.  Messages wait for three
  * reasons: a source publishes too fast, nodes forward too slowly, or a node sends several copies at once. */
-static double queue_guess(const Scenario *scenario, const Stream *stream, double tau)
+static double queue_guess(const Scenario *scenario, const Stream *stream, double copies, double tau)
 {
-    double nodes = scenario->nodes, copies = copies_guess(scenario) * alive_guess(scenario);
+    double nodes = scenario->nodes;
     bool unicast = strcmp(scenario_protocol(scenario)->variant.name, "unicast") == 0;
     double each = unicast ? copies : copies / nodes, all = stream->count * each;
     uint64_t queue = scenario->network.queue;
@@ -232,11 +251,12 @@ static double queues_guess(const Scenario *scenario)
     }
     for (uint32_t c = 0; c < network->class_count; c++)
         per_byte[3] = fmax(per_byte[3], 8e9 / network->class_list[c].upload);
+    double copies = copies_guess(scenario) * alive_guess(scenario);
     for (guint w = 0; w < scenario->workloads->len; w++) {
         Stream stream = stream_of(scenario, scenario->workloads->pdata[w]);
         double slowest = processing;
         for (size_t i = 0; i < G_N_ELEMENTS(per_byte); i++) slowest = fmax(slowest, per_byte[i] * stream.bytes);
-        if (slowest > 0 && stream.count > 0) waiting += queue_guess(scenario, &stream, slowest);
+        if (slowest > 0 && stream.count > 0) waiting += queue_guess(scenario, &stream, copies, slowest);
     }
     return (stations + (processing > 0)) * scenario->nodes * BYTES_STATION + waiting * BYTES_WAITING;
 }
@@ -290,7 +310,58 @@ static double carrier_guess(const Scenario *scenario)
     return links_guess(scenario) * per_link[scenario->protocol_settings.over];
 }
 
-void world_estimate(const Scenario *scenario, uint64_t *bytes, double *messages)
+/* Memory for the messages in flight.  Where all nodes flood many neighbors, nearly all copies of a publication are in
+ * flight at once.  If publications follow each other within one latency, their copies add up (Little's law). */
+static double flight_guess(const Scenario *scenario, const RunSize *run, Burden *largest)
+{
+    const Protocol *protocol = scenario_protocol(scenario);
+    double copies = copies_guess(scenario), usual = MIN(copies, 8 * run->nodes);
+    double latency = value_of(&scenario->latency, "latency"), overlapping = 0;
+    bool floods = protocol->once && !protocol->copies && !scenario->groups->len;
+    bool limited = scenario->network.queue != UINT64_MAX;
+    Burden one = { usual / 4 * BYTES_PENDING + (floods && !limited ? copies - usual : 0) * BYTES_IN_FLIGHT, "overlay",
+                   NULL, "nodes", "use fewer nodes or fewer neighbors" };
+    if (queues_guess(scenario) > 0 || protocol->copies) return burden_keep(largest, one);
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *part = scenario->workloads->pdata[i];
+        double at_once = fmin(made_guess(scenario, part), (latency > 0 ? latency : LATENCY_NS / 10) /
+                                                          fmax(value_of(part, "interval"), 1e-9));
+        if (at_once <= 1) continue;
+        overlapping = fmax(overlapping, burden_keep(largest, (Burden){ (at_once - 1) * one.amount, "workload",
+                                                    part->name, "interval", "publish less often or use fewer nodes" }));
+    }
+    return burden_keep(largest, one) + overlapping;
+}
+
+/* Memory for all publications and failures, which are planned before the run. */
+static double planned_guess(const Scenario *scenario, const RunSize *run, Burden *largest)
+{
+    Burden failure = { 0 };
+    double sum = burden_changes(scenario, run, &failure) * BYTES_CHANGE;
+    failure.amount *= BYTES_CHANGE;
+    burden_keep(largest, failure);
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *part = scenario->workloads->pdata[i];
+        double count = made_guess(scenario, part) * fmax(value_of(part, "packets"), 1);
+        sum += burden_keep(largest, (Burden){ count * (sizeof(PublicationState) + BYTES_PLANNED), "workload",
+                                              part->name, "publications", "use fewer publications" });
+    }
+    return sum;
+}
+
+/* The workload with the most publications, as the cause of `bytes`. */
+static Burden publishing(const Scenario *scenario, double bytes, const char *remedy)
+{
+    Burden most = { 0, "overlay", NULL, "nodes", remedy };
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *part = scenario->workloads->pdata[i];
+        burden_keep(&most, (Burden){ made_guess(scenario, part), "workload", part->name, "publications", remedy });
+    }
+    most.amount = bytes;
+    return most;
+}
+
+double burden_memory(const Scenario *scenario, Burden *largest)
 {
     double nodes = scenario->nodes, links = stored_links(scenario);
     const LiveOverlay *live = scenario_overlay(scenario)->live;
@@ -298,15 +369,28 @@ void world_estimate(const Scenario *scenario, uint64_t *bytes, double *messages)
     const Network *network = scenario_network(scenario);
     RunSize run = size_of(scenario);
     bool stress = network && network->path && stress_recorded(scenario, scenario->record.stress);
-    double copies = copies_guess(scenario), state = (double)world_state_size(protocol);
+    double state = (double)world_state_size(protocol);
     if (protocol->heap) state += protocol->heap(scenario->protocol.config, &run);
     if (live) state += (double)live_state_size(live, scenario->overlay.config);
     if (live && live->heap) state += live->heap(scenario->overlay.config, nodes);
-    double memory = BYTES_FIXED + nodes * (BYTES_NODE + state) + links * BYTES_LINK +
-                    MIN(copies, 8 * nodes) / 4 * BYTES_PENDING + unfinished_guess(scenario, &run, stress) +
-                    rows_guess(scenario, true) * BYTES_ROW + queues_guess(scenario) +
-                    routers_guess(scenario, stress) + carrier_guess(scenario);
-    *bytes = (uint64_t)memory;
+    const Burden parts[] = {
+        { nodes * (BYTES_NODE + state + scenario->groups->len / 8.0) + links * BYTES_LINK, "overlay", NULL, "nodes",
+          "use fewer nodes" },
+        publishing(scenario, unfinished_guess(scenario, &run, stress), "use fewer publications or a deadline"),
+        publishing(scenario, queues_guess(scenario), "use fewer publications or limit the queues"),
+        { rows_guess(scenario, true) * BYTES_ROW, "record", NULL, "deliveries", "set deliveries = no" },
+        { routers_guess(scenario, stress), "network", NULL, "latency", "use fewer routers" },
+        { carrier_guess(scenario), "protocol", NULL, "over", "use fewer nodes or neighbors" },
+    };
+    double memory = BYTES_FIXED;
+    *largest = parts[0];
+    for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) memory += burden_keep(largest, parts[i]);
+    return memory + flight_guess(scenario, &run, largest) + planned_guess(scenario, &run, largest);
+}
+
+void world_estimate(const Scenario *scenario, uint64_t *bytes, double *messages)
+{
+    *bytes = (uint64_t)fmin(burden_memory(scenario, &(Burden){ 0 }), 0x1p63);
     *messages = messages_guess(scenario, fmax(0, (double)scenario->settings.warmup) / SIM_S);
 }
 
@@ -316,6 +400,9 @@ double world_seconds(const Scenario *scenario)
     double seconds = duration_guess(scenario);
     if (scenario->settings.run_on == RUN_ON_SOCKETS) return seconds;        /* such a run takes place in real time */
     if (scenario_overlay(scenario)->live) messages += idle_guess(scenario, seconds) * SECONDS_CONTROL / SECONDS_MESSAGE;
+    RunSize run = size_of(scenario);
+    double planned = run.publications + burden_changes(scenario, &run, &(Burden){ 0 });
     return SECONDS_RUN + scenario->nodes * SECONDS_NODE + links * SECONDS_LINK + messages * SECONDS_MESSAGE +
+           planned * SECONDS_PLANNED + burden_other_events(scenario, &run) * SECONDS_EVENT +
            rows_guess(scenario, false) * SECONDS_ROW;
 }

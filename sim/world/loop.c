@@ -103,6 +103,16 @@ static Needs trace_needs(const World *world)
                     .time_order = world->trace ? "a trace must list all events in the order of time" : NULL };
 }
 
+bool trace_end(World *world, GError **error)
+{
+    if (!world->trace) return true;
+    errno = EIO;                /* for an earlier write that has failed */
+    bool failed = ferror(world->trace);
+    if (fclose(g_steal_pointer(&world->trace)) == 0 && !failed) return true;
+    return error_set(error, SIM_ERROR_MACHINE, "cannot write the trace '%s': %s", world->recording.trace,
+                     g_strerror(errno));
+}
+
 static void trace_close(World *world)
 {
     if (world->trace) fclose(world->trace);

@@ -63,3 +63,6 @@ void modules_add(World *whole, World *shard);
 void modules_add_last(World *whole, const World *shard);
 void modules_free_shard(World *shard);
 void modules_free(World *world);
+
+/* Closes the trace.  Returns false and sets *error if it is incomplete. */
+bool trace_end(World *world, GError **error);

@@ -5,10 +5,11 @@ set -u
 command -v mpirun > /dev/null || { echo "1..0 # SKIP no mpirun"; exit 0; }
 command -v sqlite3 > /dev/null || { echo "1..0 # SKIP no sqlite3 to look into results.db with"; exit 0; }
 ldd "$BANYAN" | grep -q libmpi || { echo "1..0 # SKIP banyan was built without MPI"; exit 0; }
+here=$(cd "$(dirname "$0")" && pwd)
 . "$(dirname "$0")/../cli/functions"
 export ASAN_OPTIONS=detect_leaks=0      # MPI has leaks
 export OMPI_MCA_btl_base_warn_component_unused=0
-export NO_COLOR=1                       # Open MPI gives ranks a terminal
+export TERM=xterm                       # Open MPI gives ranks a terminal, but the output must have no colours
 
 outcome() { n=$((n + 1)); [ "$1" = 0 ] && echo "ok $n - $2" || { echo "not ok $n - $2"; sed 's/^/# /' err 2> /dev/null; }; }
 
@@ -46,6 +47,15 @@ mpirun $options -n 1 "$BANYAN" run two.ini -o long : \
 [ $? = 1 ] && grep -q 'MPI rank 1 failed: --set: 000' err && [ "$(wc -c < err)" -lt 6000 ]
 outcome $? "rank 0 reads at most 4 kB of the errors of another rank"
 OMPI_COMM_WORLD_SIZE=1 "$BANYAN" run two.ini -o alone --format none 2> err; outcome $? "one process does not use MPI"
+OMPI_COMM_WORLD_SIZE= PMI_SIZE=4 "$BANYAN" run two.ini -o foreign 2> err
+[ $? = 1 ] && grep -q 'another MPI library' err && [ ! -e foreign ]; outcome $? "the launcher of another library is noticed"
+
+cc -D_GNU_SOURCE -shared -fPIC -o other.so "$here/other_machine.c"
+cut_off() { mpirun $options -n "$1" "$BANYAN" run two.ini -o "$2" : -n 1 env LD_PRELOAD=./other.so NO_ROUTE=1 "$BANYAN" run two.ini; }
+cut_off 1 lonely > out 2> err
+[ $? = 1 ] && grep -q '1 of the 1 other MPI ranks cannot connect.*No route to host' err; outcome $? "a rank that cannot connect is an error"
+cut_off 2 partly > out 2> err && grep -q '^warning: 1 of the 2 .*rank 2' err && cmp -s one.rows <(rows partly)
+outcome $? "and a warning if other ranks can do the runs"
 
 # After a rank is killed, the same command continues.
 for victim in 1 ${slow:+2}; do

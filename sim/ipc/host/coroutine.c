@@ -25,7 +25,10 @@
 #include <ucontext.h>
 #endif
 
-enum { CHUNK = 256, GUARDED = 16384, PAGE = 4096, MAPPING = CHUNK * (PAGE + COROUTINE_STACK) };
+enum { CHUNK = 256, GUARDED = 16384 };
+/* Bytes of the guard below each stack: a multiple of the pages of all machines (4, 16 or 64 KiB). */
+enum { GUARD = 64 * 1024, MAPPING = CHUNK * (GUARD + COROUTINE_STACK) };
+G_STATIC_ASSERT(COROUTINE_STACK % GUARD == 0);
 static const uint64_t MARK = 0x62616e79616e2121u;       /* a stack overflow overwrites this value */
 
 /* A stack on which no code is running at the moment. */
@@ -151,8 +154,8 @@ static void chunk_add(CoroutineSlab *slab)
     (void)madvise(chunk->mapping, MAPPING, MADV_NOHUGEPAGE);    /* huge pages would waste memory */
     g_ptr_array_add(slab->chunks, chunk);
     for (int i = CHUNK - 1; i >= 0; i--) {
-        char *guard = chunk->mapping + i * (PAGE + COROUTINE_STACK), *stack = guard + PAGE;
-        if (guarded) (void)mprotect(guard, PAGE, PROT_NONE);
+        char *guard = chunk->mapping + i * (GUARD + COROUTINE_STACK), *stack = guard + GUARD;
+        guarded = guarded && mprotect(guard, GUARD, PROT_NONE) == 0;
         chunk->coroutines[i] = (Coroutine){ .slab = slab, .memory = stack, .marked = !guarded, .next_free = slab->free,
                                             .own = { .bottom = stack, .size = COROUTINE_STACK } };
 #ifdef VALGRIND_STACK_REGISTER

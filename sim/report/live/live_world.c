@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "experiment/budget.h"
 #include "report/live/live_private.h"
 
 enum { MOST_NODES = 5000, MOST_FAILURES = 20000, MOST_REPEATS = 100 };
@@ -31,7 +32,7 @@ static bool is_small_enough(const Plan *plan, GError **error)
                              "%u nodes and about %.0f messages are too many for the live page; use at most %d nodes",
                              scenario->nodes, messages, MOST_NODES);
     }
-    return true;
+    return budget_check(plan, error);
 }
 
 /* Parses the scenario that the page describes.  If it is invalid or too large, returns NULL and sets *error. */
@@ -340,10 +341,20 @@ static bool handle(const Request *request)
                      "unknown message; \"do\" is one of fail, revive, share, others, publish, repeat, save, set");
 }
 
+/* The parser of JSON is recursive.  A request of the page has only a few brackets. */
+static JsonNode *parse(const char *line, GError **error)
+{
+    enum { MOST_BRACKETS = 100 };
+    guint brackets = 0;
+    for (const char *at = line; *at; at++) brackets += *at == '[' || *at == '{';
+    if (brackets <= MOST_BRACKETS) return json_from_string(line, error);
+    return error_set(error, SIM_ERROR_RANGE, "the request has more than %d brackets", MOST_BRACKETS), NULL;
+}
+
 void live_world_handle(LiveWorld *world, const char *line, GPtrArray *answers)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(JsonNode) root = json_from_string(line, &error);
+    g_autoptr(JsonNode) root = parse(line, &error);
     JsonObject *said = root && JSON_NODE_HOLDS_OBJECT(root) ? json_node_get_object(root) : NULL;
     if (!error) handle(&(Request){ world, said, answers, &error });
     if (error) g_ptr_array_add(answers, live_answer_text("problem", error->message));

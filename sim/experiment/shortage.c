@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "experiment/shortage.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#include "experiment/budget.h"
+#include "experiment/machine.h"
+
+enum {
+    LOOK_EVERY_US = 40000,
+    /* A run can take about 100 MB between two looks.  So this much must stay free: 5 %, within these limits. */
+    RESERVE_LEAST = 32 << 20, RESERVE_MOST = 512 << 20,
+};
+
+/* GLib and core/memory.c report a failed allocation with g_error(). */
+static void fatal(const char *domain, GLogLevelFlags level, const char *message, gpointer data)
+{
+    static const char *const signs[] = { "failed to allocate", "not enough memory", "not enough address space",
+                                         "overflow allocating", "to array would overflow" };
+    for (size_t i = 0; i < G_N_ELEMENTS(signs); i++)
+        if (strstr(message, signs[i])) _exit(SHORTAGE_STATUS);
+    g_log_default_handler(domain, level, message, data);
+}
+
+void shortage_exit_on_failure(void)
+{
+    GLogLevelFlags levels = G_LOG_LEVEL_ERROR | G_LOG_FLAG_FATAL | G_LOG_FLAG_RECURSION;
+    g_log_set_handler(NULL, levels, fatal, NULL);
+    g_log_set_handler("GLib", levels, fatal, NULL);
+}
+
+Shortage shortage_begin(void)
+{
+    return (Shortage){ machine_free_memory(), machine_used_memory(getpid()), g_get_monotonic_time() + LOOK_EVERY_US };
+}
+
+bool shortage_is_due(Shortage *shortage)
+{
+    gint64 now = g_get_monotonic_time();
+    if (now < shortage->next_look) return false;
+    shortage->next_look = now + LOOK_EVERY_US;
+    return true;
+}
+
+int shortage_victim(const Shortage *shortage, const pid_t *processes, unsigned count, uint64_t *bytes)
+{
+    uint64_t all = 0, reserve = CLAMP(shortage->free_at_start / 20, RESERVE_LEAST, RESERVE_MOST);
+    int largest = -1;
+    *bytes = 0;
+    for (unsigned i = 0; i < count; i++) {
+        uint64_t used = processes[i] ? machine_used_memory(processes[i]) : 0;
+        used -= MIN(used, shortage->inherited);
+        all += used;
+        if (used > *bytes) *bytes = used, largest = (int)i;
+    }
+    if (budget_forced) return -1;               /* the user may want to use swap space */
+    if (all < 2 * reserve) return -1;           /* if memory is short, then because of other programs */
+    /* The second test is for a limit whose use the kernel does not count, such as that in a variable of Slurm. */
+    uint64_t free_now = machine_free_memory(), most = MAX(shortage->free_at_start, free_now);
+    return free_now < reserve || all + reserve > most ? largest : -1;
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What makes a run expensive, and which key of the scenario is the cause. */
+#pragma once
+#include "scenario/scenario.h"
+
+typedef struct {
+    double amount;              /* bytes or events */
+    const char *section, *name; /* the key is in [section name]; `name` may be NULL */
+    const char *key;            /* NULL: there is no such burden */
+    const char *remedy;         /* for example "use fewer nodes" */
+} Burden;
+
+/* Replaces *largest if `other` is larger, and returns other.amount. */
+static inline double burden_keep(Burden *largest, Burden other)
+{
+    if (other.amount > largest->amount) *largest = other;
+    return other.amount;
+}
+
+/* Estimates the memory of a run in bytes, as world_estimate() does, and sets *largest to its largest part. */
+double burden_memory(const Scenario *scenario, Burden *largest);
+
+/* Returns the period below 1 us that causes the most events. */
+Burden burden_short_period(const Scenario *scenario);
+
+/* ---- shared by estimate.c and burden.c ---- */
+
+/* Estimates the number of failures and repairs that a run plans, and keeps the section with the most in *largest. */
+double burden_changes(const Scenario *scenario, const RunSize *run, Burden *largest);
+
+/* Estimates the events of timers and failures that are not messages of the protocol or the overlay. */
+double burden_other_events(const Scenario *scenario, const RunSize *run);
+
+RunSize estimate_size(const Scenario *scenario);
+
+/* Returns the value of a key, or 0 if the key is missing.  Times are in ns, sizes in bytes.  For a distribution,
+ * returns its mean. */
+double estimate_value(const Part *part, const char *key);
