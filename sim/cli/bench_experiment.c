@@ -63,7 +63,8 @@ static bool record(const Plan *plan, GError **error)
         g_hash_table_insert(recorded, (gpointer)scenario, results);
         for (uint32_t r = 0; r < MIN(RECORDED, plan->replications); r++) {
             Recording recording = world_recording(scenario, r, false);
-            g_autoptr(RunResult) result = world_run(scenario, random_replication_seed(plan->seed, r), &recording, error);
+            uint64_t seed = random_replication_seed(plan->seed, r);
+            g_autoptr(RunResult) result = world_run(scenario, seed, &recording, error);
             if (!result) return false;
             g_ptr_array_add(results, g_byte_array_new());
             wire_write(results->pdata[r], result, NULL);

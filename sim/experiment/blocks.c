@@ -37,9 +37,9 @@ static char *view_text(const ResultTable *table, bool rows)
         add_choice(sql, c);
         g_string_append_printf(sql, " AS %s) AS %s", schema_type(table->columns[c].type), names[c + 1]);
     }
-    g_string_append_printf(sql, ",\n  block.id * %d + layout.place AS place\n  FROM %s_block AS block CROSS JOIN layout "
-                           "ON layout.id = block.layout WHERE NOT deleted >> layout.place & 1", BLOCK_CELLS,
-                           table->name);
+    g_string_append_printf(sql, ",\n  block.id * %d + layout.place AS place\n  FROM %s_block AS block "
+                           "CROSS JOIN layout ON layout.id = block.layout WHERE NOT deleted >> layout.place & 1",
+                           BLOCK_CELLS, table->name);
     return g_string_free(sql, FALSE);
 }
 
@@ -142,7 +142,8 @@ Blocks *blocks_new(sqlite3 *db)
 void blocks_free(Blocks *blocks)
 {
     if (!blocks) return;
-    for (guint i = 0; i < blocks->tables->len; i++) sqlite3_finalize(g_array_index(blocks->tables, BlockTable, i).insert);
+    for (guint i = 0; i < blocks->tables->len; i++)
+        sqlite3_finalize(g_array_index(blocks->tables, BlockTable, i).insert);
     sqlite3_finalize(blocks->add_place);
     g_array_unref(blocks->tables);
     g_hash_table_unref(blocks->layouts);

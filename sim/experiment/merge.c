@@ -57,8 +57,8 @@ static bool has_new_runs(sqlite3 *db, sqlite3 *source, const char *file, GError 
         if (sqlite3_step(stored) == SQLITE_ROW && !count++) example = g_strdup((char *)sqlite3_column_text(runs, 1));
     }
     if (code != SQLITE_DONE) return database_fail(source, file, error);
-    return !count || error_set(error, SIM_ERROR_RESULT, "%s: %d runs are also in an earlier file, for example %s; use a "
-                               "different first-replication on each machine", file, count, example);
+    return !count || error_set(error, SIM_ERROR_RESULT, "%s: %d runs are also in an earlier file, for example %s; "
+                               "use a different first-replication on each machine", file, count, example);
 }
 
 /* Copies the runs of the database `file`.  The data for figures is copied only from the first database. */

@@ -224,7 +224,7 @@ GByteArray *pack_tables(const RunResult *result)
         if (!pack_is_packed(table)) continue;
         const GArray *rows = result_array(result, table);
         guint more = rows == result->metrics ? G_N_ELEMENTS(times) : 0;
-        g_autofree Cell *cells = g_new(Cell, ((size_t)rows->len + more + 1) * pack_columns(table));
+        g_autofree Cell *cells = g_new0(Cell, ((size_t)rows->len + more + 1) * pack_columns(table));
         add_cells(add_cells(cells, table, rows->data, rows->len), table, times, more);
         pack_rows(out, table, cells, rows->len + more);
     }

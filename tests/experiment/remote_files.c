@@ -13,6 +13,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+/* NOLINTBEGIN(readability-inconsistent-declaration-parameter-name): the names in the C library are reserved */
+
 static int setting(const char *name)
 {
     const char *text = getenv(name);
@@ -40,3 +42,5 @@ int fcntl64(int file, int command, ...)
         return errno = setting("NO_LOCKS"), -1;
     return (int)syscall(SYS_fcntl, file, command, argument);
 }
+
+/* NOLINTEND(readability-inconsistent-declaration-parameter-name) */

@@ -58,7 +58,8 @@ static void check_complete(const char *directory)
 static bool run_and_kill(const Experiment *experiment, Random *random)
 {
     pid_t child = start(experiment);
-    g_usleep(1000 + random_below(random, 60000));
+    /* Some kills come after several transactions with many runs each. */
+    g_usleep(1000 + random_below(random, random_below(random, 8) ? 60000 : 600000));
     pid_t worker = random_below(random, 3) == 0 ? worker_of(child) : 0;
     if (worker > 1) {
         kill(worker, SIGKILL);                  /* its run is repeated */

@@ -83,6 +83,8 @@ for release in "$here"/[0-9]*; do
     version=${release##*/}
     [[ $("$BANYAN" --version) != *"banyan $version"[!0-9]* ]] || continue       # test_store.c tests this version
     for scenario in "$release"/*.ini; do opens "$(basename "$scenario" .ini)"; done
+    unpack file
+    shows 0 '\.svg$' "$version: plot finds the results of a scenario" "$BANYAN" plot "$release/file.ini" --results use
     continues file
 
     unpack sweep
