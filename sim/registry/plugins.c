@@ -30,6 +30,17 @@ static const char *const reserved[] = {
 
 bool registry_is_added(const Variant *variant) { return descriptor_is_adopted(variant); }
 
+bool registry_key_wins(const Variant *kind, const char *key)
+{
+    static const char *const shared[] = {
+        "nodes", "disconnected", "join", "mesh", "seed", "detector", "detector-period", "detector-missed",
+        "detector-timeout", "detector-indirect", "detector-probe", "detector-suspicion", "detector-gossip",
+        "detector-piggyback", "over", "over-congestion", "over-hwm", "over-deadline", "over-retry", "over-persistent",
+        NULL
+    };
+    return registry_is_added(kind) && params_find(kind->params, key) && !g_strv_contains(shared, key);
+}
+
 const void *registry_table(const char *symbol, unsigned i)
 {
     for (const GSList *library = libraries; library; library = library->next) {

@@ -14,6 +14,10 @@ bool registry_add_kind(void *library, const char *section, const Variant *given,
 /* True if the kind comes from a plug-in.  Built-in side tables do not apply to it, even if they have its name. */
 bool registry_is_added(const Variant *variant);
 
+/* True if the kind comes from a plug-in and has this key, and contract 8 had no key of this name in [overlay] or
+ * [protocol].  The key then belongs to the plug-in alone. */
+bool registry_key_wins(const Variant *kind, const char *key);
+
 /* Returns the side table that a plug-in exports as `symbol`: for i = 0 that of the first plug-in that has one, and so
  * on; NULL after the last. */
 const void *registry_table(const char *symbol, unsigned i);

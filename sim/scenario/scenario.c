@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "registry/plugins.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
 
@@ -55,6 +56,21 @@ static void fill_settings(const Making *making, const char *section, const Param
 {
     const Keys *keys = making_keys(making, section, NULL);
     params_fill(params, keys ? keys : making->none, config);
+}
+
+/* Like fill_settings(), for a section with a kind.  A plug-in may be older than a key of the section, and have a key of
+ * the same name.  Then the value is for the plug-in, and the section keeps its default. */
+static void fill_beside_kind(const Making *making, const char *section, const Param *params, void *config)
+{
+    const Keys *keys = making_keys(making, section, NULL);
+    const char *name = keys ? keys_value(keys, "kind") : NULL;
+    const Variant *kind = name ? category_find(category_of(section), name, NULL) : NULL;
+    g_autoptr(GArray) given = g_array_new(TRUE, FALSE, sizeof(Param));
+    for (const Param *p = params; p->type; p++) {
+        if (kind && registry_key_wins(kind, p->name)) params_fill((const Param[]){ *p, PARAM_END }, making->none, config);
+        else g_array_append_vals(given, p, 1);
+    }
+    fill_settings(making, section, (const Param *)(void *)given->data, config);
 }
 
 static void fill_scenario(Making *making)
@@ -201,9 +217,9 @@ static void fill(Making *making)
     demand(making, "overlay", "a kind");
     fill_scenario(making);
     fill_record(making);
-    fill_settings(making, "protocol", protocol_params, &scenario->protocol_settings);
+    fill_beside_kind(making, "protocol", protocol_params, &scenario->protocol_settings);
     if (making_keys(making, "network", NULL)) fill_settings(making, "network", network_params, &scenario->network);
-    if (overlay) fill_settings(making, "overlay", overlay_params, &scenario->overlay_settings);
+    if (overlay) fill_beside_kind(making, "overlay", overlay_params, &scenario->overlay_settings);
     making_latency(making);
     /* Fill the overlay first, because its file can contain the names of nodes. */
     if (overlay) fill_overlay(making, overlay);

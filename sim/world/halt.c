@@ -87,7 +87,9 @@ static void halt_free(World *world)
 {
     Halt *halt = world->halt;
     if (!halt) return;
-    if (halt->text && !halt->reported) g_printerr("warning: after the end of the run: %s\n", halt->text);
+    bool is_repeated = world->rehearsal != NULL;        /* the real run reports it */
+    if (halt->text && !halt->reported && !is_repeated)
+        g_printerr("warning: after the end of the run: %s\n", halt->text);
     g_mutex_clear(&halt->lock);
     g_free(halt->text);
     g_free(halt);

@@ -28,6 +28,7 @@ size: banyan.Size = 100
 rate: banyan.Rate = 2
 limit: int | None = None
 peers: set[int]
+timer: banyan.Timer | None = None
 LIMIT: int = 5
 def publish(self, p):
     print(self.max_hops, self.shift, self.ratio, self.eager, self.word, self.mode, self.wait, self.share, self.size,
@@ -102,6 +103,7 @@ def start(self): self.shared.append(self)
 def publish(self, p): self.shared[1].send(2, "x")
 END
 shows 2 'not the node that is running' "a node cannot act for another one" ring
+shows 0 'note: all nodes share Mine.shared' "a list in the class gets a note" "$BANYAN" check ring.ini --plugin mine.py
 mine <<'END'
 shared = []
 def publish(self, p): self.shared.append(p); self.send(1, "look")
@@ -119,6 +121,9 @@ refused 'Banyan uses this name' 'nodes: int = 1'
 refused 'must be a list of names' 'counters = "retries"'
 refused 'name = "my-flood"' 'name = "flood"'
 refused 'has no method receive' 'receive = banyan.Protocol.receive'
+mine <<< 'fanout: int = 1'
+sed -i 's/^class Mine/import dataclasses\n@dataclasses.dataclass\n&/' mine.py
+shows 2 'remove @dataclass' "a dataclass would hide the values of the keys" ring
 echo 'x = 1' > mine.py
 shows 2 'contains no protocol' "a file without a protocol" ring
 shows 2 'cannot read the file: No such file' "a missing file" "$BANYAN" list protocols --plugin none.py
@@ -142,6 +147,10 @@ shows 0 '^3$' "finished runs are kept" sqlite3 results/sweep/results.db "SELECT 
 shows 2 'ZeroDivisionError' "the printed command repeats the run" eval "\"\$BANYAN\" $repeat"
 shows 2 'node 1 at .*ZeroDivisionError' "an exception on sockets is explained too" \
     ring --set protocol.divisor=0 --set scenario.run-on=sockets --set scenario.drain=500ms
+
+mine <<< 'def start(self): 1 / 0'
+ring --set overlay.kind=hyparview --set failure.a.kind=attack --set failure.a.count=1 --set failure.a.at=2s > said 2>&1
+shows 0 '^1$' "one traceback, also if a failure needs a first pass" grep -c Traceback said
 
 mine <<< 'def publish(self, p): breakpoint(); print("after")'
 shows 0 '\(Pdb\) 111$' "breakpoint() works with --only" ring --only default:0:0 <<< $'p self.nodes + 100\nc'

@@ -113,4 +113,9 @@ shows 0 'latency_p90_ms, a metric: largest latency minus' "so does its descripti
 changed protocol 's/shout_wasted/latency_p90_ms/'
 shows 0 ',latency_p90_ms,2,' "a counter of a plug-in wins over a built-in metric" \
     ring --plugin changed.so --set protocol.kind=shout
+changed protocol 's/"copies", PARAM/"over-start", PARAM/'
+shows 0 ',messages,24,' "a key of a plug-in wins over a newer key of its section" \
+    ring --plugin changed.so --set protocol.kind=shout --set protocol.over-start=2
+[[ $output != *warning* ]]
+outcome $? "and gets no warning that is meant for that key"
 echo "1..${n:?}"

@@ -85,16 +85,16 @@ def _key(protocol: type, owner: type, attribute: str, hint: Any, source: str) ->
     if hint is typing.ClassVar or typing.get_origin(hint) is typing.ClassVar:
         return None
     kind, choices = _kind(hint)
-    if not kind and not has_default:
-        return None             # declares the type of something that start() creates
+    default = getattr(protocol, attribute, None)
+    if attribute.isupper() or not (kind or isinstance(default, (list, set, dict))):
+        return None             # a constant, or the type of something that start() creates
     if not kind:
         raise Mistake(f"{where}: a key must be int, float, bool, str, Literal[…], or banyan.Duration, Share, Rate or "
                       "Size.  Create the state of a node in start(); mark a constant with typing.ClassVar")
     if attribute in _TAKEN or attribute.startswith("over_") or hasattr(Protocol, attribute):
         raise Mistake(f"{where}: Banyan uses this name; give the key another one")
     if not re.fullmatch("[a-z][a-z0-9_]*", attribute):
-        return None             # a constant such as LIMIT
-    default = getattr(protocol, attribute, None)
+        raise Mistake(f"{where}: the name of a key has only small letters, digits and _")
     try:
         fallback = _as_text(kind, default) if has_default else None
         if kind == "whole" and default is not None and default < 0:
@@ -129,6 +129,16 @@ def _counters(protocol: type[Protocol]) -> dict[str, str]:
             for name in given}
 
 
+def _check_state(protocol: type) -> None:
+    """Find two usual ways to get wrong results without an exception."""
+    if hasattr(protocol, "__dataclass_fields__"):
+        raise Mistake(f"{protocol.__name__}: remove @dataclass; it would reset the keys to their defaults")
+    for attribute, value in vars(protocol).items():
+        if type(value) in (list, set, dict) and not value and attribute != "counters" and attribute[:2] != "__":
+            print(f"note: all nodes share {protocol.__name__}.{attribute}; to give each its own, set self.{attribute} "
+                  "in start()", file=sys.stderr)
+
+
 class Description:
     """What the simulator needs to know about a class.  It does not keep the class itself."""
 
@@ -142,6 +152,7 @@ class Description:
         self.summary = " ".join(first_lines.split()).rstrip(".") or "a protocol in Python"
         self.keys = _keys(protocol, source)
         self.counters = _counters(protocol)
+        _check_state(protocol)
 
     def row(self) -> tuple[Any, ...]:
         """Return the description in the form that load.c reads."""

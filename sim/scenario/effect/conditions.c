@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 
 static Setting setting_in(const Param *params, const void *config, const char *key)
@@ -15,7 +16,8 @@ Setting subject_setting(const Subject *subject, const char *key)
 {
     const Part *part = subject->part, *mesh = &subject->scenario->mesh;
     Setting found = setting_in(subject->params, subject->config, key);
-    if (!found.param && part) found = setting_in(part->variant->params, part->config, key);
+    if (part && (!found.param || registry_key_wins(part->variant, key)))
+        found = setting_in(part->variant->params, part->config, key);
     if (!found.param && part == &subject->scenario->overlay && mesh->variant)
         found = setting_in(mesh->variant->params, mesh->config, key);
     return found;
