@@ -39,6 +39,12 @@ static void halt_prepare(World *world)
     halt->live.timer = ignore_number;
 }
 
+static char *time_text(SimTime time)
+{
+    g_autofree char *number = format_number((double)time / (double)(time && time < SIM_S ? SIM_MS : SIM_S));
+    return g_strconcat(number, time && time < SIM_S ? " ms" : " s", NULL);
+}
+
 void node_fail(Node *self, const char *format, ...)
 {
     World *world = self->world;
@@ -48,7 +54,7 @@ void node_fail(Node *self, const char *format, ...)
     if (world->live) world->live = &halt->live;
     va_list arguments;
     va_start(arguments, format);
-    g_autofree char *what = g_strdup_vprintf(format, arguments), *time = format_duration(world->now);
+    g_autofree char *what = g_strdup_vprintf(format, arguments), *time = time_text(world->now);
     va_end(arguments);
     g_mutex_lock(&halt->lock);
     if (!halt->text || world->now < halt->time || (world->now == halt->time && self->id < halt->node)) {

@@ -168,4 +168,23 @@ interrupts() {
 }
 mine <<< $'def publish(self, p):\n    print("looping")\n    while True: pass'
 interrupts "Ctrl-C stops an endless loop"
+
+mine <<'END'
+def publish(self, p):
+    self.send(5, p)
+def receive(self, sender, p):
+    import os
+    if os.path.exists("loop"):
+        print("looping")
+        while True: pass
+    print("node 5 has it")
+END
+if ldd "$BANYAN" | grep -q libsoup && command -v python3 > /dev/null; then
+    shows 0 'ended by signal 2$' "the live page runs the protocol, and Ctrl-C stops it" python3 "$here/live.py" "$BANYAN"
+else
+    echo "ok $((n += 1)) # SKIP libsoup or python3 is not installed"
+fi
+rm -f loop
+shows 0 'messages +1 +1' "verify runs the protocol" "$BANYAN" verify ring.ini --plugin mine.py --replications 1 \
+    --set scenario.drain=500ms
 echo "1..${n:?}"
