@@ -124,6 +124,8 @@ static void fill_kind(Making *making, Part *part, const Section *section, const 
     const Variant *variant = category_find(category, kind ? kind : "", &error);
     PartSource source = { .variant = variant, .kind = section->type, .keys = section->keys };
     if (variant) part_fill(part, making->parts, &source);
+    else if (kind && strcmp(section->kind, "protocol") == 0 && !strstr(error->message, "did you mean"))
+        keys_fault(section->keys, key, "%s; for a protocol of your own, add --plugin FILE", error->message);
     else if (kind) keys_fault(section->keys, key, "%s", error->message);
     else keys_fault(section->keys, key, "'kind' is missing%s", strchr(error->message, ';'));
 }

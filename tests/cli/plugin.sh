@@ -110,7 +110,7 @@ shows 0 'b against a' "compare runs a scenario with a plug-in" "$BANYAN" compare
 for command in 'list protocols' 'explain echo' 'check star.ini' 'compare star.ini'; do
     shows 2 'cannot open shared object' "${command%% *} refuses a missing file" "$BANYAN" $command --plugin none.so
 done
-shows 2 "unknown protocol 'echo'" "without the plug-in the protocol is unknown" "$BANYAN" run star.ini
+shows 2 "unknown protocol 'echo'.*add --plugin" "without the plug-in the protocol is unknown" "$BANYAN" run star.ini
 shows 2 'cannot open shared object' "a missing file is an error" "$BANYAN" run star.ini --plugin none.so
 shows 2 "'echo' exists already" "a repeated name is refused" "$BANYAN" run star.ini --plugin echo.so --plugin ./echo.so
 
