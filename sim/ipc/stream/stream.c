@@ -239,6 +239,9 @@ void stream_each(Ipc *ipc, void (*release)(void *content), void (*call)(void *co
     }
 }
 
+/* The users of streams have counted the content as in flight, so it must not be released before stop(). */
+static void unfinished(void *state, Packet *packet) { }
+
 static void stop(void *state)
 {
     Streams *all = state;
@@ -260,5 +263,5 @@ static const char *const kinds[] = { "syn", "syn-ack", "data", "fin", "ack", "pr
 
 const Library stream_library = {
     .name = "stream", .size = sizeof(Streams), .kinds = kinds, .start = start, .arrive = arrive,
-    .lost = retry_packet_lost, .host_down = host_down, .stop = stop, .label = label,
+    .lost = retry_packet_lost, .unfinished = unfinished, .host_down = host_down, .stop = stop, .label = label,
 };
