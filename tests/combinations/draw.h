@@ -30,6 +30,13 @@ static inline G_GNUC_PRINTF(2, 3) void draft_set(Draft *draft, const char *forma
     va_end(values);
 }
 
+/* Adds the settings of a list "a.b=c;d.e=f". */
+static inline void draft_set_all(Draft *draft, const char *list)
+{
+    g_auto(GStrv) sets = g_strsplit(list, ";", -1);
+    for (char **set = sets; *set; set++) draft_set(draft, "%s", *set);
+}
+
 static inline void draft_undo(Draft *draft, guint length) { g_ptr_array_set_size(draft->sets, (gint)length); }
 static inline bool chance(Draft *draft, double probability) { return random_unit(&draft->random) < probability; }
 static inline uint32_t below(Draft *draft, uint32_t bound) { return (uint32_t)random_below(&draft->random, bound); }
@@ -42,15 +49,13 @@ static inline char *one_of(Draft *draft, const char *list)
 }
 
 /* Returns NULL if the scenario has errors. */
-static inline Plan *sets_plan(GPtrArray *sets, const char *text, const char *path)
+static inline Plan *draft_plan(const Draft *draft)
 {
-    g_ptr_array_add(sets, NULL);
-    Plan *plan = plan_parse(text, strlen(text), path, (const char *const *)sets->pdata, NULL);
-    g_ptr_array_set_size(sets, (gint)sets->len - 1);
+    g_ptr_array_add(draft->sets, NULL);
+    Plan *plan = plan_parse("", 0, "empty.ini", (const char *const *)draft->sets->pdata, NULL);
+    g_ptr_array_set_size(draft->sets, (gint)draft->sets->len - 1);
     return plan;
 }
-
-static inline Plan *draft_plan(const Draft *draft) { return sets_plan(draft->sets, "[scenario]\n", "drawn.ini"); }
 
 /* Keeps what was set after the first `length` texts if the scenario is valid with it, else takes it back. */
 static inline bool draft_keep(Draft *draft, guint length)
@@ -214,9 +219,8 @@ static inline void draw_step(Draft *draft, double probability, const char *alter
 {
     if (!chance(draft, probability)) return;
     g_autofree char *step = one_of(draft, alternatives);
-    g_auto(GStrv) sets = g_strsplit(step, ";", -1);
     guint before = draft->sets->len;
-    for (char **set = sets; *set; set++) draft_set(draft, "%s", *set);
+    draft_set_all(draft, step);
     (void)draft_keep(draft, before);
 }
 
@@ -253,10 +257,11 @@ static inline void culprit_print(int signal_number)
 }
 
 /* If the test now aborts, it prints a command that repeats the run. */
-static inline void culprit_set(const char *title, const char *path, const GPtrArray *sets)
+static inline void culprit_set(const Draft *draft)
 {
+    const GPtrArray *sets = draft->sets;
     GString *text = g_string_new(NULL);
-    g_string_printf(text, "\n%s\nbanyan run %s --replications 1", title, path ? path : "/dev/null");
+    g_string_printf(text, "\n%s\ntouch empty.ini; banyan run empty.ini --fresh --replications 1", g_test_get_path());
     for (guint i = 0; i < sets->len; i++) g_string_append_printf(text, " --set '%s'", (char *)sets->pdata[i]);
     g_free(culprit);
     culprit = g_string_free(g_string_append_c(text, '\n'), FALSE);

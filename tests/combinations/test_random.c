@@ -3,7 +3,7 @@
  *
  * Each kind has its own test, so `-p /random/protocol/flood` tries one kind.  SCENARIOS=N sets the number of scenarios
  * per kind; with `-m slow` they are at least 3,000 together. */
-#include "combinations/draw.h"
+#include "combinations/models.h"
 #include "core/engine.h"
 #include "scenario/metrics.h"
 #include "world/threads.h"
@@ -124,7 +124,7 @@ static void laws_hold(gconstpointer data)
         g_assert_cmpuint(i, <, 10 + 2 * scenarios_per_kind);
         g_auto(Draft) draft = draft_new(g_test_get_path(), i, large ? 70 : 10 + 2 * (i % 8), 0.25);
         Cut cut = draw_scenario(&draft, focus);
-        culprit_set(g_test_get_path(), NULL, draft.sets);
+        culprit_set(&draft);
         g_autoptr(Plan) plan = draft_plan(&draft);
         g_autoptr(RunResult) result = run_with(plan, 1);
         if (!result) continue;                  /* a refusal, such as that of a disconnected overlay */
@@ -135,6 +135,20 @@ static void laws_hold(gconstpointer data)
         if (!large) continue;
         g_autoptr(RunResult) threaded = run_with(plan, 2);
         assert_same_rows(result, threaded);
+    }
+}
+
+/* The run itself aborts if the messages of a model do not add up. */
+static void models_run(gconstpointer frame)
+{
+    for (uint32_t i = 0; i < 2 * scenarios_per_kind; i++) {
+        g_auto(Draft) draft = draft_new(g_test_get_path(), i, 5, 0.2);
+        draw_models(&draft, frame);
+        culprit_set(&draft);
+        g_autoptr(Plan) plan = draft_plan(&draft);
+        g_autoptr(RunResult) result = run_with(plan, 1);
+        g_assert_nonnull(result);
+        shares_are_shares(result);
     }
 }
 
@@ -151,6 +165,10 @@ int main(int argc, char **argv)
             g_test_add_data_func_full(path, g_memdup2(&focus, sizeof focus), laws_hold, g_free);
             kinds++;
         }
+    for (size_t i = 0; i < G_N_ELEMENTS(frames); i++) {
+        g_autofree char *path = g_strconcat("/random/model/", strrchr(frames[i].types, ' ') + 1, NULL);
+        g_test_add_data_func(path, &frames[i], models_run);
+    }
     const char *asked = g_getenv("SCENARIOS");
     scenarios_per_kind = asked ? (uint32_t)g_ascii_strtoull(asked, NULL, 10) : g_test_slow() ? 3000 / MAX(kinds, 1) + 1 : 3;
     g_test_message("%u scenarios", kinds * scenarios_per_kind);
