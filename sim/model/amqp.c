@@ -35,6 +35,8 @@ static const Param broker_params[] = {
     PARAM_END
 };
 
+KEY_CONDITIONS(broker_params, { "port", "socket-client.address is set" })
+
 typedef struct { int type; bool durable, auto_delete; char *alternate; } ExchangeConfig;
 
 static const Param exchange_params[] = {

@@ -112,7 +112,7 @@ const Param protocol_params[] = {
     { "over-deadline", PARAM_DURATION, offsetof(ProtocolSettings, deadline), "10 s", 1, LONGEST_TIME,
       "if `over` is rpc: time after which the sender stops trying to send a message", NULL },
     { "over-retry", PARAM_DURATION, offsetof(ProtocolSettings, retry), "1 s", 1, LONGEST_TIME,
-      "if `over` is rpc: time between two attempts to send a message", NULL },
+      "rpc: time between two attempts to send a message; queue: to start a channel", NULL },
     { "over-persistent", PARAM_BOOL, offsetof(ProtocolSettings, persistent), "yes", 0, 0,
       "if `over` is queue: messages survive crashes of sender and receiver", NULL },
     PARAM_END
@@ -122,7 +122,8 @@ KEY_CONDITIONS(protocol_params,
     { "over-start over-idle over-queue", "over = connection" },
     { "over-congestion", "over = stream" },
     { "over-hwm", "over = zeromq" },
-    { "over-deadline over-retry", "over = rpc" },
+    { "over-deadline", "over = rpc" },
+    { "over-retry", "over = rpc|queue" },
     { "over-persistent", "over = queue" })
 
 const Param group_params[] = {

@@ -158,7 +158,7 @@ static inline void draw_required(Draft *draft, const char *section, const Varian
 static inline bool draw_section(Draft *draft, const char *section, const Variant *kind, const Param *wanted)
 {
     guint before = draft->sets->len;
-    for (int tries = 0; tries < 200; tries++) {
+    for (int tries = 0; tries < 3000; tries++) {
         draft_set(draft, "%s.kind=%s", section, kind->name);
         draw_required(draft, section, kind, wanted, tries ? 0.25 : 0);
         if (!draft_keep(draft, before)) continue;

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Draws scenarios of the communication models.  Their sections refer to each other by name, so each model has a small
- * fixed frame; the other keys and the failures are drawn. */
+ * fixed outline; the other keys and the failures are drawn. */
 #pragma once
 #include "combinations/draw.h"
 
 typedef struct {
-    const char *types;          /* the types of section that the frame is for */
+    const char *types;          /* the types of section that the outline is for */
     const char *sets;           /* settings, separated by ; */
     const char *steps[4];       /* each is a list of alternatives for draw_step() */
-} Frame;
+} Outline;
 
 #define PRODUCER(name, target) "producer." name ".processes=c;producer." name ".to=" target ";producer." name \
                                ".count=12;producer." name ".arrivals=200 ms;"
@@ -20,7 +20,7 @@ typedef struct {
 #define REJECTS "consumer.r.reject-rate=70 %;consumer.r.requeue=yes;consumer.r.ack=uow"
 #define SOCKETS(a, b) "zmq.a.type=" a ";zmq.b.type=" b
 
-static const Frame frames[] = {
+static const Outline outlines[] = {
     { "process producer consumer broker exchange amqp-queue binding",
       TRAFFIC("b.x", "b.q") "broker.b.node=0;exchange.b.x.durable=yes;amqp-queue.b.q.durable=yes;"
       "binding.k.source=b.x;binding.k.destination=b.q;binding.k.key=a;producer.p.keys=a:3, z:1;producer.q.keys=a:1",
@@ -62,23 +62,23 @@ static const Frame frames[] = {
         "zmq.a.sndbuf=2 kB;zmq.b.rcvbuf=2 kB;zmq.a.sndhwm=1;zmq.b.rcvhwm=1" } },
 };
 
-/* Returns a frame that has sections of this type; NULL if there is none. */
-static inline const Frame *draw_frame(Draft *draft, const char *type)
+/* Returns an outline that has sections of this type; NULL if there is none. */
+static inline const Outline *draw_outline(Draft *draft, const char *type)
 {
-    const Frame *found = NULL;
-    for (uint32_t i = 0, count = 0; i < G_N_ELEMENTS(frames); i++)
-        if (is_listed(frames[i].types, type) && below(draft, ++count) == 0) found = &frames[i];
+    const Outline *found = NULL;
+    for (uint32_t i = 0, count = 0; i < G_N_ELEMENTS(outlines); i++)
+        if (is_listed(outlines[i].types, type) && below(draft, ++count) == 0) found = &outlines[i];
     return found;
 }
 
-static inline void draw_models(Draft *draft, const Frame *frame)
+static inline void draw_models(Draft *draft, const Outline *outline)
 {
     draft_set_all(draft, "scenario.duration=15 s;network.latency=10 ms;overlay.kind=ring;overlay.nodes=5;"
                          "process.s.node=0;process.s.restart=500 ms;process.m.node=1;process.c.node=2;"
                          "process.c.count=2;process.c.restart=500 ms");
-    draft_set_all(draft, frame->sets);
+    draft_set_all(draft, outline->sets);
     g_assert_true(draft_keep(draft, 0));
-    for (size_t i = 0; i < G_N_ELEMENTS(frame->steps) && frame->steps[i]; i++) draw_step(draft, 0.6, frame->steps[i]);
+    for (size_t i = 0; i < G_N_ELEMENTS(outline->steps) && outline->steps[i]; i++) draw_step(draft, 0.6, outline->steps[i]);
     g_autoptr(Plan) plan = draft_plan(draft);
     for (guint i = 0; i < plan->scenarios[0]->models->len; i++) {
         const Part *part = plan->scenarios[0]->models->pdata[i];

@@ -139,11 +139,11 @@ static void laws_hold(gconstpointer data)
 }
 
 /* The run itself aborts if the messages of a model do not add up. */
-static void models_run(gconstpointer frame)
+static void models_run(gconstpointer outline)
 {
     for (uint32_t i = 0; i < 2 * scenarios_per_kind; i++) {
         g_auto(Draft) draft = draft_new(g_test_get_path(), i, 5, 0.2);
-        draw_models(&draft, frame);
+        draw_models(&draft, outline);
         culprit_set(&draft);
         g_autoptr(Plan) plan = draft_plan(&draft);
         g_autoptr(RunResult) result = run_with(plan, 1);
@@ -165,9 +165,9 @@ int main(int argc, char **argv)
             g_test_add_data_func_full(path, g_memdup2(&focus, sizeof focus), laws_hold, g_free);
             kinds++;
         }
-    for (size_t i = 0; i < G_N_ELEMENTS(frames); i++) {
-        g_autofree char *path = g_strconcat("/random/model/", strrchr(frames[i].types, ' ') + 1, NULL);
-        g_test_add_data_func(path, &frames[i], models_run);
+    for (size_t i = 0; i < G_N_ELEMENTS(outlines); i++) {
+        g_autofree char *path = g_strconcat("/random/model/", strrchr(outlines[i].types, ' ') + 1, NULL);
+        g_test_add_data_func(path, &outlines[i], models_run);
     }
     const char *asked = g_getenv("SCENARIOS");
     scenarios_per_kind = asked ? (uint32_t)g_ascii_strtoull(asked, NULL, 10) : g_test_slow() ? 3000 / MAX(kinds, 1) + 1 : 3;

@@ -126,7 +126,7 @@ int socket_close(Process *self, int fd)
     socket_called(socket, "close");
     Connection *connection = socket->connection;
     SimTime linger = socket->options[SOCKET_LINGER];
-    if (linger > 0 && socket->state == SOCKET_CONNECTED && !connection_unread(connection)) {
+    if (linger > 0 && connection && socket->state == SOCKET_CONNECTED && !connection_unread(connection)) {
         connection_shutdown(connection);
         SimTime until = process_now(self) + linger;
         while (socket->state == SOCKET_CONNECTED && connection_unsent(connection) > 0)

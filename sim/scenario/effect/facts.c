@@ -137,6 +137,8 @@ static const char *partner_of(const Subject *subject)
 static bool uses_zeromq(const Subject *subject) { return strcmp(partner_of(subject), "zmq") == 0; }
 static bool uses_broker(const Subject *subject) { return strcmp(partner_of(subject), "broker") == 0; }
 
+static bool never(const Subject *subject) { return false; }
+
 static const struct {
     const char *phrase, *opposite;      /* `opposite` may be NULL */
     bool (*holds)(const Subject *subject);
@@ -158,6 +160,7 @@ static const struct {
     { "a failure delays messages", NULL, failures_delay },
     { "a section has route = overlay", NULL, routes_over_overlay },
     { "it uses a ZeroMQ socket", "it uses no ZeroMQ socket", uses_zeromq },
+    { "the socket is closed, which the processes of a scenario never do", NULL, never },
     { "it uses an AMQP broker", NULL, uses_broker },
 };
 
