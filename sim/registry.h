@@ -152,6 +152,7 @@
     X(topology) \
     X(tune) \
     X(verify) \
+    X(why) \
     X(worst)
 
 /* Each array has the built-in kinds, then the kinds from plug-ins, and ends with NULL. */

@@ -13,6 +13,7 @@
 #include "report/export.h"
 
 static char **sets, **names, *seed, *replications, *directory, *format, *only, *trace, *jobs, *threads;
+static gboolean trace_drops;
 static gboolean fresh, all;
 
 static const GOptionEntry options[] = {
@@ -38,6 +39,8 @@ static const GOptionEntry options[] = {
     FORCE_OPTION,
     PLUGIN_OPTION,
     { "trace", 0, 0, G_OPTION_ARG_FILENAME, &trace, "with --only: write one line per event to FILE", "FILE" },
+    { "trace-drops", 0, 0, G_OPTION_ARG_NONE, &trace_drops,
+      "give each trace a header, and a line with the reason for each dropped message", NULL },
     { 0 }
 };
 
@@ -51,6 +54,14 @@ static bool check_options(Experiment *experiment, GError **error)
         return error_set(error, SIM_ERROR_SYNTAX, "--trace: no run selected; add --only VARIANT:POINT:REPLICATION");
     return option_count("-j", jobs, 1, 4096, &experiment->workers, error) &&
            option_count("--threads", threads, 1, THREADS_MOST, &experiment->threads, error);
+}
+
+static bool has_trace_for_drops(const Plan *plan, GError **error)
+{
+    bool traced = trace != NULL;
+    for (uint64_t i = 0; i < numbering_groups(plan); i++) traced |= plan->scenarios[i]->record.trace != NULL;
+    return !trace_drops || traced ||
+           error_set(error, SIM_ERROR_SYNTAX, "--trace-drops: there is no trace; add --trace FILE and --only");
 }
 
 /* Prints the number of runs and their time.  This goes to standard error, so that standard output is reproducible. */
@@ -112,13 +123,14 @@ static bool run(char **arguments, GError **error)
     g_auto(GStrv) overrides = overrides_new(NULL, sets, seed, replications);
     Experiment experiment = {
         .overrides = (const char *const *)overrides, .plugins = (const char *const *)plugin_paths,
-        .fresh = fresh, .only = only, .trace = trace,
+        .fresh = fresh, .only = only, .trace = trace, .trace_drops = trace_drops,
         .progress = isatty(STDERR_FILENO) && !(only && plugin_paths),       /* a debugger may need the terminal */
     };
     bool ready = check_options(&experiment, &failure) && plugins_load(&failure);
     g_autoptr(Plan) plan = ready ? plan_read(arguments[0], experiment.overrides, &failure) : NULL;
     if (plan && (warnings_strict || ranks_number() == 0) && !warnings_of_plan(plan, &failure))
         g_clear_pointer(&plan, plan_free);
+    if (plan && !has_trace_for_drops(plan, &failure)) g_clear_pointer(&plan, plan_free);
     experiment.plan = plan;
     g_autofree char *place = directory ? g_strdup(directory)
                            : plan ? g_build_filename("results", plan->stem, NULL) : NULL;

@@ -84,6 +84,7 @@ static RunResult *work(void *data, uint64_t job, GError **error)
         if (!trace) return NULL;
     }
     recording.trace = trace;
+    recording.trace_drops = experiment->trace_drops;
     recording.threads = experiment->threads;
     RunResult *result = (experiment->work ? experiment->work : world_run)(scenario, key.seed, &recording, error);
     if (result && !(job & JOB_REPEAT)) pack_result(result, course->plan->precision_metric);

@@ -13,6 +13,7 @@
 #include "world/recorder.h"
 #include "world/recording.h"
 #include "world/stress.h"
+#include "world/why/witness.h"
 
 Deliveries *deliveries_part(const World *world, const PublicationState *publication)
 {
@@ -124,6 +125,7 @@ static void count_late(World *world, PublicationState *publication, NodeId node)
 static void count(World *world, PublicationState *publication, NodeId node, const Message *message)
 {
     SimTime published = publication->public.published, deadline = world->scenario->settings.deadline;
+    if (G_UNLIKELY(world->witness != NULL)) witness_delivered(world, publication, node);
     Delivery delivery = { .node = node, .latency = world->now - published, .hops = message->hops, .expected = true,
                           .stayed = true };
     if (G_UNLIKELY(deadline >= 0 && delivery.latency > deadline)) {

@@ -93,6 +93,8 @@ static bool trace_open(World *world, GError **error)
 {
     if (!world->recording.trace) return true;
     world->trace = fopen(world->recording.trace, "w");
+    if (world->trace && world->recording.trace_drops)
+        (void)fputs("time_ns\tevent\tnode\tfrom\tkind\tpublication\thops\tbytes\treason\n", world->trace);
     if (world->trace) return true;
     return error_set(error, SIM_ERROR_MACHINE, "cannot write '%s': %s", world->recording.trace, g_strerror(errno));
 }

@@ -49,6 +49,7 @@ typedef struct {
     X(detection) \
     X(protocol_metrics) \
     X(protocol) \
+    X(witness) \
     X(trace) \
     X(models)
 

@@ -7,6 +7,7 @@
 #include "world/live/live_overlay.h"
 #include "world/transport/access.h"
 #include "world/transport/resend.h"
+#include "world/why/witness.h"
 
 uint32_t node_degree(const Node *self)
 {
@@ -83,6 +84,7 @@ void message_add(World *world, SimTime arrival, NodeId to, NodeId from, uint32_t
 static G_GNUC_NO_INLINE void transport_send(World *world, const Hop *hop, uint32_t body)
 {
     bool of_protocol = !(world->bodies.list[body].message.flags & MESSAGE_SPECIAL);
+    if (G_UNLIKELY(world->witness != NULL)) witness_sent(world, hop->from, hop->to, &world->bodies.list[body].message);
     if (world->carrier && of_protocol) protocol_carrier_send(world, hop, body);
     else if (world->queued) access_send(world, hop, body);
     else network_send(world, hop, body);

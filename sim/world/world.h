@@ -19,6 +19,7 @@ typedef struct {
     uint32_t sequence;          /* number of packets to record for a message-sequence chart; 0: none.  A run with a
                                  * failure records up to twice as many. */
     const char *trace;          /* write one line per event to this file; NULL: no trace */
+    bool trace_drops;           /* the trace has a header, and a line for each dropped message */
     uint32_t threads;           /* number of threads to use if possible; 0 means one */
 } Recording;
 

@@ -159,6 +159,7 @@ struct World {
     struct LinkCuts *link_cuts;         /* NULL: no link is ever cut */
     GArray *partitions;                 /* array of Partition; NULL: the network is never partitioned */
     GArray *flaps;                      /* pairs of nodes that flap without a plan (flap.h); NULL: none */
+    struct Witness *witness;            /* NULL unless `why` watches this run (why/witness.h) */
     struct Rehearsal *rehearsal;        /* NULL unless this is the first pass of a run (rehearsal.h) */
     struct Disturbances *disturbances;
     struct LiveNodes *live_nodes;       /* NULL: the overlay is static */

@@ -27,13 +27,17 @@ static void write_title(const Samples *samples, guint width, GString *out)
     g_string_append_c(out, '\n');
 }
 
-/* Suggests commands that draw figures, write a report page, or compare the variants. */
+/* Suggests commands that draw figures, write a report page, compare the variants, or explain misses. */
 static void write_commands(const Samples *samples, const OverviewScreen *screen, GString *out)
 {
     g_autofree char *clean = layout_shell_path(screen->results);
     g_string_append_printf(out, "Figures: banyan plot %s\n", clean);
     g_string_append_printf(out, "Page:    banyan report %s\n", clean);
     if (samples->variants->len > 1) g_string_append_printf(out, "Details: banyan compare %s\n", clean);
+    int reached = samples_find(samples->metrics, "delivery_ratio");
+    double least = NAN, most;
+    if (reached >= 0) samples_extremes(samples, (guint)reached, &least, &most);
+    if (least < 1) g_string_append_printf(out, "Misses:  banyan why %s\n", clean);
 }
 
 /* Explains the dashes in the table, which stand for missing values.  Returns "" if there are none. */

@@ -68,7 +68,7 @@ char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArra
     return json_end(json);
 }
 
-char *live_answer_spread(const LiveWorld *world, const RunResult *result, guint variant)
+char *live_answer_spread(const LiveWorld *world, const RunResult *result, const Why *why, guint variant)
 {
     g_autofree double *at = g_new(double, world->nodes);
     for (uint32_t i = 0; i < world->nodes; i++) at[i] = -1;
@@ -83,6 +83,7 @@ char *live_answer_spread(const LiveWorld *world, const RunResult *result, guint 
     for (uint32_t i = 0; i < world->nodes; i++) json_add(json, "%f", at[i]);
     json_add(json, "]");
     add_senders(json, world, result);
+    if (why) why_for_page(json, why, NULL, why->nodes);
     json_add(json, "failures: [");
     for (guint i = 0; i < world->failures->len; i++) {
         const LiveFailure *failure = &g_array_index(world->failures, LiveFailure, i);

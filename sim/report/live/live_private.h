@@ -3,6 +3,7 @@
 #pragma once
 #include "core/error.h"
 #include "report/json.h"
+#include "report/question/replay.h"
 #include "report/live/live_world.h"
 #include "scenario/plan.h"
 #include "scenario/ini.h"
@@ -50,7 +51,7 @@ void live_choices_write(JsonBuilder *json);     /* writes a JSON object with eve
 char *live_answer_text(const char *say, const char *text);
 /* `results` has one RunResult for each variant. */
 char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArray *results);
-char *live_answer_spread(const LiveWorld *world, const RunResult *result, guint variant);
+char *live_answer_spread(const LiveWorld *world, const RunResult *result, const Why *why, guint variant);
 char *live_answer_dots(const GPtrArray *results, double share);
 
 /* ---- writing the state of the page as a scenario file (live_text.c) ---- */

@@ -23,6 +23,7 @@ const said = {
         live.failures = message.failures;
         panel.messages = message.messages, panel.copies = message.copies;
         panel.spread = { at: live.published ? message.at : none, by: live.published ? message.by : none.map(() => -1),
+            why: message.why,
             down: openFailures().filter((f) => f[1] < 0).map((f) => f[0]), cuts: openFailures().filter((f) => f[1] >= 0).flatMap((f) => [f[0], f[1]]) };
         panel.overlay.show(panel.spread);
         if (!live.published) panel.overlay.over = Infinity;
@@ -155,7 +156,8 @@ function hover(node, from) {
     if (node < 0) return tip.hide();
     const at = from.at[node], down = from.down.has(node);
     from.tell(node, [node === live.world.source ? "the source; it stays up" : down ? "down: click to repair it"
-        : live.published && at >= 0 && at <= from.time ? `reached after ${duration(at)}, ${from.path(node).length - 1} hops` : "up: click to crash it"]);
+        : live.published && at >= 0 && at <= from.time ? `reached after ${duration(at)}, ${from.path(node).length - 1} hops` : "up: click to crash it",
+    ...live.published && !down && from.time >= from.over ? from.story(node) : []]);
 }
 function toggle(node) {
     if (!live.drives || node === live.world.source) return;

@@ -3,7 +3,7 @@
  *
  * "worlds":  [{ "nodes": N, "source", "links": [a, b, a, b, …], "names": [text or null, …] or null, "of": N }]
  * "spreads": [null or { "world", "at": [µs, …], "by": [node, …], "down": [node, …], "aside": [node, …],
- *                       "cuts": [a, b, …] }]
+ *                       "cuts": [a, b, …], "why": see page_why() }]
  * "drawn":   [index of the drawn run among the replications, …]
  *
  * Nodes are indices from 0.  `at` (time of the delivery) and `by` (sender) are -1 for a node that was not reached.
@@ -14,6 +14,7 @@
 
 #include "report/figure/plot_picture.h"
 #include "report/page/page_private.h"
+#include "report/page/page_why.h"
 
 enum { ALL_NODES = 36000, ALL_LINKS = 50000 };      /* limits for all overlays together; keep the page below 1.5 MB */
 enum { LEAST_NODES = 300, MOST_NODES = 4000 };      /* range of the limit for the nodes of one overlay */
@@ -25,6 +26,7 @@ typedef struct {
     GPtrArray *worlds;          /* nodes and links of the overlays, as JSON texts (char *) */
     int *drawn;                 /* for each variant and sweep point: index of the run that is shown; -1: none */
     Picture **first;            /* for each sweep point: the picture of the first variant, or NULL */
+    PageWhy why;
 } Spreads;
 
 /* ---- the nodes and links of an overlay ("world" in the JSON data) ---- */
@@ -96,7 +98,7 @@ static void add_spread(JsonBuilder *json, const Picture *picture, guint world)
         const PictureLink *link = &g_array_index(picture->links, PictureLink, i);
         if (link->cut) json_add(json, "%d, %d", link->a, link->b);
     }
-    json_add(json, "]}");
+    json_add(json, "]");
 }
 
 /* Returns the position of the run with the id `run` among the runs of a variant at a sweep point; -1 if it is
@@ -126,6 +128,8 @@ static void add_result(JsonBuilder *json, Spreads *spreads, guint variant, guint
     guint all = picture->nodes;
     plot_picture_sample(picture, spreads->most);
     add_spread(json, picture, world_of(spreads, picture, all));
+    page_why(json, &spreads->why, samples, run, picture);
+    json_add(json, "}");
     /* Keep the picture of the first variant, so that the other variants can show the same publication. */
     if (!spreads->first[point]) spreads->first[point] = g_steal_pointer(&picture);
 }
@@ -140,6 +144,7 @@ void page_spreads(JsonBuilder *json, const Page *page)
                         .worlds = worlds, .drawn = drawn, .first = first };
     json_add(json, "spreads: [");
     for (guint cell = 0; cell < cells; cell++) add_result(json, &spreads, cell / points, cell % points);
+    page_why_clear(&spreads.why);
     json_add(json, "], worlds: [");
     for (guint i = 0; i < worlds->len; i++) json_builder_add_value(json, json_from_string(worlds->pdata[i], NULL));
     json_add(json, "], drawn: [");

@@ -223,7 +223,7 @@ function ask(node, from) {
     if (node === source) words.push("publishes");
     else if (down.has(node)) words.push("down");
     else if (from.aside.has(node)) words.push("does not take part");
-    else if (at[node] < 0) words.push("up, but not reached");
+    else if (at[node] < 0) words.push("up, but not reached", ...from.why ? from.story(node) : ["banyan why tells the reason"]);
     else {
         words.push(`reached after ${duration(at[node])}${by[node] >= 0 ? ` by ${from.name(by[node])}` : ""}`);
         const way = path.map((n) => from.name(n)).join(" → ");

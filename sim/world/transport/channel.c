@@ -9,6 +9,7 @@
 #include "world/transport/drop.h"
 #include "world/transport/link_rules.h"
 #include "world/transport/pair_table.h"
+#include "world/why/witness.h"
 
 static void channel_prepare(World *world)
 {
@@ -86,6 +87,7 @@ void channel_attempt(World *world, const Hop *hop, const Message *message, Attem
     if (world->physical_links && attempt->first) stress_count(world, hop, message);
     attempt->latency = hop->latency;
     if (!pass(world, hop, message, attempt)) attempt->lost = attempt->segments;
+    else if (world->witness) witness_travels(world, hop->from, hop->to, message, attempt->latency);
 }
 
 SimTime channel_in_order(World *world, const Hop *hop, SimTime arrival)

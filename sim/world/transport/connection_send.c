@@ -5,6 +5,7 @@
 #include "world/transport/connection_private.h"
 #include "world/transport/drop.h"
 #include "world/transport/resend.h"
+#include "world/why/witness.h"
 
 static uint64_t bytes_of(const World *world, uint32_t body)
 {
@@ -206,6 +207,7 @@ uint32_t flow_take_back(World *world, Flow *flow, uint32_t publication)
             *at = queued->next;
             queue->count--;
             taken++;
+            if (world->witness) witness_dropped(world, flow->hop.from, flow->hop.to, message, CAUSE_NEVER_SENT);
             waiting_remove(world, flow, bytes_of(world, queued->body));
             copy_end(world, queued->body);
             g_free(queued);

@@ -4,6 +4,7 @@
 #include "world/host/packets.h"
 #include "world/live/live_overlay.h"
 #include "world/publications.h"
+#include "world/why/witness.h"
 
 void message_dropped(World *world, const Drop *drop)
 {
@@ -13,6 +14,11 @@ void message_dropped(World *world, const Drop *drop)
         return;
     }
     world->counters.dropped[drop->reason]++;
+    if (world->witness && !drop->resent) witness_dropped(world, drop->from, drop->to, drop->message, (int)drop->reason);
+    if (!world->trace || !world->recording.trace_drops) return;
+    const Message *m = drop->message;
+    (void)fprintf(world->trace, "%" G_GINT64_FORMAT "\tdrop\t%u\t%u\t%u\t%u\t%u\t%u\t%s\n", world->now, drop->to,
+                  drop->from, m->kind, m->publication, m->hops, m->size, cause_name((int)drop->reason));
 }
 
 void copy_drop(World *world, NodeId from, NodeId to, uint32_t body, DropReason reason)

@@ -58,7 +58,8 @@ static void variants_are_rows_without_a_sweep(Results *results, gconstpointer un
         "Mean of 3 runs, ± 95 % confidence interval (left out below 5 %).\n"
         "Figures: banyan plot results/two\n"
         "Page:    banyan report results/two\n"
-        "Details: banyan compare results/two\n");
+        "Details: banyan compare results/two\n"
+        "Misses:  banyan why results/two\n");
 }
 
 static void variants_are_columns_along_a_sweep(Results *results, gconstpointer unused)

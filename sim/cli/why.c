@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* `why`: repeats one run, and says why nodes missed publications. */
+#include <math.h>
+#include <signal.h>
+#include <unistd.h>
+
+#include "cli/question.h"
+#include "experiment/numbering.h"
+#include "experiment/progress.h"
+#include "report/question/replay.h"
+
+static char *only, *node, *publication, *workload;
+
+static const GOptionEntry options[] = {
+    { "only", 0, 0, G_OPTION_ARG_STRING, &only, "the run to explain; the numbers of points and replications start at 0",
+      "VARIANT:POINT:REPLICATION" },
+    { "node", 0, 0, G_OPTION_ARG_FILENAME, &node, "tell the story of this node, given by its number or name", "N" },
+    { "publication", 0, 0, G_OPTION_ARG_STRING, &publication,
+      "look only at this publication; they are numbered from 0 in each workload", "P" },
+    { "workload", 0, 0, G_OPTION_ARG_FILENAME, &workload, "look only at the publications of this workload", "NAME" },
+    QUESTION_OPTIONS,
+    { 0 }
+};
+
+static bool read_node(const Scenario *scenario, NodeId *out, GError **error)
+{
+    const Overlay *overlay = scenario_overlay(scenario);
+    const Names *names = overlay->names ? overlay->names(scenario->overlay.config) : NULL;
+    if (!node) return true;
+    g_autofree char *quoted = g_strconcat("\"", node, "\"", NULL);
+    g_autofree char *number = names ? names_replace(names, quoted, error) : g_strdup(node);
+    if (!number) return g_prefix_error(error, "--node: "), false;
+    return option_count("--node", number + (*number == 'n'), 0, scenario->nodes - 1, out, error);
+}
+
+static bool check_workload(const Scenario *scenario, GError **error)
+{
+    g_autoptr(GString) known = g_string_new("");
+    for (guint i = 0; workload && i < scenario->workloads->len; i++) {
+        const char *name = ((const Part *)scenario->workloads->pdata[i])->name;
+        if (g_str_equal(name, workload)) return true;
+        g_string_append_printf(known, "%s%s", i ? ", " : "", name);
+    }
+    return !workload || g_str_has_prefix(workload, "protocol.") ||
+           error_set(error, SIM_ERROR_UNKNOWN, "--workload: unknown workload '%s'; use one of: %s", workload,
+                     known->str);
+}
+
+static bool choose(Plan *plan, Samples *samples, const Experiment *experiment, WhyRun *run, GError **error)
+{
+    unsigned workers;
+    uint64_t number;
+    if (!question_can_repeat(plan, plan->scenarios[0], error) || !experiment_workers(experiment, &workers, error))
+        return false;
+    if (samples && !only) return *run = replay_choose_stored(samples, plan), true;
+    if (!only) return replay_choose(plan, workers, experiment->progress, run, error);
+    plan->precision = NAN;                      /* any replication can be repeated */
+    plan->first_replication = 0;
+    plan->replications = UINT32_MAX;
+    if (!numbering_find(plan, only, &number, error)) return false;
+    uint64_t group = number % numbering_groups(plan);
+    *run = (WhyRun){ plan, (uint32_t)(group / plan->point_count), (uint32_t)(group % plan->point_count),
+                     numbering_key(plan, number).replication };
+    return true;
+}
+
+/* The runs store nothing, so the program can end at once. */
+static void interrupt(int number)
+{
+    static const char text[] = "\nbanyan: interrupted\n";
+    if (write(STDERR_FILENO, text, sizeof text - 1) < 0) _exit(1);
+    _exit(130);
+}
+
+static void ran(void *data)
+{
+    Progress *progress = data;
+    progress->total = MAX(progress->total, ++progress->finished);
+    progress_draw(progress);
+}
+
+static Why *ask(const WhyRun *run, bool shows_progress, GError **error)
+{
+    const Scenario *scenario = run->plan->scenarios[run->variant * run->plan->point_count + run->point];
+    Progress progress = progress_start(2, 0, shows_progress);
+    WhyQuestion question = { NODE_NONE, PUBLICATION_NONE, workload, .ran = ran, .data = &progress };
+    if (!question_can_repeat(run->plan, scenario, error) || !read_node(scenario, &question.node, error) ||
+        !option_count("--publication", publication, 0, PUBLICATION_NONE - 1, &question.publication, error) ||
+        !check_workload(scenario, error)) return NULL;
+    (void)signal(SIGINT, interrupt);
+    progress_draw(&progress);
+    Why *why = replay_why(run, &question, error);
+    progress_wipe(&progress);
+    return why;
+}
+
+static bool run(char **arguments, GError **error)
+{
+    Experiment experiment;
+    WhyRun chosen;
+    g_auto(GStrv) overrides = NULL;
+    if (!question_begin(&experiment, &overrides, error)) return false;
+    bool stored = is_results(arguments[0]);
+    if (stored && *overrides)
+        return error_set(error, SIM_ERROR_SYNTAX, "--set and --seed cannot change stored results; name the scenario "
+                         "file");
+    g_autoptr(Samples) samples = stored ? samples_read(arguments[0], SAMPLES_ALL, error) : NULL;
+    if (stored && !samples) return false;
+    g_autoptr(Plan) plan = stored ? replay_plan(samples, error) : question_plan(&experiment, arguments[0], error);
+    experiment.plan = plan;
+    if (!plan || !choose(plan, samples, &experiment, &chosen, error)) return false;
+    g_autoptr(Why) why = ask(&chosen, experiment.progress, error);
+    if (!why) return false;
+    double misses = stored && !publication && !workload ? replay_stored_misses(samples, &chosen) : NAN;
+    if (!isnan(misses) && misses != (double)why->missed)
+        return error_set(error, SIM_ERROR_RESULT, "%s: the stored run has %.0f missing deliveries, but this version of "
+                         "banyan gives %" G_GUINT64_FORMAT "; run the scenario again, or name the scenario file",
+                         arguments[0], misses, why->missed);
+    question_print(question_wants_json() ? why_json(why, &chosen) : why_text(why, &chosen, print_width()));
+    return true;
+}
+
+const Command command_why = {
+    .name = "why",
+    .usage = "SCENARIO|RESULTS [--only VARIANT:POINT:REPLICATION] [--node N] [--publication P]",
+    .summary = "say why nodes missed publications",
+    .details = "Repeats one run, counts its missing deliveries by cause, names the nodes and links that cost most, and "
+               "tells the story of one node.  Without --only, it explains the variant and sweep point that reach the "
+               "fewest nodes.  With --node, it lists each copy that was, or would have been, on its way to this node; "
+               "if the node was reached, it shows the path and where the time went.\n\n"
+               "Each miss has one cause.  too_late (after the deadline) and run_ended (it arrives if the run goes on) "
+               "come first.  Otherwise the run is repeated without failures and loss, and the path of the node's first "
+               "copy there decides.  Its first hop that the real run did not complete is charged: to the reason for "
+               "which the copy was dropped, to node_down if a node of the hop was down, and else to never_sent.",
+    .options = options, .least = 1, .most = 1, .run = run,
+};

@@ -1,0 +1,112 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include <stdlib.h>
+
+#include "core/compare.h"
+#include "report/json.h"
+#include "report/question/why_text.h"
+#include "report/table.h"
+
+static double ms(SimTime time) { return (double)time / SIM_MS; }
+
+static void add_name(JsonBuilder *json, const Why *why, NodeId node)
+{
+    g_autofree char *name = g_utf8_make_valid(why->names[node], -1);
+    json_add(json, "%s", name);
+}
+
+/* Adds the members for a node, or for a link if `other` is a node, too. */
+static void add_place(JsonBuilder *json, const Why *why, NodeId node, NodeId other)
+{
+    if (other == NODE_NONE) json_add(json, "node: %d", node);
+    else json_add(json, "link: [%d, %d]", node, other);
+    if (!why->names) return;
+    json_add(json, other == NODE_NONE ? "name:" : "names: [");
+    add_name(json, why, node);
+    if (other != NODE_NONE) add_name(json, why, other), json_add(json, "]");
+}
+
+static void add_copy(JsonBuilder *json, const Copy *copy)
+{
+    const char *fate = copy->end == COPY_ARRIVED ? "arrived" : copy->end == COPY_UNDER_WAY ? "under_way"
+                     : copy->end == COPY_LACKED ? "sender_missed" : cause_name(copy->end);
+    json_add(json, "{ from: %d, fate: %s", copy->from, fate);
+    if (copy->sent >= 0) json_add(json, "sent_ms: %f", ms(copy->sent));
+    if (copy->ended >= 0) json_add(json, "ended_ms: %f", ms(copy->ended));
+    json_add(json, "}");
+}
+
+static void add_story(JsonBuilder *json, const Why *why, const Story *story)
+{
+    static const char *const kinds[] = { "missed", "reached", "source", "down", "no_member" };
+    json_add(json, "story: {");
+    add_place(json, why, story->node, NODE_NONE);
+    json_add(json, "workload: %s, publication: %d, published_ms: %f, outcome: %s", story->workload, story->publication,
+             ms(story->published), kinds[story->kind]);
+    if (story->packet != UINT32_MAX) json_add(json, "packet: %d", story->packet);
+    if (story->kind == STORY_MISSED) json_add(json, "cause: %s", cause_name(story->blame.cause));
+    if (story->kind == STORY_MISSED && story->blame.from != NODE_NONE)
+        json_add(json, "hop: [%d, %d]", story->blame.from, story->blame.to);
+    if (story->kind == STORY_MISSED && story->blame.node != NODE_NONE) json_add(json, "culprit: %d", story->blame.node);
+    json_add(json, "path: [");
+    for (guint i = 0; i < story->path->len; i++) json_add(json, "%d", g_array_index(story->path, NodeId, i));
+    json_add(json, "]");
+    if (story->latency >= 0) json_add(json, "latency_ms: %f", ms(story->latency));
+    if (story->copies && story->latency >= 0 && story->path->len > 1)
+        json_add(json, "waiting_ms: %f, queueing_ms: %f, sending_ms: %f, travelling_ms: %f", ms(story->waiting),
+                 ms(story->queueing), ms(story->sending), ms(story->travelling));
+    if (story->copies) json_add(json, "copies: [");
+    for (guint i = 0; story->copies && i < story->copies->len; i++)
+        add_copy(json, &g_array_index(story->copies, Copy, i));
+    json_add(json, story->copies ? "]}" : "}");
+}
+
+char *why_json(const Why *why, const WhyRun *run)
+{
+    JsonBuilder *json = json_builder_new();
+    json_add(json, "{ variant: %s, point:", run->plan->variants[run->variant]);
+    json_builder_add_value(json, json_from_string(run->plan->points[run->point].json, NULL));
+    json_add(json, "replication: %d, expected: %t, missed: %t, causes: {", run->replication, (gint64)why->expected,
+             (gint64)why->missed);
+    for (int c = 0; c < CAUSES; c++)
+        if (why->causes[c])
+            json_builder_set_member_name(json, cause_name(c)), json_add(json, "%t", (gint64)why->causes[c]);
+    json_add(json, "}, culprits: [");
+    for (guint i = 0; i < why->culprits->len; i++) {
+        const Culprit *culprit = &g_array_index(why->culprits, Culprit, i);
+        json_add(json, "{");
+        add_place(json, why, culprit->node, culprit->other);
+        json_add(json, "missed: %t, cause: %s, nodes_hit: %d }", (gint64)culprit->missed, cause_name(culprit->cause),
+                 culprit->nodes);
+    }
+    json_add(json, "]");
+    if (why->story) add_story(json, why, why->story);
+    json_add(json, "}");
+    return json_end(json);
+}
+
+guint why_for_page(JsonBuilder *json, const Why *why, const NodeId *shown, uint32_t count)
+{
+    g_autoptr(GHashTable) indexes = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GPtrArray) reasons = g_ptr_array_new_with_free_func(g_free);
+    json_add(json, "why: { reason: [");
+    for (uint32_t i = 0; i < count; i++) {
+        const Blame *blame = &why->blames[shown ? shown[i] : i];
+        g_autofree char *reason = blame->cause == CAUSES ? NULL : why_reason(why, blame);
+        guint number = reason ? GPOINTER_TO_UINT(g_hash_table_lookup(indexes, reason)) : 0;
+        if (reason && !number) {
+            g_ptr_array_add(reasons, reason);
+            g_hash_table_insert(indexes, g_steal_pointer(&reason), GUINT_TO_POINTER(number = reasons->len));
+        }
+        json_add(json, "%d", (int)number - 1);
+    }
+    json_add(json, "], parent: [");
+    for (uint32_t i = 0; i < count; i++) {
+        NodeId parent = why->parents[shown ? shown[i] : i];
+        const NodeId *found = shown ? bsearch(&parent, shown, count, sizeof *shown, compare_u32) : NULL;
+        json_add(json, "%d", found ? (int)(found - shown) : shown || parent == NODE_NONE ? -1 : (int)parent);
+    }
+    json_add(json, "], reasons: [");
+    for (guint i = 0; i < reasons->len; i++) json_add(json, "%s", (const char *)reasons->pdata[i]);
+    json_add(json, "]}");
+    return reasons->len;
+}

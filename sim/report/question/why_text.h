@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The answer of `why`, as text and as JSON. */
+#pragma once
+#include <json-glib/json-glib.h>
+
+#include "scenario/plan.h"
+#include "world/why/why.h"
+
+/* One run of a plan. */
+typedef struct {
+    const Plan *plan;
+    uint32_t variant, point, replication;
+} WhyRun;
+
+/* The answer for a terminal of this width, in at most 22 lines, with the marks of report/layout.h.  Free it. */
+char *why_text(const Why *why, const WhyRun *run, guint width);
+char *why_json(const Why *why, const WhyRun *run);
+
+/* Says what a miss is charged to, as in "node 4 was down from 0 s".  Free it. */
+char *why_reason(const Why *why, const Blame *blame);
+
+/* Adds the member "why" for a page: { reasons: [text, …], reason: [index or -1, …], parent: [node or -1, …] }.  The
+ * lists have one item for each of the `count` nodes in `shown`, which is ascending; NULL stands for all nodes.  Parents
+ * are indexes in these lists.  The question must have had `each`.  Returns the number of reasons. */
+guint why_for_page(JsonBuilder *json, const Why *why, const NodeId *shown, uint32_t count);
