@@ -169,9 +169,10 @@ static bool run(char **arguments, GError **error)
     Figures figures;
     const char *path = arguments[0];
     bool tables = !arguments[1] && !output && !drawing && !category_find(category_of("overlay"), path, NULL);
-    if (tables && topology_show_table(path)) return true;
+    if (tables && topology_show_table(path, error)) return true;
+    if (*error) return false;
     g_autoptr(Topology) topology = make(arguments, error);
-    if (!topology && tables && topology_show_rest(path)) return g_clear_error(error), true;
+    if (!topology && tables && topology_show_rest(path, error)) return true;
     if (!topology || !topology_analyse(topology, 1, &figures, error)) return false;
     if (output && !topology_write(topology, output, error)) return false;
     if (drawing && !draw(topology, arguments[0], error)) return false;

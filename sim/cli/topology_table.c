@@ -182,31 +182,64 @@ bool topology_show_latencies(const char *path, bool after_graph)
     return done(true);
 }
 
-/* False if the file has the titles of a table of links.  A large file must also have a word that a graph would not need
- * in its first lines; this saves reading a large graph several times. */
-static bool may_be_table(const char *path)
+/* What the first lines of a file say about it. */
+typedef enum { LIKE_ANY, LIKE_GRAPH, LIKE_CITIES, LIKE_CLASSES, LIKE_TRACE, LIKE_POINTS, LIKE_MATRIX } Like;
+
+/* A large file is a graph unless it has a word that a graph would not need; this saves reading it several times. */
+static Like first_look(const char *path)
 {
     static const char words[] = "(?<![a-z])(lat|latitude|breite|x|up|down|on|off)(?![a-z])|join|leav|left|line|event|"
                                 "state|status|action|start|stop|end|duration|crash|connect|add|remove|seek|bit|bps";
+    static const SheetColumn titles[][2] = {
+        [LIKE_CITIES] = { { "", "latitude|lat", false }, { "", "longitude|lon|lng|long", false } },
+        [LIKE_CLASSES] = { { "", "upload", false }, { "", "download", false } },
+        [LIKE_TRACE] = { { "", "time|timestamp", false }, { "", "event", false } },
+        [LIKE_POINTS] = { { "", "x", false }, { "", "y", false } },
+    };
     g_auto(Text) text = { 0 }, start = { 0 };
     g_auto(Sheet) table = { 0 };
-    guint ends[2];
-    if (!text_open(&text, path, NULL)) return false;
+    guint found[2];
+    if (!text_open(&text, path, NULL)) return LIKE_GRAPH;
     start.next = start.data = g_utf8_make_valid(text.data, (gssize)MIN(text.size, 4000));
     start.file = g_strdup(path);
-    if (text.size > 1000000 && !g_regex_match_simple(words, start.data, G_REGEX_CASELESS, 0)) return false;
-    return !sheet_read(&table, &start, 2, NULL) || pair_ends_find(&table, ends, false) == SHEET_NONE;
+    if (text.size > 1000000 && !g_regex_match_simple(words, start.data, G_REGEX_CASELESS, 0)) return LIKE_GRAPH;
+    if (!sheet_read(&table, &start, 2, NULL)) return LIKE_ANY;
+    if (pair_ends_find(&table, found, false) != SHEET_NONE) return LIKE_GRAPH;
+    for (Like like = LIKE_CITIES; like <= LIKE_POINTS; like++)
+        if (sheet_find_header(&table, titles[like], 2, found) == 0) return like;
+    return latencies_is_matrix(&table) ? LIKE_MATRIX : LIKE_ANY;
 }
 
-bool topology_show_table(const char *path)
+static void explain_failure(const char *path, Like like, GError **error)
 {
-    return may_be_table(path) &&
-           done(show_trace(path, true) || show_cities(path, true) || show_coordinates(path, true) || show_classes(path));
+    GError *reason = NULL;
+    uint32_t count;
+    g_autoptr(GArray) places = like == LIKE_CITIES ? cities_load(path, &reason)
+                             : like == LIKE_POINTS ? coordinates_load(path, &reason) : NULL;
+    if (like == LIKE_CLASSES) g_free(network_classes_read(path, &count, &reason));
+    if (like == LIKE_TRACE) trace_free(trace_load(path, TRACE_LIST, &reason));
+    if (like == LIKE_MATRIX) latencies_free(latencies_load(&(LatencyFile){ .path = path }, &reason));
+    if (!reason) return;
+    g_clear_error(error);
+    g_propagate_error(error, reason);
 }
 
-bool topology_show_rest(const char *path)
+bool topology_show_table(const char *path, GError **error)
 {
-    return topology_show_latencies(path, false) ||
+    Like like = first_look(path);
+    if (like == LIKE_GRAPH) return false;
+    if (done(show_trace(path, true) || show_cities(path, true) || show_coordinates(path, true) || show_classes(path)))
+        return true;
+    if (like < LIKE_POINTS) explain_failure(path, like, error);
+    return false;
+}
+
+bool topology_show_rest(const char *path, GError **error)
+{
+    bool shown = topology_show_latencies(path, false) ||
            done(show_cities(path, false) || show_values(path) || show_coordinates(path, false) || show_classes(path) ||
                 show_trace(path, false));
+    if (shown) g_clear_error(error);
+    else explain_failure(path, first_look(path), error);
+    return shown;
 }

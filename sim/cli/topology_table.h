@@ -8,11 +8,13 @@
 void topology_row(const char *name, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
 /* Shows a file that is certainly no graph: cities, classes, a trace of churn, or coordinates with titles.  These
- * functions return false and print nothing if the file has other content. */
-bool topology_show_table(const char *path);
+ * functions return false and print nothing if the file has other content.  Sets *error if the titles
+ * say what the file is, but it has a mistake. */
+bool topology_show_table(const char *path, GError **error);
 
 /* Shows a matrix or a list of latencies. */
 bool topology_show_latencies(const char *path, bool after_graph);
 
-/* Shows any other table that a scenario can use. */
-bool topology_show_rest(const char *path);
+/* Shows any other table that a scenario can use.  *error says why the file is no graph; it is cleared, or replaced by
+ * a better one. */
+bool topology_show_rest(const char *path, GError **error);

@@ -100,7 +100,9 @@ static bool has_labels(const Sheet *table, LatencyLabels at)
     if (at.header + 1 >= table->rows) return false;
     guint count = sheet_count(table, at.header), rows = table->rows - at.header - 1, shared = 0, compared = 0;
     bool corner = sheet_count(table, at.header + 1) != count + 1;
-    guint from = at.column + corner;
+    bool last = at.column > 1 && at.column + 1 == table->width;
+    guint from = last ? 0 : at.column + corner;
+    count -= last && count;
     if ((!corner && at.column) || count < from + 2) return false;
     g_autoptr(GHashTable) titles = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (guint c = from; c < count; c++)
@@ -108,12 +110,18 @@ static bool has_labels(const Sheet *table, LatencyLabels at)
     guint columns = g_hash_table_size(titles);
     for (guint row = at.header + 1; row < table->rows && compared < LABELS_COMPARED; row++, compared++) {
         g_autofree char *label = name_folded(sheet_cell(table, row, at.column));
-        shared += g_hash_table_remove(titles, label);
+        const char *code = strrchr(label, ' ');         /* as in "US East (Ohio) us-east-2" */
+        shared += g_hash_table_remove(titles, label) || (code && g_hash_table_remove(titles, code + 1));
     }
     bool first = strcmp(sheet_cell(table, at.header + 1, at.column), sheet_cell(table, at.header, from)) == 0;
     bool square = rows == count - from, numbers = cell_is_quantity(sheet_cell(table, at.header, from));
     if (numbers) return columns == rows && shared == compared && numbers_are_labels(table, at, corner);
-    if (!has_values(table, at.header + 1, MAX(from, at.column + 1) + (count - from > rows), false)) return false;
+    guint texts = 0;
+    for (guint c = last ? 0 : at.column + 1; c < count + !corner; c++) {
+        const char *cell = sheet_cell(table, at.header + 1, c);
+        texts += !cell_is_quantity(cell) && !latency_is_missing(cell);
+    }
+    if (2 * texts >= count - from) return false;
     return (first && square && shared) || (shared > 1 && 2 * shared >= MIN(compared, columns));
 }
 
@@ -123,6 +131,9 @@ static bool find_labels(const Sheet *table, LatencyLabels *at)
         for (at->column = 0; at->column < LABELS_LATEST; at->column++)
             if ((!at->column || !cell_is_quantity(sheet_cell(table, at->header, 0))) && has_labels(table, *at))
                 return true;
+        at->column = table->width - 1;
+        if (table->width > LABELS_LATEST && !cell_is_quantity(sheet_cell(table, at->header, 0)) && has_labels(table, *at))
+            return true;
         if (sheet_count(table, at->header) > 2 && has_values(table, at->header, 2, true)) break;
     }
     /* Rows and columns can also name the same places in two ways, such as "Ireland" and "eu-west-1". */

@@ -135,11 +135,29 @@ static Latencies *read_cells(Matrix *m, bool labelled)
     return g_steal_pointer(&l);
 }
 
-/* True if the column has texts, such as the full names of places after their codes. */
+/* True if the column has texts and no numbers, such as the full names of places or remarks. */
 static bool has_texts(const Sheet *table, guint column)
 {
-    const char *cell = sheet_cell(table, table->rows - 1, column);
-    return !latency_is_missing(cell) && !cell_is_quantity(cell) && !g_ascii_isdigit(*sheet_cell(table, 0, column));
+    bool texts = false;
+    for (guint row = 0; row < table->rows; row++) {
+        const char *cell = sheet_cell(table, row, column);
+        if (g_ascii_isdigit(*cell) || cell_is_quantity(cell)) return false;
+        texts = texts || !latency_is_missing(cell);
+    }
+    return texts;
+}
+
+/* Finds the columns with values, which stand after or before those with labels. */
+static void find_values(Matrix *m, guint labels)
+{
+    Sheet *table = m->table;
+    bool last = labels > 1 && labels + 1 == table->width;
+    guint to = last ? labels : table->width;
+    m->from = last ? 0 : labels + 1;
+    while (m->from + 2 < to && has_texts(table, m->from)) m->from++;
+    while (m->from + 2 < to && (is_sum(table->titles[to - 1]) || has_texts(table, to - 1)))
+        sheet_note(table, "the column %s is ignored", table->titles[--to]);
+    m->columns = to - MIN(to, m->from);
 }
 
 Latencies *latencies_of_matrix(Sheet *table, LatencyForm form, LatencyLabels labels, const LatencyFile *file,
@@ -155,13 +173,9 @@ Latencies *latencies_of_matrix(Sheet *table, LatencyForm form, LatencyLabels lab
                            "each column", table->width, table->width - 1), NULL;
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     g_autofree guint *places = g_new(guint, table->rows + 1);
-    Matrix m = { table, file, error, labelled ? labels.column + 1 : form == FORM_ROW_LABELS, 0, names, places };
-    if (labelled && table->rows && table->width > m.from + table->rows && has_texts(table, m.from)) m.from++;
+    Matrix m = { table, file, error, form == FORM_ROW_LABELS, 0, names, places };
     m.columns = table->width - MIN(table->width, m.from);
-    if (labelled && m.columns > 2 && is_sum(table->titles[table->width - 1])) {
-        sheet_note(table, "the column %s is ignored", table->titles[table->width - 1]);
-        m.columns--;
-    }
+    if (labelled) find_values(&m, labels.column);
     if (m.columns < 2 || m.columns > LATENCIES_MOST_ROWS)
         return sheet_fault(table, SHEET_NONE, SIM_ERROR_RANGE, error, "%u values in the first line; use a matrix with 2 "
                            "to %u columns", m.columns, LATENCIES_MOST_ROWS), NULL;

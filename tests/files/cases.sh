@@ -204,6 +204,19 @@ topology classes-header.csv; has '2 classes' 'classes = classes-header.csv'
 topology churn-client-column.csv; has 'trace of 3 nodes' "node: column 'peer_id'" 'trace = churn-client-column.csv'
 topology churn-event-second.csv; has 'trace of 2 nodes over 5 s' 'node: column 3'
 topology empirical-header.csv; has '3 values from 21 to 35 ms' 'latency = empirical'
+printf 'city,lat,lon\nOslo,north,10.75\n' > wrong.csv
+topology wrong.csv; has 'status 2' "wrong.csv:2: latitude 'north'"
+
+# Other layouts of the matrix in matrix-clean.csv: from Aa, the latencies are 10 and 200 ms.
+for table in 'Aa,Bb,Cc,Source\n10,,30,Bb\n,10,200,Aa\n200,30,,Cc' \
+    'Source,Aa,Bb,Cc,Mean,Remarks\nAa,,10,200,105,checked\nBb,10,,30,20,\nCc,200,30,,115,\nMean,105,20,115,80,' \
+    'to,Aa,Bb,Cc\nfrom,,,\nAa,0,10,200\nBb,10,0,30\nCc,200,30,0' \
+    '"","V1","V2","V3"\n"1",0,10,200\n"2",10,0,30\n"3",200,30,0' \
+    'To,a-1,b-1,c-1\nLima b-1,10,1,30\nOslo a-1,1,10,200\nRiga c-1,200,30,1' \
+    'x;Aa;Bb;Cc\nAa;0\nBb;0,01 s;0\nCc;0,2 s;0,03 s;0'; do
+    printf '%b\n' "$table" > other.csv
+    matrix other.csv; has 'latency_mean_ms=105$' 'latency_max_ms=200$'
+done
 
 run blanks-in-section-title.ini
 output+=$'\n'$("$program" plot out 2>&1); has 'mine\.'

@@ -150,7 +150,9 @@ static bool take_units(Sheet *table)
                 table->titles[c] = g_strdup_printf("%s (%s)", title, unit);
             }
         }
-        if (!pass && (!empty || empty == table->width || strcmp(sheet_cell(table, 0, 0), "us") == 0)) return false;
+        /* The first row of a matrix can be empty, too; and "us" can be a place. */
+        bool square = empty == table->width && table->rows == table->width;
+        if (!pass && (square || strcmp(sheet_cell(table, 0, 0), "us") == 0)) return false;
     }
     return true;
 }

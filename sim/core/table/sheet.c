@@ -80,7 +80,7 @@ static bool ends_with_remark(const Sheet *table)
     for (guint column = 0; column < sheet_count(table, 0); column++)
         if (strcmp(cell, sheet_cell(table, 0, column)) == 0) return false;      /* the label of a row of a matrix */
     g_autofree char *key = title_key(cell, false);
-    if (g_strv_contains(sums, key)) return content.filled < top.filled && content.numbers + 1 == content.filled;
+    if (g_strv_contains(sums, key)) return content.numbers && content.numbers + 1 == content.filled;
     bool apart = sheet_row(table, last)->line > sheet_row(table, last - 1)->line + 1;
     bool values = top.filled > 1 || (strchr(cell, ':') && content_of(table, last - 1).numbers);
     return values && content.filled == 1 && !content.numbers && !g_ascii_isdigit(*cell) &&

@@ -34,7 +34,10 @@ static bool is_comment(const Cursor *c, const char *start)
     if (*start == '`') return g_str_has_prefix(start, "```");
     if (*start != '#') return false;
     bool index_title = !c->started && (start[1] == ',' || start[1] == ';') && g_ascii_isalpha(start[2]);
-    return !index_title && !g_str_has_prefix(start, "#N/A");
+    static const char *const errors[] = { "#N/A", "#DIV/0!", "#VALUE!", "#REF!", "#NUM!", "#NAME?" };   /* of a formula */
+    for (size_t i = 0; i < G_N_ELEMENTS(errors); i++)
+        if (g_str_has_prefix(start, errors[i])) return false;
+    return !index_title;
 }
 
 /* Moves to the next line with cells.  False at the end of the text. */
