@@ -72,7 +72,8 @@ static bool read_groups(const char **at, Numeral *out, size_t *used)
     for (size_t length; *p == mark && (length = group_length(p)); p += length + 3)
         if (!append(out, used, p + length, 3)) return false;
     /* 192.168.100.200 is an address. */
-    if (mark == '.' && p - *at == 12 && *p != ',' && (*at)[1] != '0' && (*at)[5] != '0' && (*at)[9] != '0') return false;
+    if (mark == '.' && p - *at == 12 && *p != ',' && (*at)[1] != '0' && (*at)[5] != '0' && (*at)[9] != '0')
+        return false;
     *at = p;
     return *p != mark || !g_ascii_isdigit(p[1]);
 }

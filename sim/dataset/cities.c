@@ -28,8 +28,8 @@ static bool read_degrees(Sheet *table, guint row, guint column, const char *side
     }
     if (*rest == sides[1]) *out = -fabs(*out);
     return !*rest || (strchr(sides, *rest) && !rest[1]) ||
-           sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "%s '%s' is not a number; write degrees, such as 59.91", what,
-                       sheet_cell(table, row, column));
+           sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "%s '%s' is not a number; write degrees, such as 59.91",
+                       what, sheet_cell(table, row, column));
 }
 
 static bool read_town(Sheet *table, guint row, const guint *at, Town *town, GError **error)
@@ -74,7 +74,8 @@ GArray *cities_load(const char *path, GError **error)
         g_array_append_val(towns, town);
     }
     if (!towns->len)
-        return sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error, "no city has a weight; add them, or remove the column"), NULL;
+        return sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error, "no city has a weight; add them, or remove the column"),
+               NULL;
     if (towns->len < table.rows) sheet_note(&table, "%u without a weight left out", table.rows - towns->len);
     if (at[WEIGHT] >= table.width) sheet_note(&table, "no column 'weight', so all cities have the same weight");
     sheet_tell(&table);

@@ -53,7 +53,8 @@ static bool read_lines(Text *text, GArray *points, GError **error)
     for (guint row = 0; row < table.rows; row++) {
         Coordinates point;
         guint count = sheet_count(&table, row);
-        bool more = !table.titles && (table.width > 3 || (table.width == 3 && cell_is_quantity(sheet_cell(&table, 0, 0))));
+        bool more =
+            !table.titles && (table.width > 3 || (table.width == 3 && cell_is_quantity(sheet_cell(&table, 0, 0))));
         if (more || count < table.needed || !sheet_check_row(&table, row, 0, NULL))
             return sheet_fault(&table, row, SIM_ERROR_SYNTAX, error, "%u field%s; write 'x y'%s", count,
                                count == 1 ? "" : "s", more ? ", or add a header with the titles x and y" : "");

@@ -43,8 +43,8 @@ typedef struct {
 
 #define LATENCIES_MOST_ROWS 20000       /* maximum rows of a matrix; its cells take 3.2 GB */
 
-/* Reads a file.  Empty cells, NaN, N/A, dashes, 0 and negative numbers are missing values.  On failure, returns NULL and
- * sets *error (SIM_ERROR_FILE, SYNTAX, RANGE or UNKNOWN).
+/* Reads a file.  Empty cells, NaN, N/A, dashes, 0 and negative numbers are missing values.  On failure, returns NULL
+ * and sets *error (SIM_ERROR_FILE, SYNTAX, RANGE or UNKNOWN).
  *
  * In a list of pairs, the places are sorted if all their names are whole numbers.  If the list has no pair in both
  * directions, each value is used for both directions. */

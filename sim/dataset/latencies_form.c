@@ -42,7 +42,7 @@ static bool has_empty_diagonal(const Sheet *table, guint top, guint left)
     return true;
 }
 
-/* True if no value in the first rows is lower than the one on the diagonal.  The matrix starts in row and column `at`. */
+/* True if no value in the first rows is lower than the one on the diagonal.  It starts in row and column `at`. */
 static bool has_low_diagonal(const Sheet *table, guint at)
 {
     for (guint row = at; row < MIN(table->rows, SAMPLE + at); row++)
@@ -79,7 +79,8 @@ static bool counts_up(const Sheet *table, guint row, guint from)
 {
     uint64_t label, before = 0;
     for (guint c = from; c < sheet_count(table, row); c++, before = label)
-        if (!cell_whole(sheet_cell(table, row, c), &label) || (c > from ? label != before + 1 : label > 1)) return false;
+        if (!cell_whole(sheet_cell(table, row, c), &label) || (c > from ? label != before + 1 : label > 1))
+            return false;
     return true;
 }
 
@@ -90,7 +91,8 @@ static bool numbers_are_labels(const Sheet *table, LatencyLabels at, bool corner
     if (!corner || (!*cell && counts_up(table, at.header, at.column + 1))) return true;
     if (*cell) return !cell_is_quantity(cell) && !latency_is_missing(cell);
     for (guint i = 1; at.header + i < table->rows && at.column + i < table->width; i++)
-        if (*sheet_cell(table, at.header + i, at.column + i)) return true;  /* unlike the corner, the diagonal is filled */
+        if (*sheet_cell(table, at.header + i, at.column + i))
+            return true; /* unlike the corner, the diagonal is filled */
     return false;
 }
 
@@ -132,7 +134,8 @@ static bool find_labels(const Sheet *table, LatencyLabels *at)
             if ((!at->column || !cell_is_quantity(sheet_cell(table, at->header, 0))) && has_labels(table, *at))
                 return true;
         at->column = table->width - 1;
-        if (table->width > LABELS_LATEST && !cell_is_quantity(sheet_cell(table, at->header, 0)) && has_labels(table, *at))
+        if (table->width > LABELS_LATEST && !cell_is_quantity(sheet_cell(table, at->header, 0)) &&
+            has_labels(table, *at))
             return true;
         if (sheet_count(table, at->header) > 2 && has_values(table, at->header, 2, true)) break;
     }
@@ -141,14 +144,15 @@ static bool find_labels(const Sheet *table, LatencyLabels *at)
     if (table->rows != table->width || table->width < 4 || has_values(table, 0, 1, false) ||
         !has_values(table, 1, 1, false) || !has_values(table, 2, 1, true) || !*sheet_cell(table, 1, 0)) return false;
     bool corner = *sheet_cell(table, 0, 0);
-    if (cell_is_quantity(sheet_cell(table, 1, 0))) return !corner && has_empty_diagonal(table, 1, 1);   /* V1, V2 of R */
+    if (cell_is_quantity(sheet_cell(table, 1, 0))) return !corner && has_empty_diagonal(table, 1, 1); /* V1, V2 of R */
     return !corner || has_low_diagonal(table, 1);
 }
 
 /* A matrix without labels can have empty rows and columns: the first or last ones of a triangle. */
 static void restore_triangle(Sheet *table)
 {
-    bool numbers = has_values(table, 0, 1, false), titled = !numbers && table->rows > 1 && has_values(table, 1, 0, false);
+    bool numbers = has_values(table, 0, 1, false),
+         titled = !numbers && table->rows > 1 && has_values(table, 1, 0, false);
     guint rows = table->rows - titled;
     if ((!numbers && !titled) || (rows == table->width && has_empty_diagonal(table, titled, 0))) return;
     bool labels = numbers && !has_values(table, 0, 0, false);

@@ -60,8 +60,9 @@ static bool convert_king(Text *text, bool *converted, GError **error)
         *converted = true;
         if (header) *line = '#';
         else if (comma) *comma = ' ';
-        else return text_fault(&at, SIM_ERROR_SYNTAX, error, "wrong line '%.*s'; write 'i,j value' as in the first line",
-                               (int)strcspn(line, "\r\n"), line);
+        else
+            return text_fault(&at, SIM_ERROR_SYNTAX, error, "wrong line '%.*s'; write 'i,j value' as in the first line",
+                              (int)strcspn(line, "\r\n"), line);
         for (char *p = line; p < end; p++)
             if (*p == '\t') *p = ' ';
     }

@@ -15,7 +15,10 @@ typedef struct {
     guint *places;              /* the place of each row */
 } Matrix;
 
-static guint find_name(GHashTable *index, const char *name) { return GPOINTER_TO_UINT(g_hash_table_lookup(index, name)); }
+static guint find_name(GHashTable *index, const char *name)
+{
+    return GPOINTER_TO_UINT(g_hash_table_lookup(index, name));
+}
 
 /* Gives each row the column with its label; if there is none, the column whose label differs only in case. */
 static bool match_labels(Matrix *m, guint column, guint *row_of)
@@ -90,7 +93,7 @@ static bool place_rows(Matrix *m, guint column)
             m->places[row] = row_of[row] = row;
             continue;
         }
-        if (is_sum(name) || !has_latencies(m, row)) continue;       /* pandas puts the name of its index in such a row */
+        if (is_sum(name) || !has_latencies(m, row)) continue; /* pandas puts the name of its index in such a row */
         if (!*name) return sheet_fault(table, row, SIM_ERROR_SYNTAX, m->error, "the row has no label; add one");
         if (!added++) sheet_note(table, "the row %s has no column", name);
         m->places[row] = m->names->len;
@@ -99,7 +102,8 @@ static bool place_rows(Matrix *m, guint column)
     for (guint c = 0; c < m->columns; c++)
         if (row_of[c] == SHEET_NONE && !lacking++)
             sheet_note(table, "the column %s has no row", (char *)m->names->pdata[c]);
-    if (added > 1 || lacking > 1) sheet_note(table, "in all, %u rows have no column and %u columns no row", added, lacking);
+    if (added > 1 || lacking > 1)
+        sheet_note(table, "in all, %u rows have no column and %u columns no row", added, lacking);
     return true;
 }
 
@@ -177,8 +181,11 @@ Latencies *latencies_of_matrix(Sheet *table, LatencyForm form, LatencyLabels lab
     m.columns = table->width - MIN(table->width, m.from);
     if (labelled) find_values(&m, labels.column);
     if (m.columns < 2 || m.columns > LATENCIES_MOST_ROWS)
-        return sheet_fault(table, SHEET_NONE, SIM_ERROR_RANGE, error, "%u values in the first line; use a matrix with 2 "
-                           "to %u columns", m.columns, LATENCIES_MOST_ROWS), NULL;
+        return sheet_fault(table, SHEET_NONE, SIM_ERROR_RANGE, error,
+                           "%u values in the first line; use a matrix with 2 "
+                           "to %u columns",
+                           m.columns, LATENCIES_MOST_ROWS),
+               NULL;
     for (guint c = 0; table->titles && c < m.columns; c++) {
         char *tidy = name_tidy(table->titles[m.from + c]);
         g_ptr_array_add(names, tidy ? tidy : g_strdup(table->titles[m.from + c]));

@@ -29,8 +29,9 @@ static uint32_t row_of(Reader *reader, const char *name)
     gpointer known = g_hash_table_lookup(reader->ids, name);
     if (known) return GPOINTER_TO_UINT(known) - 1;
     uint64_t number;
-    g_autofree char *tidy = strchr(name, '.') && cell_whole(name, &number) ? g_strdup_printf("%" G_GUINT64_FORMAT, number)
-                                                                         : name_tidy(name);
+    g_autofree char *tidy = strchr(name, '.') && cell_whole(name, &number)
+                                ? g_strdup_printf("%" G_GUINT64_FORMAT, number)
+                                : name_tidy(name);
     if (tidy) return row_of(reader, tidy);
     char *copy = g_strdup(name);
     g_ptr_array_add(reader->names, copy);
@@ -163,7 +164,8 @@ static bool find_named_columns(const Reader *reader, guint *columns)
     for (int i = 0; i < 3; columns[i++] += moved) {
         if (columns[i] != SHEET_NONE) continue;
         g_autofree char *hint = suggest_among(titles[i], table->titles, table->width);
-        return sheet_fault(table, SHEET_NONE, SIM_ERROR_UNKNOWN, reader->error, "unknown column '%s'%s", titles[i], hint);
+        return sheet_fault(table, SHEET_NONE, SIM_ERROR_UNKNOWN, reader->error, "unknown column '%s'%s", titles[i],
+                           hint);
     }
     return true;
 }

@@ -53,7 +53,7 @@ guint pair_ends_find(const Sheet *table, guint ends[2], bool weak)
             g_ptr_array_add(keys, title_key(sheet_cell(table, row, c), false));
         }
         for (size_t i = 0; i < G_N_ELEMENTS(titles); i++) {
-            /* "node1" and "parent" can also be the names of nodes, but then the line is not the only one of its kind. */
+            /* "node1" and "parent" can also be the names of nodes, so they count only in the first row. */
             bool sure = i < 5, allowed = titles[i].weak ? weak && !row : sure || !row;
             if (allowed && (!numbers || (sure && !row)) &&
                 g_ptr_array_find_with_equal_func(keys, titles[i].from, g_str_equal, &ends[0]) &&

@@ -37,10 +37,13 @@ static const SheetColumn of_events[COLUMNS] = {
       false },
 };
 static const SheetColumn of_sessions[COLUMNS] = {
-    { "start", "start|starttime|sessionstart|join|jointime|joined|begin|arrival|login|connected|firstseen|from", false },
+    { "start", "start|starttime|sessionstart|join|jointime|joined|begin|arrival|login|connected|firstseen|from",
+      false },
     { "node", NODE_TITLES, false },
-    { "end", "end|endtime|sessionend|leave|leavetime|left|stop|departure|logout|disconnected|lastseen|until|to|"
-             "duration|length", false },
+    { "end",
+      "end|endtime|sessionend|leave|leavetime|left|stop|departure|logout|disconnected|lastseen|until|to|"
+      "duration|length",
+      false },
 };
 
 typedef struct {
@@ -165,7 +168,8 @@ static bool read_node(List *list, guint row, bool up_first, uint32_t *node)
     const char *cell = sheet_cell(&list->table, row, list->at[NODE]);
     g_autofree char *tidy = name_tidy(cell);
     if (!*cell)
-        return sheet_fault(&list->table, row, SIM_ERROR_SYNTAX, list->draft->error, "no node in this line; add its name");
+        return sheet_fault(&list->table, row, SIM_ERROR_SYNTAX, list->draft->error,
+                           "no node in this line; add its name");
     *node = trace_node(list->draft, tidy ? tidy : cell, up_first);
     return true;
 }

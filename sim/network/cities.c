@@ -22,14 +22,15 @@ typedef struct {
     char *notes;
 } Config;
 
-static const Param params[] = {
-    { "file", PARAM_FILE, FIELD(path), NULL, 0, 0,
-      "table with the columns name, latitude, longitude and, if you like, weight; latitude and longitude are in degrees", NULL },
-    { "detour", PARAM_NUMBER, FIELD(detour), "1.5", 1, 100,
-      "length of a path divided by the great-circle distance", NULL },
-    { "local", PARAM_DURATION, FIELD(local), "1 ms", 0, 0, "latency within a city; added to every path", NULL },
-    PARAM_END
-};
+static const Param params[] = { { "file", PARAM_FILE, FIELD(path), NULL, 0, 0,
+                                  "table with the columns name, latitude, longitude and, if you like, weight; latitude "
+                                  "and longitude are in degrees",
+                                  NULL },
+                                { "detour", PARAM_NUMBER, FIELD(detour), "1.5", 1, 100,
+                                  "length of a path divided by the great-circle distance", NULL },
+                                { "local", PARAM_DURATION, FIELD(local), "1 ms", 0, 0,
+                                  "latency within a city; added to every path", NULL },
+                                PARAM_END };
 
 static void check(void *data, const Keys *keys)
 {
@@ -45,7 +46,8 @@ static void check(void *data, const Keys *keys)
     config->cities = g_new(City, towns->len);
     for (uint32_t i = 0; i < towns->len; i++) {
         const Town *town = &g_array_index(towns, Town, i);
-        config->cities[i] = (City){ town->latitude, town->longitude, town->weight + (i ? config->cities[i - 1].up_to : 0) };
+        config->cities[i] =
+            (City){ town->latitude, town->longitude, town->weight + (i ? config->cities[i - 1].up_to : 0) };
     }
     config->notes = g_strdup_printf("%s: %u cities", name, config->count);
 }

@@ -20,7 +20,8 @@ static bool read_rate(Sheet *table, guint row, guint column, double *rate, GErro
     *rate = INFINITY;
     if (g_ascii_strcasecmp(cell, "unlimited") == 0 || g_ascii_strcasecmp(cell, "inf") == 0) return true;
     return sheet_quantity(table, row, column, UNIT_BANDWIDTH, rate, error) &&
-           (*rate >= 1 || sheet_fault(table, row, SIM_ERROR_RANGE, error, "'%s' is out of range; use 1 bit/s or more", cell));
+           (*rate >= 1 ||
+            sheet_fault(table, row, SIM_ERROR_RANGE, error, "'%s' is out of range; use 1 bit/s or more", cell));
 }
 
 /* Reads which nodes belong to the class, such as "20 %", "node 3" or "nodes 3..7". */
@@ -45,7 +46,8 @@ static bool read_who(Sheet *table, guint row, guint column, NetworkClass *class,
 
 /* Names the class of a row; without a name, by its number.  The name is part of metrics, so it must be unique.  `rows`
  * maps the earlier names to (their row + 1). */
-static bool read_name(const Sheet *table, guint row, guint column, GHashTable *rows, NetworkClass *class, GError **error)
+static bool read_name(const Sheet *table, guint row, guint column, GHashTable *rows, NetworkClass *class,
+                      GError **error)
 {
     const char *name = sheet_cell(table, row, column), *end;
     if (*name) g_strlcpy(class->name, name, sizeof class->name);
@@ -55,10 +57,14 @@ static bool read_name(const Sheet *table, guint row, guint column, GHashTable *r
     g_hash_table_insert(rows, g_strdup(class->name), GUINT_TO_POINTER(row + 1));
     if (!other) return true;
     if (strlen(name) >= sizeof class->name)
-        return sheet_fault(table, row, SIM_ERROR_RANGE, error, "the name '%s' is too long: its first %zu bytes are those "
-                           "of line %u; use shorter names", name, sizeof class->name - 1, sheet_row(table, other - 1)->line);
-    return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "the name '%s' is repeated; it is also in line %u; give each "
-                       "class its own name", class->name, sheet_row(table, other - 1)->line);
+        return sheet_fault(table, row, SIM_ERROR_RANGE, error,
+                           "the name '%s' is too long: its first %zu bytes are those "
+                           "of line %u; use shorter names",
+                           name, sizeof class->name - 1, sheet_row(table, other - 1)->line);
+    return sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
+                       "the name '%s' is repeated; it is also in line %u; give each "
+                       "class its own name",
+                       class->name, sheet_row(table, other - 1)->line);
 }
 
 NetworkClass *network_classes_read(const char *path, uint32_t *count, GError **error)
@@ -74,9 +80,11 @@ NetworkClass *network_classes_read(const char *path, uint32_t *count, GError **e
         if (sheet_count(&table, row) < table.needed || (!table.titles && *sheet_cell(&table, row, COLUMNS)))
             return sheet_fault(&table, row, SIM_ERROR_SYNTAX, error, "wrong line; write 'SHARE, UPLOAD, DOWNLOAD' and, "
                                "if you like, ', NAME'"), NULL;
-        if (!read_who(&table, row, at[WHO], &class, error) || !read_rate(&table, row, at[UPLOAD], &class.upload, error) ||
+        if (!read_who(&table, row, at[WHO], &class, error) ||
+            !read_rate(&table, row, at[UPLOAD], &class.upload, error) ||
             !read_rate(&table, row, at[DOWNLOAD], &class.download, error) ||
-            !read_name(&table, row, at[NAME], rows, &class, error)) return NULL;
+            !read_name(&table, row, at[NAME], rows, &class, error))
+            return NULL;
         sum = class.up_to;
         g_array_append_val(classes, class);
     }

@@ -36,8 +36,10 @@ static bool read_row(Sheet *table, guint row, const guint *at, uint32_t nodes, G
     if (sheet_count(table, row) < table->needed || (!table->titles && *sheet_cell(table, row, COLUMNS)))
         return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "wrong line; write 'NODE, NODE, LATENCY'");
     if (!cell_whole(from, &a) || !cell_whole(to, &b) || a >= nodes || b >= nodes || a == b)
-        return sheet_fault(table, row, SIM_ERROR_RANGE, error, "wrong nodes '%s' and '%s'; use two different nodes from 0 "
-                           "to %u", from, to, nodes - 1);
+        return sheet_fault(table, row, SIM_ERROR_RANGE, error,
+                           "wrong nodes '%s' and '%s'; use two different nodes from 0 "
+                           "to %u",
+                           from, to, nodes - 1);
     guint reverse = cell_is_missing(sheet_cell(table, row, at[BACK])) ? at[THERE] : at[BACK];
     if (!read_latency(table, row, at[THERE], &there, error) || !read_latency(table, row, reverse, &back, error))
         return false;
@@ -49,8 +51,10 @@ static bool read_row(Sheet *table, guint row, const guint *at, uint32_t nodes, G
 LatencyOverride *network_overrides_read(const char *path, uint32_t nodes, uint32_t *count, GError **error)
 {
     static const SheetColumn wanted[COLUMNS] = {
-        { "first node", "from|source|src|node1|a", false }, { "second node", "to|target|destination|dst|node2|b", false },
-        { "latency", "latency|delay|there|value", false }, { "latency back", "back|reverse|return", true },
+        { "first node", "from|source|src|node1|a", false },
+        { "second node", "to|target|destination|dst|node2|b", false },
+        { "latency", "latency|delay|there|value", false },
+        { "latency back", "back|reverse|return", true },
     };
     g_auto(Sheet) table = { 0 };
     g_autoptr(GArray) list = g_array_new(FALSE, FALSE, sizeof(LatencyOverride));

@@ -116,7 +116,8 @@ static void open_section(Reader *reader, const char *line)
     }
     const char *rest = close + 1 + strspn(close + 1, " \t");
     if (*rest && !is_comment(rest))
-        faults_add(reader->faults, reader->line, NULL, NULL, "text after a section title; move '%s' to its own line", rest);
+        faults_add(reader->faults, reader->line, NULL, NULL, "text after a section title; move '%s' to its own line",
+                   rest);
     g_autofree char *inside = g_strndup(line + 1, (size_t)(close - line - 1)), *copy = g_strdup(inside);
     /* A no-break space can follow the first word, but it can also be part of a name. */
     char *after = copy + strspn(copy, " \t");

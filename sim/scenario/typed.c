@@ -135,14 +135,15 @@ static void rewrite_own(const Ini *file, const Section *section, Entry *entry, F
     bool zip = strcmp(key, "zip") == 0;
     if (zip || (section->type->params && params_find(section->type->params, key)) || strcmp(key, "label") == 0 ||
         strcmp(key, "color") == 0) rename_key(file, section, entry, key, faults);
-    if (zip) entry->value = rewrite_references(file, stored(file, typed_value(&(Typed){ .param = &yes_or_no }, entry->value)));
+    if (zip)
+        entry->value =
+            rewrite_references(file, stored(file, typed_value(&(Typed){ .param = &yes_or_no }, entry->value)));
 }
 
 static void rewrite_entry(const Ini *file, const Section *section, Entry *entry, bool kinds, Faults *faults)
 {
-    static const char *const references[] = {
-        "metric", "of", "against", "where", "value", "x", "y", "curves", "panels", "at", "precision-metric", "answer", NULL
-    };
+    static const char *const references[] = { "metric", "of", "against",          "where",  "value", "x", "y", "curves",
+                                              "panels", "at", "precision-metric", "answer", NULL };
     bool paths = strcmp(section->kind, "variant") == 0 || strcmp(section->kind, "sweep") == 0;
     if (paths && strchr(entry->key, '.')) rewrite_path(file, section, entry, kinds, faults);
     else if (paths && kinds) rewrite_own(file, section, entry, faults);

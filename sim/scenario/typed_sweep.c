@@ -6,7 +6,8 @@
 #include "core/warning.h"
 #include "scenario/typed.h"
 
-#define warn(typed, ...) faults_add(faults_warnings((typed)->faults), (typed)->line, (typed)->title, (typed)->key, __VA_ARGS__)
+#define warn(typed, ...) \
+    faults_add(faults_warnings((typed)->faults), (typed)->line, (typed)->title, (typed)->key, __VA_ARGS__)
 
 /* True if the item is a number without a unit; then sets *value. */
 static bool is_bare(const char *item, double *value)
@@ -39,11 +40,13 @@ static void warn_of_shares(const Typed *typed, char *const *items)
     if (!bare || !percent) return;
     value = g_ascii_strtod(bare, NULL);
     if (typed->param->type == PARAM_MEMBERS && !strchr(bare, '.'))
-        warn(typed, "%s has no unit and is read as %s nodes, not as %s %%; write '%s %%' for a share, or write all values "
-             "as numbers of nodes", bare, bare, bare, bare);
+        warn(typed,
+             "%s has no unit and is read as %s nodes, not as %s %%; write '%s %%' for a share, or write all values "
+             "as numbers of nodes",
+             bare, bare, bare, bare);
     else
-        warn(typed, "%s has no unit and is read as %.10g %%, not as %s %%; write '%.10g %%' or '%s %%'", bare, value * 100,
-             bare, value * 100, bare);
+        warn(typed, "%s has no unit and is read as %.10g %%, not as %s %%; write '%.10g %%' or '%s %%'", bare,
+             value * 100, bare, value * 100, bare);
 }
 
 /* Rewrites each item.  Returns true if one has changed. */
@@ -78,7 +81,8 @@ static char *usual_range(const Typed *typed, const char *text)
     warn_of_shares(typed, parts);
     if (!refused && !changed && strcmp(groups[2], "..") == 0 && strcmp(word, groups[4]) == 0 && !strchr(text, ','))
         return g_strdup(text);
-    return g_strdup_printf("%s .. %s %s %s", parts[0], parts[1], word, step ? parts[2] : g_strdelimit(groups[5], ",", '.'));
+    return g_strdup_printf("%s .. %s %s %s", parts[0], parts[1], word,
+                           step ? parts[2] : g_strdelimit(groups[5], ",", '.'));
 }
 
 /* Returns the first item of `loose` that is one number with a comma, such as 0,5 % or 1,000; NULL if the commas between
@@ -126,7 +130,8 @@ static char *usual_numbers(const Typed *typed, const char *text, bool repeats)
 {
     g_auto(GStrv) items = parse_list(text), loose = typed_split_loosely(text);
     const char *comma = comma_number(typed, loose);
-    bool semicolons = strchr(text, ';') && !strchr(text, '('), refused = semicolons || is_refused(typed, items, repeats);
+    bool semicolons = strchr(text, ';') && !strchr(text, '('),
+         refused = semicolons || is_refused(typed, items, repeats);
     bool one = semicolons || (refused && comma && (loose[1] || strstr(comma, ",0")));
     char **chosen = one ? loose : items;
     if (comma && !one) warn_of_comma(typed, comma);

@@ -65,7 +65,8 @@ void typed_share_units(char **items, Unit unit)
     const char *name = NULL;
     guint count = g_strv_length(items);
     for (guint i = 0; i < count; i++)
-        if (numeral_read(items[i], &numeral) && unit_spelled(numeral.rest, unit)) name = unit_spelled(numeral.rest, unit);
+        if (numeral_read(items[i], &numeral) && unit_spelled(numeral.rest, unit))
+            name = unit_spelled(numeral.rest, unit);
     for (guint i = count; name && i-- > 0; ) {
         if (!numeral_read(items[i], &numeral)) continue;
         if (unit_spelled(numeral.rest, unit)) name = unit_spelled(numeral.rest, unit);
@@ -144,7 +145,8 @@ static char *call_of(const char *text, const char *name, char **arguments)
 {
     g_autofree char *inner = NULL, *old = parse_call(text, &inner), *all = g_strjoinv(", ", arguments);
     g_auto(GStrv) before = parse_list(old ? inner : "");
-    bool same = old && strcmp(old, name) == 0 && g_strv_equal((const char *const *)before, (const char *const *)arguments);
+    bool same =
+        old && strcmp(old, name) == 0 && g_strv_equal((const char *const *)before, (const char *const *)arguments);
     return same ? g_strdup(text) : g_strdup_printf("%s(%s)", name, all);
 }
 

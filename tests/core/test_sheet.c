@@ -14,24 +14,28 @@ static bool open_text(Sheet *table, const char *data, GError **error)
 
 static void cells_are_split_like_in_other_programs(void)
 {
-    static const struct { const char *data, *cells; } rows[] = {
+    static const struct { const char *data, *cells;
+    } rows[] = {
         { "a,b\r\n1, 2 \r\n", "a|b\n1|2\n" },
-        { ",source,target\n0,a,b\n", "|source|target\n0|a|b\n" },                       /* pandas with its index */
-        { "\"a\" \"b\"\n\"1\" \"New York\" 5\n", "a|b\n1|New York|5\n" },               /* R: write.table */
-        { "a;b\n\"x;\"\"y\"\"\";1,5\n;\n", "a|b\nx;\"y\"|1,5\n" },                      /* Excel in Germany */
+        { ",source,target\n0,a,b\n", "|source|target\n0|a|b\n" }, /* pandas with its index */
+        { "\"a\" \"b\"\n\"1\" \"New York\" 5\n", "a|b\n1|New York|5\n" }, /* R: write.table */
+        { "a;b\n\"x;\"\"y\"\"\";1,5\n;\n", "a|b\nx;\"y\"|1,5\n" }, /* Excel in Germany */
         { "sep=;\na,b;c\n", "a,b|c\n" },
         { "a\tb c\n\t\t5\n", "a|b c\n||5\n" },
         { "# comment\n\na  b c\n% comment\n1 2 3  \n", "a|b|c\n1|2|3\n" },
-        { "a b 1,5\n", "a|b|1,5\n" }, { "New York,Los Angeles,5\n", "New York|Los Angeles|5\n" },
-        { "a,\"two\nlines\"\nb,c", "a|two\nlines\nb|c\n" }, { "", "" },
-        { "\"a,b,\"\"1,5\"\"\"\r\n\"b,c,2\"\r\n", "a|b|1,5\nb|c|2\n" },              /* CSV in one column of Excel */
+        { "a b 1,5\n", "a|b|1,5\n" },
+        { "New York,Los Angeles,5\n", "New York|Los Angeles|5\n" },
+        { "a,\"two\nlines\"\nb,c", "a|two\nlines\nb|c\n" },
+        { "", "" },
+        { "\"a,b,\"\"1,5\"\"\"\r\n\"b,c,2\"\r\n", "a|b|1,5\nb|c|2\n" }, /* CSV in one column of Excel */
         { "Delays, in March\na;b;1,5\nb;c;2\n", "a|b|1,5\nb|c|2\n" },
         { "Frankfurt (Main, DE),\t50.1,\t8.7\n", "Frankfurt (Main, DE)|50.1|8.7\n" },
         { "a b 5 ms # slow\n2024-03-25 12:00 b c\n", "a|b|5 ms\n2024-03-25 12:00|b|c\n" },
-        { "from       to     rtt\nNew York   Oslo   5\nOslo       Riga   6\n", "from|to|rtt\nNew York|Oslo|5\nOslo|Riga|6\n" },
-        { " a | b \n---+---\n 1 | 2\n 3 | 4\n(2 rows)\n", "a|b\n1|2\n3|4\n" },          /* psql */
+        { "from       to     rtt\nNew York   Oslo   5\nOslo       Riga   6\n",
+          "from|to|rtt\nNew York|Oslo|5\nOslo|Riga|6\n" },
+        { " a | b \n---+---\n 1 | 2\n 3 | 4\n(2 rows)\n", "a|b\n1|2\n3|4\n" }, /* psql */
         { "city,weight,lat\nOslo,1,59\nRiga,2,57\nTotal,3,\n", "city|weight|lat\nOslo|1|59\nRiga|2|57\n" },
-        { "{\"a\": {\"0\": 1, \"1\": 2}, \"b\": {\"0\": 3, \"1\": null}}", "a|b\n1|3\n2|\n" },          /* pandas */
+        { "{\"a\": {\"0\": 1, \"1\": 2}, \"b\": {\"0\": 3, \"1\": null}}", "a|b\n1|3\n2|\n" }, /* pandas */
         { "{\"columns\": [\"a\", \"b\"], \"index\": [\"x\"], \"data\": [[1, 2]]}", "|a|b\nx|1|2\n" },
         { "{\"data\": {\"p\": {\"q\": {\"avg\": 5}}, \"q\": {\"p\": {\"avg\": 6}}}}", "name|p|q\np||5\nq|6|\n" },
     };
@@ -52,13 +56,28 @@ static void cells_are_split_like_in_other_programs(void)
 
 static void the_table_decides_what_a_comma_means(void)
 {
-    static const struct { const char *data; double value; bool note; } rows[] = {
-        { "1.5,2", 1.5, false }, { "1,5;2", 1.5, false }, { "\"1,5\",2", 1.5, false }, { "-3;2", -3, false },
-        { "1e3 2", 1000, false }, { "1.234,5;2", 1234.5, false }, { "1 234,5;2", 1234.5, false },
-        { "1'234.5;2", 1234.5, false }, { "1,234,567;2", 1234567, false }, { "1.234;2", 1.234, false },
-        { "1,234;2", 1.234, true }, { "1,234;0,5", 1.234, false }, { "1,234;0.5", 1234, true },
-        { "1.234;0,5", 1234, true }, { "1,234;2\n950;2", 1234, true }, { "1.234;2\n950;2", 1.234, true },
-        { "\"1,234\",2", 1234, true }, { "1,2,3;2", NAN, false }, { "x;2", NAN, false }, { "192.168.100.200;2", NAN, false },
+    static const struct { const char *data; double value; bool note;
+    } rows[] = {
+        { "1.5,2", 1.5, false },
+        { "1,5;2", 1.5, false },
+        { "\"1,5\",2", 1.5, false },
+        { "-3;2", -3, false },
+        { "1e3 2", 1000, false },
+        { "1.234,5;2", 1234.5, false },
+        { "1 234,5;2", 1234.5, false },
+        { "1'234.5;2", 1234.5, false },
+        { "1,234,567;2", 1234567, false },
+        { "1.234;2", 1.234, false },
+        { "1,234;2", 1.234, true },
+        { "1,234;0,5", 1.234, false },
+        { "1,234;0.5", 1234, true },
+        { "1.234;0,5", 1234, true },
+        { "1,234;2\n950;2", 1234, true },
+        { "1.234;2\n950;2", 1.234, true },
+        { "\"1,234\",2", 1234, true },
+        { "1,2,3;2", NAN, false },
+        { "x;2", NAN, false },
+        { "192.168.100.200;2", NAN, false },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_auto(Sheet) table = { 0 };

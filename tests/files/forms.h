@@ -101,7 +101,9 @@ static void put_json(GRand *random, const Data *data, GString *out)
             const char *cell = data->cells[r][c];
             g_string_append_printf(out, "%s\"%s\": ", c > data->matrix ? ", " : "{", data->cells[0][c]);
             if (!*cell) g_string_append(out, chance(random, 2) ? "null" : "NaN");
-            else g_string_append_printf(out, *cell == '#' && !strchr(cell, ' ') ? "%s" : "\"%s\"", cell + (*cell == '#'));
+            else
+                g_string_append_printf(out, *cell == '#' && !strchr(cell, ' ') ? "%s" : "\"%s\"",
+                                       cell + (*cell == '#'));
         }
         g_string_append(out, lines || r + 1 == data->rows ? "}\n" : "},\n");
     }
@@ -112,7 +114,8 @@ static void put_json(GRand *random, const Data *data, GString *out)
 static GBytes *random_form(GRand *random, const Data *data, char **shown)
 {
     static const char separators[] = { ',', ',', ';', '\t', '|' };
-    static const char *const line_ends[] = { "\n", "\n", "\r\n", "\r" }, *const missing[] = { "", "N/A", "–", "-", "NaN" };
+    static const char *const line_ends[] = { "\n", "\n", "\r\n", "\r" }, *const missing[] = { "", "N/A", "–", "-",
+                                                                                              "NaN" };
     static const char *const encodings[] = { "UTF-8", "UTF-8", "UTF-16", "UTF-16LE", "WINDOWS-1252" };
     Form form = { .random = random };
     form.separator = PICK(random, separators);

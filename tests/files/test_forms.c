@@ -63,7 +63,10 @@ static void make_pairs(GRand *random, Data *data, GString *said, const char *tit
 }
 
 static void make_list(GRand *random, Data *data, GString *said) { make_pairs(random, data, said, "from,to,rtt"); }
-static void make_links(GRand *random, Data *data, GString *said) { make_pairs(random, data, said, "source,target,delay"); }
+static void make_links(GRand *random, Data *data, GString *said)
+{
+    make_pairs(random, data, said, "source,target,delay");
+}
 
 static bool load_latencies(const char *path, GString *said, GError **error)
 {
@@ -155,7 +158,8 @@ static bool load_classes(const char *path, GString *said, GError **error)
 
 static void make_churn(GRand *random, Data *data, GString *said)
 {
-    static const char *const dates[] = { "%F %T", "%FT%TZ", "%d.%m.%Y %T", "%m/%d/%Y %I:%M:%S %p", "%F %T UTC", "%s", "%s000" };
+    static const char *const dates[] = { "%F %T",     "%FT%TZ", "%d.%m.%Y %T", "%m/%d/%Y %I:%M:%S %p",
+                                         "%F %T UTC", "%s",     "%s000" };
     const char *date = chance(random, 3) ? NULL : PICK(random, dates);
     set_titles(data, 8, chance(random, 2) ? "time,node,event" : "timestamp,peer_id,status");
     for (int i = 0, seconds = 0; i < 8; i++, seconds += g_rand_int_range(random, 1, 100)) {

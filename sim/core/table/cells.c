@@ -134,7 +134,8 @@ bool sheet_quantity(Sheet *table, guint row, guint column, Unit unit, double *ou
     if (parse_quantity(cell, unit, out, NULL) && !strchr(cell, '.') && (unit != UNIT_SHARE || !table->titles))
         return true;
     if (!sheet_numeral(table, row, column, &value, &rest, error)) return false;
-    const char *titled = !*rest && table->titles && column < table->width ? title_unit(table->titles[column], unit) : NULL;
+    const char *titled =
+        !*rest && table->titles && column < table->width ? title_unit(table->titles[column], unit) : NULL;
     g_autofree char *number = isnan(value) ? NULL : format_number(value);
     g_autofree char *text = number ? g_strchomp(g_strjoin(" ", number, titled ? titled : rest, NULL)) : g_strdup(cell);
     if (parse_quantity(text, unit, out, &reason)) return true;

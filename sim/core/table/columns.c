@@ -204,7 +204,8 @@ static bool has_numbered_header(const Sheet *table)
     uint64_t number;
     for (guint c = 1; c < table->width; c++)
         if (!cell_whole(sheet_cell(table, 0, c), &number) || number != c - 1) return false;
-    return table->width > 1 && table->rows > 1 && !*sheet_cell(table, 0, 0) && strcmp(sheet_cell(table, 1, 0), "0") == 0;
+    return table->width > 1 && table->rows > 1 && !*sheet_cell(table, 0, 0) &&
+           strcmp(sheet_cell(table, 1, 0), "0") == 0;
 }
 
 /* Gives the columns that have no known title to the roles that have no column, if only one way is possible. */

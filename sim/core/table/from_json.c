@@ -36,7 +36,8 @@ static void end_row(GString *out)
 
 static void add_list(GString *out, JsonArray *list)
 {
-    for (guint i = 0; list && i < json_array_get_length(list); i++) add_cell(out, NULL, json_array_get_element(list, i));
+    for (guint i = 0; list && i < json_array_get_length(list); i++)
+        add_cell(out, NULL, json_array_get_element(list, i));
 }
 
 /* Appends rows that are objects.  `labels` is NULL, or has a label for each row. */

@@ -15,8 +15,14 @@ JsonNode *json_load(Text *text, GError **error);
 char *json_value_text(JsonNode *node);
 
 /* These three functions accept NULL.  They return NULL if the member is missing or the value has another type. */
-static inline JsonArray *json_list(JsonNode *n) { return n && JSON_NODE_HOLDS_ARRAY(n) ? json_node_get_array(n) : NULL; }
-static inline JsonObject *json_map(JsonNode *n) { return n && JSON_NODE_HOLDS_OBJECT(n) ? json_node_get_object(n) : NULL; }
+static inline JsonArray *json_list(JsonNode *n)
+{
+    return n && JSON_NODE_HOLDS_ARRAY(n) ? json_node_get_array(n) : NULL;
+}
+static inline JsonObject *json_map(JsonNode *n)
+{
+    return n && JSON_NODE_HOLDS_OBJECT(n) ? json_node_get_object(n) : NULL;
+}
 static inline JsonNode *json_member(JsonObject *from, const char *name)
 {
     return from ? json_object_get_member(from, name) : NULL;

@@ -67,7 +67,8 @@ static inline guint sheet_count(const Sheet *table, guint row)
 static inline const char *sheet_cell(const Sheet *table, guint row, guint column)
 {
     if (column >= sheet_count(table, row)) return "";
-    return table->text->data + g_array_index(table->cells, guint32, sheet_row(table, row)->first + table->left + column);
+    return table->text->data +
+           g_array_index(table->cells, guint32, sheet_row(table, row)->first + table->left + column);
 }
 
 /* A cell as a name (see name_tidy()).  Free it. */

@@ -13,7 +13,7 @@ typedef struct {
     char separator;
     unsigned line;
     bool started;                       /* a line with cells has been found */
-    bool plain;                         /* a bracket in this line is not closed, so brackets do not hold a cell together */
+    bool plain;                         /* a bracket in this line is not closed, so brackets have no effect */
     bool unclosed;                      /* a quote is not closed */
 } Cursor;
 
@@ -34,7 +34,7 @@ static bool is_comment(const Cursor *c, const char *start)
     if (*start == '`') return g_str_has_prefix(start, "```");
     if (*start != '#') return false;
     bool index_title = !c->started && (start[1] == ',' || start[1] == ';') && g_ascii_isalpha(start[2]);
-    static const char *const errors[] = { "#N/A", "#DIV/0!", "#VALUE!", "#REF!", "#NUM!", "#NAME?" };   /* of a formula */
+    static const char *const errors[] = { "#N/A", "#DIV/0!", "#VALUE!", "#REF!", "#NUM!", "#NAME?" }; /* of a formula */
     for (size_t i = 0; i < G_N_ELEMENTS(errors); i++)
         if (g_str_has_prefix(start, errors[i])) return false;
     return !index_title;
@@ -214,7 +214,8 @@ static char declared_separator(Cursor *c)
     Cursor ahead = *c;
     if (!next_line(&ahead)) return '\0';
     const char *line = ahead.p + (*ahead.p == '"');
-    if (g_ascii_strncasecmp(line, "sep=", 4) != 0 || !line[4] || line[4] == '\n' || (guchar)line[4] >= 0x80) return '\0';
+    if (g_ascii_strncasecmp(line, "sep=", 4) != 0 || !line[4] || line[4] == '\n' || (guchar)line[4] >= 0x80)
+        return '\0';
     c->line = ahead.line;
     c->p = line + strcspn(line, "\n");
     c->p += *c->p == '\n';

@@ -85,7 +85,7 @@ bool draft_text(Draft *draft, bool node, const char *name, const char *value);
 /* Sets an attribute of `node`.  If the attribute already has a value, replaces it. */
 void draft_replace_text(Draft *draft, NodeId node, const char *name, const char *value);
 
-/* Sets an attribute of a link, given by its position in the file.  If the attribute already has a value, replaces it. */
+/* Sets an attribute of a link, given by its position in the file.  Replaces an earlier value. */
 void draft_link_text(Draft *draft, guint link, const char *name, const char *value);
 
 /* Reads attributes of a link as NetworkX writes them: {'weight': 5, 'delay': '3 ms'}.  `text` starts after the opening

@@ -36,7 +36,8 @@ static bool is_header(Sheet *table)
         const char *cell = sheet_cell(table, 0, c);
         if (cell_is_quantity(cell) || *cell == '{') return false;
         guint numbers = 0, rows = MIN(table->rows, SAMPLE);
-        for (guint row = 1; row < rows && c < COLUMNS_MOST; row++) numbers += cell_is_quantity(sheet_cell(table, row, c));
+        for (guint row = 1; row < rows && c < COLUMNS_MOST; row++)
+            numbers += cell_is_quantity(sheet_cell(table, row, c));
         above_numbers |= is_text(cell) && numbers && (c > 1 || numbers + 1 == rows);
         if (c > 1 && numbers && *cell && cell_is_missing(cell)) return false;
     }
@@ -47,8 +48,9 @@ static bool is_header(Sheet *table)
     g_autofree char *key = title_key(a, false);
     if (strcmp(key, "source") == 0 || strcmp(key, "from") == 0 || strcmp(key, "src") == 0) return true;
     size_t stem = strlen(a) - 1;            /* such as "Knoten 1" and "Knoten 2" */
-    if (table->rows > 2 && *a && stem > 2 && strlen(b) == stem + 1 && strncmp(a, b, stem) == 0 && strchr("1Aa", a[stem]) &&
-        b[stem] == a[stem] + 1 && strncmp(a, sheet_cell(table, 1, 0), stem) != 0) return true;
+    if (table->rows > 2 && *a && stem > 2 && strlen(b) == stem + 1 && strncmp(a, b, stem) == 0 &&
+        strchr("1Aa", a[stem]) && b[stem] == a[stem] + 1 && strncmp(a, sheet_cell(table, 1, 0), stem) != 0)
+        return true;
     if (table->rows > 2)
         sheet_note(table, "the first line is read as a link from %s to %s; if it is a header, write source and target",
                    a, b);
@@ -83,14 +85,16 @@ static bool find_ends(Reader *reader)
     if (sure && !header && occurs(table, 1, ends[0], ends[1], sheet_cell(table, 0, ends[0])) !=
                            occurs(table, 1, ends[1], ends[1], sheet_cell(table, 0, ends[1]))) sure = false;
     if (!sure && table->width < 2)
-        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, reader->draft->error, "1 column; write at least 'source,target'");
-    bool start_end = table->width == 2 && pair_ends_find(table, ends, true) == 0 && strlen(sheet_cell(table, 0, 0)) > 2 &&
-                     !occurs(table, 1, 0, 1, sheet_cell(table, 0, 0)) && !occurs(table, 1, 0, 1, sheet_cell(table, 0, 1));
+        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, reader->draft->error,
+                           "1 column; write at least 'source,target'");
+    bool start_end = table->width == 2 && pair_ends_find(table, ends, true) == 0 &&
+                     strlen(sheet_cell(table, 0, 0)) > 2 && !occurs(table, 1, 0, 1, sheet_cell(table, 0, 0)) &&
+                     !occurs(table, 1, 0, 1, sheet_cell(table, 0, 1));
     if (!sure && !start_end && !is_header(table)) {
         ends[0] = 0, ends[1] = 1;
         make_titles(table);
-        if (table->width > 2 && strcmp(sheet_cell(table, 0, 0), "0") == 0 && strcmp(sheet_cell(table, 0, 1), "1") == 0 &&
-            strcmp(sheet_cell(table, 0, 2), "2") == 0)
+        if (table->width > 2 && strcmp(sheet_cell(table, 0, 0), "0") == 0 &&
+            strcmp(sheet_cell(table, 0, 1), "1") == 0 && strcmp(sheet_cell(table, 0, 2), "2") == 0)
             sheet_note(table, "the first line is read as a link; if it is a header of pandas, remove it");
         return true;
     }
@@ -172,7 +176,8 @@ static bool add_numbers(Reader *reader, guint column, bool *done)
         some = some || !isnan(*value);
     }
     if (reason) return g_propagate_error(reader->draft->error, g_steal_pointer(&reason)), false;
-    if (some) g_array_append_vals(draft_column(reader->draft, table->titles[column])->values, values->data, values->len);
+    if (some)
+        g_array_append_vals(draft_column(reader->draft, table->titles[column])->values, values->data, values->len);
     *done = some;
     return true;
 }
@@ -204,7 +209,8 @@ static bool add_attributes(Reader *reader)
         draft_note(reader->draft, "more than %d attributes; the others are ignored", COLUMNS_MOST);
     for (guint c = 0; c < MIN(table->width, COLUMNS_MOST); c++) {
         bool done = c == reader->ends[0] || c == reader->ends[1] || !*table->titles[c];
-        for (guint before = 0; before < c && !done; before++) done = strcmp(table->titles[before], table->titles[c]) == 0;
+        for (guint before = 0; before < c && !done; before++)
+            done = strcmp(table->titles[before], table->titles[c]) == 0;
         if (!done && g_ascii_strcasecmp(table->titles[c], "type") == 0) {
             for (guint row = 0; row < table->rows; row++)
                 if (g_ascii_strcasecmp(sheet_cell(table, row, c), "undirected") == 0) reader->draft->directed = false;

@@ -193,7 +193,7 @@ static void add_link(Dot *dot, NodeId a, NodeId b, GHashTable *attributes)
 {
     bool turn = !dot->draft->directed && b < a;
     guint64 low = turn ? b : a, high = turn ? a : b;
-    gpointer pair = (gpointer)(guintptr)(low << 32 | (guint32)(high + low * 2654435761u));      /* the hash has 32 bits */
+    gpointer pair = (gpointer)(guintptr)(low << 32 | (guint32)(high + low * 2654435761u)); /* the hash has 32 bits */
     guint link = dot->links ? GPOINTER_TO_UINT(g_hash_table_lookup(dot->links, pair)) : 0;
     g_autoptr(GHashTable) all = attributes_new(link ? NULL : dot->of_edges);
     if (!link) {
@@ -275,7 +275,8 @@ bool format_dot(Draft *draft)
 {
     g_autoptr(GArray) nodes = g_array_new(FALSE, FALSE, sizeof(NodeId));
     g_autoptr(GString) word = g_string_new(NULL);
-    g_autoptr(GHashTable) subgraphs = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_array_unref);
+    g_autoptr(GHashTable) subgraphs =
+        g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_array_unref);
     g_autoptr(GHashTable) links = g_hash_table_new(NULL, NULL);
     Dot dot = { .draft = draft, .p = draft->text->data, .word = word, .subgraphs = subgraphs };
     draft->text->line = 1;
@@ -291,6 +292,7 @@ bool format_dot(Draft *draft)
     if (!statements(&dot, nodes, 1)) return false;
     (void)take(&dot, ";");
     skip(&dot);
-    if (*dot.p) draft_note(draft, "only the first graph is used; the text from line %u on is ignored", draft->text->line);
+    if (*dot.p)
+        draft_note(draft, "only the first graph is used; the text from line %u on is ignored", draft->text->line);
     return true;
 }

@@ -52,7 +52,8 @@ static char *unquoted(char *text)
 static char *unwrapped(char *text)
 {
     char *open = strchr(g_strstrip(text), '(');
-    if (!open || !g_str_has_suffix(text, ")") || (!g_str_has_prefix(text, "np.") && !g_str_has_prefix(text, "Decimal(")))
+    if (!open || !g_str_has_suffix(text, ")") ||
+        (!g_str_has_prefix(text, "np.") && !g_str_has_prefix(text, "Decimal(")))
         return text;
     text[strlen(text) - 1] = '\0';
     return open + 1;
@@ -194,7 +195,8 @@ bool format_edgelist(Draft *draft)
         if (!comment && !read_line(&reader, line)) return false;
         if (comment && !reader.comment && strstr(line, "Nodes:")) reader.comment = line;
     }
-    if (!reader.counted && (reader.columns == 2 || reader.after_header) && is_header((const IdPair *)pairs->data, pairs->len)) {
+    if (!reader.counted && (reader.columns == 2 || reader.after_header) &&
+        is_header((const IdPair *)pairs->data, pairs->len)) {
         drop_header(draft, pairs);
     } else if (reader.after_header) {
         draft->text->line = reader.after_header;

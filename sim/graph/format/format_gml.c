@@ -49,7 +49,8 @@ static bool take_key(Gml *gml, Item *item)
 {
     const char *start = gml->p;
     if (g_ascii_isalpha(*start) || *start == '_')
-        while (g_ascii_isalnum(*gml->p) || (*gml->p && strchr("_.-", *gml->p) && (*gml->p == '_' || g_ascii_isalpha(gml->p[1]))))
+        while (g_ascii_isalnum(*gml->p) ||
+               (*gml->p && strchr("_.-", *gml->p) && (*gml->p == '_' || g_ascii_isalpha(gml->p[1]))))
             gml->p++;
     item->key = copy_from(gml, start);
     return gml->p > start || draft_fault(gml->draft, "'%.1s' is not a key; use a GML file", *start > 0 ? start : "?");
@@ -127,7 +128,8 @@ static bool has_whole_ids(const Item *graph)
     for (const Item *i = graph->first; i; i = i->next)
         for (const Item *k = i->first; k; k = k->next) {
             bool is_id = strcmp(i->key, "node") == 0 ? strcmp(k->key, "id") == 0
-                       : strcmp(i->key, "edge") == 0 && (strcmp(k->key, "source") == 0 || strcmp(k->key, "target") == 0);
+                                                     : strcmp(i->key, "edge") == 0 && (strcmp(k->key, "source") == 0 ||
+                                                                                       strcmp(k->key, "target") == 0);
             if (is_id && k->value && !cell_whole(k->value, &number)) return false;
         }
     return true;
@@ -179,7 +181,8 @@ static bool read_graph(Gml *gml, const Item *graph)
         g_autofree char *source = NULL, *target = NULL;
         if (!read_id(draft, i, "source", "an edge without a source", &source) ||
             !read_id(draft, i, "target", "an edge without a target", &target) ||
-            !(whole ? draft_id_link(draft, number_of(source), number_of(target)) : draft_named_link(draft, source, target)))
+            !(whole ? draft_id_link(draft, number_of(source), number_of(target))
+                    : draft_named_link(draft, source, target)))
             return false;
         read_attributes(gml, i, false);
     }

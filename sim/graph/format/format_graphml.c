@@ -110,11 +110,13 @@ typedef bool (*Visit)(Reader *reader, const XmlElement *element);
 /* Calls `visit` for each element with this name in a graph, and in the graphs within its nodes. */
 static bool walk(Reader *reader, const XmlElement *graph, const char *name, Visit visit, unsigned depth)
 {
-    if (depth > DEPTH_MOST) return draft_fault(reader->draft, "more than 64 nested graphs; export a graph without groups");
+    if (depth > DEPTH_MOST)
+        return draft_fault(reader->draft, "more than 64 nested graphs; export a graph without groups");
     for (const XmlElement *e = graph->first; e; e = e->next) {
         const XmlElement *inner = strcmp(e->name, "node") == 0 ? xml_child(e, "graph") : NULL;
         reader->draft->text->line = e->line;
-        if ((strcmp(e->name, name) == 0 && !visit(reader, e)) || (inner && !walk(reader, inner, name, visit, depth + 1)))
+        if ((strcmp(e->name, name) == 0 && !visit(reader, e)) ||
+            (inner && !walk(reader, inner, name, visit, depth + 1)))
             return false;
     }
     return true;
@@ -173,7 +175,9 @@ bool format_graphml(Draft *draft)
     g_autoptr(GHashTable) of_nodes = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) linked = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GPtrArray) all = g_ptr_array_new_with_free_func(g_free), defaults = g_ptr_array_new();
-    Reader reader = { .draft = draft, .keys = { of_edges, of_nodes }, .all = all, .linked = linked, .defaults = defaults };
+    Reader reader = {
+        .draft = draft, .keys = { of_edges, of_nodes }, .all = all, .linked = linked, .defaults = defaults
+    };
     const XmlElement *root = xml.root, *graph = xml_child(root, "graph");
     const char *space = xml_attribute(root, "xmlns");
     unsigned graphs = 0, integers = 0;

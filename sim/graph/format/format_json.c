@@ -28,7 +28,7 @@ static JsonObject *item(JsonArray *list, guint i)
     return data && inside ? data : object;
 }
 
-/* Sets the members of `object` as attributes of the last node or link, also those in its inner objects of attributes. */
+/* Sets the members of `object` as attributes of the last node or link, also those in inner objects. */
 static void set_texts(Draft *draft, JsonObject *object, bool node)
 {
     static const char *const own[] = { "id", "source", "target", "from", "to", "node1_pub", "node2_pub", NULL };
@@ -246,7 +246,8 @@ static bool read_graph(Draft *draft, JsonNode *root)
     if (list && json_array_get_length(list) && json_member(json_map(json_array_get_element(list, 0)), "data"))
         return read_elements(draft, list);
     if (list) return draft->directed = true, read_links(draft, list, WITHOUT_LIST);      /* like a table of links */
-    JsonNode *inner = json_member_among(object, "elements|graph|data"), *nodes = json_member_among(object, "nodes|vertices");
+    JsonNode *inner = json_member_among(object, "elements|graph|data"),
+             *nodes = json_member_among(object, "nodes|vertices");
     if (json_list(json_member(object, "elements"))) return read_elements(draft, json_list(inner));
     if (json_member_among(json_map(inner), "nodes|edges|links") && (!nodes || json_member(object, "elements")))
         return read_graph(draft, inner);

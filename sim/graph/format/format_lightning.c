@@ -18,8 +18,8 @@ static bool read_table(const Draft *draft, Sheet *table, const char *const *titl
         for (places[t] = 0; places[t] < table->width && g_ascii_strcasecmp(table->titles[places[t]], titles[t]) != 0; )
             places[t]++;
         if (places[t] == table->width)
-            return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, draft->error, "column '%s' missing in the first line",
-                               titles[t]);
+            return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, draft->error,
+                               "column '%s' missing in the first line", titles[t]);
     }
     return true;
 }

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Two formats for sparse graphs:
  *
- *     adjacency list   a line "a b c …" or "a: b, c, …" for the links from a to b, c, … (NetworkX, also its multiline form)
+ *     adjacency list   a line "a b c …" or "a: b, c, …" for the links from a to b, c, …; NetworkX also has a form
+ *                      with one line per link
  *     Matrix Market    a line "row column value" for each entry of the adjacency matrix
  *
- * Source: R. Boisvert, R. Pozo, K. Remington, "The Matrix Market exchange formats: initial design", NISTIR 5935, 1996. */
+ * Source: R. Boisvert, R. Pozo, K. Remington, "The Matrix Market exchange formats: initial design", NISTIR 5935,
+ * 1996. */
 #include <math.h>
 #include <string.h>
 
@@ -34,7 +36,8 @@ static void sort_numbers(Draft *draft)
     for (guint v = 0; v < draft->ids->len; v++)
         if (!parse_count(draft->names->pdata[v], &id, NULL)) return;
     for (guint v = 0; v < draft->ids->len; v++) parse_count(draft->names->pdata[v], &ids[v], NULL);
-    for (size_t i = 0; i < links; i++) g_array_append_vals(pairs, &(IdPair){ ids[draft->links.a[i]], ids[draft->links.b[i]] }, 1);
+    for (size_t i = 0; i < links; i++)
+        g_array_append_vals(pairs, &(IdPair){ ids[draft->links.a[i]], ids[draft->links.b[i]] }, 1);
     for (guint v = 0; v < draft->ids->len; v++) g_array_append_vals(pairs, &(IdPair){ ids[v], ids[v] }, 1);
     g_array_set_size(draft->ids, 0);
     g_ptr_array_set_size(draft->names, 0);
@@ -51,7 +54,8 @@ bool format_adjlist(Draft *draft)
         char *attributes = strchr(line, '{');
         if (attributes) *attributes++ = '\0';
         char *name = next_name(&line);
-        if (!name || (attributes && from == NODE_NONE)) return draft_fault(draft, "node missing; write 'NODE NEIGHBOR …'");
+        if (!name || (attributes && from == NODE_NONE))
+            return draft_fault(draft, "node missing; write 'NODE NEIGHBOR …'");
         NodeId node = draft_mention(draft, name);
         if (attributes) draft_link(draft, from, node);
         else from = node;
@@ -120,7 +124,8 @@ bool format_matrix_market(Draft *draft)
     for (char *line; (line = market_line(draft)); count++) {
         double value;
         if (count == m.entries)
-            return draft_fault(draft, "more than %" G_GUINT64_FORMAT " entries; correct the line with the sizes", count);
+            return draft_fault(draft, "more than %" G_GUINT64_FORMAT " entries; correct the line with the sizes",
+                               count);
         if (!read_entry(draft, &m, line, at, &value)) return false;
         if (!m.dense || value != 0) draft_link(draft, (NodeId)at[0], (NodeId)at[1]), draft_value(weights, value);
         if (m.dense && ++at[0] == m.rows) at[1]++, at[0] = m.symmetric ? at[1] : 0;         /* column by column */

@@ -207,7 +207,8 @@ static Look look_at(const Text *text)
         end += strcspn(end, "\n");
         end += *end == '\n';
     }
-    g_auto(Text) copy = { .file = g_strdup(""), .data = g_strndup(text->data, (gsize)((*end ? sample : end) - text->data)) };
+    g_auto(Text)
+        copy = { .file = g_strdup(""), .data = g_strndup(text->data, (gsize)((*end ? sample : end) - text->data)) };
     g_auto(Sheet) table = { 0 };
     guint ends[2];
     uint64_t id;
