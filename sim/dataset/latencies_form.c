@@ -116,7 +116,8 @@ static bool has_labels(const Sheet *table, LatencyLabels at)
         shared += g_hash_table_remove(titles, label) || (code && g_hash_table_remove(titles, code + 1));
     }
     bool first = strcmp(sheet_cell(table, at.header + 1, at.column), sheet_cell(table, at.header, from)) == 0;
-    bool square = rows == count - from, numbers = cell_is_quantity(sheet_cell(table, at.header, from));
+    bool square = rows == count - from, numbers = cell_is_quantity(sheet_cell(table, at.header, count - 1));
+    numbers = numbers && has_values(table, at.header, from, true);
     if (numbers) return columns == rows && shared == compared && numbers_are_labels(table, at, corner);
     guint texts = 0;
     for (guint c = last ? 0 : at.column + 1; c < count + !corner; c++) {
@@ -134,7 +135,7 @@ static bool find_labels(const Sheet *table, LatencyLabels *at)
             if ((!at->column || !cell_is_quantity(sheet_cell(table, at->header, 0))) && has_labels(table, *at))
                 return true;
         at->column = table->width - 1;
-        if (table->width > LABELS_LATEST && !cell_is_quantity(sheet_cell(table, at->header, 0)) &&
+        if (table->width > LABELS_LATEST && !has_values(table, at->header, 0, false) &&
             has_labels(table, *at))
             return true;
         if (sheet_count(table, at->header) > 2 && has_values(table, at->header, 2, true)) break;
@@ -161,6 +162,16 @@ static void restore_triangle(Sheet *table)
         sheet_restore_square(table, titled - labels);
 }
 
+/* True if the corner is empty, and the first row and column have the same whole numbers in ascending order. */
+static bool could_be_labels(const Sheet *table)
+{
+    uint64_t label, before = 0;
+    for (guint i = 1; i < table->width; i++, before = label)
+        if (!cell_whole(sheet_cell(table, 0, i), &label) || label <= before ||
+            strcmp(sheet_cell(table, 0, i), sheet_cell(table, i, 0)) != 0) return false;
+    return !*sheet_cell(table, 0, 0);
+}
+
 static LatencyForm judge(Sheet *table, const LatencyFile *file, GError **error)
 {
     restore_triangle(table);
@@ -179,11 +190,26 @@ static LatencyForm judge(Sheet *table, const LatencyFile *file, GError **error)
     if (file->form == FORM_MATRIX) return titles ? FORM_TITLED : FORM_PLAIN;
     if (titles && width == 3 && !square && has_values(table, 0, 1, true)) return FORM_LIST;
     if (titles) return square && (width != 3 || has_empty_diagonal(table, 1, 0)) ? FORM_TITLED : FORM_TABLE;
+    if (square && width > 3 && could_be_labels(table))
+        sheet_note(table,
+                   "the first row and column are read as latencies; if they are labels, write a word in the corner");
     if (!list || ((square || rows < 3) && has_empty_diagonal(table, 0, 0))) return FORM_PLAIN;
     if (!square) return FORM_LIST;
     sheet_fault(table, 0, SIM_ERROR_SYNTAX, error, "3 lines with 3 numbers can be a matrix or a list of pairs; "
                 "add form = matrix or form = pairs");
     return FORM_WRONG;
+}
+
+/* True for titles such as node1, node2 and node3: they label places, and not the two ends of a pair. */
+static bool has_numbered_titles(const Sheet *table)
+{
+    const char *first = sheet_cell(table, 0, 0);
+    size_t length = strlen(first);
+    for (guint c = 1; c < 3; c++)
+        if (!length || strlen(sheet_cell(table, 0, c)) != length ||
+            strncmp(first, sheet_cell(table, 0, c), length - 1) != 0)
+            return false;
+    return true;
 }
 
 LatencyForm latency_form(Sheet *table, const LatencyFile *file, LatencyLabels *labels, GError **error)
@@ -195,7 +221,8 @@ LatencyForm latency_form(Sheet *table, const LatencyFile *file, LatencyLabels *l
                            "the first line has no column names; remove the keys 'from', 'to' and 'value'"), FORM_WRONG;
     if (file->form != FORM_PAIRS && find_labels(table, labels)) return FORM_LABELLED;
     guint ends[2];
-    if (file->form != FORM_MATRIX && pair_ends_find(table, ends, false) != SHEET_NONE) return FORM_TABLE;
+    if (file->form != FORM_MATRIX && pair_ends_find(table, ends, false) != SHEET_NONE && !has_numbered_titles(table))
+        return FORM_TABLE;
     return judge(table, file, error);
 }
 

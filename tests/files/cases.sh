@@ -210,6 +210,7 @@ topology wrong.csv; has 'status 2' "wrong.csv:2: latitude 'north'"
 # Other layouts of the matrix in matrix-clean.csv: from Aa, the latencies are 10 and 200 ms.
 for table in 'Aa,Bb,Cc,Source\n10,,30,Bb\n,10,200,Aa\n200,30,,Cc' \
     'Source,Aa,Bb,Cc,Mean,Remarks\nAa,,10,200,105,checked\nBb,10,,30,20,\nCc,200,30,,115,\nMean,105,20,115,80,' \
+    'node1,node2,node3\n0,10,200\n10,0,30\n200,30,0' \
     'to,Aa,Bb,Cc\nfrom,,,\nAa,0,10,200\nBb,10,0,30\nCc,200,30,0' \
     '"","V1","V2","V3"\n"1",0,10,200\n"2",10,0,30\n"3",200,30,0' \
     'To,a-1,b-1,c-1\nLima b-1,10,1,30\nOslo a-1,1,10,200\nRiga c-1,200,30,1' \

@@ -43,7 +43,9 @@ static bool is_header(Sheet *table)
     }
     const char *a = sheet_cell(table, 0, 0), *b = sheet_cell(table, 0, 1);
     if (above_numbers) return true;
-    if (occurs(table, 1, 0, 1, a) || occurs(table, 1, 0, 1, b)) return false;
+    guint ends[2];
+    bool titles = table->width > 2 && pair_ends_find(table, ends, true) == 0;
+    if (!titles && (occurs(table, 1, 0, 1, a) || occurs(table, 1, 0, 1, b))) return false;
     if (table->width > 2) return table->rows < 2 || !occurs(table, 1, 2, 2, sheet_cell(table, 0, 2));
     g_autofree char *key = title_key(a, false);
     if (strcmp(key, "source") == 0 || strcmp(key, "from") == 0 || strcmp(key, "src") == 0) return true;

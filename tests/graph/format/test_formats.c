@@ -54,6 +54,8 @@ static void tables_of_links_are_read(void)
         /* Excel with German settings */
         { "a.csv", "Von;Nach;Latenz\r\nKöln;\"Bonn; Süd\";1,5\r\nKöln;Ulm;2\r\n",
           "csv: Köln Bonn; Süd Ulm; 0-1 Latenz=1.5; 0-2 Latenz=2" },
+        { "a.csv", "a,b,kind\na,c,red\n", "csv: a c; 0-1 kind=red" },
+        { "a.csv", "a,b,red\nb,c,red\n", "csv: a b c; 0-1 weight=red; 1-2 weight=red" },
         /* Gephi */
         { "a.csv", "Source,Target,Type,Id,Label,timeset,Weight\n2,1,Undirected,0,,,3.0\n1,0,Undirected,1,,,4.0\n",
           "csv: 0 1 2; 0-1 Id=1 Weight=4; 1-2 Id=0 Weight=3" },
@@ -92,7 +94,8 @@ static void lists_of_links_are_read(void)
         { "a.adjlist", "2 1\n1 {'w': 4}\n1 0\n7 0\n", "adjlist: 1 2 7; 0-1 w=4" },
         { "a.mtx", "%%MatrixMarket matrix array real symmetric\n3 3\n0\n5\n0\n0\n6\n0\n",
           "matrix-market: 1 2 3; 0-1 weight=5; 1-2 weight=6" },
-        { "a.edges", "% KONECT\n1 2 5 100\n2 3 6 200\n", "csv: 1 2 3; 0-1 weight=5 column4=100; 1-2 weight=6 column4=200" },
+        { "a.edges", "% KONECT\n1 2 5 100\n2 3 6 200\n",
+          "csv: 1 2 3; 0-1 weight=5 column4=100; 1-2 weight=6 column4=200" },
         { "a.sif", "1 pp 2\n1 pp 3 4\n", "sif: 1 2 3 4; 0-1 relation=pp; 0-2 relation=pp; 0-3 relation=pp" },
     };
     compare(rows, G_N_ELEMENTS(rows));
