@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Lists the files that a scenario reads, with a hash of their content, to detect changes later. */
 #pragma once
+#include <glib.h>
 
 /* Starts a list of all files that file_read() reads from now on.  The notes of loaders (file_note()) are
  * appended to `notes`, an array of char *. */
