@@ -75,7 +75,8 @@ static void interrupt(int number)
 static void ran(void *data)
 {
     Progress *progress = data;
-    progress->total = MAX(progress->total, ++progress->finished);
+    progress->finished++;
+    progress->total = MAX(progress->total, progress->finished);
     progress_draw(progress);
 }
 

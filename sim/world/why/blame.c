@@ -176,13 +176,22 @@ static Culprit culprit_of(const Blame *blame)
                       .other = MAX(blame->from, blame->to) };
 }
 
+/* Returns true if the pair is new. */
+static bool pair_add(Tally *tally, const Charged *charged, NodeId node)
+{
+    Pair pair = { charged, node };
+    return !g_hash_table_contains(tally->pairs, &pair) && g_hash_table_add(tally->pairs, g_memdup2(&pair, sizeof pair));
+}
+
 static void tally_add(Tally *tally, const Blame *blame, uint32_t publication, NodeId node)
 {
     Charged wanted = { culprit_of(blame), publication, node }, *charged = (Charged *)tally->last[node];
     if (!charged || !culprit_equal(charged, &wanted)) {
         charged = g_hash_table_lookup(tally->charged, &wanted);
         if (!charged) g_hash_table_add(tally->charged, charged = g_memdup2(&wanted, sizeof wanted));
-        charged->culprit.nodes += g_hash_table_add(tally->pairs, g_memdup2(&(Pair){ charged, node }, sizeof(Pair)));
+        /* Most nodes have only one culprit, and need no pair. */
+        if (tally->last[node]) (void)pair_add(tally, tally->last[node], node);
+        charged->culprit.nodes += !tally->last[node] || pair_add(tally, charged, node);
         tally->last[node] = charged;
     }
     charged->culprit.missed++;
