@@ -5,6 +5,7 @@
 #include "cli/explain_search.h"
 #include "cli/plugin.h"
 #include "cli/words.h"
+#include "core/preset.h"
 #include "core/suggest.h"
 #include "scenario/metrics.h"
 
@@ -53,6 +54,14 @@ static void print_own_metrics(const Protocol *protocol)
         for (const MetricName *m = tables[t]; m && m->name; m++) words_print(4, "  metric %s: %s", m->name, m->help);
 }
 
+static void print_presets(const Param *params)
+{
+    for (const Preset *row = presets_of(params); row && row->name; row++) {
+        words_print(4, "  preset %s: %s", row->name, row->values);
+        words_print(6, "      source: %s", row->source);
+    }
+}
+
 static void print_variant(Search *search, const Category *category, const Variant *variant)
 {
     blank_line(search);
@@ -61,6 +70,7 @@ static void print_variant(Search *search, const Category *category, const Varian
     if (variant->omits) words_print(4, "  not simulated: %s", variant->omits);
     if (variant->note) words_print(4, "  note: %s", variant->note);
     print_keys(variant->params);
+    print_presets(variant->params);
     /* This cast is valid, because every Protocol starts with its Variant. */
     if (strcmp(category->section, "protocol") == 0) print_own_metrics((const Protocol *)(const void *)variant);
 }
