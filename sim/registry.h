@@ -128,6 +128,7 @@
     X(packets) \
     X(load) \
     X(order) \
+    X(topics) \
     X(drops) \
     X(connections) \
     X(availability) \

@@ -142,6 +142,8 @@ typedef struct {
     uint64_t queue_longest;             /* most messages in one queue */
     uint64_t queue_longest_bytes;
     uint64_t taken_back;                /* copies that the protocol removed from a queue */
+    /* Publications to all topics of a group at once: the members that were up, and when they had all their topics. */
+    struct { uint64_t expected; Histogram latency; } rounds;
 } Observation;
 
 typedef struct Report Report;           /* collects the metrics of a run */

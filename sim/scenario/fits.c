@@ -108,6 +108,8 @@ static void check_group(const Making *making, const Group *group)
                    keys_value(keys, "members"));
     else
         check_nodes(making, keys, "members", &group->members);
+    fits_topics(making, group);
+    if (group->all_topics.kind != NODES_MEMBERS) check_nodes(making, keys, "all-topics", &group->all_topics);
     if (total && group->members.kind == NODES_SHARE && !members_count(&group->members, total))
         keys_fault(keys, "members", "%s of %u nodes selects no node; use %g %% or more", keys_value(keys, "members"),
                    total, ceil(1e4 / total) / 100);

@@ -47,6 +47,7 @@ void making_latency(Making *making);
 
 /* These functions check rules that concern several sections of the scenario. */
 void fits_nodes(Making *making);
+void fits_topics(const Making *making, const Group *group);     /* a part of fits_members() */
 void fits_members(Making *making);
 void fits_places(Making *making);
 void fits_live(Making *making);

@@ -22,6 +22,8 @@ typedef struct {
     const char *name;
     Nodes members;
     int overlay;                /* a value of GroupOverlay */
+    uint32_t topics, topics_per_node;
+    Nodes all_topics;
 } Group;
 
 typedef enum { GROUP_ALL_FORWARD, GROUP_MEMBERS_ONLY } GroupOverlay;

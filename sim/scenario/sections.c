@@ -131,6 +131,12 @@ const Param group_params[] = {
       "nodes that receive publications to the group", NULL },
     { "overlay", PARAM_CHOICE, offsetof(Group, overlay), "all", 0, 0,
       "nodes of the overlay: all nodes, or only the members", "all|members" },
+    { "topics", PARAM_COUNT, offsetof(Group, topics), "", 1, 4096,
+      "divides the group into this many topics, each with its own members and publications", NULL },
+    { "topics-per-node", PARAM_COUNT, offsetof(Group, topics_per_node), "", 1, 4096,
+      "number of topics that each member joins, chosen at random; default: all", NULL },
+    { "all-topics", PARAM_MEMBERS, offsetof(Group, all_topics), "", 0, 0,
+      "nodes that join all topics, if they are members", NULL },
     PARAM_END
 };
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes publish messages to a group or to all nodes. */
-#include "workload/workload.h"
+#include "core/condition.h"
+#include "workload/topics.h"
 
 #define LATEST ((SimTime)1 << 62)       /* limit for the times of publications, so that they cannot overflow */
 
@@ -11,6 +12,7 @@ typedef struct {
     SimTime start;
     char *group;
     uint32_t packets, needed;
+    int to_topics;              /* a value of TopicChoice */
 } Config;
 
 static const Param params[] = {
@@ -29,8 +31,13 @@ static const Param params[] = {
       "number of packets that are enough to restore a publication; the size of a packet is `size` divided by this "
       "number; default: all packets",
       NULL },
+    { "to-topics", PARAM_CHOICE, FIELD(to_topics), "all", 0, 0,
+      "if the group has topics; all: each publication becomes one of this size in each topic; random, in-turn: it goes "
+      "to one topic", "all|random|in-turn" },
     PARAM_END
 };
+
+KEY_CONDITIONS(params, { "to-topics", "the group has topics" })
 
 static void check(void *data, const Keys *keys)
 {
@@ -57,6 +64,7 @@ static void plan(const void *data, WorkloadScope *scope)
     SimTime at = config->start;
     Code code = { config->packets, config->needed == PARAM_NO_COUNT ? config->packets : config->needed };
     if (code.packets == 1) code = (Code){ 0 };
+    workload_choose_topics(scope, (TopicChoice)config->to_topics);
     for (uint32_t i = 0; count && i < config->publications; i++) {
         Random *random = workload_random(scope);
         NodeId source = sources[i % count];

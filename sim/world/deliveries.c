@@ -13,11 +13,12 @@
 #include "world/recorder.h"
 #include "world/recording.h"
 #include "world/stress.h"
+#include "world/topics.h"
 #include "world/why/witness.h"
 
 Deliveries *deliveries_part(const World *world, const PublicationState *publication)
 {
-    uint32_t index = publication->workload * world->group_count + publication->public.group;
+    uint32_t index = publication->workload * world->group_count + topics_section(world, publication->public.group);
     Deliveries **cell = &world->subtotals->cells[index];
     if (!*cell) *cell = own_lines_new(sizeof **cell);
     return *cell;
@@ -140,6 +141,7 @@ static void count(World *world, PublicationState *publication, NodeId node, cons
         delivery.expected = delivery.stayed || up_at(world, node, published);
     }
     publication->delivered += delivery.expected;
+    if (G_UNLIKELY(publication->round) && delivery.expected) topics_delivered(world, publication, node);
     if (delivery.stayed) histogram_add(&publication->latency[0], (uint64_t)delivery.latency);
     else if (delivery.expected) histogram_add(&publication->latency[1], (uint64_t)delivery.latency);
     delivery_add(world, publication->part, &publication->public, &delivery);
@@ -299,6 +301,7 @@ void deliveries_end(World *world)
         subtotals->classes[c].publications = all->publications;
         subtotals->classes[c].skipped = all->skipped;
     }
+    topics_end(world);
     /* The totals of the run also include messages that belong to no publication. */
     memcpy(all->sent, world->seen.counters.sent, sizeof all->sent);
     memcpy(all->bytes, world->seen.counters.bytes, sizeof all->bytes);

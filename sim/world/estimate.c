@@ -86,6 +86,34 @@ static double made_guess(const Scenario *scenario, const Part *part)
     return fmin(count, fmax(0, ((double)scenario->end - published_at(part, 0)) / interval + 1));
 }
 
+static double nodes_expected(const Nodes *nodes, double total)
+{
+    double count = nodes->kind == NODES_ALL ? total : nodes->kind == NODES_SHARE ? nodes->share * total : nodes->count;
+    if (nodes->kind != NODES_LISTED) return count;
+    for (uint32_t i = 0; i < nodes->count; i++) count += nodes->ranges[i].last - nodes->ranges[i].first;
+    return count;
+}
+
+/* One publication of a workload to a group with topics becomes `made` publications; a node receives `received`. */
+typedef struct { double made, received; } Spread;
+
+static Spread spread_of(const Scenario *scenario, const Part *part)
+{
+    const Param *name = params_find(part->variant->params, "group");
+    const Param *to = params_find(part->variant->params, "to-topics");
+    for (guint i = 0; name && name->type == PARAM_TEXT && i < scenario->groups->len; i++) {
+        const Group *group = scenario->groups->pdata[i];
+        const char *config = part->config;
+        if (group->topics == PARAM_NO_COUNT) continue;
+        if (g_strcmp0(group->name, *(char *const *)(config + name->offset))) continue;
+        double all = nodes_expected(&group->all_topics, scenario->nodes) / scenario->nodes;
+        double share = all + (1 - all) * MIN(group->topics_per_node, group->topics) / group->topics;
+        double made = to && to->type == PARAM_CHOICE && *(const int *)(config + to->offset) ? 1 : group->topics;
+        return (Spread){ made, made * share };
+    }
+    return (Spread){ 1, 1 };
+}
+
 /* Number of publications after the time `since` (ns).  For coded publications, this is the number of their packets. */
 static double publications_guess(const Scenario *scenario, double since)
 {
@@ -94,7 +122,7 @@ static double publications_guess(const Scenario *scenario, double since)
         const Part *part = scenario->workloads->pdata[i];
         double own = made_guess(scenario, part), interval = value_of(part, "interval");
         double before = since > published_at(part, 0) ? (since - published_at(part, 0)) / fmax(interval, 1) : 0;
-        sum += fmax(0, own - before) * fmax(value_of(part, "packets"), 1);
+        sum += fmax(0, own - before) * fmax(value_of(part, "packets"), 1) * spread_of(scenario, part).received;
     }
     return sum;
 }
@@ -342,7 +370,8 @@ static double planned_guess(const Scenario *scenario, const RunSize *run, Burden
     burden_keep(largest, failure);
     for (guint i = 0; i < scenario->workloads->len; i++) {
         const Part *part = scenario->workloads->pdata[i];
-        double count = made_guess(scenario, part) * fmax(value_of(part, "packets"), 1);
+        double count = made_guess(scenario, part) * fmax(value_of(part, "packets"), 1) *
+                       spread_of(scenario, part).made;
         sum += burden_keep(largest, (Burden){ count * (sizeof(PublicationState) + BYTES_PLANNED), "workload",
                                               part->name, "publications", "use fewer publications" });
     }

@@ -39,6 +39,7 @@ typedef struct {
     X(access) \
     X(deliveries) \
     X(stress) \
+    X(topics) \
     X(link_rules) \
     X(channel) \
     X(warmup) \

@@ -36,6 +36,7 @@ struct PublicationState {
     uint32_t running_index;     /* index in Publications.running, valid while the publication is in use */
     uint32_t restarts;          /* `seen` is up to date for this many entries of Publications.restarts */
     uint32_t order;             /* 1 for the first publication of its source, 2 for the second, … */
+    uint32_t round;             /* the same for all publications of a round (topics.h), from 1; 0: in no round */
     uint32_t packets;           /* number of packets of the erasure code; 0 if the publication has no such code */
     uint32_t needed;            /* number of packets that a node needs to restore the coded publication */
     uint32_t first;             /* index of the first packet in World.publications */

@@ -5,7 +5,7 @@
 #include "core/error.h"
 #include "core/memory.h"
 #include "graph/analyse.h"
-#include "world/world_private.h"
+#include "world/topics.h"
 
 static void group_draw(World *world, Members *members, const Group *group)
 {
@@ -23,6 +23,7 @@ static void groups_draw(World *world)
     world->groups = g_new0(Members, world->group_count);
     world->groups[0] = (Members){ .count = world->nodes };
     for (guint i = 0; i < groups->len; i++) group_draw(world, &world->groups[i + 1], groups->pdata[i]);
+    topics_draw(world);
 }
 
 static bool network_build(World *world, GError **error)

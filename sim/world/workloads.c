@@ -3,13 +3,16 @@
 #include <string.h>
 
 #include "core/memory.h"
+#include "workload/topics.h"
 #include "world/publications.h"
+#include "world/topics.h"
 
 struct WorkloadScope {
     World *world;
     uint32_t workload;          /* index in scenario->workloads */
     Random random;
     uint32_t planned;           /* number of publications that this workload has planned so far */
+    TopicChoice choice;
 };
 
 static uint32_t group_find(const World *world, const char *name)
@@ -32,8 +35,10 @@ NodeId *workload_nodes(WorkloadScope *scope, const Nodes *nodes, uint32_t *count
     return world_resolve(scope->world, nodes, &scope->random, count);
 }
 
-void workload_publication(WorkloadScope *scope, SimTime at, NodeId source, uint64_t size, const char *group,
-                          Code code)
+void workload_choose_topics(WorkloadScope *scope, TopicChoice choice) { scope->choice = choice; }
+
+static void plan_one(WorkloadScope *scope, SimTime at, NodeId source, uint64_t size, uint32_t group, Code code,
+                     uint32_t round)
 {
     World *world = scope->world;
     uint32_t number = scope->planned++;
@@ -43,10 +48,26 @@ void workload_publication(WorkloadScope *scope, SimTime at, NodeId source, uint6
     }
     PublicationState publication = {
         .public = { .published = at, .source = source, .number = number, .size = (uint32_t)MIN(size, UINT32_MAX),
-                    .group = group_find(world, group) },
-        .workload = scope->workload, .packets = code.packets, .needed = code.needed,
+                    .group = group },
+        .workload = scope->workload, .packets = code.packets, .needed = code.needed, .round = round,
     };
     g_array_append_val(world->publishing->planned, publication);
+}
+
+void workload_publication(WorkloadScope *scope, SimTime at, NodeId source, uint64_t size, const char *group,
+                          Code code)
+{
+    World *world = scope->world;
+    uint32_t whole = group_find(world, group), first, topics = topics_of(world, whole, &first);
+    if (!topics) {
+        plan_one(scope, at, source, size, whole, code, 0);
+    } else if (scope->choice == TOPICS_ALL) {
+        uint32_t round = world->publishing->planned->len + 1;
+        for (uint32_t t = 0; t < topics; t++) plan_one(scope, at, source, size, first + t, code, round);
+    } else {
+        uint64_t t = scope->choice == TOPICS_RANDOM ? random_below(&scope->random, topics) : scope->planned % topics;
+        plan_one(scope, at, source, size, first + (uint32_t)t, code, 0);
+    }
 }
 
 Random section_stream(const World *world, const char *role, const char *name)

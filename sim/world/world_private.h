@@ -150,6 +150,7 @@ struct World {
     uint64_t *protocol_counters;        /* values of the metrics in protocol->counters; NULL: there are none */
     double *protocol_values;            /* each metric in protocol->values, summed over the nodes that are up */
     struct Stretches *stretches;        /* data to measure the latency stretch (stress.h); NULL: not measured */
+    struct OpenRounds *open_rounds;     /* for each node (topics.h); NULL: no group has topics */
     struct Breakdown *breakdown;        /* deliveries by hop count and by uptime of the node */
     struct Channel *channel;
     struct Access *access;              /* queues of the nodes; NULL if `queued` is false */

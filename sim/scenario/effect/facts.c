@@ -139,6 +139,16 @@ static bool uses_broker(const Subject *subject) { return strcmp(partner_of(subje
 
 static bool never(const Subject *subject) { return false; }
 
+static bool has_topics(const Subject *subject)
+{
+    const char *name = *(char *const *)subject_setting(subject, "group").field;
+    for (guint i = 0; i < subject->scenario->groups->len; i++) {
+        const Group *group = subject->scenario->groups->pdata[i];
+        if (g_strcmp0(group->name, name) == 0) return group->topics != PARAM_NO_COUNT;
+    }
+    return false;
+}
+
 static const struct {
     const char *phrase, *opposite;      /* `opposite` may be NULL */
     bool (*holds)(const Subject *subject);
@@ -150,6 +160,7 @@ static const struct {
     { "the overlay has several spanning trees", NULL, is_mesh },
     { "the scenario has publications", NULL, has_publications },
     { "the scenario has a [zmq] section", NULL, has_zeromq },
+    { "the group has topics", NULL, has_topics },
     { "the network is random", NULL, network_is_random },
     { "the network limits bandwidth", NULL, has_bandwidth },
     { "the network has places", NULL, has_places },

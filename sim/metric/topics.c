@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Publications to many topics at once: when does a node have those of all its topics? */
+#include "metric/metric.h"
+
+static const MetricName names[] = {
+    { "all_topics_ratio", "%", "nodes reached in all their topics", BETTER_HIGHER, 0,
+      "share of the members that were up and received a publication in each of their topics in time, when a workload "
+      "publishes to all topics of a group at once" },
+    { "all_topics_p50_ms", "ms", "time until a node has all its topics, p50", BETTER_LOWER, 0,
+      "median time until such a member has received the publication in its last topic" },
+    { "all_topics_p99_ms", "ms", "time until a node has all its topics, p99", BETTER_LOWER, 0,
+      "time within which 99 % of such members have received the publication in their last topic" },
+    METRIC_END
+};
+
+static void report(const Observation *seen, Report *out)
+{
+    const Histogram *latency = &seen->rounds.latency;
+    report_ratio(out, "all_topics_ratio", (double)latency->count, (double)seen->rounds.expected);
+    if (!latency->count) return;
+    report_value(out, "all_topics_p50_ms", histogram_quantile(latency, 0.5) / 1e6);
+    report_value(out, "all_topics_p99_ms", histogram_quantile(latency, 0.99) / 1e6);
+}
+
+const Metric metric_topics = {
+    .variant = { .name = "topics", .summary = "nodes that have the publications of all their topics",
+                 .source = "data availability sampling in Ethereum, EIP-7594" },
+    .names = names, .report = report,
+};
