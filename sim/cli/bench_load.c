@@ -87,6 +87,13 @@ const BenchLoad bench_loads[] = {
       "[rpc-client c]\nprocesses = client\nrpc = s\narrivals = 0 s\ncalls = 10000\n" PUBLISH },
     { "repair", PROTOCOL("kary-tree\narity = 4", "tree\nrepair = grandparent\nrecover = yes", "20 s") },
     { "gossipsub", PROTOCOL("random-regular\ndegree = 20", "gossipsub", "20 s") },
+    /* One slot of Ethereum: a block, and 128 columns of 21 blobs. */
+    { "ethereum", "[scenario]\ndrain = 7 s\n" LATENCY "upload = 200 Mbit/s\ndownload = 200 Mbit/s\n"
+      "[overlay]\nkind = random-regular\ndegree = 70\n[protocol]\nkind = gossipsub\npreset = ethereum\n"
+      "validation = 5 ms\nover = connection\nover-start = warm\n"
+      "[group columns]\nmembers = all\ntopics = 128\ntopics-per-node = 8\nall-topics = 10 %\n"
+      "[workload block]\nkind = publish\npublications = 1\nstart = 5 s\nsize = 100 kB\n"
+      PUBLISH "group = columns\nstart = 5 s\ninterval = 12 s\nsize = 45380 B\n", .nodes_most = 1000 },
     { "plumtree", PROTOCOL("hyparview", "plumtree", "20 s") },
     { "cyclon", PROTOCOL("cyclon", "gossip\nfanout = 6", "20 s") },
     { "nice", PROTOCOL("nice\njoin = uniform(0 s, 100 s)", "nice", "120 s") },

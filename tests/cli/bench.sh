@@ -23,6 +23,8 @@ for name in repair gossipsub plumtree nice scribe splitstream kademlia; do
     "$banyan" bench $name -n 200 -r 1 --format lines | grep -q " m=3 .* delivered=$((3 * 199)) "
     outcome $? "$name delivers three publications to all nodes"
 done
+"$banyan" bench ethereum -n 80 -r 1 --format lines | grep -q " m=129 "
+outcome $? "ethereum publishes a block and 128 columns"
 "$banyan" bench cyclon -n 200 -r 1 --format lines | grep -q " m=3 .* delivered=5[0-9][0-9] "
 outcome $? "cyclon delivers three publications to most nodes"
 

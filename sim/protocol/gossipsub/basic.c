@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* GossipSub v1.1: a mesh per group for data, and gossip to other neighbors.
+/* Basic GossipSub: a mesh per group for data, and gossip to other neighbors.
  *
  * A node forwards a publication to its mesh neighbors immediately.  At each heartbeat, GRAFT and PRUNE messages keep
  * the mesh between `d-low` and `d-high` neighbors, and some other neighbors receive the list of recent publications
@@ -12,44 +12,15 @@
 #include <math.h>
 
 #include "core/memory.h"
+#include "protocol/connection.h"
+#include "protocol/gossipsub/config.h"
 #include "protocol/held.h"
 #include "protocol/measured.h"
-
-typedef struct {
-    uint32_t d, d_low, d_high, d_lazy, mcache_len, mcache_gossip;
-    double gossip_factor;
-    SimTime heartbeat, fanout_ttl, prune_backoff;
-    bool flood_publish;
-} Config;
 
 enum { PUBLISH, GRAFT, PRUNE, IHAVE, IWANT };   /* kinds of message; in GRAFT, PRUNE and IHAVE, `word` is the group */
 enum { GRAFTS, PRUNES, REQUESTS };                      /* indices in counters[] */
 enum { CONTROL_BYTES = 20, ENTRY_BYTES = 20 };
 typedef enum { TO_FILL, TO_TELL } Purpose;
-
-static const Param params[] = {
-    { "d", PARAM_COUNT, FIELD(d), "6", 0, 1000, "target number of mesh neighbors per group", NULL },
-    { "d-low", PARAM_COUNT, FIELD(d_low), "5", 0, 1000,
-      "a node with fewer mesh neighbors than this adds some until it has d", NULL },
-    { "d-high", PARAM_COUNT, FIELD(d_high), "12", 0, 1000,
-      "a node with more mesh neighbors than this removes some until it has d", NULL },
-    { "d-lazy", PARAM_COUNT, FIELD(d_lazy), "6", 0, 100000,
-      "minimum number of neighbors outside the mesh that receive an announcement per heartbeat", NULL },
-    { "gossip-factor", PARAM_SHARE, FIELD(gossip_factor), "0.25", 0, 0,
-      "share of the neighbors outside the mesh that receive an announcement per heartbeat", NULL },
-    { "heartbeat", PARAM_DURATION, FIELD(heartbeat), "1 s", 1, 9e18, "time between two heartbeats of a node", NULL },
-    { "mcache-len", PARAM_COUNT, FIELD(mcache_len), "5", 1, 255,
-      "number of heartbeats for which a publication is stored", NULL },
-    { "mcache-gossip", PARAM_COUNT, FIELD(mcache_gossip), "3", 0, 255,
-      "number of heartbeats in which a publication is announced", NULL },
-    { "fanout-ttl", PARAM_DURATION, FIELD(fanout_ttl), "60 s", 0, 0,
-      "time for which a source outside the group remembers its receivers (fanout) after its last publication", NULL },
-    { "prune-backoff", PARAM_DURATION, FIELD(prune_backoff), "60 s", 0, 0,
-      "after a PRUNE, minimum time until the same two nodes can GRAFT again", NULL },
-    { "flood-publish", PARAM_BOOL, FIELD(flood_publish), "yes", 0, 0,
-      "a source sends to all its neighbors in the group, not only to the mesh", NULL },
-    PARAM_END
-};
 
 static const MetricName counters[] = { METRIC_GRAFTS, METRIC_PRUNES, METRIC_REQUESTS, METRIC_END };
 
@@ -78,15 +49,6 @@ typedef struct {
     uint32_t count;             /* number of elements in `topics` */
     int64_t beats;              /* number of heartbeats since the start of the node */
 } State;
-
-static void check(void *data, const Keys *keys)
-{
-    const Config *config = data;
-    if (config->d_low > config->d) keys_fault(keys, "d-low", "larger than 'd'; use a smaller value");
-    if (config->d > config->d_high) keys_fault(keys, "d", "larger than 'd-high'; use a smaller value");
-    if (config->mcache_gossip > config->mcache_len)
-        keys_fault(keys, "mcache-gossip", "larger than 'mcache-len'; use a smaller value");
-}
 
 static Topic *topic_of(Node *self, uint32_t group)
 {
@@ -147,9 +109,11 @@ static uint32_t *outsiders(Node *self, const Topic *topic, Purpose purpose, uint
     const Config *config = node_config(self);
     uint32_t degree = node_degree(self), found = 0;
     uint32_t *picks = g_new(uint32_t, degree + 1);
+    bool connections = node_has_connections(self);
     for (uint32_t i = 0; i < degree; i++) {
         NodeId node = node_neighbor(self, i);
         if (!node_in_group(self, node, topic->group)) continue;
+        if (connections && !node_connection_is_up(self, node)) continue;
         if (purpose == TO_FILL && backs_off(topic, node, node_now(self))) continue;
         picks[found] = i;
         found += !in_mesh(topic, node);
@@ -281,7 +245,8 @@ static void publish(Node *self, const Message *publication)
     topic->published = node_now(self);
     if (config->flood_publish) {
         for (uint32_t i = 0; i < node_degree(self); i++)
-            if (node_in_group(self, node_neighbor(self, i), topic->group)) node_send_neighbor(self, i, publication);
+            if (node_in_group(self, node_neighbor(self, i), topic->group) &&
+                node_connection_is_up(self, node_neighbor(self, i))) node_send_neighbor(self, i, publication);
     } else {
         forward(self, topic, NODE_NONE, publication);
     }
@@ -306,7 +271,7 @@ static void receive_graft(Node *self, NodeId from, Topic *topic)
 {
     const Config *config = node_config(self);
     bool full = topic->count >= config->d_high && !outbound(node_id(self), from);
-    if (topic->member && in_mesh(topic, from)) return;
+    if ((topic->member && in_mesh(topic, from)) || !node_connection_is_up(self, from)) return;
     if (!topic->member || full || backs_off(topic, from, node_now(self))) prune(self, topic, from);
     else mesh_add(topic, from);
 }
@@ -360,7 +325,7 @@ static void neighbor_down(Node *self, NodeId other)
 
 /* Estimates the messages per node and publication: the copies that are sent over the mesh, and the announcements.  If
  * there are many publications per heartbeat, one message announces several of them. */
-static double copies(const void *data, const RunSize *run)
+double gossipsub_copies(const void *data, const RunSize *run)
 {
     const Config *config = data;
     double mesh = fmin(config->d, run->degree), others = run->degree - mesh;
@@ -378,21 +343,14 @@ static double heap(const void *data, const RunSize *run)
 }
 
 /* Estimates how many GRAFT and PRUNE messages a node sends per second.  Most are sent at the start of the run. */
-static double idle(const void *data, const RunSize *run)
+double gossipsub_idle(const void *data, const RunSize *run)
 {
     return fmin(((const Config *)data)->d, run->degree) / run->seconds;
 }
 
-const Protocol protocol_gossipsub = {
-    .variant = {
-        .name = "gossipsub",
-        .summary = "push over a small mesh per group; announce publications to other neighbors",
-        .source = "Vyzovitis et al., 2020; libp2p gossipsub v1.1",
-        .omits = "peer scores and everything based on them (opportunistic grafting, thresholds, penalties), the "
-                 "quota of outbound neighbors, peer exchange, limits on IHAVE and IWANT",
-        .params = params, .config_size = sizeof(Config), .check = check,
-    },
-    .copies = copies, .idle = idle, .heap = heap, .state_size = sizeof(State), .once = true,
+const Protocol gossipsub_basic = {
+    .variant = { .name = "gossipsub", .params = gossipsub_params, .config_size = sizeof(Config) },
+    .copies = gossipsub_copies, .idle = gossipsub_idle, .heap = heap, .state_size = sizeof(State), .once = true,
     .counters = counters, .start = start, .publish = publish, .receive = receive, .timer = timer,
     .neighbor_down = neighbor_down, .stop = stop, .fetch = fetch,
 };

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* GossipSub has two implementations of the same keys.  basic.c has only mesh and gossip, and keeps no state for each
+ * neighbor.  The other files are GossipSub as deployed; they run as soon as a scenario has a preset or one of their
+ * keys. */
+#pragma once
+#include "protocol/gossipsub/score.h"
+#include "protocol/protocol.h"
+
+typedef enum { FIRST_IDONTWANT, FIRST_MESH, FIRST_ALL } ControlFirst;
+
+/* keys.c explains each member. */
+typedef struct {
+    uint32_t d, d_low, d_high, d_lazy, mcache_len, mcache_gossip;
+    double gossip_factor;
+    SimTime heartbeat, fanout_ttl, prune_backoff;
+    bool flood_publish;
+
+    bool deployed;              /* set by check() */
+    int preset;
+    uint32_t d_out, d_score;
+    bool full_mesh_refuses, prune_at_d_high, graft_at_once, publish_to_d, real_sizes;
+    Distribution subscribe, validation;
+    uint32_t ihave_messages, ihave_ids, iwant_answers;
+    SimTime iwant_followup;
+    bool idontwant, idontwant_publish, idontwant_asked, idontwant_take_back;
+    uint64_t idontwant_size;
+    uint32_t idontwant_beats;
+    uint32_t send_queue;
+    int control_first;          /* a value of ControlFirst */
+    SimTime publish_expiry, forward_expiry;
+    Nodes sybils, same_address, invalid_sources;
+
+    bool scores, score_many_topics;
+    double gossip_threshold, publish_threshold, graylist_threshold, opportunistic_threshold;
+    uint32_t opportunistic_beats, opportunistic_peers;
+    ScoreRules rules;
+} Config;
+
+extern const Protocol gossipsub_basic;
+extern const Param gossipsub_params[];
+
+void gossipsub_check(void *config, const Keys *keys);
+
+/* The estimates of basic.c; see Protocol. */
+double gossipsub_copies(const void *config, const RunSize *run);
+double gossipsub_idle(const void *config, const RunSize *run);

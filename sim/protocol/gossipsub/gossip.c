@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Gossip: a node announces recent publications outside its mesh (IHAVE), and requests those that it lacks from every
+ * node that announces them (IWANT). */
+#include "protocol/gossipsub/deployed.h"
+
+void gossip_announce(const Router *r, Topic *topic)
+{
+    const Config *config = r->config;
+    uint32_t count = 0, free;
+    for (uint32_t i = 0; i < topic->recent_count; i++)
+        if (r->state->beats - topic->recent[i].beat < config->mcache_gossip) topic->recent[count++] = topic->recent[i];
+    topic->recent_count = count;
+    if (!count) return;
+    g_autofree uint32_t *ids = g_new(uint32_t, count);
+    for (uint32_t i = 0; i < count; i++) ids[i] = topic->recent[i].publication;
+    g_autofree uint32_t *seats = mesh_outsiders(r, topic, &(Wish){ .least = config->gossip_threshold }, &free);
+    uint32_t told = mesh_choose(r, seats, free, MAX(config->d_lazy, (uint32_t)(config->gossip_factor * free)));
+    for (uint32_t i = 0; i < told; i++) {
+        Message message = wire_control(r, IHAVE, topic->group, ids, mesh_choose(r, ids, count, config->ihave_ids));
+        (void)wire_send(r, topic->seats[seats[i]].node, &message);
+    }
+}
+
+static bool takes_gossip(const Router *r, Peer *from)
+{
+    return !r->state->sybil && peer_score(r, from) >= r->config->gossip_threshold;
+}
+
+/* Of each request, one random publication is watched: it must arrive in time, from any node. */
+static void promise_add(const Router *r, const Peer *from, const uint32_t *ids, uint32_t count)
+{
+    Note *note = entry_note(entry_get(r, ids[random_below(node_random(r->node), count)], 0), from->node);
+    if (!note->promise) note->promise = r->now + r->config->iwant_followup + 1;
+}
+
+void gossip_check_promises(const Router *r)
+{
+    for (guint e = 0; e < r->state->ordered->len; e++) {
+        Entry *entry = r->state->ordered->pdata[e];
+        for (uint32_t i = 0; entry->state == ENTRY_MISSING && i < entry->note_count; i++) {
+            Note *note = &entry->notes[i];
+            if (!note->promise || note->promise > r->now) continue;
+            note->promise = 0;
+            peers_penalty(r, peers_get(r, note->node), 1);
+        }
+    }
+}
+
+void gossip_receive_ihave(const Router *r, Peer *from, const Message *message)
+{
+    const Config *config = r->config;
+    const Topic *topic = topics_find(r, (uint32_t)message->word);
+    if (!topic || !topic->joined || !takes_gossip(r, from)) return;
+    if (from->beat != r->state->beats) from->beat = r->state->beats, from->ihaves = from->asked = 0;
+    /* The libraries send all IHAVEs of a heartbeat in one message, and their limit counts such messages. */
+    from->ihaves += from->ihave_group >= topic->group || !from->ihaves;
+    from->ihave_group = topic->group;
+    if (from->ihaves > config->ihave_messages) return;
+    const uint32_t *ids = message->data;
+    uint32_t announced = message->data_size / sizeof *ids, count = 0;
+    g_autofree uint32_t *wanted = NULL;
+    for (uint32_t i = 0; i < announced; i++) {
+        if (has_seen(r->state, ids[i])) continue;
+        if (!wanted) wanted = g_new(uint32_t, announced);
+        wanted[count++] = ids[i];
+    }
+    if (!wanted || from->asked >= config->ihave_ids) return;
+    count = mesh_choose(r, wanted, count, config->ihave_ids - from->asked);
+    from->asked += count;
+    Message request = wire_control(r, IWANT, 0, wanted, count);
+    if (!wire_send(r, from->node, &request)) return;
+    node_counter_add(r->node, REQUESTS, count);
+    if (config->scores) promise_add(r, from, wanted, count);
+    for (uint32_t i = 0; config->idontwant_asked && i < count; i++)
+        entry_note(entry_get(r, wanted[i], config->mcache_len), from->node)->asked = true;
+}
+
+void gossip_receive_iwant(const Router *r, Peer *from, const Message *message)
+{
+    const uint32_t *ids = message->data;
+    if (!takes_gossip(r, from)) return;
+    for (uint32_t i = 0; i < message->data_size / sizeof *ids; i++) {
+        Entry *entry = entry_find(r, ids[i]);
+        if (!entry || entry->state != ENTRY_VALID || r->state->beats - entry->beat >= r->config->mcache_len) continue;
+        Note *note = entry_note(entry, from->node);
+        if (note->answers >= r->config->iwant_answers) continue;
+        note->answers++;
+        relay_copy(r, entry, from->node, true);
+    }
+}

@@ -1,0 +1,204 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* GossipSub 1.1 and 1.2 as deployed: the events of a node, and its metrics.  deployed.h lists the other files.
+ *
+ * Source: libp2p specification, pubsub/gossipsub v1.0 to v1.2; D. Vyzovitis et al., "GossipSub: attack-resilient
+ * message propagation in the Filecoin and ETH2.0 networks", 2020. */
+#include <math.h>
+
+#include "protocol/gossipsub/deployed.h"
+#include "protocol/measured.h"
+
+enum { FORGET_BEATS = 15 };
+
+static const MetricName counters[] = {
+    METRIC_GRAFTS, METRIC_PRUNES, METRIC_REQUESTS,
+    { "idontwants", "messages", "IDONTWANT messages", BETTER_NEITHER, 0,
+      "messages (IDONTWANT) that tell a neighbor not to send a publication" },
+    { "copies_saved", "messages", "copies saved by IDONTWANT", BETTER_NEITHER, 0,
+      "copies of publications that were not sent, because the receiver had sent IDONTWANT" },
+    { "send_queue_drops", "messages", "messages refused by send queues", BETTER_LOWER, 0,
+      "messages that were not sent, because [protocol] send-queue messages waited for the neighbor" },
+    { "penalties", "1", "penalties for neighbors", BETTER_NEITHER, 0,
+      "penalties in peer scores, for a GRAFT during the backoff or an IWANT without an answer" },
+    { "graylisted", "messages", "messages ignored for a low score", BETTER_NEITHER, 0,
+      "messages that were ignored, because the score of their sender was below [protocol] graylist-threshold" },
+    METRIC_END
+};
+
+enum { MESH_DEGREE, MESH_SYBILS, MESH_OUTBOUND, SCORE_MEAN };
+
+static const MetricName values[] = {
+    { "mesh_degree", "nodes", "neighbors in a mesh", BETTER_NEITHER, 0,
+      "mean number of neighbors in a mesh of a node at the end of the run; a node without a mesh counts as 0" },
+    { "mesh_sybils", "nodes", "sybils in a mesh", BETTER_LOWER, 0,
+      "like mesh_degree, but counts only the neighbors that are in [protocol] sybils" },
+    { "mesh_outbound", "nodes", "outbound neighbors in a mesh", BETTER_NEITHER, 0,
+      "like mesh_degree, but counts only the neighbors to which the node has opened the connection" },
+    { "score_mean", "1", "mean peer score", BETTER_NEITHER, 0,
+      "mean score that a node gives its neighbors at the end of the run" },
+    METRIC_END
+};
+
+static Router router_of(Node *self) { return (Router){ self, node_state(self), node_config(self), node_now(self) }; }
+
+static void start(Node *self)
+{
+    Router r = router_of(self);
+    const Config *config = r.config;
+    r.state->entries = g_hash_table_new(g_int_hash, g_int_equal);
+    r.state->ordered = g_ptr_array_new();
+    r.state->sybil = peers_listed(&config->sybils, node_id(self));
+    for (uint32_t i = 0; i < node_degree(self); i++)
+        peers_connect(&r, node_neighbor(self, i), r.now ? HELLO_ASKS | HELLO_RESTARTED : 0);
+    SimTime wait = config->subscribe.kind == LAW_ABSENT ? 0 : distribution_time(&config->subscribe, node_random(self));
+    if (wait) (void)node_after(self, wait, TIMER_SUBSCRIBE);
+    else peers_subscribe(&r);
+    (void)node_after(self, (SimTime)random_below(node_random(self), (uint64_t)config->heartbeat), TIMER_HEARTBEAT);
+    if (config->scores && !r.state->sybil) (void)node_after(self, config->rules.interval, TIMER_DECAY);
+}
+
+static void stop(Node *self)
+{
+    Router r = router_of(self);
+    if (r.state->entries) {
+        relay_expire(&r, true);
+        g_hash_table_unref(r.state->entries);
+        g_ptr_array_unref(r.state->ordered);
+    }
+    peers_free(r.state);
+    g_free(r.state->seen);
+    *r.state = (State){ 0 };
+}
+
+static void heartbeat(const Router *r)
+{
+    State *state = r->state;
+    if (r->config->scores) gossip_check_promises(r);
+    for (uint32_t t = 0; t < state->topic_count; t++) {
+        mesh_heartbeat(r, state->topics[t].topic);
+        gossip_announce(r, state->topics[t].topic);
+    }
+    state->beats++;
+    relay_expire(r, false);
+    if (state->beats % FORGET_BEATS == 0) peers_forget(r);
+    (void)node_after(r->node, r->config->heartbeat, TIMER_HEARTBEAT);
+}
+
+static void decay(const Router *r)
+{
+    const State *state = r->state;
+    for (uint32_t i = 0; i < state->peer_count; i++)
+        score_decay(&r->config->rules, &state->peers[i].peer->score, r->now);
+    (void)node_after(r->node, r->config->rules.interval, TIMER_DECAY);
+}
+
+static void timer(Node *self, uint32_t tag)
+{
+    Router r = router_of(self);
+    switch (tag % (1 << TIMER_BITS)) {
+    case TIMER_HEARTBEAT: heartbeat(&r); break;
+    case TIMER_DECAY: decay(&r); break;
+    case TIMER_SUBSCRIBE: peers_subscribe(&r); break;
+    case TIMER_VALIDATED: relay_validated(&r, entry_find(&r, tag >> TIMER_BITS)); break;
+    default: (void)node_take_back(self, NODE_NONE, tag >> TIMER_BITS);
+    }
+}
+
+static void publish(Node *self, const Message *publication)
+{
+    Router r = router_of(self);
+    relay_publish(&r, publication);
+}
+
+static void receive(Node *self, NodeId sender, const Message *message)
+{
+    Router r = router_of(self);
+    Peer *from = peers_get(&r, sender);
+    from->used = r.now;
+    if (message->kind != HELLO && peer_score(&r, from) < r.config->graylist_threshold) {
+        node_counter_add(self, IGNORED, 1);
+        return;
+    }
+    switch (message->kind) {
+    case PUBLISH: relay_receive(&r, from, message); break;
+    case GRAFT: mesh_receive_graft(&r, from, (uint32_t)message->word); break;
+    case PRUNE: mesh_receive_prune(&r, from, (uint32_t)message->word); break;
+    case IHAVE: gossip_receive_ihave(&r, from, message); break;
+    case IWANT: gossip_receive_iwant(&r, from, message); break;
+    case IDONTWANT: relay_receive_idontwant(&r, from, (uint32_t)message->word); break;
+    default: peers_hello(&r, from, message->word);
+    }
+}
+
+static void neighbor_up(Node *self, NodeId other)
+{
+    Router r = router_of(self);
+    if (r.state->entries) peers_connect(&r, other, HELLO_ASKS);
+}
+
+static void neighbor_down(Node *self, NodeId other)
+{
+    Router r = router_of(self);
+    Peer *peer = peers_find(&r, other);
+    if (peer) peers_disconnect(&r, peer);
+}
+
+static double value(Node *self, uint32_t which)
+{
+    Router r = router_of(self);
+    double sum = 0, count = 0;
+    for (uint32_t i = 0; which == SCORE_MEAN && i < r.state->peer_count; i++)
+        if (r.state->peers[i].peer->connected) sum += peer_score(&r, r.state->peers[i].peer), count++;
+    for (uint32_t t = 0; which != SCORE_MEAN && t < r.state->topic_count; t++) {
+        const Topic *topic = r.state->topics[t].topic;
+        count += topic->joined;
+        for (uint32_t i = 0; topic->joined && i < topic->mesh_count; i++)
+            sum += which == MESH_DEGREE || (which == MESH_SYBILS ? topic->mesh[i]->sybil : topic->mesh[i]->outbound);
+    }
+    /* Multiples of 2^-20 have the same sum in any order, and so with any number of threads. */
+    return count > 0 ? ldexp(round(ldexp(sum / count, 20)), -20) : 0;
+}
+
+static double copies(const void *data, const RunSize *run)
+{
+    const Config *config = data;
+    return gossipsub_copies(data, run) + (config->idontwant ? fmax(0, fmin(config->d, run->degree) - 1) : 0);
+}
+
+static double idle(const void *data, const RunSize *run)
+{
+    const Config *config = data;
+    return gossipsub_idle(data, run) + (config->subscribe.kind == LAW_ABSENT ? 0 : run->degree / run->seconds);
+}
+
+static double heap(const void *data, const RunSize *run)
+{
+    const Config *config = data;
+    double stored = fmin(run->publications, config->mcache_len * (double)config->heartbeat / SIM_S / run->interval);
+    double entry = sizeof(Entry) + 64 + (config->idontwant ? config->d * sizeof(Note) : 0);
+    double peer = sizeof(Peer) + 16 + 1.5 * (sizeof(PeerRow) + sizeof(Seat)) + config->scores * sizeof(TopicScore);
+    return 600 + run->degree * peer + stored * entry + run->publications / 8;
+}
+
+static const Protocol *work(const void *config) { return ((const Config *)config)->deployed ? NULL : &gossipsub_basic; }
+
+const Protocol protocol_gossipsub = {
+    .variant = {
+        .name = "gossipsub",
+        .summary = "push over a small mesh per group; announce publications to other neighbors",
+        .source = "Vyzovitis et al., 2020; libp2p gossipsub v1.0 to v1.2; the defaults of scores are those of the "
+                  "test plan libp2p/gossipsub-hardening",
+        .omits = "peer exchange, direct peers, leaving a topic, the application's score (P5), the penalty for slow "
+                 "peers, different keys for different nodes or topics, limits on IDONTWANT and on validations, "
+                 "forgetting seen ids, several control messages in one packet, batch publishing, version 1.3 and "
+                 "partial messages, and proposals (choke, PPPT, WFR, PREAMBLE, 2.0)",
+        .note = "without `preset` and the keys after it, there are only mesh and gossip: no scores, no IDONTWANT, and "
+                "nodes know all subscriptions and have a mesh from the start.  Send queues need over = connection; so "
+                "does a static overlay, for a failed neighbor to leave the mesh",
+        .params = gossipsub_params, .config_size = sizeof(Config), .check = gossipsub_check,
+    },
+    .work = work, .copies = copies, .idle = idle, .heap = heap, .state_size = sizeof(State),
+    .counters = counters, .values = values, .value = value,
+    .start = start, .publish = publish, .receive = receive, .timer = timer,
+    .neighbor_up = neighbor_up, .neighbor_down = neighbor_down, .stop = stop,
+};

@@ -1,0 +1,240 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The keys of GossipSub, and its presets. */
+#include "core/condition.h"
+#include "core/preset.h"
+#include "core/warning.h"
+#include "protocol/gossipsub/config.h"
+
+#define RULE(field) offsetof(Config, rules.field)
+#define MOST 1e12
+#define YEAR 3.2e16
+
+/* The keys before `preset` are those of basic.c. */
+const Param gossipsub_params[] = {
+    { "d", PARAM_COUNT, FIELD(d), "6", 0, 1000, "target number of mesh neighbors per group", NULL },
+    { "d-low", PARAM_COUNT, FIELD(d_low), "5", 0, 1000,
+      "a node with fewer mesh neighbors than this adds some until it has d", NULL },
+    { "d-high", PARAM_COUNT, FIELD(d_high), "12", 0, 1000,
+      "a node with more mesh neighbors than this removes some until it has d", NULL },
+    { "d-lazy", PARAM_COUNT, FIELD(d_lazy), "6", 0, 100000,
+      "minimum number of neighbors outside the mesh that receive an announcement per heartbeat", NULL },
+    { "gossip-factor", PARAM_SHARE, FIELD(gossip_factor), "0.25", 0, 0,
+      "share of the neighbors outside the mesh that receive an announcement per heartbeat", NULL },
+    { "heartbeat", PARAM_DURATION, FIELD(heartbeat), "1 s", 1, 9e18, "time between two heartbeats of a node", NULL },
+    { "mcache-len", PARAM_COUNT, FIELD(mcache_len), "5", 1, 255,
+      "number of heartbeats for which a publication is stored", NULL },
+    { "mcache-gossip", PARAM_COUNT, FIELD(mcache_gossip), "3", 0, 255,
+      "number of heartbeats in which a publication is announced", NULL },
+    { "fanout-ttl", PARAM_DURATION, FIELD(fanout_ttl), "60 s", 0, 0,
+      "time for which a source outside the group remembers its receivers (fanout) after its last publication", NULL },
+    { "prune-backoff", PARAM_DURATION, FIELD(prune_backoff), "60 s", 0, 0,
+      "after a PRUNE, minimum time until the same two nodes can GRAFT again", NULL },
+    { "flood-publish", PARAM_BOOL, FIELD(flood_publish), "yes", 0, 0,
+      "a source sends to all its neighbors in the group, not only to the mesh", NULL },
+
+    { "preset", PARAM_CHOICE, FIELD(preset), "none", 0, 0,
+      "takes the values of the specification, a library or Ethereum for all keys that the scenario does not set",
+      "none|spec|go|rust|js|ethereum" },
+    { "subscribe", PARAM_DURATION_LAW, FIELD(subscribe), "off", 0, 0,
+      "time from the start of a node until it joins its groups and tells its neighbors in a message; off: all nodes "
+      "know all groups from the start", NULL },
+    { "graft-at-once", PARAM_BOOL, FIELD(graft_at_once), "no", 0, 0,
+      "a mesh below d-low adds a neighbor as soon as its subscription arrives, not at the next heartbeat", NULL },
+    { "full-mesh-refuses", PARAM_BOOL, FIELD(full_mesh_refuses), "yes", 0, 0,
+      "a mesh of d-high neighbors refuses a GRAFT from a neighbor that has opened the connection (version 1.1)", NULL },
+    { "prune-at-d-high", PARAM_BOOL, FIELD(prune_at_d_high), "no", 0, 0,
+      "a mesh of exactly d-high neighbors is reduced, too", NULL },
+    { "d-out", PARAM_COUNT, FIELD(d_out), "0", 0, 1000,
+      "minimum number of mesh neighbors to which the node itself has opened the connection", NULL },
+    { "publish-to-d", PARAM_BOOL, FIELD(publish_to_d), "no", 0, 0,
+      "a source with fewer than d mesh neighbors also sends to other neighbors, to d in all", NULL },
+    { "validation", PARAM_DURATION_LAW, FIELD(validation), "off", 0, 0,
+      "time from the first copy of a publication until the node forwards it; several validations run at once", NULL },
+    { "real-sizes", PARAM_BOOL, FIELD(real_sizes), "no", 0, 0,
+      "messages have the sizes of their protobuf encoding, with Ethereum's ids and names of topics; no: 20 B for a "
+      "control message and for each id in it", NULL },
+    { "ihave-messages", PARAM_COUNT, FIELD(ihave_messages), "unlimited", 1, 4e9,
+      "number of announcements (IHAVE) per heartbeat that a node accepts from one neighbor", NULL },
+    { "ihave-ids", PARAM_COUNT, FIELD(ihave_ids), "unlimited", 1, 4e9,
+      "number of publications per heartbeat that a node requests from one neighbor, or lists in one IHAVE", NULL },
+    { "iwant-answers", PARAM_COUNT, FIELD(iwant_answers), "unlimited", 1, 65535,
+      "number of requests (IWANT) of one neighbor for one publication that a node answers", NULL },
+
+    { "idontwant", PARAM_BOOL, FIELD(idontwant), "no", 0, 0,
+      "a node that receives a large publication tells its mesh at once not to send it (version 1.2)", NULL },
+    { "idontwant-size", PARAM_SIZE, FIELD(idontwant_size), "1024 B", 0, 4e9,
+      "size of the smallest publication that causes an IDONTWANT", NULL },
+    { "idontwant-heartbeats", PARAM_COUNT, FIELD(idontwant_beats), "3", 1, 255,
+      "number of heartbeats for which a node remembers an IDONTWANT", NULL },
+    { "idontwant-publish", PARAM_BOOL, FIELD(idontwant_publish), "no", 0, 0, "a source sends IDONTWANT, too", NULL },
+    { "idontwant-asked", PARAM_BOOL, FIELD(idontwant_asked), "no", 0, 0,
+      "IDONTWANT also goes to the neighbors from which the node has requested the publication", NULL },
+    { "idontwant-take-back", PARAM_BOOL, FIELD(idontwant_take_back), "no", 0, 0,
+      "IDONTWANT also removes a copy that already waits in the send queue", NULL },
+
+    { "send-queue", PARAM_COUNT, FIELD(send_queue), "unlimited", 1, 4e9,
+      "if this many messages wait for a neighbor, the node sends it no publication, IHAVE or IWANT", NULL },
+    { "control-first", PARAM_CHOICE, FIELD(control_first), "idontwant", 0, 0,
+      "control messages that overtake publications in the send queue; mesh: IDONTWANT, GRAFT, PRUNE and "
+      "subscriptions; all: also IHAVE and IWANT", "idontwant|mesh|all" },
+    { "publish-expiry", PARAM_DURATION, FIELD(publish_expiry), "off", 1, YEAR,
+      "time after which a source removes the copies of its publication from its send queues", NULL },
+    { "forward-expiry", PARAM_DURATION, FIELD(forward_expiry), "off", 1, YEAR,
+      "time after which a node removes the copies of a forwarded publication from its send queues", NULL },
+
+    { "sybils", PARAM_NODES, FIELD(sybils), "", 0, 0,
+      "attackers that connect to the other nodes, GRAFT all of them, never PRUNE and take no part in gossip; a "
+      "[failure] of kind mute makes them drop publications", NULL },
+    { "invalid-sources", PARAM_NODES, FIELD(invalid_sources), "", 0, 0,
+      "nodes whose publications fail the validation, so that no node delivers or forwards them", NULL },
+    { "same-address", PARAM_NODES, FIELD(same_address), "", 0, 0, "nodes that share one IP address", NULL },
+
+    { "scores", PARAM_BOOL, FIELD(scores), "no", 0, 0,
+      "each node gives each neighbor a score; a neighbor with a negative score leaves the mesh (version 1.1)", NULL },
+    { "d-score", PARAM_COUNT, FIELD(d_score), "4", 0, 1000,
+      "a node that reduces its mesh keeps this many neighbors for their score, and the others at random", NULL },
+    { "gossip-threshold", PARAM_NUMBER, FIELD(gossip_threshold), "-4000", -MOST, 0,
+      "score below which a neighbor is left out of gossip", NULL },
+    { "publish-threshold", PARAM_NUMBER, FIELD(publish_threshold), "-5000", -MOST, 0,
+      "score below which a source does not send to a neighbor", NULL },
+    { "graylist-threshold", PARAM_NUMBER, FIELD(graylist_threshold), "-10000", -MOST, 0,
+      "score below which the messages of a neighbor are ignored", NULL },
+    { "opportunistic-threshold", PARAM_NUMBER, FIELD(opportunistic_threshold), "0", 0, MOST,
+      "if the median score of a mesh is below this, the node adds better neighbors (opportunistic grafting)", NULL },
+    { "opportunistic-heartbeats", PARAM_COUNT, FIELD(opportunistic_beats), "60", 1, 4e9,
+      "number of heartbeats between two opportunistic graftings", NULL },
+    { "opportunistic-peers", PARAM_COUNT, FIELD(opportunistic_peers), "2", 0, 1000,
+      "number of neighbors that an opportunistic grafting adds", NULL },
+    { "score-interval", PARAM_DURATION, RULE(interval), "1 s", 1e6, YEAR,
+      "time between two steps in which each count of a score is multiplied by its decay", NULL },
+    { "score-zero", PARAM_NUMBER, RULE(zero), "0.01", 0, 1, "a count that decays below this becomes 0", NULL },
+    { "score-retain", PARAM_DURATION, RULE(retain), "30 s", 0, YEAR,
+      "time for which a node keeps a score that is not positive after the connection has ended", NULL },
+    { "topic-weight", PARAM_NUMBER, RULE(topic_weight), "0.25", 0, MOST,
+      "factor for the terms P1 to P4 of each group", NULL },
+    { "topic-cap", PARAM_NUMBER, RULE(topic_cap), "0", 0, MOST,
+      "largest sum of the terms P1 to P4 of all groups; 0: no limit", NULL },
+    { "score-many-topics", PARAM_BOOL, FIELD(score_many_topics), "yes", 0, 0,
+      "the terms P1 to P4 also apply to each topic of a [group] with the key `topics`", NULL },
+    { "p1-weight", PARAM_NUMBER, RULE(time.weight), "0.0027", 0, MOST, "points for each p1-quantum in the mesh", NULL },
+    { "p1-quantum", PARAM_DURATION, RULE(quantum), "1 s", 1, YEAR, "unit of the time in the mesh", NULL },
+    { "p1-cap", PARAM_NUMBER, RULE(time.cap), "3600", 0, MOST, "largest number of p1-quantum that counts", NULL },
+    { "p2-weight", PARAM_NUMBER, RULE(first.weight), "0.664", 0, MOST,
+      "points for each publication that the neighbor delivered first", NULL },
+    { "p2-decay", PARAM_NUMBER, RULE(first.decay), "0.9916", 0, 1, "decay of the count of first deliveries", NULL },
+    { "p2-cap", PARAM_NUMBER, RULE(first.cap), "1500", 0, MOST, "largest count of first deliveries", NULL },
+    { "p3-weight", PARAM_NUMBER, RULE(mesh.weight), "-0.25", -MOST, 0,
+      "points for the square of the deliveries that a mesh neighbor lacks", NULL },
+    { "p3-decay", PARAM_NUMBER, RULE(mesh.decay), "0.997", 0, 1, "decay of the count of deliveries in the mesh", NULL },
+    { "p3-cap", PARAM_NUMBER, RULE(mesh.cap), "400", 0, MOST, "largest count of deliveries in the mesh", NULL },
+    { "p3-threshold", PARAM_NUMBER, RULE(mesh.threshold), "10", 0, MOST,
+      "count of deliveries that a mesh neighbor must have", NULL },
+    { "p3-window", PARAM_DURATION, RULE(window), "5 ms", 0, YEAR,
+      "time after the validation in which a further copy counts as a delivery in the mesh", NULL },
+    { "p3-activation", PARAM_DURATION, RULE(activation), "60 s", 0, YEAR,
+      "time in the mesh before missing deliveries count", NULL },
+    { "p3b-weight", PARAM_NUMBER, RULE(failure.weight), "-0.25", -MOST, 0,
+      "points for the square of the deliveries that a neighbor lacked when it left the mesh", NULL },
+    { "p3b-decay", PARAM_NUMBER, RULE(failure.decay), "0.997", 0, 1, "decay of this square", NULL },
+    { "p4-weight", PARAM_NUMBER, RULE(invalid.weight), "-99", -MOST, 0,
+      "points for the square of the count of invalid publications", NULL },
+    { "p4-decay", PARAM_NUMBER, RULE(invalid.decay), "0.9994", 0, 1, "decay of the count of invalid publications",
+      NULL },
+    { "p6-weight", PARAM_NUMBER, RULE(address.weight), "0", -MOST, 0,
+      "points for the square of the number of neighbors with one address above p6-threshold", NULL },
+    { "p6-threshold", PARAM_NUMBER, RULE(address.threshold), "1", 1, MOST,
+      "number of neighbors that may have one address", NULL },
+    { "p7-weight", PARAM_NUMBER, RULE(behavior.weight), "0", -MOST, 0,
+      "points for the square of the penalties above p7-threshold; a GRAFT during the backoff and an IWANT without an "
+      "answer cause penalties", NULL },
+    { "p7-decay", PARAM_NUMBER, RULE(behavior.decay), "0.99", 0, 1, "decay of the count of penalties", NULL },
+    { "p7-threshold", PARAM_NUMBER, RULE(behavior.threshold), "0", 0, MOST, "count of penalties that is free", NULL },
+    { "iwant-followup", PARAM_DURATION, FIELD(iwant_followup), "3 s", 0, YEAR,
+      "time in which a requested publication must arrive; else the neighbor that announced it gets a penalty", NULL },
+    PARAM_END
+};
+
+KEY_CONDITIONS(gossipsub_params,
+    { "publish-to-d", "flood-publish = no" },
+    { "idontwant-size idontwant-heartbeats idontwant-publish idontwant-asked idontwant-take-back", "idontwant = yes" },
+    { "idontwant-take-back send-queue control-first publish-expiry forward-expiry", "over = connection" },
+    { "same-address d-score gossip-threshold publish-threshold graylist-threshold opportunistic-threshold "
+      "opportunistic-heartbeats opportunistic-peers score-interval score-zero score-retain topic-weight topic-cap "
+      "score-many-topics p1-weight p1-quantum p1-cap p2-weight p2-decay p2-cap p3-weight p3-decay p3-cap p3-threshold "
+      "p3-window p3-activation p3b-weight p3b-decay p4-weight p4-decay p6-weight p6-threshold p7-weight p7-decay "
+      "p7-threshold iwant-followup", "scores = yes" },
+    { "opportunistic-heartbeats opportunistic-peers", "opportunistic-threshold is set" },
+    { "p4-weight p4-decay", "invalid-sources is set" },
+    { "p6-weight p6-threshold", "same-address is set" },
+    { "same-address p6-threshold", "p6-weight is set" },
+    { "p7-decay p7-threshold iwant-followup", "p7-weight is set" })
+
+#define WIRE "subscribe = 0 s, real-sizes = yes, d-out = 2, idontwant = yes"
+#define LIMITS "ihave-messages = 10, ihave-ids = 5000, iwant-answers = 3"
+#define THRESHOLDS "gossip-threshold = -10, publish-threshold = -50, graylist-threshold = -80, " \
+                   "opportunistic-threshold = 20"
+
+KEY_PRESETS(gossipsub_params,
+    { "spec", "libp2p/specs, gossipsub-v1.0.md to -v1.2.md", WIRE ", d-low = 4" },
+    { "spec", "go-libp2p-pubsub, where the specification gives no number", LIMITS },
+    { "go", "go-libp2p-pubsub, gossipsub.go and rpc_queue.go, June 2026",
+      WIRE ", " LIMITS ", flood-publish = no, prune-at-d-high = yes, idontwant-publish = yes, send-queue = 32" },
+    { "rust", "rust-libp2p, config.rs, behaviour.rs and queue.rs, August 2026",
+      WIRE ", " LIMITS ", graft-at-once = yes, idontwant-size = 1000 B, idontwant-asked = yes, "
+      "idontwant-take-back = yes, send-queue = 5000, control-first = mesh, publish-expiry = 5 s, "
+      "forward-expiry = 1 s" },
+    { "rust", "rust-libp2p, peer_score/params.rs; for scores = yes", THRESHOLDS },
+    { "js", "@chainsafe/libp2p-gossipsub 14.1.2, constants.js and index.js",
+      WIRE ", " LIMITS ", d-low = 4, publish-to-d = yes, idontwant-size = 512 B" },
+    { "js", "the same, peer-score-params.js and peer-score-thresholds.js; no topic has a score",
+      "scores = yes, " THRESHOLDS ", topic-weight = 0, topic-cap = 10, score-zero = 0.1, score-retain = 1 h, "
+      "p6-weight = -5, p6-threshold = 10, p7-weight = -10, p7-decay = 0.2" },
+    { "ethereum", "ethereum/consensus-specs, p2p-interface.md, August 2026",
+      "d = 8, d-low = 6, heartbeat = 700 ms, mcache-len = 6, idontwant-size = 1000 B" },
+    { "ethereum", "Prysm 7, pubsub.go, and the defaults of its library go-libp2p-pubsub",
+      WIRE ", " LIMITS ", flood-publish = no, prune-at-d-high = yes, idontwant-publish = yes, send-queue = 1000" },
+    { "ethereum", "computed for blocks and d = 8 by the rules of Lighthouse, gossipsub_scoring_parameters.rs",
+      "scores = yes, publish-threshold = -8000, graylist-threshold = -16000, opportunistic-threshold = 5, "
+      "score-interval = 12 s, score-retain = 38400 s, topic-weight = 0.5, topic-cap = 53.75, score-many-topics = no, "
+      "p1-weight = 0.03333333333333, p1-quantum = 12 s, p1-cap = 300, p2-weight = 1.147160355706, "
+      "p2-decay = 0.992830247777, p2-cap = 34.86870846001, p3-weight = -0.5, p3-decay = 0.971627951577, "
+      "p3-cap = 2.054757, p3-threshold = 0.684919, p3-window = 2 s, p3-activation = 384 s, p3b-weight = -0.5, "
+      "p3b-decay = 0.971627951577, p4-weight = -215, p4-decay = 0.997125906771, p6-weight = -53.75, p6-threshold = 8, "
+      "p7-weight = -15.88, p7-decay = 0.985711900901, p7-threshold = 6" })
+
+/* Reports `key` if its value is larger than that of `other`; reports `other` if the scenario sets only that. */
+static void check_order(const Keys *keys, const char *key, double value, const char *other, double limit)
+{
+    if (value <= limit) return;
+    if (keys_given(keys, key) || !keys_given(keys, "preset"))
+        keys_fault(keys, key, "larger than '%s'; use a smaller value", other);
+    else
+        keys_fault(keys, other, "smaller than '%s', which is %g here; use a larger value, or set '%s' too", key, value,
+                   key);
+}
+
+static void check_listed(const Keys *keys, const char *key, const Nodes *nodes)
+{
+    if (nodes->kind != NODES_ABSENT && nodes->kind != NODES_LISTED)
+        keys_fault(keys, key, "'%s' is not supported here; list the nodes, such as 100..199", keys_value(keys, key));
+}
+
+void gossipsub_check(void *data, const Keys *keys)
+{
+    Config *config = data;
+    preset_apply(gossipsub_params, keys, config);
+    config->deployed = config->preset != 0;
+    for (const Param *p = params_find(gossipsub_params, "preset") + 1; p->type; p++)
+        config->deployed |= keys_given(keys, p->name);
+    check_order(keys, "d-low", config->d_low, "d", config->d);
+    check_order(keys, "d", config->d, "d-high", config->d_high);
+    check_order(keys, "mcache-gossip", config->mcache_gossip, "mcache-len", config->mcache_len);
+    check_order(keys, "d-out", config->d_out, "d", config->d);
+    check_order(keys, "publish-threshold", config->publish_threshold, "gossip-threshold", config->gossip_threshold);
+    check_order(keys, "graylist-threshold", config->graylist_threshold, "publish-threshold", config->publish_threshold);
+    if (keys_given(keys, "graft-at-once") && config->subscribe.kind == LAW_ABSENT)
+        keys_warn(keys, "graft-at-once", "has no effect, because subscriptions are not messages; add 'subscribe'");
+    check_listed(keys, "sybils", &config->sybils);
+    check_listed(keys, "invalid-sources", &config->invalid_sources);
+    check_listed(keys, "same-address", &config->same_address);
+}

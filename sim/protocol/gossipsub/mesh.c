@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The mesh of a topic: GRAFT, PRUNE, and the steps of a heartbeat in the order of go-libp2p-pubsub. */
+#include <math.h>
+#include <stdlib.h>
+
+#include "protocol/gossipsub/deployed.h"
+
+#define GRAFT_FLOOD (10 * SIM_S)        /* a GRAFT this soon after the PRUNE costs a second penalty */
+#define SYBIL_DELAY (15 * SIM_S)        /* after the backoff, a sybil waits up to this long */
+
+/* A node waits two heartbeats longer than the backoff, because that of the other side has begun later. */
+static bool may_graft(const Router *r, const Seat *seat)
+{
+    return !seat->backoff || (r->now - seat->backoff) / 2 >= r->config->heartbeat;
+}
+
+uint32_t *mesh_outsiders(const Router *r, const Topic *topic, const Wish *wish, uint32_t *count)
+{
+    uint32_t *list = g_new(uint32_t, topic->seat_count + 1);
+    *count = 0;
+    for (uint32_t i = 0; i < topic->seat_count; i++) {
+        const Seat *seat = &topic->seats[i];
+        if (!seat_is_free(seat) || (wish->graftable && !may_graft(r, seat))) continue;
+        if (wish->outbound && !seat->peer->outbound) continue;
+        double score = peer_score(r, seat->peer);
+        if (wish->above ? score > wish->least : score >= wish->least) list[(*count)++] = i;
+    }
+    return list;
+}
+
+uint32_t mesh_choose(const Router *r, uint32_t *list, uint32_t count, uint32_t take)
+{
+    if (take >= count) return count;
+    for (uint32_t i = 0; i < take; i++) {
+        uint32_t at = i + (uint32_t)random_below(node_random(r->node), count - i), chosen = list[at];
+        list[at] = list[i];
+        list[i] = chosen;
+    }
+    return take;
+}
+
+static void add(const Router *r, Topic *topic, Seat *seat)
+{
+    if (topic->mesh_count == topic->mesh_room) topic->mesh = g_renew(Peer *, topic->mesh, topic->mesh_room += 12);
+    topic->mesh[topic->mesh_count++] = seat->peer;
+    seat->in_mesh = true;
+    seat->peer->meshes++;
+    if (topic->joined && topic->scored) score_graft(&seat->peer->score, topic->group, r->now);
+}
+
+void mesh_remove(const Router *r, Topic *topic, Seat *seat)
+{
+    if (!seat->in_mesh) return;
+    uint32_t at = 0;
+    while (topic->mesh[at] != seat->peer) at++;
+    topic->mesh[at] = topic->mesh[--topic->mesh_count];
+    seat->in_mesh = false;
+    seat->peer->meshes--;
+    if (topic->joined && topic->scored) score_prune(&r->config->rules, &seat->peer->score, topic->group);
+}
+
+static void tell(const Router *r, NodeId to, uint8_t kind, uint32_t group)
+{
+    Message message = wire_control(r, kind, group, NULL, 0);
+    node_counter_add(r->node, kind == GRAFT ? GRAFTS : PRUNES, 1);
+    (void)wire_send(r, to, &message);
+}
+
+static void graft(const Router *r, Topic *topic, Seat *seat)
+{
+    add(r, topic, seat);
+    if (topic->joined) tell(r, seat->node, GRAFT, topic->group);
+}
+
+static void back_off(const Router *r, Topic *topic, Seat *seat)
+{
+    mesh_remove(r, topic, seat);
+    seat->backoff = r->now + MIN(r->config->prune_backoff, SIM_NEVER / 4);
+    if (r->state->sybil) seat->backoff += (SimTime)random_below(node_random(r->node), SYBIL_DELAY);
+}
+
+static void prune(const Router *r, Topic *topic, Seat *seat)
+{
+    back_off(r, topic, seat);
+    tell(r, seat->node, PRUNE, topic->group);
+}
+
+static void graft_some(const Router *r, Topic *topic, const Wish *wish, uint32_t take)
+{
+    uint32_t count;
+    g_autofree uint32_t *list = mesh_outsiders(r, topic, wish, &count);
+    take = mesh_choose(r, list, count, take);
+    for (uint32_t i = 0; i < take; i++) graft(r, topic, &topic->seats[list[i]]);
+}
+
+void mesh_fill(const Router *r, Topic *topic)
+{
+    Wish wish = { .least = topic->joined ? 0 : r->config->publish_threshold, .graftable = topic->joined };
+    if (r->state->sybil) graft_some(r, topic, &(Wish){ .least = -INFINITY, .graftable = true }, UINT32_MAX);
+    else if (topic->mesh_count < r->config->d) graft_some(r, topic, &wish, r->config->d - topic->mesh_count);
+}
+
+void mesh_offer(const Router *r, Topic *topic, Seat *seat)
+{
+    bool wanted = r->state->sybil || (topic->mesh_count < r->config->d_low && peer_score(r, seat->peer) >= 0);
+    if (wanted && seat_is_free(seat) && may_graft(r, seat)) graft(r, topic, seat);
+}
+
+typedef struct { double score; uint64_t lot; Peer *peer; } Ranked;
+
+static int by_score(const void *a, const void *b)
+{
+    const Ranked *x = a, *y = b;
+    if (x->score != y->score) return x->score > y->score ? -1 : 1;
+    return (x->lot > y->lot) - (x->lot < y->lot);
+}
+
+/* Returns the mesh, the best score first; equal scores are in random order.  Free the result. */
+static Ranked *ranking(const Router *r, const Topic *topic)
+{
+    Ranked *list = g_new(Ranked, topic->mesh_count);
+    for (uint32_t i = 0; i < topic->mesh_count; i++)
+        list[i] = (Ranked){ peer_score(r, topic->mesh[i]), random_bits(node_random(r->node)), topic->mesh[i] };
+    qsort(list, topic->mesh_count, sizeof *list, by_score);
+    return list;
+}
+
+/* Keeps `d` neighbors: the best `d-score`, and others at random.  Outbound ones replace the last of these, until there
+ * are `d-out`. */
+static void reduce(const Router *r, Topic *topic)
+{
+    const Config *config = r->config;
+    uint32_t count = topic->mesh_count, best = MIN(config->d_score, config->d), outbound = 0;
+    g_autofree Ranked *list = ranking(r, topic);
+    for (uint32_t i = best; i < count; i++) list[i].score = 0, list[i].lot = random_bits(node_random(r->node));
+    qsort(list + best, count - best, sizeof *list, by_score);
+    for (uint32_t i = 0; i < config->d; i++) outbound += list[i].peer->outbound;
+    for (uint32_t i = config->d, last = config->d; i < count && outbound < config->d_out; i++) {
+        if (!list[i].peer->outbound) continue;
+        do last--; while (list[last].peer->outbound);
+        list[i].peer = list[last].peer;
+        outbound++;
+    }
+    for (uint32_t i = config->d; i < count; i++) prune(r, topic, topic_seat(topic, list[i].peer->node));
+}
+
+static void graft_outbound(const Router *r, Topic *topic)
+{
+    uint32_t outbound = 0, quota = r->config->d_out;
+    for (uint32_t i = 0; i < topic->mesh_count && outbound < quota; i++) outbound += topic->mesh[i]->outbound;
+    if (outbound < quota) graft_some(r, topic, &(Wish){ .graftable = true, .outbound = true }, quota - outbound);
+}
+
+static void graft_better(const Router *r, Topic *topic)
+{
+    g_autofree Ranked *list = ranking(r, topic);
+    Wish wish = { .least = list[(topic->mesh_count - 1) / 2].score, .above = true, .graftable = true };
+    if (wish.least < r->config->opportunistic_threshold) graft_some(r, topic, &wish, r->config->opportunistic_peers);
+}
+
+static void fanout_heartbeat(const Router *r, Topic *topic)
+{
+    bool expired = r->now - topic->published > r->config->fanout_ttl;
+    for (uint32_t i = topic->mesh_count; i--; )
+        if (expired || peer_score(r, topic->mesh[i]) < r->config->publish_threshold)
+            mesh_remove(r, topic, topic_seat(topic, topic->mesh[i]->node));
+    if (!expired && !r->config->flood_publish) mesh_fill(r, topic);
+}
+
+void mesh_heartbeat(const Router *r, Topic *topic)
+{
+    const Config *config = r->config;
+    if (!topic->joined || r->state->sybil) {
+        (topic->joined ? mesh_fill : fanout_heartbeat)(r, topic);
+        return;
+    }
+    for (uint32_t i = topic->mesh_count; config->scores && i--; )
+        if (peer_score(r, topic->mesh[i]) < 0) prune(r, topic, topic_seat(topic, topic->mesh[i]->node));
+    if (topic->mesh_count < config->d_low) mesh_fill(r, topic);
+    if (topic->mesh_count > config->d && topic->mesh_count + config->prune_at_d_high > config->d_high) reduce(r, topic);
+    if (topic->mesh_count >= config->d_low) graft_outbound(r, topic);
+    if (config->scores && (r->state->beats + 1) % config->opportunistic_beats == 0 && topic->mesh_count > 1)
+        graft_better(r, topic);
+}
+
+void mesh_receive_graft(const Router *r, Peer *from, uint32_t group)
+{
+    const Config *config = r->config;
+    Topic *topic = topics_find(r, group);
+    Seat *seat = topic && topic->joined ? topic_seat(topic, from->node) : NULL;
+    if (!seat || seat->in_mesh || !node_connection_is_up(r->node, from->node)) return;
+    from->subscribed = true;                    /* its HELLO may be lost */
+    bool early = r->now < seat->backoff;
+    bool full = config->full_mesh_refuses && topic->mesh_count >= config->d_high && !from->outbound;
+    if (r->state->sybil || (!early && !full && peer_score(r, from) >= 0)) {
+        add(r, topic, seat);
+        return;
+    }
+    if (early) peers_penalty(r, from, 1 + (r->now < seat->backoff - config->prune_backoff + GRAFT_FLOOD));
+    prune(r, topic, seat);
+}
+
+void mesh_receive_prune(const Router *r, Peer *from, uint32_t group)
+{
+    Topic *topic = topics_find(r, group);
+    Seat *seat = topic && topic->joined ? topic_seat(topic, from->node) : NULL;
+    if (seat) back_off(r, topic, seat);
+}

@@ -1,0 +1,203 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The way of a publication through a node: first copy, IDONTWANT, validation, forwarding. */
+#include "protocol/gossipsub/deployed.h"
+
+Entry *entry_find(const Router *r, uint32_t publication)
+{
+    return g_hash_table_lookup(r->state->entries, &publication);
+}
+
+Entry *entry_get(const Router *r, uint32_t publication, uint32_t beats)
+{
+    Entry *entry = entry_find(r, publication);
+    if (!entry) {
+        entry = g_new(Entry, 1);
+        *entry = (Entry){ .publication = publication, .created = r->now };
+        g_hash_table_add(r->state->entries, entry);             /* its first member is the key */
+        g_ptr_array_add(r->state->ordered, entry);
+    }
+    entry->keep = MAX(entry->keep, r->state->beats + beats);
+    return entry;
+}
+
+static Note *note_find(const Entry *entry, NodeId node)
+{
+    uint32_t at = list_find(entry->notes, entry->note_count, node, node);
+    return at < entry->note_count ? &entry->notes[at] : NULL;
+}
+
+Note *entry_note(Entry *entry, NodeId node)
+{
+    Note *note = note_find(entry, node);
+    if (note) return note;
+    list_grow(entry->notes, entry->note_count, entry->note_room);
+    entry->notes[entry->note_count] = (Note){ .node = node };
+    return &entry->notes[entry->note_count++];
+}
+
+static bool is_needed(const Router *r, const Entry *entry)
+{
+    if (r->state->beats < entry->keep || entry->state == ENTRY_VALIDATING) return true;
+    if (entry->copies.state == COPIES_VALID) return r->now - entry->copies.validated <= r->config->rules.window;
+    for (uint32_t i = 0; entry->state == ENTRY_MISSING && i < entry->note_count; i++)
+        if (entry->notes[i].promise) return true;
+    return false;
+}
+
+void relay_expire(const Router *r, bool all)
+{
+    GPtrArray *ordered = r->state->ordered;
+    gint kept = 0;
+    for (guint i = 0; i < ordered->len; i++) {
+        Entry *entry = ordered->pdata[i];
+        if (!all && is_needed(r, entry)) {
+            ordered->pdata[kept++] = entry;
+            continue;
+        }
+        g_hash_table_remove(r->state->entries, entry);
+        if (entry->state != ENTRY_MISSING) node_release(r->node, entry->publication);
+        g_free(entry->notes);
+        g_free((void *)entry->copies.senders);
+        g_free(entry);
+    }
+    g_ptr_array_set_size(ordered, kept);
+}
+
+/* Stores a publication that this node has not seen yet. */
+static Entry *store(const Router *r, const Message *message, Peer *from)
+{
+    State *state = r->state;
+    uint32_t word = message->publication / 64;
+    if (word >= state->seen_words) {
+        uint32_t words = word + word / 2 + 1;
+        state->seen = g_renew(uint64_t, state->seen, words);
+        memset(state->seen + state->seen_words, 0, (words - state->seen_words) * sizeof *state->seen);
+        state->seen_words = words;
+    }
+    state->seen[word] |= UINT64_C(1) << message->publication % 64;
+    Entry *entry = entry_get(r, message->publication, 0);
+    entry->state = ENTRY_VALIDATING;
+    entry->hops = message->hops;
+    entry->first = from;
+    node_hold(r->node, message->publication);
+    return entry;
+}
+
+static void timer_set(const Router *r, SimTime delay, const Entry *entry, uint32_t kind)
+{
+    (void)node_after(r->node, delay, entry->publication << TIMER_BITS | kind);
+}
+
+/* From now on the node announces the publication and answers requests for it. */
+static void offer(const Router *r, Topic *topic, Entry *entry, SimTime expiry)
+{
+    entry->state = ENTRY_VALID;
+    entry->beat = r->state->beats;
+    entry->keep = MAX(entry->keep, entry->beat + r->config->mcache_len);
+    if (expiry > 0 && node_has_connections(r->node)) timer_set(r, expiry, entry, TIMER_EXPIRED);
+    if (r->state->sybil) return;
+    list_grow(topic->recent, topic->recent_count, topic->recent_room);
+    topic->recent[topic->recent_count++] = (Recent){ entry->publication, entry->beat };
+}
+
+void relay_copy(const Router *r, const Entry *entry, NodeId to, bool requested)
+{
+    const Note *note = note_find(entry, to);
+    if (note && note->sent && !requested) return;
+    if (note && r->state->beats < note->unwanted) {
+        node_counter_add(r->node, SAVED, 1);
+        return;
+    }
+    Message message = wire_payload(r, entry);
+    (void)wire_send(r, to, &message);
+}
+
+static void idontwant_send(const Router *r, const Topic *topic, const Entry *entry)
+{
+    const Config *config = r->config;
+    if (!config->idontwant || node_publication(r->node, entry->publication)->size < config->idontwant_size) return;
+    Message message = wire_control(r, IDONTWANT, entry->publication, NULL, 0);
+    uint32_t sent = 0;
+    for (uint32_t i = 0; i < topic->mesh_count; i++)
+        if (topic->mesh[i] != entry->first) sent += wire_send(r, topic->mesh[i]->node, &message);
+    for (uint32_t i = 0; config->idontwant_asked && i < entry->note_count; i++) {
+        const Seat *seat = entry->notes[i].asked ? topic_seat(topic, entry->notes[i].node) : NULL;
+        if (seat && seat_is_free(seat) && seat->peer != entry->first) sent += wire_send(r, seat->node, &message);
+    }
+    node_counter_add(r->node, IDONTWANTS, sent);
+}
+
+void relay_receive_idontwant(const Router *r, const Peer *from, uint32_t publication)
+{
+    uint32_t beats = r->config->idontwant_beats;
+    entry_note(entry_get(r, publication, beats), from->node)->unwanted = r->state->beats + beats;
+    if (r->config->idontwant_take_back && has_seen(r->state, publication))
+        node_counter_add(r->node, SAVED, node_take_back(r->node, from->node, publication));
+}
+
+void relay_publish(const Router *r, const Message *message)
+{
+    const Config *config = r->config;
+    Topic *topic = topics_get(r, node_publication(r->node, message->publication)->group);
+    Entry *entry = store(r, message, NULL);
+    offer(r, topic, entry, config->publish_expiry);
+    topic->published = r->now;
+    if (!topic->joined && !config->flood_publish) mesh_fill(r, topic);
+    if (topic->joined && config->idontwant_publish) idontwant_send(r, topic, entry);
+    for (uint32_t i = 0; i < topic->mesh_count; i++)
+        if (!config->flood_publish || peer_score(r, topic->mesh[i]) >= config->publish_threshold)
+            relay_copy(r, entry, topic->mesh[i]->node, false);
+    if (!config->flood_publish && (!config->publish_to_d || topic->mesh_count >= config->d)) return;
+    uint32_t count;
+    g_autofree uint32_t *others = mesh_outsiders(r, topic, &(Wish){ .least = config->publish_threshold }, &count);
+    if (!config->flood_publish) count = mesh_choose(r, others, count, config->d - topic->mesh_count);
+    for (uint32_t i = 0; i < count; i++) relay_copy(r, entry, topic->seats[others[i]].node, false);
+}
+
+static bool is_valid(const Router *r, const Publication *publication)
+{
+    return !peers_listed(&r->config->invalid_sources, publication->source);
+}
+
+void relay_validated(const Router *r, Entry *entry)
+{
+    const Publication *publication = node_publication(r->node, entry->publication);
+    Topic *topic = topics_find(r, publication->group);
+    bool valid = is_valid(r, publication);
+    if (topic->scored)
+        score_validated(&r->config->rules, &entry->copies, &entry->first->score, topic->group, valid, r->now);
+    if (!valid) {
+        entry->state = ENTRY_INVALID;
+        entry->keep = MAX(entry->keep, r->state->beats + r->config->mcache_len);
+        return;
+    }
+    offer(r, topic, entry, r->config->forward_expiry);
+    for (uint32_t i = 0; i < topic->mesh_count; i++)
+        if (topic->mesh[i] != entry->first && topic->mesh[i]->node != publication->source)
+            relay_copy(r, entry, topic->mesh[i]->node, false);
+}
+
+static void receive_again(const Router *r, const Topic *topic, Peer *from, uint32_t publication)
+{
+    Entry *entry = entry_find(r, publication);
+    if (!entry || !entry->first) return;
+    if (entry->state == ENTRY_VALIDATING) entry_note(entry, from->node)->sent = true;
+    if (topic->scored) score_duplicate(&r->config->rules, &entry->copies, &from->score, topic->group, r->now);
+}
+
+/* A valid publication counts as delivered when its first copy arrives, so all later copies are duplicates. */
+void relay_receive(const Router *r, Peer *from, const Message *message)
+{
+    const Publication *publication = node_publication(r->node, message->publication);
+    const Topic *topic = topics_find(r, publication->group);
+    if (!topic || !topic->joined) return;
+    if (has_seen(r->state, message->publication)) {
+        receive_again(r, topic, from, message->publication);
+        return;
+    }
+    if (is_valid(r, publication)) (void)node_deliver(r->node, message);
+    Entry *entry = store(r, message, from);
+    if (!r->state->sybil) idontwant_send(r, topic, entry);
+    if (r->config->validation.kind == LAW_ABSENT) relay_validated(r, entry);
+    else timer_set(r, distribution_time(&r->config->validation, node_random(r->node)), entry, TIMER_VALIDATED);
+}
