@@ -7,21 +7,29 @@
 #include "core/table/sheet.h"
 #include "core/xml.h"
 
+static bool is_separator(char c) { return c == ' ' || c == ',' || c == ';' || c == '\t'; }
+
 /* If each line has two numbers, any mix of blanks, commas and semicolons can separate them.  Makes these blanks. */
 static void unify_separators(Text *text)
 {
-    for (const char *line = text->data, *end; *line; line = end + (*end != '\0')) {
-        end = line + strcspn(line, "\n");
-        unsigned numbers = 0;
-        if (line[strspn(line, " \t")] == '#') continue;
-        for (const char *p = line + strspn(line, ",; \t\r"); p < end; p += strspn(p, ",; \t\r"), numbers++) {
-            size_t length = strspn(p, "0123456789+-.eE");
-            if (!length) return;
-            p += length;
+    if (!strpbrk(text->data, ",;\t")) return;
+    unsigned numbers = 0;
+    bool inside = false;
+    for (const char *p = text->data; ; p++) {
+        if (*p == '#' && !numbers) p += strcspn(p, "\n");
+        bool part = g_ascii_isdigit(*p) || *p == '.' || *p == '-' || *p == '+' || *p == 'e' || *p == 'E';
+        numbers += part && !inside;
+        inside = part;
+        if (*p && *p != '\n') {
+            if (!part && !is_separator(*p) && *p != '\r') return;
+            continue;
         }
         if (numbers && numbers != 2) return;
+        if (!*p) break;
+        numbers = 0;
     }
-    g_strdelimit(text->data, ",;\t", ' ');
+    for (char *p = text->data; *p; p++)
+        if (is_separator(*p)) *p = ' ';
 }
 
 static bool read_coordinate(Sheet *table, guint row, guint column, double *ms, GError **error)

@@ -35,7 +35,10 @@ static bool read_row(Sheet *table, guint row, const guint *at, uint32_t nodes, G
     SimTime there = 0, back = 0;
     if (sheet_count(table, row) < table->needed || (!table->titles && *sheet_cell(table, row, COLUMNS)))
         return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "wrong line; write 'NODE, NODE, LATENCY'");
-    if (!cell_whole(from, &a) || !cell_whole(to, &b) || a >= nodes || b >= nodes || a == b)
+    if (!cell_whole(from, &a) || !cell_whole(to, &b))
+        return sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
+                           "'%s' is not a whole number; write the number of a node", cell_whole(from, &a) ? to : from);
+    if (a >= nodes || b >= nodes || a == b)
         return sheet_fault(table, row, SIM_ERROR_RANGE, error,
                            "wrong nodes '%s' and '%s'; use two different nodes from 0 "
                            "to %u",

@@ -48,7 +48,7 @@ bool cell_whole(const char *cell, uint64_t *out)
 /* What the other numbers of a table say about a number such as 1,200. */
 typedef struct {
     bool same, other;           /* some number certainly has this decimal mark, or the other one */
-    bool hundreds;              /* a column has such a number and a whole number from 100 to 999 */
+    bool hundreds;              /* a column has such a number and a whole one such as 950 or 1,200,000 */
 } Evidence;
 
 static Evidence evidence_for(const Sheet *table, char mark)
@@ -62,8 +62,7 @@ static Evidence evidence_for(const Sheet *table, char mark)
             if (!numeral_read(cell, &n) || (*n.rest && !unit_is_known(n.rest))) continue;
             if (n.doubtful) doubtful |= n.mark == mark;
             else if (n.mark) *(n.mark == mark ? &evidence.same : &evidence.other) = true;
-            else if (strlen(n.plain) == 3) hundreds = true;
-            else if (strlen(n.plain) > 6 && strchr(cell, mark)) hundreds = true;        /* such as 1,200,000 */
+            else if (strlen(n.plain) == 3 || (strlen(n.plain) > 6 && strchr(cell, mark))) hundreds = true;
             else thousands |= strlen(n.plain) > 3;
         }
         evidence.hundreds |= doubtful && hundreds && !thousands;
@@ -96,24 +95,46 @@ static bool check_mark(Sheet *table, guint row, char mark, GError **error)
                                  other, comma ? "point" : "comma");
 }
 
+/* Reads the number at the start of a cell, with the decimal mark of the table.  Sets *found to false if there is none.
+ */
+static bool read_numeral(Sheet *table, guint row, const char *cell, Numeral *numeral, bool *found, GError **error)
+{
+    *found = numeral_read(cell, numeral);
+    if (!*found) return true;
+    if (numeral->doubtful) {
+        char *doubt = &table->doubts[numeral->mark == ','];
+        if (!*doubt) *doubt = decide(table, cell, numeral);
+        if (*doubt == THOUSANDS) numeral_as_thousands(numeral);
+    }
+    return !numeral->mark || check_mark(table, row, numeral->mark, error);
+}
+
+/* Like g_ascii_strtod(), but faster.  Up to 15 digits and their power of ten are exact in a double, so their quotient
+ * is rounded correctly. */
+static double value_of(const char *plain)
+{
+    double digits = 0, scale = 0;
+    const char *start = plain + (*plain == '-');
+    for (const char *p = start; *p; p++) {
+        if (p - start == 15 || *p > '9') return g_ascii_strtod(plain, NULL);
+        if (*p == '.') scale = 1;
+        else digits = digits * 10 + (*p - '0'), scale *= 10;
+    }
+    return (start > plain ? -digits : digits) / (scale ? scale : 1);
+}
+
 bool sheet_numeral(Sheet *table, guint row, guint column, double *out, const char **rest, GError **error)
 {
     const char *cell = sheet_cell(table, row, column);
     Numeral numeral;
+    bool found;
     *rest = "";
-    if (!numeral_read(cell, &numeral)) {
-        if (!text_is_number(cell, out)) *out = NAN, *rest = cell;       /* a number with very many digits */
-        return true;
-    }
-    if (numeral.doubtful) {
-        char *doubt = &table->doubts[numeral.mark == ','];
-        if (!*doubt) *doubt = decide(table, cell, &numeral);
-        if (*doubt == THOUSANDS) numeral_as_thousands(&numeral);
-    }
-    *out = g_ascii_strtod(numeral.plain, NULL);
-    if (!isfinite(*out)) *out = NAN;
-    *rest = numeral.rest;
-    return !numeral.mark || check_mark(table, row, numeral.mark, error);
+    *out = NAN;
+    if (!read_numeral(table, row, cell, &numeral, &found, error)) return false;
+    if (found) *out = value_of(numeral.plain), *rest = numeral.rest;
+    else if (!text_is_number(cell, out)) *rest = cell;          /* else a number with very many digits */
+    if (isinf(*out)) *out = NAN;
+    return true;
 }
 
 bool sheet_number(Sheet *table, guint row, guint column, const char *what, double *out, GError **error)
@@ -126,20 +147,33 @@ bool sheet_number(Sheet *table, guint row, guint column, const char *what, doubl
     return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "%s '%s' is not a finite number", what, cell);
 }
 
+/* Returns the size of a unit, such as 1e6 for ms; 0 if it is unknown.  Most cells have the unit of the cell before. */
+static double unit_size(Sheet *table, const char *word, Unit unit)
+{
+    if (table->last.unit == unit && strcmp(table->last.word, word) == 0) return table->last.size;
+    g_autofree char *one = g_strconcat("1 ", word, NULL);
+    table->last.unit = unit;
+    if (g_strlcpy(table->last.word, word, sizeof table->last.word) >= sizeof table->last.word ||
+        !parse_quantity(one, unit, &table->last.size, NULL)) table->last.size = 0;
+    return table->last.size;
+}
+
 bool sheet_quantity(Sheet *table, guint row, guint column, Unit unit, double *out, GError **error)
 {
-    const char *cell = sheet_cell(table, row, column), *rest;
-    double value;
+    const char *cell = sheet_cell(table, row, column);
     g_autoptr(GError) reason = NULL;
-    if (parse_quantity(cell, unit, out, NULL) && !strchr(cell, '.') && (unit != UNIT_SHARE || !table->titles))
-        return true;
-    if (!sheet_numeral(table, row, column, &value, &rest, error)) return false;
-    const char *titled =
-        !*rest && table->titles && column < table->width ? title_unit(table->titles[column], unit) : NULL;
-    g_autofree char *number = isnan(value) ? NULL : format_number(value);
-    g_autofree char *text = number ? g_strchomp(g_strjoin(" ", number, titled ? titled : rest, NULL)) : g_strdup(cell);
-    if (parse_quantity(text, unit, out, &reason)) return true;
-    bool bare = number && table->titles && !*rest && !titled && (unit != UNIT_SHARE || value > 1);
+    Numeral numeral;
+    bool found;
+    if (!read_numeral(table, row, cell, &numeral, &found, error)) return false;
+    bool bare = found && !*numeral.rest && table->titles && column < table->width;
+    const char *titled = bare ? title_unit(table->titles[column], unit) : NULL;
+    if (found && unit != UNIT_SHARE && *numeral.plain != '-') {
+        *out = value_of(numeral.plain) * unit_size(table, titled ? titled : numeral.rest, unit);
+        if (*out > 0 && isfinite(*out)) return true;
+    }
+    bool usual = !found || (!titled && g_str_has_prefix(cell, numeral.plain));
+    g_autofree char *text = usual ? NULL : g_strjoin(" ", numeral.plain, titled ? titled : numeral.rest, NULL);
+    if (parse_quantity(usual ? cell : g_strchomp(text), unit, out, &reason)) return true;
     return sheet_fault(table, row, reason->code, error, "%s%s", reason->message,
-                       bare ? "; the unit can also stand in the title of the column, in brackets" : "");
+                       bare && !titled ? "; the unit can also stand in the title of the column, in brackets" : "");
 }

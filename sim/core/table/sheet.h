@@ -38,6 +38,7 @@ typedef struct {
     bool json;
     unsigned points, commas;    /* line of the first number with a decimal point, and with a decimal comma; or 0 */
     char doubts[2];             /* how 1.200 and 1,200 are read; 0: not yet decided */
+    struct { char word[16]; Unit unit; double size; } last;     /* the unit of the last quantity */
     char date_order;            /* how 01/02/2024 is read; 0: not yet decided */
 } Sheet;
 

@@ -84,10 +84,11 @@ static const char *field_end(Cursor *c, const char *p)
 static bool belongs_to(const Field *field, const char *next)
 {
     char word[12];
+    if (g_ascii_isdigit(*next) && field->end - field->start != 10) return false;
     size_t length = strcspn(next, " \t\r\n");
     bool number = g_ascii_isdigit(field->end[-1]), framed = length > 2 && strchr("([", *next);
     if (g_ascii_isdigit(*next))
-        return number && length > 4 && next[2] == ':' && field->end - field->start == 10 &&
+        return number && length > 4 && next[2] == ':' &&
                (field->start[4] == '-' || field->start[2] == '.' || field->start[2] == '/');
     if (length >= sizeof word || (!number && !framed)) return false;
     g_strlcpy(word, next + framed, length + 1 - 2 * (size_t)framed);
