@@ -2,6 +2,9 @@
 #include "dataset/latencies.h"
 
 #include <math.h>
+#include <stdlib.h>
+
+#include "core/compare.h"
 
 #define WORK_MOST 2e10              /* limit for the loop steps that estimate missing values: about 20 s */
 
@@ -18,6 +21,7 @@ void latencies_free(Latencies *latencies)
 {
     if (!latencies) return;
     g_free(latencies->cells);
+    if (latencies->pairs) g_array_unref(latencies->pairs);
     g_strfreev(latencies->names);
     g_string_free(latencies->notes, TRUE);
     g_free(latencies);
@@ -26,8 +30,34 @@ void latencies_free(Latencies *latencies)
 static double *cell(const Latencies *l, uint32_t from, uint32_t to) { return &l->cells[(size_t)from * l->rows + to]; }
 static bool is_hole(const Latencies *l, uint32_t from, uint32_t to) { return from != to && isnan(*cell(l, from, to)); }
 
+int latency_pair_compare(const void *a, const void *b)
+{
+    const LatencyPair *x = a, *y = b;
+    return x->from != y->from ? compare_u32(&x->from, &y->from) : compare_u32(&x->to, &y->to);
+}
+
+static uint64_t pairs_holes(const Latencies *l)
+{
+    uint64_t holes = (uint64_t)l->rows * (l->rows - 1);
+    for (guint i = 0; i < l->pairs->len; i++)
+        holes -= g_array_index(l->pairs, LatencyPair, i).from != g_array_index(l->pairs, LatencyPair, i).to;
+    return holes;
+}
+
+static uint64_t pairs_fill_reverse(GArray *pairs)
+{
+    guint count = pairs->len;
+    for (guint i = 0; i < count; i++) {
+        LatencyPair pair = g_array_index(pairs, LatencyPair, i), back = { pair.value, pair.to, pair.from };
+        if (!bsearch(&back, pairs->data, count, sizeof back, latency_pair_compare)) g_array_append_val(pairs, back);
+    }
+    g_array_sort(pairs, latency_pair_compare);
+    return pairs->len - count;
+}
+
 uint64_t latencies_holes(const Latencies *l)
 {
+    if (l->pairs) return pairs_holes(l);
     uint64_t holes = 0;
     for (uint32_t i = 0; i < l->rows; i++)
         for (uint32_t j = 0; j < l->rows; j++) holes += is_hole(l, i, j);
@@ -48,6 +78,7 @@ static char *first_hole(const Latencies *l)
 
 uint64_t latencies_fill_reverse(Latencies *l)
 {
+    if (l->pairs) return pairs_fill_reverse(l->pairs);
     uint64_t filled = 0;
     for (uint32_t i = 0; i < l->rows; i++)
         for (uint32_t j = 0; j < l->rows; j++) {

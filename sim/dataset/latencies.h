@@ -9,9 +9,14 @@
 #pragma once
 #include "core/table/sheet.h"
 
+typedef struct { double value; uint32_t from, to; } LatencyPair;    /* `value` is first, for compare_doubles() */
+
+int latency_pair_compare(const void *a, const void *b);             /* by `from`, then by `to` */
+
 typedef struct {
     uint32_t rows;
     double *cells;              /* cells[from * rows + to] is a latency in the unit of the file; NaN if missing */
+    GArray *pairs;              /* instead of `cells`, if the file is `sparse`: sorted LatencyPair; else NULL */
     char **names;               /* names of the places, NULL-terminated; NULL if the file has no names */
     GString *notes;             /* text for the user: what was read, removed and estimated */
 } Latencies;
@@ -39,6 +44,7 @@ typedef struct {
     Repeats repeats;
     LatencyLayout form;
     double unit_ns;                 /* the unit of the result, for cells that have their own unit; 0: ms */
+    bool sparse;                    /* a list of more than 500 places with less than 5 % of the pairs may give `pairs` */
 } LatencyFile;
 
 #define LATENCIES_MOST_ROWS 20000       /* maximum rows of a matrix; its cells take 3.2 GB */
@@ -65,7 +71,7 @@ uint64_t latencies_holes(const Latencies *latencies);
 /* Replaces each missing value by the value of the reverse direction, if that exists.  Returns how many it replaced. */
 uint64_t latencies_fill_reverse(Latencies *latencies);
 
-/* Handles all missing values as `policy` says, and adds their number to the notes.  Returns false and sets
+/* Handles all missing values of `cells` as `policy` says, and adds their number to the notes.  Returns false and sets
  * *error (SIM_ERROR_TOPOLOGY) if missing values are not allowed or cannot be estimated, or if the estimate would take
  * too long. */
 bool latencies_fill(Latencies *latencies, Missing policy, GError **error);

@@ -10,7 +10,7 @@
 #include "dataset/latencies_form.h"
 #include "dataset/pair_ends.h"
 
-enum { HEADER_LATEST = 10 };
+enum { HEADER_LATEST = 10, SPARSE_PLACES = 500, SPARSE_ONE_IN = 20 };
 
 typedef struct {
     const LatencyFile *file;
@@ -21,7 +21,7 @@ typedef struct {
     GArray *samples;            /* array of Sample, one per line with a value */
 } Reader;
 
-typedef struct { double value; uint32_t from, to; } Sample;         /* `value` is first, for compare_doubles() */
+typedef LatencyPair Sample;
 
 /* Returns the number of the place with this name.  A new name gets a new number. */
 static uint32_t row_of(Reader *reader, const char *name)
@@ -37,12 +37,6 @@ static uint32_t row_of(Reader *reader, const char *name)
     g_ptr_array_add(reader->names, copy);
     g_hash_table_insert(reader->ids, copy, GUINT_TO_POINTER(reader->names->len));
     return reader->names->len - 1;
-}
-
-static int by_pair(const void *a, const void *b)
-{
-    const Sample *x = a, *y = b;
-    return x->from != y->from ? compare_u32(&x->from, &y->from) : compare_u32(&x->to, &y->to);
 }
 
 static double reduce(Sample *samples, guint count, Repeats repeats)
@@ -83,12 +77,27 @@ static void sort_rows(Reader *reader)
 }
 
 /* True if some pair has values for both directions. */
-static bool has_both_directions(const Latencies *l)
+static bool has_both_directions(const GArray *pairs)
 {
-    for (size_t i = 0; i < l->rows; i++)
-        for (size_t j = 0; j < i; j++)
-            if (!isnan(l->cells[i * l->rows + j]) && !isnan(l->cells[j * l->rows + i])) return true;
+    for (guint i = 0; i < pairs->len; i++) {
+        Sample pair = g_array_index(pairs, Sample, i), back = { 0, pair.to, pair.from };
+        if (pair.from != pair.to && bsearch(&back, pairs->data, pairs->len, sizeof back, latency_pair_compare))
+            return true;
+    }
     return false;
+}
+
+/* Replaces the list of pairs by a matrix. */
+static void make_cells(Latencies *l)
+{
+    g_autoptr(GArray) pairs = g_steal_pointer(&l->pairs);
+    size_t rows = l->rows;
+    l->cells = g_new(double, rows * rows);
+    for (size_t i = 0; i < rows * rows; i++) l->cells[i] = NAN;
+    for (guint i = 0; i < pairs->len; i++) {
+        const Sample *pair = &g_array_index(pairs, Sample, i);
+        l->cells[pair->from * rows + pair->to] = pair->value;
+    }
 }
 
 /* Makes a matrix of all pairs that were read.  The matrix takes the names of the places from the reader. */
@@ -100,23 +109,26 @@ static Latencies *join_pairs(Reader *reader)
         return error_set(reader->error, SIM_ERROR_SYNTAX, "%s: only %u place%s; add at least 2 places",
                          reader->table->text->file, rows, rows == 1 ? "" : "s"), NULL;
     sort_rows(reader);
-    g_autoptr(Latencies) l = latencies_new(rows, g_new(double, (size_t)rows * rows));
-    for (size_t i = 0; i < (size_t)rows * rows; i++) l->cells[i] = NAN;
+    g_autoptr(Latencies) l = latencies_new(rows, NULL);
+    l->pairs = g_array_new(FALSE, FALSE, sizeof(Sample));
     g_ptr_array_add(reader->names, NULL);
     l->names = (char **)g_ptr_array_steal(reader->names, NULL);
-    g_array_sort(samples, by_pair);             /* stable: the values of a pair stay in the order of the file */
+    g_array_sort(samples, latency_pair_compare);    /* stable: the values of a pair stay in the order of the file */
     for (guint i = 0, count; i < samples->len; i += count, pairs++) {
         Sample *first = &g_array_index(samples, Sample, i);
-        for (count = 1; i + count < samples->len && by_pair(first, first + count) == 0; ) count++;
+        for (count = 1; i + count < samples->len && !latency_pair_compare(first, first + count); ) count++;
         if (count > 1 && reader->file->repeats == REPEATS_REFUSE)
             return error_set(reader->error, SIM_ERROR_SYNTAX,
                              "%s: the pair from %s to %s has %u values; add repeats = min, mean or median",
                              reader->table->text->file, l->names[first->from], l->names[first->to], count), NULL;
-        l->cells[(size_t)first->from * rows + first->to] = reduce(first, count, reader->file->repeats);
+        Sample joined = { reduce(first, count, reader->file->repeats), first->from, first->to };
+        g_array_append_val(l->pairs, joined);
     }
+    bool both = has_both_directions(l->pairs);
+    if (!reader->file->sparse || rows <= SPARSE_PLACES || pairs >= (size_t)rows * rows / SPARSE_ONE_IN) make_cells(l);
     g_string_append_printf(l->notes, "%u rows, %u pairs from %u lines", rows, pairs, reader->table->rows);
     if (pairs < samples->len) g_string_append(l->notes, ", repeated pairs combined");
-    if (!has_both_directions(l)) {
+    if (!both) {
         latencies_fill_reverse(l);
         g_string_append(l->notes, ", each value is used for both directions");
     }

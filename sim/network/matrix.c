@@ -2,7 +2,7 @@
 /* Reads measured latencies from a matrix or a list of pairs.  Each node gets one row of the matrix. */
 #include <math.h>
 
-#include "dataset/latencies.h"
+#include "graph/detours.h"
 #include "network/network.h"
 
 typedef enum { DIRECTION_RTT, DIRECTION_ONE_WAY } Direction;
@@ -13,6 +13,8 @@ typedef struct {
     /* The next members are set by check(). */
     uint32_t rows;              /* number of rows of the matrix */
     SimTime *cells;             /* rows * rows one-way latencies in ns; from row a to row b: cells[a * rows + b] */
+    Detours *detours;           /* instead of `cells`, for a long list of few pairs */
+    double factor;              /* converts a value of the file to a one-way latency in ns */
     char *notes;
 } Config;
 
@@ -46,8 +48,10 @@ static const Param params[] = {
 /* Converts the values of the file to one-way latencies in ns.  Returns false if a latency is above 36 years. */
 static bool convert(Config *config, const Latencies *l, double factor)
 {
-    size_t count = (size_t)l->rows * l->rows;
+    size_t count = l->cells ? (size_t)l->rows * l->rows : 0;
     config->rows = l->rows;
+    config->factor = factor;
+    if (config->detours && detours_bound(config->detours) * factor >= 0x1p60) return false;
     config->cells = g_new(SimTime, count);
     for (size_t i = 0; i < count; i++) {
         bool within = i % (l->rows + 1) == 0;
@@ -78,13 +82,15 @@ static void check(void *data, const Keys *keys)
     Config *config = data;
     if (!columns_make_sense(config, keys)) return;
     LatencyFile file = { config->path, config->from, config->to, config->value, (Repeats)config->repeats,
-                         (LatencyLayout)config->form, ns[config->unit] };
+                         (LatencyLayout)config->form, ns[config->unit],
+                         config->missing == MISSING_REVERSE || config->missing == MISSING_TWO_HOP };
     g_autoptr(GError) error = NULL;
     g_autoptr(Latencies) l = latencies_load(&file, &error);
     double factor = ns[config->unit] * (config->direction == DIRECTION_RTT ? 0.5 : 1);
     if (!l)
         keys_fault(keys, "latency", "%s", error->message);
-    else if (!latencies_fill(l, (Missing)config->missing, &error))
+    else if (l->pairs ? !(config->detours = detours_new(l, config->missing == MISSING_REVERSE, &error))
+                      : !latencies_fill(l, (Missing)config->missing, &error))
         keys_fault(keys, "latency", "%s: %s", config->path, error->message);
     else if (!convert(config, l, factor))
         keys_fault(keys, "latency", "%s: a latency is above 36 years; check the unit", config->path);
@@ -93,18 +99,22 @@ static void check(void *data, const Keys *keys)
 static void clear(void *data)
 {
     g_free(((Config *)data)->cells);
+    detours_free(((Config *)data)->detours);
     g_free(((Config *)data)->notes);
 }
 
 static SimTime latency(const void *data, uint32_t a, uint32_t b)
 {
     const Config *config = data;
-    return config->cells[(size_t)a * config->rows + b];
+    if (!config->detours) return config->cells[(size_t)a * config->rows + b];
+    double value = a == b && !config->diagonal ? NAN : detours_latency(config->detours, a, b);
+    return isnan(value) ? 0 : (SimTime)llround(value * config->factor);
 }
 
 static SimTime least(const void *data)
 {
     const Config *config = data;
+    if (config->detours) return (SimTime)llround(detours_least(config->detours) * config->factor);
     SimTime least = SIM_NEVER;
     for (size_t i = 0; i < (size_t)config->rows * config->rows; i++)
         if (i % (config->rows + 1)) least = MIN(least, config->cells[i]);
