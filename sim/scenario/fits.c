@@ -74,10 +74,10 @@ void fits_nodes(Making *making)
 
 static void check_group_name(const Making *making, const Keys *keys, const char *key, const char *name)
 {
+    if (ini_section(making->setting, section_kind("group"), name)) return;
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     for (guint i = 0; i < making->scenario->groups->len; i++) {
         const Group *group = making->scenario->groups->pdata[i];
-        if (strcmp(group->name, name) == 0) return;
         g_ptr_array_add(names, (gpointer)group->name);
     }
     g_autofree char *hint = names->len ? suggest_from(name, names)

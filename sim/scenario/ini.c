@@ -17,8 +17,22 @@ typedef struct {
 
 static void section_free(gpointer data)
 {
-    g_array_unref(((Section *)data)->entries);
+    Section *section = data;
+    g_array_unref(section->entries);
+    if (g_hash_table_lookup(section->index, section) == section) g_hash_table_remove(section->index, section);
     g_free(data);
+}
+
+static guint section_hash(gconstpointer data)
+{
+    const Section *section = data;
+    return g_direct_hash(section->type) + (section->name ? g_str_hash(section->name) : 0);
+}
+
+static gboolean section_equal(gconstpointer a, gconstpointer b)
+{
+    const Section *x = a, *y = b;
+    return x->type == y->type && g_strcmp0(x->name, y->name) == 0;
 }
 
 Ini *ini_new(void)
@@ -26,6 +40,7 @@ Ini *ini_new(void)
     Ini *text = g_new0(Ini, 1);
     text->sections = g_ptr_array_new_with_free_func(section_free);
     text->strings = g_string_chunk_new(1024);
+    text->index = g_hash_table_new(section_hash, section_equal);
     return text;
 }
 
@@ -33,6 +48,7 @@ void ini_free(Ini *text)
 {
     if (!text) return;
     g_ptr_array_unref(text->sections);
+    g_hash_table_unref(text->index);
     g_string_chunk_free(text->strings);
     g_free(text);
 }
@@ -50,7 +66,9 @@ Section *ini_add(Ini *text, const Section *section)
 {
     Section *added = g_memdup2(section, sizeof *section);
     added->entries = g_array_new(FALSE, FALSE, sizeof(Entry));
+    added->index = text->index;
     g_ptr_array_add(text->sections, added);
+    if (!g_hash_table_contains(text->index, added)) g_hash_table_add(text->index, added);
     return added;
 }
 
@@ -65,11 +83,7 @@ Entry *section_entry(const Section *section, const char *key)
 
 Section *ini_section(const Ini *text, const SectionKind *type, const char *name)
 {
-    for (guint i = 0; i < text->sections->len; i++) {
-        Section *section = text->sections->pdata[i];
-        if (section->type == type && g_strcmp0(section->name, name) == 0) return section;
-    }
-    return NULL;
+    return g_hash_table_lookup(text->index, &(Section){ .type = type, .name = name });
 }
 
 Vocabulary section_vocabulary(const Section *section)
@@ -133,9 +147,8 @@ static void open_section(Reader *reader, const char *line)
     }
     g_autofree char *usual = typed_word(words[0]);
     Section section = ini_describe(reader->text, section_kind(usual) ? usual : words[0], words[1], reader->line);
-    for (guint i = 0; i < reader->text->sections->len; i++) {
-        const Section *first = reader->text->sections->pdata[i];
-        if (strcmp(first->title, section.title) != 0) continue;
+    const Section *first = ini_section(reader->text, section.type, section.name);
+    if (first && strcmp(first->title, section.title) == 0) {
         faults_add(reader->faults, reader->line, section.title, NULL,
                    "section is repeated; move its keys to the section in line %d", first->line);
         return;

@@ -24,11 +24,13 @@ typedef struct {
     int line;
     GArray *entries;            /* array of Entry, in the order of the file; no key is repeated */
     Keys *keys;                 /* the entries as Keys; only set while scenario_make() reads them */
+    GHashTable *index;          /* that of the Ini which has this section */
 } Section;
 
 typedef struct {
     GPtrArray *sections;        /* array of Section *, in the order of the file; no title is repeated */
     GStringChunk *strings;      /* owns all strings of the sections */
+    GHashTable *index;          /* set of the sections, found by type and name; of equal ones, the first */
 } Ini;
 
 /* Parses a scenario file.  Reports errors and returns the lines without errors; NULL if the bytes are no text. */

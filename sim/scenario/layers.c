@@ -213,6 +213,11 @@ Layers *layers_read(Ini *file, const char *const *overrides, Faults *faults)
     layers->swept = ini_new();
     layers->sets = ini_new();
     check_file(file, faults);
+    layers->of_runs = g_ptr_array_new();
+    for (guint i = 0; i < file->sections->len; i++) {
+        Section *section = file->sections->pdata[i];
+        if (section->type && section->type->affects_runs) g_ptr_array_add(layers->of_runs, section);
+    }
     read_variants(layers, faults);
     read_sweep(layers, faults);
     for (guint i = 0; overrides && overrides[i]; i++) {
@@ -231,6 +236,7 @@ void layers_free(Layers *layers)
     g_free(layers->axes);
     g_strfreev(layers->variants);
     g_ptr_array_unref(layers->of_variants);
+    g_ptr_array_unref(layers->of_runs);
     ini_free(layers->file);
     ini_free(layers->swept);
     ini_free(layers->sets);
@@ -273,7 +279,7 @@ Ini *layers_merge(const Layers *layers, uint32_t variant, char *const *values, F
     const Ini *const all[LAYERS] = { layers->file, layers->of_variants->pdata[variant], layers->swept, layers->sets };
     Ini *setting = ini_new();
     for (Layer layer = LAYER_FILE; layer < LAYERS; layer++) {
-        const GPtrArray *sections = all[layer]->sections;
+        const GPtrArray *sections = layer == LAYER_FILE ? layers->of_runs : all[layer]->sections;
         for (guint i = 0; i < sections->len; i++) merge_section(setting, sections->pdata[i]);
         for (guint i = 0; i < setting->sections->len && layer; i++) prune(setting->sections->pdata[i], layer);
     }

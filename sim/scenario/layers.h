@@ -9,6 +9,7 @@
 
 struct Layers {
     Ini *file;
+    GPtrArray *of_runs;         /* array of Section *: those of the file that affect runs */
     char **variants;            /* names, ended by NULL; {"default"} if the file has none */
     GPtrArray *of_variants;     /* array of Ini *: the keys that each variant sets */
     Ini *swept;                /* one section for each key of [sweep]; each section contains only this key */

@@ -10,12 +10,17 @@
 #include "scenario/make.h"
 #include "scenario/point.h"
 
-enum { MOST_SETTINGS = 100000 };
+enum { MOST_SETTINGS = 100000, MOST_SECTIONS = 10000000 };
 
 /* Returns the number of points of the sweep.  If there are too many, reports an error and returns 0. */
 static uint32_t grid_size(const Plan *plan, Faults *faults)
 {
     uint64_t size = 1;
+    if (plan->variant_count > MOST_SETTINGS) {
+        const Section *first = ini_section(plan->layers->file, section_kind("variant"), plan->variants[MOST_SETTINGS]);
+        faults_add(faults, first->line, first->title, NULL, "more than %d variants; use fewer", MOST_SETTINGS);
+        return 0;
+    }
     for (const Axis *axis = plan->axes; axis->key; axis++) {
         if (!axis->follows) size *= g_strv_length(axis->values);
         if (size * plan->variant_count <= MOST_SETTINGS) continue;
@@ -23,7 +28,13 @@ static uint32_t grid_size(const Plan *plan, Faults *faults)
                    MOST_SETTINGS);
         return 0;
     }
-    return (uint32_t)size;
+    const GPtrArray *sections = plan->layers->of_runs;
+    if (size * plan->variant_count * sections->len <= MOST_SECTIONS) return (uint32_t)size;
+    const Section *last = sections->pdata[sections->len - 1];
+    faults_add(faults, last->line, last->title, NULL, "%u sections in each of %" G_GUINT64_FORMAT " combinations are "
+               "more than %d in all; use fewer sections, variants or values", sections->len, size * plan->variant_count,
+               MOST_SECTIONS);
+    return 0;
 }
 
 /* Sets the values of point number `index`; the last axis changes fastest. */

@@ -35,6 +35,8 @@ shows 0 'time +about [0-9]+ h' "check --force estimates the time" "$BANYAN" chec
 shows 0 '' "the same period in a short run is accepted" run --set scenario.duration=10us --set workload.w.publications=1
 scenario s.ini "$mesh" 'kind = gossip\ninterval = 1 ns'
 shows 0 '' "short periods that end are accepted" run --set workload.w.interval=1ns
+scenario s.ini "$mesh" 'kind = tree\nrepair = root\nimprove = 1 ns'
+shows 0 'improve: has no effect' "and those that have no effect" run
 
 # ---- memory ----
 
@@ -64,6 +66,13 @@ for kib in 1100000 1150000; do
     shows 0 '' "a run of 50 MB fits into $kib KiB" limited -v $kib run s.ini -o r --fresh --format none \
         --set overlay.nodes=300000 --set workload.w.publications=1
 done
+
+# ---- sections ----
+
+scenario s.ini "$mesh" "$flood" "$(seq -f '[variant v%g]' 100001)"
+shows 2 'variant v100001\]: more than 100000 variants' "too many variants are refused" run
+scenario s.ini "$mesh" "$flood" "$(seq -f '[variant v%g]' 10000; seq -f '[group g%g]\nmembers = 1' 1000)"
+shows 2 'more than 10000000 in all' "and too many sections in all variants" run
 
 # ---- time ----
 

@@ -91,7 +91,7 @@ static bool belongs_to(const Field *field, const char *next)
         return number && length > 4 && next[2] == ':' &&
                (field->start[4] == '-' || field->start[2] == '.' || field->start[2] == '/');
     if (length >= sizeof word || (!number && !framed)) return false;
-    g_strlcpy(word, next + framed, length + 1 - 2 * (size_t)framed);
+    g_snprintf(word, sizeof word, "%.*s", (int)length - 2 * framed, next + framed);
     if (framed) return unit_is_known(word);
     return g_ascii_isdigit(*field->start) && (strcmp(word, "ms") == 0 || strcmp(word, "µs") == 0 ||
            strcmp(word, "%") == 0 || strcmp(word, "UTC") == 0 || unit_spelled(word, UNIT_BANDWIDTH));

@@ -5,6 +5,9 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/condition.h"
+#include "scenario/effect/effects.h"
+
 #define SHORT_NS 1000.0
 
 /* Something that is repeated: a timer, or a cycle of failure and repair. */
@@ -85,8 +88,19 @@ double burden_changes(const Scenario *scenario, const RunSize *run, Burden *larg
 
 /* ---- timers ---- */
 
+static bool applies(const Scenario *scenario, const Part *part, const Param *param)
+{
+    Subject subject = { .scenario = scenario, .part = part };
+    if (part == &scenario->protocol) subject_unnamed(scenario, "protocol", &subject);
+    if (part == &scenario->overlay) subject_unnamed(scenario, "overlay", &subject);
+    const char *when;
+    for (unsigned i = 0; (when = key_condition(param, i)); i++)
+        if (!condition_holds(&subject, when)) return false;
+    return true;
+}
+
 /* The shortest of the periodic timers of a section, which each of `count` nodes has. */
-static Cycle timer_cycle(const Part *part, double count, const RunSize *run)
+static Cycle timer_cycle(const Scenario *scenario, const Part *part, double count, const RunSize *run)
 {
     static const char *const periodic[] = {
         "heartbeat", "period", "interval", "refresh", "epoch", "discover", "improve", "stabilise", "fix-fingers",
@@ -96,8 +110,8 @@ static Cycle timer_cycle(const Part *part, double count, const RunSize *run)
     for (const Param *param = part->variant->params; param && param->name; param++) {
         if (param->type != PARAM_DURATION && param->type != PARAM_DURATION_LAW) continue;
         double period = estimate_value(part, param->name), events = count * run->seconds * SIM_S / period;
-        if (period > 0 && events > shortest.events && g_strv_contains(periodic, param->name))
-            shortest = (Cycle){ param->name, period, events, 0 };
+        if (period <= 0 || events <= shortest.events || !g_strv_contains(periodic, param->name)) continue;
+        if (applies(scenario, part, param)) shortest = (Cycle){ param->name, period, events, 0 };
     }
     return shortest;
 }
@@ -107,7 +121,7 @@ static Cycle protocol_cycle(const Scenario *scenario, const RunSize *run)
 {
     const Protocol *protocol = scenario_protocol(scenario);
     bool idles = protocol->idle ? protocol->idle(scenario->protocol.config, run) > 0 : protocol->routed;
-    return idles ? timer_cycle(&scenario->protocol, run->nodes, run) : (Cycle){ 0 };
+    return idles ? timer_cycle(scenario, &scenario->protocol, run->nodes, run) : (Cycle){ 0 };
 }
 
 static Cycle detector_cycle(const Scenario *scenario, const RunSize *run)
@@ -138,14 +152,15 @@ static double cycles(const Scenario *scenario, const RunSize *run, Burden *short
     } while (0)
     ADD("protocol", NULL, protocol_cycle(scenario, run));
     ADD("overlay", NULL, detector_cycle(scenario, run));
-    if (scenario_overlay(scenario)->live) ADD("overlay", NULL, timer_cycle(&scenario->overlay, run->nodes, run));
+    if (scenario_overlay(scenario)->live)
+        ADD("overlay", NULL, timer_cycle(scenario, &scenario->overlay, run->nodes, run));
     for (guint i = 0; i < scenario->failures->len; i++) {
         const Part *part = scenario->failures->pdata[i];
         ADD("failure", part->name, failure_cycle(scenario, part, run));
     }
     for (guint i = 0; i < scenario->models->len; i++) {
         const Part *part = scenario->models->pdata[i];
-        ADD(part->variant->name, part->name, timer_cycle(part, 1, run));
+        ADD(part->variant->name, part->name, timer_cycle(scenario, part, 1, run));
         const char *count = has(part, "calls") ? "calls" : "count";
         ADD(part->variant->name, part->name, series_cycle(part, "arrivals", count, run));
     }
