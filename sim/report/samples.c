@@ -16,12 +16,36 @@
 
 static guint64 cell_key(guint variant, guint point, guint metric)
 {
-    return ((guint64)variant << 42) | ((guint64)point << 20) | metric;
+    return ((guint64)variant << 46) | ((guint64)point << 28) | metric;
+}
+
+/* Maps each array of names that place_of() has filled to a table from name to index + 1. */
+static GHashTable *indices;
+
+static GHashTable *index_of(const GPtrArray *names) { return indices ? g_hash_table_lookup(indices, names) : NULL; }
+
+static void index_add(GPtrArray *names, const char *name)
+{
+    if (!indices) indices = g_hash_table_new_full(NULL, NULL, NULL, (GDestroyNotify)g_hash_table_unref);
+    if (!index_of(names))
+        g_hash_table_insert(indices, names, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL));
+    g_ptr_array_add(names, g_strdup(name));
+    g_hash_table_insert(index_of(names), g_strdup(name), GUINT_TO_POINTER(names->len));
+}
+
+static void indexed_free(GPtrArray *names)
+{
+    if (indices) g_hash_table_remove(indices, names);
+    g_ptr_array_unref(names);
 }
 
 int samples_find(const GPtrArray *names, const char *name)
 {
     guint index;
+    if (index_of(names)) {          /* the array may have been shortened since the name was added */
+        index = GPOINTER_TO_UINT(g_hash_table_lookup(index_of(names), name)) - 1;
+        return index < names->len && strcmp(names->pdata[index], name) == 0 ? (int)index : -1;
+    }
     return g_ptr_array_find_with_equal_func((GPtrArray *)names, name, g_str_equal, &index) ? (int)index : -1;
 }
 
@@ -35,7 +59,7 @@ static guint place_of(GPtrArray *names, const char *name, guint guess)
 {
     if (guess < names->len && strcmp(names->pdata[guess], name) == 0) return guess;
     int found = samples_find(names, name);
-    if (found < 0) g_ptr_array_add(names, g_strdup(name));
+    if (found < 0) index_add(names, name);
     return found < 0 ? names->len - 1 : (guint)found;
 }
 
@@ -51,10 +75,10 @@ void samples_free(Samples *samples)
     g_free(samples->title);
     g_free(samples->text);
     g_key_file_unref(samples->scenario);
-    g_ptr_array_unref(samples->variants);
+    indexed_free(samples->variants);
     g_ptr_array_unref(samples->labels);
-    g_ptr_array_unref(samples->points);
-    g_ptr_array_unref(samples->metrics);
+    indexed_free(samples->points);
+    indexed_free(samples->metrics);
     g_hash_table_unref(samples->cells);
     g_free(samples);
 }

@@ -66,7 +66,8 @@ static inline const char *samples_label(const Samples *s, guint v) { return s->l
 /* Sets *rgb to the key `color` of a variant, as 0xrrggbb.  Returns false if the variant does not have this key. */
 bool samples_color(const Samples *samples, guint variant, uint32_t *rgb);
 
-/* Returns the index of a name in the array, or -1. */
+/* Returns the index of a name in the array, or -1.  For the variants, points and metrics of Samples this takes constant
+ * time; only samples.c may add names to these. */
 int samples_find(const GPtrArray *names, const char *name);
 
 /* Returns the values of one metric, sorted by replication, and stores their number in *count. */

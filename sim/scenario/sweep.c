@@ -106,9 +106,10 @@ static bool range_values(const GMatchInfo *match, GPtrArray *out, GError **error
 static bool list_values(const char *text, bool zipped, GPtrArray *out, GError **error)
 {
     g_auto(GStrv) items = parse_list(text);
+    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint i = 0; items[i]; i++) {
         if (!*items[i]) return error_set(error, SIM_ERROR_SYNTAX, "empty value in the list; write for example 2, 4, 8");
-        if (!zipped && g_ptr_array_find_with_equal_func(out, items[i], g_str_equal, NULL))
+        if (!zipped && !g_hash_table_add(seen, items[i]))
             return error_set(error, SIM_ERROR_RANGE, "'%s' is repeated; remove one", items[i]);
         g_ptr_array_add(out, g_strdup(items[i]));
     }
