@@ -12,10 +12,15 @@ char *measure_base(const char *metric) { return g_strndup(metric, strcspn(metric
 
 const MetricName *measure_find(const char *metric)
 {
-    const MetricName *found = metric_find(metric);
-    if (found || !strchr(metric, '[')) return found;
-    g_autofree char *base = measure_base(metric);
-    return metric_find(base);
+    static GHashTable *known;           /* reports ask for each cell, and plug-ins are loaded before any report */
+    if (!known) known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    const MetricName *found = g_hash_table_lookup(known, metric);
+    if (found) return found;
+    g_autofree char *base = strchr(metric, '[') ? measure_base(metric) : NULL;
+    found = metric_find(metric);
+    if (!found && base) found = metric_find(base);
+    if (found) g_hash_table_insert(known, g_strdup(metric), (gpointer)found);
+    return found;
 }
 
 char *measure_object(const char *metric)

@@ -80,6 +80,7 @@ void samples_free(Samples *samples)
     indexed_free(samples->points);
     indexed_free(samples->metrics);
     g_hash_table_unref(samples->cells);
+    g_hash_table_unref(samples->extremes);
     g_free(samples);
 }
 
@@ -101,6 +102,7 @@ bool samples_add(Samples *samples, const char *sql)
     int64_t earlier = -1;
     uint32_t replications = 0;
     guint variant = 0, point = 0, metric = 0;
+    g_hash_table_remove_all(samples->extremes);
     while (query_next(samples, row)) {
         Sample sample = { (uint32_t)sqlite3_column_int64(row, 3), query_number(row, 5), query_number(row, 6),
                           query_number(row, 7) };
@@ -231,6 +233,7 @@ Samples *samples_read_as(const char *path, const char *now, SampleRange range, G
         .labels = g_ptr_array_new_with_free_func(g_free),
         .points = g_ptr_array_new_with_free_func(g_free),
         .metrics = g_ptr_array_new_with_free_func(g_free),
+        .extremes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
         .cells = g_hash_table_new_full(hash_u64, g_int64_equal, g_free, (GDestroyNotify)g_array_unref),
     };
     if (!samples->stem) samples->stem = g_strdup("");
@@ -315,12 +318,17 @@ double samples_value(const Samples *samples, guint variant, guint point, const c
 
 bool samples_extremes(const Samples *samples, guint metric, double *least, double *most)
 {
-    *least = *most = NAN;
+    const double *known = g_hash_table_lookup(samples->extremes, samples_metric(samples, metric));
+    *least = known ? known[0] : NAN;
+    *most = known ? known[1] : NAN;
+    if (known) return !isnan(*least);
     for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
         double mean = samples_mean(samples, i / samples->points->len, i % samples->points->len, metric).value;
         *least = fmin(*least, mean);
         *most = fmax(*most, mean);
     }
+    g_hash_table_insert(samples->extremes, g_strdup(samples_metric(samples, metric)),
+                        g_memdup2((double[]){ *least, *most }, 2 * sizeof(double)));
     return !isnan(*least);
 }
 

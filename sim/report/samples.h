@@ -37,6 +37,7 @@ typedef struct {
     GPtrArray *variants, *points, *metrics;     /* names (char *); the name of a sweep point is a JSON object */
     GPtrArray *labels;                  /* for each variant, its name for readers (char *) */
     GHashTable *cells;                  /* a GArray of Sample for each combination of variant, point and metric */
+    GHashTable *extremes;               /* results of samples_extremes(), by the name of the metric */
     GPtrArray *keys;                    /* the swept keys: array of SweepKey * (report/sweep.h) */
     guint *order;                       /* indices of the sweep points, sorted by the values of their keys */
     GHashTable *recorded;               /* the answers of plot_recorded_run(); NULL before its first call */

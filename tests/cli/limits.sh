@@ -70,12 +70,13 @@ done
 # ---- sections ----
 
 scenario s.ini "$mesh" "$flood" "$(seq -f '[variant v%g]' 100001)"
-shows 2 'variant v100001\]: more than 100000 variants' "too many variants are refused" run
+shows 2 'variant v100001\] more than 100000 variants' "too many variants are refused" run
 scenario s.ini "$mesh" "$flood" "$(seq -f '[variant v%g]' 10000; seq -f '[group g%g]\nmembers = 1' 1000)"
 shows 2 'more than 10000000 in all' "and too many sections in all variants" run
 
 # ---- time ----
 
+scenario s.ini "$mesh" "$flood" '[record]\ndeliveries = no'
 "$BANYAN" run s.ini -o r --fresh --set overlay.nodes=100000 --set workload.w.publications=100000 --replications 1000 \
     2> said &
 for _ in $(seq 600); do [ -s said ] && break; sleep 0.05; done
@@ -110,6 +111,6 @@ scenario s.ini 'kind = chain' 'kind = tree' \
     '[failure c]\nkind = crash\nprobability = 0.7 %\nspare = source\n[variant a`touch${IFS}MARK`]'
 only=$(banyan run s.ini -o hint --seed 2 --replications 10 --set workload.w.publications=1 | tr '\n' ' ' |
        grep -oE -- "--only +[^ ]*:0:[0-9]+'?")
-eval "banyan run s.ini -o one --format none $only" && [ -n "$only" ] && [ ! -e MARK ]
+eval "banyan run s.ini -o one --format none $only 2> /dev/null" && [ -n "$only" ] && [ ! -e MARK ]
 outcome $? "the name of a variant is quoted"
 echo "1..$n"

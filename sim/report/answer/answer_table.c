@@ -84,8 +84,8 @@ static void variant_rows(const Sheet *sheet, Table *table, guint rows)
 {
     guint count = sheet->samples->variants->len;
     g_autofree guint *order = g_new(guint, count + 1);
-    for (guint v = 0; v < count; v++) {
-        guint at = v;
+    for (guint v = 0; v < count; v++) {         /* only the first `rows` are kept in order */
+        guint at = MIN(v, rows);
         for (; at && goes_before(sheet, v, order[at - 1]); at--) order[at] = order[at - 1];
         order[at] = v;
     }
@@ -159,7 +159,7 @@ typedef void Form(const Sheet *sheet, Table *table, guint rows);
 /* Makes the table, and reduces *rows until the table fits on the screen. */
 static char *fit(const Sheet *sheet, Form *form, guint *rows)
 {
-    for (;; (*rows)--) {
+    for (*rows = MIN(*rows, MAX(sheet->room.lines, 2));; (*rows)--) {
         g_autoptr(Table) table = table_new("");
         form(sheet, table, *rows);
         char *text = table_screen(table, table_rows(table), sheet->room.width);
