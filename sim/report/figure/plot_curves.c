@@ -5,6 +5,8 @@
 
 #include "report/figure/plot_private.h"
 
+#define SMALL_STEP 0.012        /* a share of the length of an axis that is about as wide as a line */
+
 enum {
     MOST_TOGETHER = 8,          /* greatest number of curves with bands in one picture */
     MOST_BANDS = 2,             /* a time series shows confidence bands only up to this number of curves */
@@ -152,6 +154,21 @@ static double write_points(PlotSheet *sheet, const PlotCurves *chart, const Plot
     return last;
 }
 
+/* True if a curve has a step that a reader could see.  Smaller steps are drawn as a slope, which keeps its dashes. */
+static bool jumps(const PlotCurves *chart)
+{
+    for (guint c = 0; c < chart->curves->len; c++) {
+        const PlotCurve *curve = chart->curves->pdata[c];
+        for (guint i = 1; i < curve->points->len; i++) {
+            const PlotCurvePoint *a = point_at(curve, i - 1), *b = point_at(curve, i);
+            double f = chart->x.scale.factor;
+            if (fabs(axis_share(&chart->y, b->value) - axis_share(&chart->y, a->value)) > SMALL_STEP &&
+                axis_share(&chart->x, b->x * f) - axis_share(&chart->x, a->x * f) > SMALL_STEP) return true;
+        }
+    }
+    return false;
+}
+
 static void add_panel(Grid *grid, GPtrArray *texts, const PlotCurves *chart, guint c, int look)
 {
     const PlotCell *cell = ((const PlotCurve *)chart->curves->pdata[c])->cell;
@@ -198,7 +215,8 @@ void plot_curves_finish(PlotCurves *chart, PlotSheet *sheet)
     grid.marks = chart->kind == CURVES_TRADEOFF || (chart->kind == CURVES_SWEEP && (few || gaps));
     plot_sheet_number(sheet, "marked", grid.marks);
     plot_sheet_number(sheet, "bands", has_bands(chart));
-    plot_sheet_number(sheet, "steps", chart->kind == CURVES_HISTOGRAM ? 1 : chart->kind == CURVES_SPREAD ? 2 : 0);
+    plot_sheet_number(sheet, "steps",
+                      chart->kind == CURVES_HISTOGRAM ? 1 : chart->kind == CURVES_SPREAD && jumps(chart) ? 2 : 0);
     plot_describe(sheet, chart->y.title, chart->x.title, roles);
     if (gaps) plot_sheet_explain(sheet, "A curve is missing where no run has a value.");
     if (chart->split && chart->kind != CURVES_HISTOGRAM) {
