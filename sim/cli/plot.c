@@ -32,9 +32,11 @@ static bool run(char **arguments, GError **error)
         return error_set(error, SIM_ERROR_RANGE, "--columns: %d is out of range; use 1 or 2", columns);
     g_auto(Source) source = { 0 };
     if (!plugins_load(error) || !source_find(&source, arguments[0], results, error)) return false;
-    g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free), advice = g_ptr_array_new_with_free_func(g_free);
-    PlotOrder order = { .results = source.results, .scenario = source.scenario, .directory = directory, .format = format,
-                        .style = style, .animate = animate, .columns = (unsigned)columns, .advice = advice };
+    g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) advice = g_ptr_array_new_with_free_func(g_free);
+    PlotOrder order = { .results = source.results, .scenario = source.scenario, .directory = directory,
+                        .format = format, .style = style, .animate = animate, .columns = (unsigned)columns,
+                        .advice = advice };
     bool done = plot_results(&order, drawn, error);
     for (guint i = 0; i < drawn->len; i++) puts(drawn->pdata[i]);
     for (guint i = 0; i < advice->len; i++) {

@@ -21,7 +21,8 @@ static const Spelling in_math[] = {
     { U'±', "\\pm" }, { U'−', "-" }, { U'×', "\\times" }, { U'→', "\\rightarrow" }, { U'←', "\\leftarrow" },
     { U'↔', "\\leftrightarrow" }, { U'≥', "\\geq" }, { U'≤', "\\leq" }, { U'≠', "\\neq" }, { U'≈', "\\approx" },
     { U'µ', "\\mu" }, { U'·', "\\cdot" }, { U'•', "\\bullet" }, { U'∞', "\\infty" }, { U'✓', "\\surd" },
-    { U'✗', "\\times" }, { U'«', "\\ll" }, { U'»', "\\gg" }, { U'÷', "\\div" }, { U'√', "\\surd" }, { U'†', "\\dagger" },
+    { U'✗', "\\times" }, { U'«', "\\ll" }, { U'»', "\\gg" }, { U'÷', "\\div" }, { U'√', "\\surd" },
+    { U'†', "\\dagger" },
 };
 
 /* From α and from Α, in the order of Unicode. */

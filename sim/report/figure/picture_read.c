@@ -75,9 +75,10 @@ static void choose_publication(Reader *reader, const Picture *like)
     g_autoptr(sqlite3_stmt) same = query_new(
         samples, "SELECT workload, publication, published_s, source FROM publication WHERE run = ? AND workload IS ? "
         "AND publication = ?", "isi", reader->run, like ? like->workload : NULL, like ? like->number : -1);
-    g_autoptr(sqlite3_stmt) any = query_new(samples, typical, "i", reader->run);
-    sqlite3_stmt *row = query_next(samples, same) ? same : query_next(samples, any) ? any : NULL;
-    g_autoptr(sqlite3_stmt) none = query_new(
+    bool has_same = query_next(samples, same);
+    g_autoptr(sqlite3_stmt) any = has_same ? NULL : query_new(samples, typical, "i", reader->run);
+    sqlite3_stmt *row = has_same ? same : query_next(samples, any) ? any : NULL;
+    g_autoptr(sqlite3_stmt) none = row ? NULL : query_new(
         samples, "SELECT 1 FROM event WHERE run = ?1 AND kind = 'down' AND "
         "NOT EXISTS (SELECT 1 FROM publication WHERE run = ?1) LIMIT 1", "i", reader->run);
     reader->picture->unpublished = !row && strstr(samples->text, "[workload") && query_next(samples, none);

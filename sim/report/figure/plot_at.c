@@ -73,7 +73,7 @@ int plot_default_x(Samples *samples, const PlotAsk *ask)
 {
     guint keys = samples->keys->len;
     g_autofree bool *busy = g_new0(bool, keys + 1);
-    g_autofree int *place = g_new(int, keys + 1);
+    g_autofree int *place = g_new0(int, keys + 1);
     for (guint k = 0; k < keys; k++)
         busy[k] = g_strcmp0(sweep_key(samples, k)->key, ask->curves) == 0 ||
                   g_strcmp0(sweep_key(samples, k)->key, ask->panels) == 0;

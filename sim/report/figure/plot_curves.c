@@ -57,7 +57,8 @@ Extent plot_curves_extent(const GPtrArray *curves, ExtentOf what, double factor)
         for (guint i = 0; i < curve->points->len; i++) {
             const PlotCurvePoint *point = point_at(curve, i);
             extent_add(&extent, factor * (what == EXTENT_X ? point->x : point->value));
-            if (what == EXTENT_BANDS) extent_add(&extent, factor * point->low), extent_add(&extent, factor * point->high);
+            if (what == EXTENT_BANDS)
+                extent_add(&extent, factor * point->low), extent_add(&extent, factor * point->high);
         }
     }
     return extent;

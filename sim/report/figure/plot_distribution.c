@@ -97,7 +97,8 @@ static void add_bins(PlotCurve *curve, const PlotHistogram *histogram, double en
     double width = whole || end >= MOST_BINS ? ceil(end / MOST_BINS) : end / MOST_BINS, bins[MOST_BINS + 2] = { 0 };
     for (guint i = 0; i < histogram->steps->len; i++) {
         const PlotStep *step = &g_array_index(histogram->steps, PlotStep, i);
-        if (step->value <= end) bins[(guint)fmin(step->value / width, MOST_BINS)] += 100 * step->count / histogram->total;
+        if (step->value <= end)
+            bins[(guint)fmin(step->value / width, MOST_BINS)] += 100 * step->count / histogram->total;
     }
     for (guint i = 0; i <= MOST_BINS + 1 && i * width <= end + width; i++)
         add_point(curve, i * width - (whole ? 0.5 : 0), bins[i]);
@@ -112,8 +113,8 @@ static const char *share_words(const PlotAsk *ask)
     return of_nodes ? "nodes up to this value (%)" : "nodes reached (%)";
 }
 
-/* Sets the x axis, and says if it leaves out the greatest values.  The axis is logarithmic if one variant is much faster
- * than another, because a linear axis would show the fast one as a vertical line. */
+/* Sets the x axis, and says if it leaves out the greatest values.  The axis is logarithmic if one variant is much
+ * faster than another, because a linear axis would show the fast one as a vertical line. */
 static void set_x(PlotCurves *chart, PlotSheet *sheet, const GPtrArray *histograms)
 {
     const PlotAsk *ask = chart->ask;
@@ -130,12 +131,14 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const GPtrArray *histogra
     chart->x = axis_of_metric(ask->x, last, &ask->x_axis);
     double f = chart->x.scale.factor, end = last > 0 ? last * f * 1.05 : 1;
     bool whole = strcmp(ask->x, "latency") != 0;
-    bool log = ask->x_axis.scale == AXIS_LOG || (ask->form == PLOT_CDF && !whole && all.least > 0 && last > MUCH * median);
+    bool log = ask->x_axis.scale == AXIS_LOG ||
+               (ask->form == PLOT_CDF && !whole && all.least > 0 && last > MUCH * median);
     chart->x.scale.whole = whole;
     all = (Extent){ all.least * f, all.most * f, all.least_positive * f };
     double start = log ? pow(10, floor(log10(all.least_positive))) : ask->form == PLOT_HISTOGRAM && whole ? -0.5 : 0;
     if (ask->x_axis.scale == AXIS_LINEAR) start = fmin(start, 0);
-    axis_span(&chart->x, start, ask->form == PLOT_HISTOGRAM && whole ? end + 0.5 : end, log, &all, sheet, chart->samples);
+    axis_span(&chart->x, start, ask->form == PLOT_HISTOGRAM && whole ? end + 0.5 : end, log, &all, sheet,
+              chart->samples);
     if (!cut) return;
     g_autofree char *most = measure_number(all.most / f, chart->x.scale);
     plot_sheet_explain(sheet, "At most 0.2\u00a0%% of the values lie beyond the axis; the greatest is %s %s.", most,

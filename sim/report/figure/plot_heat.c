@@ -83,13 +83,15 @@ static void place(PlotSheet *sheet, Heat *heat, const PlotAsk *ask)
     const PlotRoles *roles = heat->roles;
     guint panels = roles->titles->len;
     double left = FRAME_EDGE + widest_tick(heat->y) + 1.5, needed = fmax((heat->text + 0.8) * heat->x->count, 24);
-    if (!(ask->width > 0) && panels * (needed + GAP) - GAP + left > PLOT_ONE_COLUMN - 1) sheet->width = PLOT_TWO_COLUMNS;
+    if (!(ask->width > 0) && panels * (needed + GAP) - GAP + left > PLOT_ONE_COLUMN - 1)
+        sheet->width = PLOT_TWO_COLUMNS;
     double room = sheet->width - left - FRAME_EDGE + GAP, over = 1.5;
     guint across = grid_across(panels, room / (needed + GAP)), down = (panels + across - 1) / across;
     FrameBox box = { .width = room / across - GAP };
     heat->x_stride = (guint)fmax(ceil((heat->text + 0.8) * heat->x->count / box.width - 1e-6), 1);
     for (guint i = 0; i < panels; i++) over = fmax(over, frame_height(roles->titles->pdata[i], box.width) + 1.8);
-    g_autofree char *marks = g_strconcat("in the cells: ", heat->value.title, *roles->where ? "; " : "", roles->where, NULL);
+    g_autofree char *marks = g_strconcat("in the cells: ", heat->value.title, *roles->where ? "; " : "",
+                                         roles->where, NULL);
     const char *x_label = ask->x_axis.label ? ask->x_axis.label : heat->x->label;
     double top = frame_head(sheet, ask->y_axis.label ? ask->y_axis.label : heat->y->label, marks);
     double rest = top + down * (over + FRAME_TICKS) + frame_foot_height(sheet, x_label);

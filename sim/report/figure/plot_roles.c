@@ -66,7 +66,7 @@ static bool take_asked(Casting *casting)
     for (guint i = 0; i < casting->rules->x_count; i++) casting->of_keys[casting->rules->x[i]] = ROLE_X;
     if (!take_named(casting, ask->curves, ROLE_CURVES) || !take_named(casting, ask->panels, ROLE_PANELS)) return false;
     g_autofree bool *busy = g_new(bool, samples->keys->len + 1);
-    g_autofree int *place = g_new(int, samples->keys->len + 1);
+    g_autofree int *place = g_new0(int, samples->keys->len + 1);
     for (guint k = 0; k < samples->keys->len; k++) busy[k] = casting->of_keys[k] != ROLE_FREE;
     if (!plot_at_read(samples, ask->at, busy, place)) return false;
     for (guint k = 0; k < samples->keys->len; k++) {
@@ -185,7 +185,8 @@ static void describe(Casting *casting)
         if (named && !roles->curves_are_keys && !casting->rules->no_curves) casting->of_variants = ROLE_CURVES;
         else if (named && !casting->rules->without_first) casting->of_variants = ROLE_FIXED;
     }
-    g_autofree char *fixed = words_of(casting, ROLE_FIXED, index_at(casting->variants, 0), index_at(casting->points, 0));
+    g_autofree char *fixed = words_of(casting, ROLE_FIXED, index_at(casting->variants, 0),
+                                      index_at(casting->points, 0));
     GString *where = g_string_new(fixed), *by = g_string_new("");
     for (guint k = 0; k < samples->keys->len; k++) {
         const char *heading = heading_of(sweep_key(samples, k));

@@ -270,7 +270,8 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     plot_explain(rows.sheet, samples, ask->y, "Mark", "line");
     plot_sheet_explain(rows.sheet, "A hollow mark: the difference is not significant at the 5\u00a0%% level.");
     if (tests > 1)
-        plot_sheet_explain(rows.sheet, "The test has Holm's correction for %u comparisons; the intervals do not.", tests);
+        plot_sheet_explain(rows.sheet, "The test has Holm's correction for %u comparisons; the intervals do not.",
+                           tests);
     if (corrected)
         g_string_append_printf(rows.sheet->omitted, "%sSignificance is corrected for %u comparisons.",
                                rows.sheet->omitted->len ? " " : "", tests);

@@ -45,7 +45,8 @@ gint64 plot_recorded_run(Samples *samples, guint variant, guint point, const cha
 {
     if (!samples->recorded) samples->recorded = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     if (!g_hash_table_contains(samples->recorded, table)) read_recorded(samples, table);
-    g_autofree char *key = g_strjoin("\n", table, samples_variant(samples, variant), samples_point(samples, point), NULL);
+    g_autofree char *key = g_strjoin("\n", table, samples_variant(samples, variant), samples_point(samples, point),
+                                     NULL);
     const gint64 *id = g_hash_table_lookup(samples->recorded, key);
     return id ? *id : -1;
 }
@@ -94,7 +95,8 @@ void plot_keep_recorded(Samples *samples, GArray *points, const char *table)
     guint kept = 0;
     for (guint i = 0; i < points->len; i++) {
         guint point = g_array_index(points, guint, i);
-        if (g_hash_table_contains(recorded, samples_point(samples, point))) g_array_index(points, guint, kept++) = point;
+        if (g_hash_table_contains(recorded, samples_point(samples, point)))
+            g_array_index(points, guint, kept++) = point;
     }
     if (kept) g_array_set_size(points, kept);
 }

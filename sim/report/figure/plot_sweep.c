@@ -52,7 +52,7 @@ PlotSheet *plot_tradeoff(Samples *samples, const PlotAsk *ask)
 {
     int x = plot_metric(samples, ask->x), y = plot_metric(samples, ask->y), along = plot_default_x(samples, ask);
     if (samples->error) return NULL;
-    g_autofree int *place = g_new(int, samples->keys->len + 1);
+    g_autofree int *place = g_new0(int, samples->keys->len + 1);
     g_autofree bool *busy = g_new0(bool, samples->keys->len + 1);
     if (along >= 0 && plot_at_read(samples, ask->at, busy, place) && place[along] >= 0) along = -1;
     g_autoptr(PlotRoles) roles = roles_along(samples, ask, along);
@@ -61,8 +61,8 @@ PlotSheet *plot_tradeoff(Samples *samples, const PlotAsk *ask)
     for (guint i = 0; i < roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(roles, i);
         Estimate mean = samples_mean(samples, cell->variant, cell->point, (guint)y);
-        plot_curve_point(plot_curves_of(curves, cell), samples_mean(samples, cell->variant, cell->point, (guint)x).value,
-                         &mean);
+        plot_curve_point(plot_curves_of(curves, cell),
+                         samples_mean(samples, cell->variant, cell->point, (guint)x).value, &mean);
     }
     PlotCurves chart = { .samples = samples, .ask = ask, .roles = roles, .kind = CURVES_TRADEOFF, .curves = curves };
     PlotSheet *sheet = plot_curves_of_metric(&chart, ask->y, NULL);
@@ -70,7 +70,8 @@ PlotSheet *plot_tradeoff(Samples *samples, const PlotAsk *ask)
     Extent extent = plot_curves_extent(curves, EXTENT_X, chart.x.scale.factor);
     axis_fit(&chart.x, &extent, extent.most > 20 * extent.least, sheet, samples);
     if (along >= 0)
-        plot_sheet_explain(sheet, "Lines join the points in the order of %s.", sweep_key(samples, (guint)along)->heading);
+        plot_sheet_explain(sheet, "Lines join the points in the order of %s.",
+                           sweep_key(samples, (guint)along)->heading);
     plot_curves_finish(&chart, sheet);
     return sheet;
 }

@@ -143,8 +143,8 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
     PlotSheet *sheet = plot_curves_of_metric(&chart, ask->y, reached ? "nodes reached, even if late (%)" : NULL);
     if (reached) plot_sheet_explain(sheet,
         "A message that arrives late also counts; it is shown at the time when it was sent.");
-    chart.x = axis_new(reached ? "time at which a message was sent (s)" : "time (s)", (Scale){ .factor = 1, .unit = "s" },
-                       &ask->x_axis);
+    chart.x = axis_new(reached ? "time at which a message was sent (s)" : "time (s)",
+                       (Scale){ .factor = 1, .unit = "s" }, &ask->x_axis);
     Extent times = plot_curves_extent(curves, EXTENT_X, chart.x.scale.factor);
     axis_span(&chart.x, 0, last * chart.x.scale.factor, false, &times, sheet, samples);
     add_failures(&chart, sheet, last);

@@ -59,11 +59,12 @@ void rows_place(PlotSheet *sheet, const FrameRows *rows)
         if (row->words) least = fmax(least, frame_height(row->words, room[1]) + 0.8);
     }
     if (rows->wanted) {
-        double x = box.left + box.width * axis_share(&rows->axis, rows->wanted_at), half = frame_width(rows->wanted) / 2;
+        double x = box.left + box.width * axis_share(&rows->axis, rows->wanted_at);
+        double half = frame_width(rows->wanted) / 2;
         frame_word(sheet, CLAMP(x, half, sheet->width - half), box.top + 1.2, FRAME_CENTER, FRAME_INK, rows->wanted);
         box.top += FRAME_LINE;
     }
-    double half = fmax(box.width / 2 - 1.5, fmin(box.left + box.width / 2, sheet->width - box.left - box.width / 2) - 3);
+    double middle = box.left + box.width / 2, half = fmax(box.width / 2 - 1.5, fmin(middle, sheet->width - middle) - 3);
     double sides = rows->sides[0] ? fmax(frame_height(rows->sides[0], half), frame_height(rows->sides[1], half)) : 0;
     double rest = box.top + FRAME_TICKS + sides + frame_foot_height(sheet, rows->axis.title);
     box.height = count * frame_share_height(sheet, rest, count, count > SPACIOUS ? 4.6 : 7, least);
@@ -73,7 +74,7 @@ void rows_place(PlotSheet *sheet, const FrameRows *rows)
     for (guint i = 0; i < count; i++) write_row(sheet, rows, i, &box, room);
     frame_panel(sheet, &box, 1, (guint)sheet->looks);
     frame_x_ticks(sheet, &box, &rows->axis, ticks);
-    double below = box.top + box.height + FRAME_TICKS, middle = box.left + box.width / 2;
+    double below = box.top + box.height + FRAME_TICKS;
     for (int i = 0; i < 2 && rows->sides[0]; i++) {
         double reach = fmax(box.width / 2, fmin(frame_width(rows->sides[i]), half) + 1.5);
         frame_text(sheet, i ? middle + reach : middle - reach, below, half, i ? FRAME_RIGHT : FRAME_LEFT, FRAME_SOFT,

@@ -148,7 +148,8 @@ static void add_settings(JsonBuilder *json, Samples *samples, const PlotAsk *lea
     const SweepKey *axis = samples->keys->len ? sweep_key(samples, main) : NULL;
     json_add(json, "axis:");
     if (axis) {
-        json_add(json, "{ heading: %s, texts: [", asked >= 0 && lead->x_axis.label ? lead->x_axis.label : axis->heading);
+        json_add(json, "{ heading: %s, texts: [",
+                 asked >= 0 && lead->x_axis.label ? lead->x_axis.label : axis->heading);
         for (guint i = 0; i < axis->count; i++) json_add(json, "%s", axis->values[i].mark);
         json_add(json, "], values: [");
         for (guint i = 0; i < axis->count; i++) json_add(json, "%f", axis->numeric ? axis->values[i].at : i);

@@ -93,9 +93,11 @@ char *page_colours(const Samples *samples)
         Paint paint = paint_of_variant(samples, v);
         if (paint.own)
             g_string_append_printf(style, ".v%u { --c: color-mix(in srgb, %s, #ffffff var(--lighter)); "
-                                   "--t: color-mix(in srgb, %s, #ffffff var(--lighter)); }\n", v, paint.line, paint.name);
+                                   "--t: color-mix(in srgb, %s, #ffffff var(--lighter)); }\n", v, paint.line,
+                                   paint.name);
         else if (v >= PAINTS)
-            g_string_append_printf(style, ".v%u { --c: var(--v%u); --t: var(--v%u-ink); }\n", v, v % PAINTS, v % PAINTS);
+            g_string_append_printf(style, ".v%u { --c: var(--v%u); --t: var(--v%u-ink); }\n", v, v % PAINTS,
+                                   v % PAINTS);
     }
     return g_string_free(style, FALSE);
 }

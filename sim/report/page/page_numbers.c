@@ -32,7 +32,8 @@ static void write_tables(Page *page, guint first, guint end, const Scale *scales
     Table *table = NULL;
     for (guint i = 0; i < page->chosen->len; i++) {
         g_autofree char *label = page_label(samples_metric(samples, metric_at(page, i)));
-        g_autofree char *heading = *scales[i].unit ? g_strdup_printf("%s (%s)", label, scales[i].unit) : g_strdup(label);
+        g_autofree char *heading = *scales[i].unit ? g_strdup_printf("%s (%s)", label, scales[i].unit)
+                                                   : g_strdup(label);
         g_autofree Finding *findings = compared ? comparison_findings(samples, 0, metric_at(page, i)) : NULL;
         if (!table) table = table_of(samples, swept ? "setting" : "metric", first, end, compared);
         for (guint p = 0; p < MIN(points, MOST_ROWS); p++) {
