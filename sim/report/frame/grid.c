@@ -19,7 +19,7 @@ static const GridPanel *panel_at(const Grid *grid, guint i) { return &g_array_in
 guint grid_across(guint count, double most)
 {
     guint across = (guint)CLAMP(most, 1, MAX(count, 1)), down = (count + across - 1) / across;
-    return down ? (count + down - 1) / down : 1;
+    return down ? MAX((count + down - 1) / down, 1) : 1;
 }
 
 /* True if all curves end in the last panel, and the panels and the names fit next to each other. */
@@ -42,7 +42,7 @@ static void divide_width(Placing *placing)
     placing->at_ends = ends_fit(placing);
     for (guint i = 0; i < grid->panels->len; i++) least = fmax(least, fmin(frame_width(panel_at(grid, i)->title), 32));
     if (grid->names->len) least = fmax(least, 32);
-    placing->across = placing->at_ends ? grid->panels->len
+    placing->across = placing->at_ends ? MAX(grid->panels->len, 1)
                                        : grid_across(grid->panels->len, (paper - placing->left + 1.5) / (least + 4.5));
     placing->down = (grid->panels->len + placing->across - 1) / placing->across;
     placing->gap = 4.5;
