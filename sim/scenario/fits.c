@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/suggest.h"
+#include "registry/plugins.h"
 #include "scenario/make.h"
 
 static const Keys *overlay_keys(const Making *making) { return making_keys(making, "overlay", NULL); }
@@ -130,9 +131,20 @@ static void check_names(const Making *making, const char *section, const Part *p
     }
 }
 
+/* A plug-in decides itself what the nodes in its keys mean. */
+static void check_protocol_nodes(const Making *making, const Part *part)
+{
+    if (!part->config || registry_is_added(part->variant)) return;
+    for (const Param *p = part->variant->params; p && p->type; p++)
+        if (p->type == PARAM_NODES)
+            check_nodes(making, making_keys(making, "protocol", NULL), p->name,
+                        (const void *)((const char *)part->config + p->offset));
+}
+
 void fits_members(Making *making)
 {
     const Scenario *scenario = making->scenario;
+    check_protocol_nodes(making, &scenario->protocol);
     for (guint i = 0; i < scenario->groups->len; i++) check_group(making, scenario->groups->pdata[i]);
     for (guint i = 0; i < scenario->workloads->len; i++) check_names(making, "workload", scenario->workloads->pdata[i]);
     for (guint i = 0; i < scenario->failures->len; i++) {

@@ -38,6 +38,15 @@ static const Row rows[] = {
     { WHOLE "[variant]\n", "11: [variant] ", "write [variant NAME]", 1 },
     { WHOLE "[group all]\nmembers = 3\n", "11: [group all] ", "'all' is reserved", 1 },
 
+    /* topics and GossipSub */
+    { WHOLE "[group g]\nmembers = all\ntopics-per-node = 2\n", "13: [group g] topics-per-node: ", "add 'topics'", 1 },
+    { WHOLE "[group g]\nmembers = all\ntopics = 2\ntopics-per-node = 3\n", "14: [group g] topics-per-node: ",
+      "use at most 2", 1 },
+    { NETWORK TREE NEWS "[protocol]\nkind = gossipsub\nsybils = 5..9999\n", "11: [protocol] sybils: ",
+      "unknown node 9999", 1 },
+    { NETWORK TREE NEWS "[protocol]\nkind = gossipsub\npreset = ethereum\nd = 5\n", "12: [protocol] d: ",
+      "smaller than 'd-low', which is 6 here", 1 },
+
     /* keys */
     { WHOLE "kind = publish\n", "11: [workload news] kind: ", "repeated; line 10 sets it to 'publish'", 1 },
     { WHOLE "Kind = publish\n", "11: [workload news] Kind: ", "repeated; line 10 sets it to 'publish'", 1 },

@@ -39,8 +39,8 @@ typedef struct {
 extern const Protocol gossipsub_basic;
 extern const Param gossipsub_params[];
 
-void gossipsub_check(void *config, const Keys *keys);
+void gossipsub_check(void *data, const Keys *keys);
 
 /* The estimates of basic.c; see Protocol. */
-double gossipsub_copies(const void *config, const RunSize *run);
-double gossipsub_idle(const void *config, const RunSize *run);
+double gossipsub_copies(const void *data, const RunSize *run);
+double gossipsub_idle(const void *data, const RunSize *run);

@@ -165,7 +165,7 @@ static void peer_free(Peer *peer)
 void peers_forget(const Router *r)
 {
     State *state = r->state;
-    SimTime before = r->now - 2 * r->config->prune_backoff;
+    SimTime before = r->now - 2 * MIN(r->config->prune_backoff, SIM_NEVER / 4);
     if (state->ordered->len) before = MIN(before, ((const Entry *)state->ordered->pdata[0])->created);
     for (uint32_t i = state->peer_count; i--; ) {
         Peer *peer = state->peers[i].peer;
