@@ -104,7 +104,7 @@ validate: deps                  ## run all tests and the scenarios of published 
 verify: deps                    ## compare all protocols in the simulator with runs on real sockets
 	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) run-verify
 
-test-real: deps                 ## compare the communication models with the real systems that are installed
+test-real: deps                 ## compare the communication models and GossipSub with the real systems that are installed
 	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) run-real
 
 bench: $(BENCHES) $(PROGRAM)    ## measure the speed of the engine and of the standard workloads
