@@ -322,7 +322,8 @@ static bool run_all(Course *course, GError **error)
     Pool pool = { workers, course, work, next, done, tick, NULL };
     if (ranks_count() > 1) pool.workers = (unsigned)ranks_count() - 1, pool.ranks = course->plan->hash;
     double least = (double)course->group_count * course->plan->replications - (double)course->progress.finished;
-    if (!course->experiment->work) budget_announce(course->plan, all ? least : 1, pool.workers);
+    if (!course->experiment->work && !course->experiment->wanted)
+        budget_announce(course->plan, all ? least : 1, pool.workers);
     PoolVerdict verdict = POOL_CONTINUE;
     for (uint64_t g = 0; g < course->group_count; g++) verdict = judge(course, g);
     if (store_earlier(course->store)) {

@@ -22,7 +22,7 @@ static const LatencyPair *pair_at(const Detours *detours, guint i)
 
 static double *unknown_row(uint32_t places)
 {
-    double *row = g_new(double, places);
+    double *row = g_new0(double, places);
     for (uint32_t p = 0; p < places; p++) row[p] = INFINITY;
     return row;
 }
@@ -36,7 +36,8 @@ static double *shortest_from(const Detours *detours, uint32_t from)
     heap_push(&heap, (HeapItem){ .node = from });
     for (HeapItem item; heap_pop(&heap, &item);) {
         union { SimTime key; double length; } at = { item.key }, next;
-        for (guint i = detours->first[item.node]; at.length == best[item.node] && i < detours->first[item.node + 1]; i++) {
+        if (at.length > best[item.node]) continue;
+        for (guint i = detours->first[item.node]; i < detours->first[item.node + 1]; i++) {
             const LatencyPair *pair = pair_at(detours, i);
             next.length = at.length + pair->value;
             if (next.length >= best[pair->to]) continue;

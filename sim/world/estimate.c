@@ -17,6 +17,7 @@ enum { BYTES_STATION = 64, BYTES_WAITING = 48 };
 enum { BYTES_PLANNED = 60, BYTES_CHANGE = 140, BYTES_IN_FLIGHT = 16 };
 #define SECONDS_EVENT 50e-9
 #define SECONDS_PLANNED 1.5e-6  /* processor time for a planned publication, failure or repair */
+#define SECONDS_PIECE 1.5e-6
 #define LATENCY_NS 50e6         /* assumed one-way latency, ns */
 #define SECONDS_RUN 0.5e-3
 #define SECONDS_NODE 0.3e-6
@@ -423,6 +424,19 @@ void world_estimate(const Scenario *scenario, uint64_t *bytes, double *messages)
     *messages = messages_guess(scenario, fmax(0, (double)scenario->settings.warmup) / SIM_S);
 }
 
+/* Processor time for the pieces into which connections divide the copies of publications.  The values were measured. */
+static double pieces_seconds(const Scenario *scenario)
+{
+    if (scenario->protocol_settings.over != OVER_CONNECTION) return 0;
+    double pieces = 0;
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *part = scenario->workloads->pdata[i];
+        double size = value_of(part, "size");
+        pieces += made_guess(scenario, part) * (size <= 1448 ? 1 : fmax(fmin(fmax(size / 14480, 4), 16), size / 65160));
+    }
+    return pieces * copies_guess(scenario) * alive_guess(scenario) * SECONDS_PIECE;
+}
+
 double world_seconds(const Scenario *scenario)
 {
     double links = stored_links(scenario), messages = messages_guess(scenario, 0);
@@ -433,5 +447,6 @@ double world_seconds(const Scenario *scenario)
     double planned = run.publications + burden_changes(scenario, &run, &(Burden){ 0 });
     return SECONDS_RUN + scenario->nodes * SECONDS_NODE + links * SECONDS_LINK + messages * SECONDS_MESSAGE +
            planned * SECONDS_PLANNED + burden_other_events(scenario, &run) * SECONDS_EVENT +
+           pieces_seconds(scenario) +
            rows_guess(scenario, false) * SECONDS_ROW;
 }
