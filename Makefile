@@ -38,7 +38,9 @@ TESTS   := $(patsubst %.c,$(BUILD)/%,$(sort $(wildcard tests/*/test_*.c tests/*/
 BENCHES := $(patsubst %.c,$(BUILD)/%,$(sort $(wildcard tests/bench/bench_*.c)))
 SCRIPTS := $(sort $(wildcard tests/*/*.sh tests/*/*/*.sh))
 # The scripts that `make asan` runs, in addition to all tests in C.
-SAMPLE  := $(wildcard $(patsubst %,tests/cli/%.sh,faults merge plugin test_run topology verify) tests/report/live/large.sh tests/released/*.sh)
+SAMPLE  := $(wildcard $(patsubst %,tests/cli/%.sh,faults merge plugin test_run topology verify) \
+                      tests/files/cases.sh tests/question/*.sh tests/report/live/large.sh \
+                      $(patsubst %,tests/released/%.sh,commands plugins results))
 # Code that never runs on several threads.
 SERIAL  := $(patsubst %,sim/%,main.c cli/% report/% experiment/% scenario/% dataset/% graph/format/% ipc/% model/%)
 

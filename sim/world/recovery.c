@@ -14,14 +14,18 @@
 /* The number of nodes and links that connected_share() may visit per run.  A large overlay is sampled less often. */
 #define CONNECTED_WORK 3e7
 
-/* Returns the time of the first failure that a section has planned, or -1 if there is none. */
-static SimTime first_failure(const World *world, const char *section)
+/* Maps the name of each section to the first failure (Change *) that it has planned. */
+static GHashTable *first_failures(const World *world)
 {
+    GHashTable *first = g_hash_table_new(g_str_hash, g_str_equal);
+    const char *latest = NULL;
     for (guint i = 0; i < world->changes->list->len; i++) {
-        const Change *change = &g_array_index(world->changes->list, Change, i);
-        if (!change->up && change->type != CHANGE_SPAM && strcmp(change->failure, section) == 0) return change->time;
+        Change *change = &g_array_index(world->changes->list, Change, i);
+        if (change->up || change->type == CHANGE_SPAM || change->failure == latest) continue;
+        latest = change->failure;
+        if (!g_hash_table_contains(first, latest)) g_hash_table_insert(first, (gpointer)latest, change);
     }
-    return -1;
+    return first;
 }
 
 /* Measures the effect of a failure on later publications.  `at` is the time of the failure. */
@@ -51,9 +55,10 @@ static void measure(World *world, SimTime at)
 void recovery_measure(World *world)
 {
     const GPtrArray *parts = world->scenario->failures;
+    g_autoptr(GHashTable) first = first_failures(world);
     for (guint i = 0; i < parts->len; i++) {
-        SimTime at = first_failure(world, ((const Part *)parts->pdata[i])->name);
-        if (at >= world->warmup) measure(world, at);
+        const Change *change = g_hash_table_lookup(first, ((const Part *)parts->pdata[i])->name);
+        if (change && change->time >= world->warmup) measure(world, change->time);
     }
 }
 
