@@ -70,7 +70,8 @@ static void add_remarks(const Samples *samples, GPtrArray *cautions)
         }
         g_autofree char *setting = setting_text(samples, (guint)variant, (guint)point);
         g_autofree char *where = g_strdup_printf(" (%s%s)", sqlite3_column_int64(row, 4) > 1 ? "first: " : "", setting);
-        g_ptr_array_add(cautions, g_strdup_printf("in %lld of %lld runs%s, %s", runs, all, *setting ? where : "", text));
+        g_ptr_array_add(cautions,
+                        g_strdup_printf("in %lld of %lld runs%s, %s", runs, all, *setting ? where : "", text));
     }
 }
 
@@ -140,7 +141,8 @@ static char *too_many_nines(const Expect *expect, const Samples *samples, guint 
     g_autofree char *setting = setting_text(samples, variant, point), *supported = nines_text(bound);
     g_autofree char *goal = format_number(expect->value);
     g_autofree char *what = found.value == 1
-        ? g_strdup_printf("no miss in %.0f cases supports only %s %%, even if misses are independent", trials, supported)
+        ? g_strdup_printf("no miss in %.0f cases supports only %s %%, even if misses are independent", trials,
+                          supported)
         : g_strdup_printf("the 95 %% confidence interval reaches down to %s %%", supported);
     /* The distance of the bound from the mean shrinks with the number of runs without a miss, else with its root. */
     double times = (found.value - bound) / (found.value - expect->value);
@@ -161,7 +163,8 @@ static char *doubt_about(const Expect *expect, const Plan *plan, const Samples *
             if (!expectation_applies(expect, plan, v, p)) continue;
             bool in_order = p < samples->points->len && strcmp(samples_point(samples, p), plan->points[p].json) == 0;
             int point = in_order ? (int)p : samples_find(samples->points, plan->points[p].json);
-            char *doubt = point < 0 ? NULL : too_many_nines(expect, samples, (guint)variant, (guint)point, (guint)metric);
+            if (point < 0) continue;
+            char *doubt = too_many_nines(expect, samples, (guint)variant, (guint)point, (guint)metric);
             if (doubt) return doubt;
         }
     }

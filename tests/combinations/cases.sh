@@ -55,6 +55,28 @@ shows 0 'prefetch: has no effect.*ack: has no effect' "ZeroMQ has no prefetch an
 shows 0 'quake\] x: has no effect.*city\] place: has no effect.*Warning: the failure .(city|quake). hit nothing' \
     "a region without coordinates or names" said region-selects-nobody
 
+cat > mine.c << 'END'
+#include "core/condition.h"
+#include "protocol/protocol.h"
+BANYAN_PLUGIN
+typedef struct { bool retry; SimTime wait; } Config;
+static const Param params[] = {
+    { "retry", PARAM_BOOL, FIELD(retry), "no", 0, 0, "send again", NULL },
+    { "wait", PARAM_DURATION, FIELD(wait), "1 s", 0, 0, "time until then", NULL },
+    PARAM_END
+};
+KEY_CONDITIONS(params, { "wait", "retry = yes" })
+static void publish(Node *self, const Message *message) { }
+static void receive(Node *self, NodeId from, const Message *message) { }
+static const Protocol mine = { .variant = { .name = "mine", .summary = "test", .params = params, .config_size = sizeof(Config) },
+                               .publish = publish, .receive = receive };
+const Protocol *const banyan_protocols[] = { &mine, NULL };
+END
+read -ra glib <<< "$(pkg-config --cflags glib-2.0)"
+"${CC:-cc}" -shared -fPIC -I"$cases/../../../sim" "${glib[@]}" mine.c -o mine.so
+shows 0 'wait: has no effect; it applies only if retry is yes' "a plug-in declares conditions too" \
+    "$BANYAN" check run-ends-too-early.ini --plugin ./mine.so --set protocol.kind=mine --set 'protocol.wait=2 s'
+
 # ---- failures that hit nothing ----
 shows 0 'at: the failure has no effect.*Warning: the failure .c. hit nothing: it begins at 100 s, after the run ends \(19 s\)' \
     "a failure after the end" said failure-after-the-end

@@ -36,7 +36,8 @@ static const Outline outlines[] = {
       { STOP("qmgr-stop", "B") "|" STOP("channel-stop", "C"),
         "mq-queue.B.Q.maxdepth=2;mq-queue.B.D.usage=normal;qmgr.B.dead-letter-queue=D|"
         "mq-queue.B.D.usage=normal;mq-queue.B.Q.backout-queue=D;mq-queue.B.Q.backout-threshold=1;" REJECTS,
-        "channel.C.shortrty=1;channel.C.longtmr=500 ms|channel.C.discint=100 ms", "producer.p.persistent=yes|qmgr.A.node=0" } },
+        "channel.C.shortrty=1;channel.C.longtmr=500 ms|channel.C.discint=100 ms",
+        "producer.p.persistent=yes|qmgr.A.node=0" } },
     { "process producer consumer queue", TRAFFIC("q", "q") "queue.q.node=0",
       { "queue.d.node=0;queue.q.backout-queue=d;queue.q.backout-threshold=1;" REJECTS, "producer.p.persistent=yes" } },
     { "process rpc rpc-client",
@@ -78,7 +79,8 @@ static inline void draw_models(Draft *draft, const Outline *outline)
                          "process.c.count=2;process.c.restart=500 ms");
     draft_set_all(draft, outline->sets);
     g_assert_true(draft_keep(draft, 0));
-    for (size_t i = 0; i < G_N_ELEMENTS(outline->steps) && outline->steps[i]; i++) draw_step(draft, 0.6, outline->steps[i]);
+    for (size_t i = 0; i < G_N_ELEMENTS(outline->steps) && outline->steps[i]; i++)
+        draw_step(draft, 0.6, outline->steps[i]);
     g_autoptr(Plan) plan = draft_plan(draft);
     for (guint i = 0; i < plan->scenarios[0]->models->len; i++) {
         const Part *part = plan->scenarios[0]->models->pdata[i];

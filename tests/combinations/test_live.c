@@ -30,7 +30,8 @@ static uint32_t victims_of(const RunResult *result, const char *failure, bool *v
 /* The second attack must see what the first one has left.  The oracle is a run that ends just before it. */
 static void attack_takes_the_highest_degrees(gconstpointer overlay)
 {
-#define FIRST "[overlay]\nnodes = 60\nkind = %s\n" NETWORK FLOOD "[failure first]\nkind = attack\ncount = 3\nat = 20 s\n"
+#define FIRST "[overlay]\nnodes = 60\nkind = %s\n" NETWORK FLOOD \
+              "[failure first]\nkind = attack\ncount = 3\nat = 20 s\n"
     g_autoptr(RunResult) before = run(0, "[scenario]\nduration = 39999999999 ns\n" FIRST, (const char *)overlay);
     g_autoptr(RunResult) after = run(0, "[scenario]\nduration = 41 s\n[failure second]\nkind = attack\ncount = 6\n"
                                         "at = 40 s\n" FIRST, (const char *)overlay);
@@ -90,7 +91,8 @@ static void flap_keeps_its_periods(void)
 static char *links_with_seed(const char *overlay, int seed, uint32_t replication)
 {
     g_autoptr(RunResult) result = run(replication, "[scenario]\nduration = 15 s\n[network]\nlatency = 20 ms\n" FLOOD
-                                      "[overlay]\nkind = %s\nnodes = 60\nseed = %d\njoin = uniform(0 s, 5 s)\n", overlay, seed);
+                                      "[overlay]\nkind = %s\nnodes = 60\nseed = %d\njoin = uniform(0 s, 5 s)\n",
+                                      overlay, seed);
     GString *text = g_string_new(NULL);
     for (guint i = 0; i < result->links->len; i++)
         g_string_append_printf(text, "%u-%u ", g_array_index(result->links, LinkRow, i).a,
@@ -111,8 +113,10 @@ static void all_join_through_the_contact(void)
     g_autoptr(RunResult) result = run(0, "[scenario]\nduration = 1 ms\n" NETWORK FLOOD "[overlay]\nkind = hyparview\n"
                                          "nodes = 60\ncontact = 9\n");
     g_assert_cmpuint(result->links->len, ==, NODES - 1);
-    for (guint i = 0; i < result->links->len; i++)
-        g_assert_true(g_array_index(result->links, LinkRow, i).a == 9 || g_array_index(result->links, LinkRow, i).b == 9);
+    for (guint i = 0; i < result->links->len; i++) {
+        const LinkRow *link = &g_array_index(result->links, LinkRow, i);
+        g_assert_true(link->a == 9 || link->b == 9);
+    }
 }
 
 /* In a long partition, each half forgets the other. */

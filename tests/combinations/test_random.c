@@ -170,7 +170,8 @@ int main(int argc, char **argv)
         g_test_add_data_func(path, &outlines[i], models_run);
     }
     const char *asked = g_getenv("SCENARIOS");
-    scenarios_per_kind = asked ? (uint32_t)g_ascii_strtoull(asked, NULL, 10) : g_test_slow() ? 3000 / MAX(kinds, 1) + 1 : 3;
+    scenarios_per_kind = g_test_slow() ? 3000 / MAX(kinds, 1) + 1 : 3;
+    if (asked) scenarios_per_kind = (uint32_t)g_ascii_strtoull(asked, NULL, 10);
     g_test_message("%u scenarios", kinds * scenarios_per_kind);
     return g_test_run();
 }

@@ -160,6 +160,31 @@ static void precision_is_the_half_width(void)
     }
 }
 
+/* Three random nodes of a binary tree with 254 receivers crash, and each takes its subtree along (overlaps are not
+ * subtracted).  There are 2^d subtrees with 2^(8-d) - 1 nodes. */
+static void skewed_shares_get_a_longer_tail(void)
+{
+    enum { EXPERIMENTS = 4000, RUNS = 100 };
+    double mean = 1, values[RUNS], plain = 0, extended = 0;
+    for (int d = 1; d < 8; d++) mean -= 3 * (1 << d) / 254.0 * ((1 << (8 - d)) - 1) / 500;
+    Random random = random_stream(5, "test/skewed", 0);
+    for (int e = 0; e < EXPERIMENTS; e++) {
+        for (int r = 0; r < RUNS; r++) {
+            values[r] = 1;
+            for (int c = 0; c < 3; c++)
+                values[r] -= ((1 << (9 - g_bit_storage(2 + random_below(&random, 254)))) - 1) / 500.0;
+        }
+        Estimate old = estimate_of_share(statistics_mean(values, RUNS, 0.95), 0.95);
+        Estimate now = statistics_share(values, RUNS, 0.95);
+        plain += old.low <= mean && mean <= old.high;
+        extended += now.low <= mean && mean <= now.high;
+    }
+    g_test_message("%.3f of the intervals contain the mean, %.3f of Wilson's", extended / EXPERIMENTS,
+                   plain / EXPERIMENTS);
+    g_assert_cmpfloat(plain / EXPERIMENTS, <, 0.94);
+    g_assert_cmpfloat_with_epsilon(extended / EXPERIMENTS, 0.96, 0.02);
+}
+
 static void order_statistics_enclose_the_median(void)               /* */
 {
     size_t low, high;
@@ -238,6 +263,7 @@ int main(int argc, char **argv)
     CASE(antithetic_numbers_increase_the_variance);
     CASE(precision_is_the_half_width);
     CASE(order_statistics_enclose_the_median);
+    CASE(skewed_shares_get_a_longer_tail);
     CASE(one_value_has_no_interval);
     CASE(equal_values_have_an_exact_mean);
     CASE(ratios_are_pooled_not_averaged);

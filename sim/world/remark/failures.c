@@ -29,7 +29,8 @@ static double amount(const Part *failure, const char *key)
     if (!param) return NAN;
     const void *field = (const char *)failure->config + param->offset;
     if (param->type == PARAM_SHARE) return *(const double *)field;
-    return param->type == PARAM_COUNT && *(const uint32_t *)field != PARAM_NO_COUNT ? *(const uint32_t *)field * 1.0 : NAN;
+    if (param->type != PARAM_COUNT || *(const uint32_t *)field == PARAM_NO_COUNT) return NAN;
+    return *(const uint32_t *)field;
 }
 
 /* Returns the earliest time that the key `at` allows; 0 if the section does not have it. */
@@ -86,8 +87,8 @@ typedef struct {
 static bool change_matters(const World *world, const Change *change)
 {
     if (change->type == CHANGE_NODE) return change->effective;
-    if (change->type != CHANGE_LINK || !world->graph || world->ipc || world->counters.dropped[DROP_LINK_CUT]) return true;
-    return graph_find(world->graph, change->node, change->other) != LINK_NONE;
+    if (change->type != CHANGE_LINK || !world->graph || world->ipc) return true;
+    return world->counters.dropped[DROP_LINK_CUT] || graph_find(world->graph, change->node, change->other) != LINK_NONE;
 }
 
 /* Returns the time by which all publications had reached all their nodes; SIM_NEVER if they did not, or if the run

@@ -73,7 +73,8 @@ static uint64_t members_waiting(const World *world, const PublicationState *publ
     uint64_t waiting = 0;
     for (uint32_t i = 0; i < members->count; i++) {
         NodeId node = members->members ? members->members[i] : i;
-        waiting += !bit_get(publication->had, node) && up_during(world, node, publication->public.published, world->end);
+        waiting += !bit_get(publication->had, node) &&
+                   up_during(world, node, publication->public.published, world->end);
     }
     return waiting;
 }
@@ -99,8 +100,8 @@ static void remark_end(World *world)
     /* A few of many misses do not decide the result. */
     if (!waiting || (waiting < missing / 10 && waiting < expected / 100)) return;
     g_autofree char *end = format_duration(world->end);
-    run_remark(world, "end", "the run ended too early: at %s, %" G_GUINT64_FORMAT " publication%s still under way.  Set "
-               "a longer %s in [scenario].", end, under_way, under_way == 1 ? " was" : "s were",
+    run_remark(world, "end", "the run ended too early: at %s, %" G_GUINT64_FORMAT " publication%s still under way.  "
+               "Set a longer %s in [scenario].", end, under_way, under_way == 1 ? " was" : "s were",
                world->scenario->settings.duration >= 0 ? "duration" : "drain");
 }
 
@@ -126,8 +127,10 @@ static const char *crash_at(const World *world, SimTime time)
 static void remark_start(World *world)
 {
     const PublicationState *first = NULL;
-    for (guint i = 0; !first && i < world->publishing->due->len; i++)
-        if (publication_due(world, i)->counted && !publication_due(world, i)->skipped) first = publication_due(world, i);
+    for (guint i = 0; !first && i < world->publishing->due->len; i++) {
+        const PublicationState *publication = publication_due(world, i);
+        if (publication->counted && !publication->skipped) first = publication;
+    }
     if (!first || first->delivered == first->expected) return;
     SimTime published = first->public.published;
     const char *crash = crash_at(world, published);
