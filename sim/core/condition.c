@@ -30,6 +30,7 @@ char *key_condition_text(const char *when)
 {
     GString *text = g_string_new(NULL);
     for (const char *c = when; *c; c++) {
+        if (g_str_has_prefix(c, " or ")) g_string_append_c(text, ',');
         if (*c != '|') g_string_append_c(text, *c);
         else g_string_append(text, c[1 + strcspn(c + 1, "| ")] == '|' ? ", " : " or ");
     }

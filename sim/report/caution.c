@@ -138,6 +138,7 @@ static char *too_many_nines(const Expect *expect, const Samples *samples, guint 
     double trials = samples_trials(samples, variant, point, metric);
     double bound = found.value == 1 ? statistics_without_miss(trials, SAMPLES_CONFIDENCE) : found.low;
     if (!(trials > 0) || !(found.value >= expect->value) || !(bound < expect->value)) return NULL;
+    if (found.value < 1 && expect->value < 0.99) return NULL;          /* the table shows such an interval */
     g_autofree char *setting = setting_text(samples, variant, point), *supported = nines_text(bound);
     g_autofree char *goal = format_number(expect->value);
     g_autofree char *what = found.value == 1

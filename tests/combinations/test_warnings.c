@@ -25,7 +25,7 @@ static const Case warnings[] = {
     { BASE "[variant a]\nprotocol.max-degree = 3\n[variant b]\nprotocol.max-degree = 3\nprotocol.repair = root\n",
       ":12: [protocol] max-degree" },
     { BASE "[sweep]\nprotocol.max-degree = 2, 3\n", ":12: [protocol] max-degree" },
-    { NETWORK WORK MESH "kind = gossip\ninterval = 2 s\n", "only if mode is not push or infect is forever" },
+    { NETWORK WORK MESH "kind = gossip\ninterval = 2 s\n", "only if mode is not push, or infect is forever" },
     { NETWORK WORK MESH "kind = gossip\ninterval = 2 s\nmode = pull\n", NULL },
     { NETWORK WORK TREE "over-congestion = reno\n", "only if over is stream" },
     { BASE "[group g]\nmembers = 5\n", "[group g] has no effect, because nothing is published" },

@@ -1,0 +1,219 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Each key of each kind changes the result of a run, or gets a warning; and a key with a warning changes nothing.
+ *
+ * For each key, the test draws scenarios until it finds one in which the key has an effect.  Then it gives each other
+ * key of the section that is a choice each of its values: the effect must remain, or there must be a warning.  This
+ * second part needs `-m slow` or CHOICES=1.
+ * `-p /keys/protocol/flood` tests one kind, `-p /keys/protocol/flood/hop-limit` one key. */
+#include "combinations/models.h"
+
+/* Settings without which a key acts too rarely to be found by chance: the end of the test's path, and the settings. */
+static const char *const hints[][2] = {
+    { "protocol/over-idle", "protocol.over=connection;workload.w.size=100 kB;workload.w.interval=1500 ms;"
+                            "workload.w.publications=3" },
+    { "network/connection-timeout", "protocol.over=connection;failure.p.kind=partition;failure.p.until=6 s" },
+    { "record/stress", "network.latency=waxman(20, 20 ms)" },
+    { "zmq/verbose", "zmq.a.type=XPUB;zmq.b.type=SUB;zmq.b.processes=s, m;zmq.a.connect=s.b, m.b;zmq.b.bind=s.b, m.b;"
+                     "consumer.n.processes=c;consumer.n.from=a" },
+    { "exchange/auto-delete", "amqp-queue.b.q.expires=300 ms;consumer.r.start=3 s;consumer.t.start=3 s" },
+    { "consumer/priority", "consumer.r.mode=push;consumer.t.mode=push" },
+    { "rpc-client/priority", "rpc.a.discipline=priority" },
+    { "broker/store-latency", "producer.p.persistent=yes;producer.p.confirm=yes" },
+};
+
+/* Keys that other tests cover, because they need files, other sections or several runs, or always get a warning. */
+static const char elsewhere[] =
+    "scenario/title scenario/replications scenario/first-replication scenario/precision scenario/precision-metric "
+    "scenario/replications-max scenario/run-on scenario/transport scenario/agents scenario/strict-rfc "
+    "scenario/drain broker/port mq-queue/usage zmq/linger socket-server/type socket-client/type "
+    "socket-client/time-wait "
+    "network/routing network/heal network/convergence record/sequence failure/partition/speed failure/churn/format "
+    "failure/churn/origin failure/churn/window failure/churn/speed failure/churn/mapping";
+
+typedef struct {
+    const char *type;           /* such as "failure" */
+    const char *section;        /* such as "failure.a"; NULL: any section of a communication model */
+    const Variant *kind;        /* NULL for the keys that all kinds have */
+    const Param *params, *key;
+} Subject;
+
+typedef enum { REFUSAL, SILENCE, WARNING, EFFECT } Outcome;
+
+/* Returns the rows of a run, without remarks and what failures only repeat from their keys.  Free the text. */
+static char *rows_of(const Plan *plan)
+{
+    Recording recording = world_recording(plan->scenarios[0], 0, false);
+    uint64_t seed = random_replication_seed(plan->seed, 0);
+    g_autoptr(RunResult) result = world_run(plan->scenarios[0], seed, &recording, NULL);
+    if (!result) return g_strdup("refused");
+    g_array_set_size(result->remarks, 0);
+    g_array_set_size(result->events, 0);
+    for (guint i = result->metrics->len; i-- > 0;)
+        if (g_str_has_prefix(g_array_index(result->metrics, MetricRow, i).name, "failure_"))
+            g_array_remove_index(result->metrics, i);
+    return result_rows(result);
+}
+
+/* `key` has the form section.key or section.NAME.key. */
+static bool warns_about(const Plan *plan, const char *key)
+{
+    const char *last = strrchr(key, '.'), *first = strchr(key, '.');
+    g_autofree char *wanted = g_strdup_printf("[%.*s%s%.*s] %s: has no effect", (int)(first - key), key,
+                                              first < last ? " " : "", (int)MAX(last - first - 1, 0), first + 1,
+                                              last + 1);
+    for (char *const *warning = plan->warnings; *warning; warning++)
+        if (strstr(*warning, wanted)) return true;
+    return false;
+}
+
+/* Gives the key up to three values.  Fails if one of them has an effect although there is a warning. */
+static Outcome change_key(Draft *draft, const char *key, const Param *param)
+{
+    g_autoptr(Plan) plan = draft_plan(draft);
+    g_autoptr(GHashTable) tried = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    g_autofree char *rows = NULL;
+    Outcome outcome = REFUSAL;
+    for (int i = 0; plan && i < 3 && outcome < WARNING; i++) {
+        guint before = draft->sets->len;
+        g_autofree char *value = draw_value(draft, param);
+        if (!g_hash_table_add(tried, g_strdup(value))) continue;
+        draft_set(draft, "%s=%s", key, value);
+        g_autoptr(Plan) changed = draft_plan(draft);
+        if (changed) {
+            culprit_set(draft);
+            if (!rows) rows = rows_of(plan);
+            g_autofree char *other = rows_of(changed);
+            bool differs = strcmp(rows, other) != 0;
+            if (differs && warns_about(changed, key)) g_error("%s has an effect, but a warning denies it", key);
+            outcome = differs ? EFFECT : warns_about(changed, key) ? WARNING : SILENCE;
+        }
+        draft_undo(draft, before);
+    }
+    return outcome;
+}
+
+static bool is_type(const Subject *subject, const char *type) { return strcmp(subject->type, type) == 0; }
+
+static void apply_hints(Draft *draft)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(hints); i++)
+        if (g_str_has_suffix(g_test_get_path(), hints[i][0])) draw_step(draft, 1, hints[i][1]);
+}
+
+/* Draws a scenario of a communication model.  Returns one of its sections of the subject's type, or NULL.  Free it. */
+static char *draw_model_context(Draft *draft, const Subject *subject)
+{
+    const Outline *outline = draw_outline(draft, subject->type);
+    if (!outline) g_error("no outline in models.h has a section [%s]", subject->type);
+    draft->density /= 4;
+    draw_models(draft, outline);
+    apply_hints(draft);
+    g_autoptr(Plan) plan = draft_plan(draft);
+    const Part *found = NULL;
+    for (guint i = 0, count = 0; i < plan->scenarios[0]->models->len; i++) {
+        const Part *part = plan->scenarios[0]->models->pdata[i];
+        if (is_type(subject, part->variant->name) && below(draft, ++count) == 0) found = part;
+    }
+    return found ? g_strconcat(subject->type, ".", found->name, NULL) : NULL;
+}
+
+/* Draws a scenario that has the subject's section, and usually some trouble that the keys can react to. */
+static bool draw_context(Draft *draft, const Subject *subject, uint32_t attempt)
+{
+    if (!draw_core(draft, is_type(subject, "overlay") ? subject->kind : NULL,
+                   is_type(subject, "protocol") ? subject->kind : NULL))
+        return false;
+    if (!subject->kind || attempt % 4 == 3) draw_surroundings(draft);
+    else draw_step(draft, 0.5, "network.loss=20 %|network.loss=5 %;overlay.join=uniform(0 s, 5 s)");
+    if (is_type(subject, "link")) draw_step(draft, 1, "link.0-1.loss=30 %|link.0-1.latency=9 ms");
+    if (is_type(subject, "group")) draw_step(draft, 1, "group.g.members=0..7;workload.w.group=g");
+    if (is_type(subject, "failure") && !draw_section(draft, subject->section, subject->kind, subject->key))
+        return false;
+    draw_step(draft, 0.7, "failure.t.kind=crash;failure.t.fraction=30 %;failure.t.at=3100 ms;failure.t.spare=source|"
+                          "failure.t.kind=churn;failure.t.session=exponential(6 s);failure.t.downtime=1 s;"
+                          "failure.t.spare=source");
+    apply_hints(draft);
+    return true;
+}
+
+/* Changes the key to up to three values.  `forced` is a text "key=value" that is added to the section, or NULL. */
+static Outcome try_key(Draft *draft, const Subject *subject, const char *forced)
+{
+    g_autofree char *key = g_strconcat(subject->section, ".", subject->key->name, NULL);
+    guint before = draft->sets->len;
+    if (forced) draft_set(draft, "%s.%s", subject->section, forced);
+    Outcome outcome = change_key(draft, key, subject->key);
+    draft_undo(draft, before);
+    return outcome;
+}
+
+/* Returns the settings that give another key of the section each of its choices. */
+static GPtrArray *sibling_choices(const Subject *subject)
+{
+    GPtrArray *sets = g_ptr_array_new_with_free_func(g_free);
+    for (const Param *p = subject->params; p->type; p++) {
+        if (p == subject->key || (p->type != PARAM_CHOICE && p->type != PARAM_BOOL)) continue;
+        /* Runs on sockets are not repeatable, and a channel that nobody starts does nothing. */
+        if (strcmp(p->name, "run-on") == 0 || (is_type(subject, "channel") && strcmp(p->name, "start") == 0)) continue;
+        g_auto(GStrv) choices = g_strsplit(p->type == PARAM_BOOL ? "yes|no" : p->choices, "|", -1);
+        for (char **c = choices; *c; c++)
+            g_ptr_array_add(sets, g_strdup_printf("%s=%.*s", p->name, (int)strcspn(*c, "("), *c));
+    }
+    return sets;
+}
+
+static void key_has_effect(gconstpointer data)
+{
+    enum { ATTEMPTS = 1500 };
+    Subject drawn = *(const Subject *)data, *subject = &drawn;
+    bool of_model = !subject->section;
+    g_autoptr(GPtrArray) open = g_test_slow() || g_getenv("CHOICES") ? sibling_choices(subject) : g_ptr_array_new();
+    bool found = false;
+    for (uint32_t attempt = 0; attempt < ATTEMPTS && (!found || open->len); attempt++) {
+        uint32_t nodes = attempt % 3 == 2 ? 40 : 14;
+        g_auto(Draft) draft = draft_new(g_test_get_path(), attempt, nodes, attempt % 2 ? 0.6 : 0.3);
+        g_autofree char *section = of_model ? draw_model_context(&draft, subject) : NULL;
+        if (of_model) subject->section = section;
+        if (of_model ? !section : !draw_context(&draft, subject, attempt)) continue;
+        if (try_key(&draft, subject, NULL) != EFFECT) continue;
+        found = true;
+        for (guint i = open->len; i-- > 0;)
+            if (try_key(&draft, subject, open->pdata[i]) != SILENCE) g_ptr_array_remove_index(open, i);
+    }
+    if (!found) g_test_fail_printf("no effect in %d scenarios; if it needs a rare situation, add a hint", ATTEMPTS);
+    for (guint i = 0; found && i < open->len; i++)
+        g_test_fail_printf("no effect and no warning with %s; add it to KEY_CONDITIONS", (char *)open->pdata[i]);
+}
+
+static void add_keys(const char *type, const char *section, const Variant *kind, const Param *params)
+{
+    for (const Param *p = params; p && p->type; p++) {
+        g_autofree char *name = g_strjoin("/", type, kind ? kind->name : p->name, kind ? p->name : NULL, NULL);
+        if (p->type == PARAM_TEXT || p->type == PARAM_FILE || is_listed(elsewhere, name)) continue;
+        g_autofree char *path = g_strconcat("/keys/", name, NULL);
+        Subject subject = { type, section, kind, params, p };
+        g_test_add_data_func_full(path, g_memdup2(&subject, sizeof subject), key_has_effect, g_free);
+    }
+}
+
+int main(int argc, char **argv)
+{
+    static const char *const sections[][2] = {
+        { "scenario", "scenario" }, { "record", "record" }, { "network", "network" }, { "link", "link.0-1" },
+        { "overlay", "overlay" }, { "protocol", "protocol" }, { "group", "group.g" }, { "workload", "workload.w" },
+        { "failure", "failure.a" },
+    };
+    g_test_init(&argc, &argv, NULL);
+    g_test_set_nonfatal_assertions();
+    for (size_t s = 0; s < G_N_ELEMENTS(sections); s++) {
+        const SectionKind *type = section_kind(sections[s][0]);
+        const Category *category = type->kind ? category_of(type->name) : NULL;
+        add_keys(type->name, sections[s][1], NULL, type->params);
+        for (guint i = 0; category && category->variants[i]; i++)
+            if (can_draw(category, category->variants[i]))
+                add_keys(type->name, sections[s][1], category->variants[i], category->variants[i]->params);
+    }
+    for (const SectionKind *type = section_kinds(); type->name; type++)
+        if (type->model) add_keys(type->name, NULL, NULL, type->params);
+    return g_test_run();
+}
