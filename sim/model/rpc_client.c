@@ -72,7 +72,7 @@ KEY_CONDITIONS(client_params,
     { "initial-backoff max-backoff backoff-multiplier jitter retryable", "max-attempts != 1" },
     { "retry-interval checks-incarnation", "rpc.transport = datagram" },
     { "retry-interval", "rpc.semantics != maybe" },
-    { "wait-for-ready", "rpc.transport = stream" },
+    { "wait-for-ready", "rpc.transport = stream and reissue = none" },
     { "priority", "rpc.discipline != fifo" })
 
 /* Returns the status with this name, or -1. */

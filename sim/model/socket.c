@@ -41,6 +41,8 @@ static const Param server_params[] = {
 KEY_CONDITIONS(server_params,
     { "backlog on-overflow accept-delay threads", "type = stream" },
     { "congestion linger user-timeout keepalive time-wait", "type = stream" },
+    { "sndbuf congestion", "answer != none" },
+    { "time-wait", "reuse-address = no" },
     { "answer-size", "answer = at-end" })
 
 /* ---- keys of both sections ---- */

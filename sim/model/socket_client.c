@@ -49,6 +49,7 @@ static const Param client_params[] = {
 
 KEY_CONDITIONS(client_params,
     { "syn-retries rto congestion linger user-timeout keepalive time-wait", "type = stream" },
+    { "wait-for-end", "half-close = no" },
     { "receive-timeout", "socket-server.answer != none or half-close = yes or wait-for-end = yes" })
 
 /* ---- checks ---- */

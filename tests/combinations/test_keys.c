@@ -16,6 +16,7 @@ static const char *const hints[][2] = {
     { "zmq/verbose", "zmq.a.type=XPUB;zmq.b.type=SUB;zmq.b.processes=s, m;zmq.a.connect=s.b, m.b;zmq.b.bind=s.b, m.b;"
                      "consumer.n.processes=c;consumer.n.from=a" },
     { "exchange/auto-delete", "amqp-queue.b.q.expires=300 ms;consumer.r.start=3 s;consumer.t.start=3 s" },
+    { "zmq/rcvhwm", "zmq.a.type=PUB;zmq.b.type=SUB;zmq.b.subscribe=*;producer.p.start=100 ms" },
     { "consumer/priority", "consumer.r.mode=push;consumer.t.mode=push" },
     { "rpc-client/priority", "rpc.a.discipline=priority" },
     { "broker/store-latency", "producer.p.persistent=yes;producer.p.confirm=yes" },
@@ -26,7 +27,7 @@ static const char elsewhere[] =
     "scenario/title scenario/replications scenario/first-replication scenario/precision scenario/precision-metric "
     "scenario/replications-max scenario/run-on scenario/transport scenario/agents scenario/strict-rfc "
     "scenario/drain broker/port mq-queue/usage zmq/linger socket-server/type socket-client/type "
-    "socket-client/time-wait "
+    "socket-client/time-wait socket-server/linger "
     "network/routing network/heal network/convergence record/sequence failure/partition/speed failure/churn/format "
     "failure/churn/origin failure/churn/window failure/churn/speed failure/churn/mapping";
 
@@ -43,6 +44,7 @@ typedef enum { REFUSAL, SILENCE, WARNING, EFFECT } Outcome;
 static char *rows_of(const Plan *plan)
 {
     Recording recording = world_recording(plan->scenarios[0], 0, false);
+    recording.series &= strstr(g_test_get_path(), "/record/") != NULL;      /* saves time */
     uint64_t seed = random_replication_seed(plan->seed, 0);
     g_autoptr(RunResult) result = world_run(plan->scenarios[0], seed, &recording, NULL);
     if (!result) return g_strdup("refused");
