@@ -155,6 +155,8 @@ bool param_read(const Param *param, const char *text, const char *directory, voi
     void *field = (char *)config + param->offset;
     if (is_absent(param, text)) return set_absent(param, field), true;
     if (!*text) return error_set(error, SIM_ERROR_SYNTAX, "value missing");
+    if (param->type == PARAM_SIZE && param->choices && g_ascii_strcasecmp(text, param->choices) == 0)
+        return set_absent(param, field), true;          /* a word such as "auto" */
     switch (param->type) {
     case PARAM_COUNT: case PARAM_WHOLE: return read_count(param, text, field, error);
     case PARAM_NUMBER: case PARAM_SHARE: case PARAM_RATE: return read_double(param, text, field, error);
@@ -261,6 +263,7 @@ const Param *params_find(const Param *params, const char *name)
 
 char *param_type_text(const Param *param)
 {
+    if (param->type == PARAM_SIZE && param->choices) return g_strconcat("size or ", param->choices, NULL);
     static const char *const words[] = {
         [PARAM_COUNT] = "whole number", [PARAM_WHOLE] = "whole number", [PARAM_NUMBER] = "number",
         [PARAM_SHARE] = "share", [PARAM_RATE] = "rate", [PARAM_BOOL] = "yes or no",

@@ -35,6 +35,7 @@ static const Param server_params[] = {
       "ignore|extermination|reincarnation|gentle|expiration(quantum)" },
     { "quantum", PARAM_DURATION, offsetof(RpcServerConfig, settings.quantum), "5 s", 1, 0x1p62,
       "with orphans = expiration: interval at which the client must confirm a running call", NULL },
+    TCP_KEYS(RpcServerConfig, settings.tuning, keepalive),
     MODEL_ROUTE(RpcServerConfig, settings.overlay),
     PARAM_END
 };
@@ -42,12 +43,14 @@ static const Param server_params[] = {
 KEY_CONDITIONS(server_params,
     { "semantics cache", "transport = datagram" },
     { "cache", "semantics = at-most-once" },
+    { "congestion user-timeout keepalive", "transport = stream" },
     { "quantum", "orphans = expiration" })
 
 static void server_check(void *data, const Keys *keys)
 {
     RpcServerConfig *config = data;
     config->port = 111;
+    tcp_keys_read(config->keepalive, &config->settings.tuning, keys);
     address_read(config->address, keys, &config->node, &config->port);
 }
 

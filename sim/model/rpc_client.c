@@ -10,7 +10,7 @@ typedef enum { LOOP_CLOSED, LOOP_OPEN } Loop;
 typedef enum { SPREAD_TURNS, SPREAD_ALL } Spread;
 
 typedef struct {
-    char *processes, *rpc, *method, *retryable;
+    char *processes, *rpc, *method, *retryable, *keepalive;
     Distribution arrivals;
     uint32_t calls, quorum, priority;
     SimTime start, deadline;
@@ -65,6 +65,7 @@ static const Param client_params[] = {
     { "reissue", PARAM_CHOICE, FIELD(reissue), "none", 0, 0,
       "repeat the last call when the server has restarted (needs transport = stream); if-acked: only a successful "
       "call; if-not-acked: only a failed call", "none|always|never|if-acked|if-not-acked" },
+    TCP_KEYS(Config, policy.tuning, keepalive),
     PARAM_END
 };
 
@@ -73,6 +74,7 @@ KEY_CONDITIONS(client_params,
     { "retry-interval checks-incarnation", "rpc.transport = datagram" },
     { "retry-interval", "rpc.semantics != maybe" },
     { "wait-for-ready", "rpc.transport = stream and reissue = none" },
+    { "congestion user-timeout keepalive", "rpc.transport = stream" },
     { "priority", "rpc.discipline != fifo" })
 
 /* Returns the status with this name, or -1. */
@@ -94,6 +96,7 @@ static void client_check(void *data, const Keys *keys)
                        "unknown status '%s'; use for example UNAVAILABLE or RESOURCE_EXHAUSTED", *name);
         else config->policy.retryable |= 1u << status;
     }
+    tcp_keys_read(config->keepalive, &config->policy.tuning, keys);
     if (config->quorum && config->spread != SPREAD_ALL)
         keys_fault(keys, "quorum", "not supported if 'spread' is turns; set spread = all");
     if (config->reissue && config->loop == LOOP_OPEN)
@@ -116,10 +119,14 @@ typedef struct {
     GPtrArray *targets;                 /* the servers; elements: RpcPlace * */
     Histogram *latency;                 /* latency of successful calls */
     uint64_t calls, statuses[RPC_STATUSES];
-    SimTime blocked;
+    SimTime blocked;                    /* time in calls, without those that block a process now */
+    GPtrArray *clients;                 /* elements: Client * */
+    const Ipc *ipc;
 } RpcClients;
 
 typedef struct {
+    Resource resource;                  /* must be the first member */
+    SimTime blocked_since;              /* start of the call for which the process waits; -1: none */
     RpcClients *all;
     RpcChannel **channels;              /* array with one channel per server; created when the process starts */
     uint32_t made, turn;
@@ -136,6 +143,17 @@ typedef struct {
     WaitList waiting;
     const Ipc *ipc;
 } PendingCall;
+
+static void unblock(Client *client, SimTime now)
+{
+    if (client->blocked_since >= 0) client->all->blocked += now - client->blocked_since;
+    client->blocked_since = -1;
+}
+
+static void client_ended(Resource *resource, ProcessEnd why)
+{
+    unblock((Client *)resource, ipc_now(((Client *)resource)->all->ipc));
+}
 
 static void call_over(Client *client, RpcStatus status, SimTime began, SimTime now)
 {
@@ -180,10 +198,11 @@ static void call(Process *self, Client *client, bool wait)
     bool every = config->spread == SPREAD_ALL;
     RpcChannel *channel = client->channels[client->turn++ % all->targets->len];
     all->calls++;
+    client->blocked_since = now;
     if (wait && !every) {
         RpcStatus status = rpc_call(channel, &request, NULL);
         call_over(client, status, now, process_now(self));
-        all->blocked += process_now(self) - now;
+        unblock(client, process_now(self));
         return;
     }
     PendingCall *pending = g_rc_box_new(PendingCall);
@@ -201,7 +220,7 @@ static void call(Process *self, Client *client, bool wait)
     bool waits = wait && !pending->over;
     g_rc_box_release(pending);
     if (waits) (void)process_wait(self, &pending->waiting, -1);
-    all->blocked += process_now(self) - now;
+    unblock(client, process_now(self));
 }
 
 /* Waits for a restart of the server, and then repeats the last call if the key `reissue` requires it.  Waits until the
@@ -218,6 +237,15 @@ static void reissue(Process *self, Client *client, SimTime due)
         call(self, client, true);
 }
 
+/* What the client does not set itself, it takes from the server, so that [rpc] tunes both ends of a connection. */
+static StreamTuning tuning_of(const StreamTuning *own, const StreamTuning *server)
+{
+    StreamTuning tuning = own->idle ? *own : *server;
+    tuning.congestion = own->congestion ? own->congestion : server->congestion;
+    tuning.user_timeout = own->user_timeout > 0 ? own->user_timeout : server->user_timeout;
+    return tuning;
+}
+
 static RpcPolicy policy_of(const Config *config, const char *name, const RpcServerConfig *server)
 {
     RpcPolicy policy = config->policy;
@@ -227,6 +255,7 @@ static RpcPolicy policy_of(const Config *config, const char *name, const RpcServ
     policy.wait_for_ready |= config->reissue != REISSUE_NONE;
     policy.idempotent = server->idempotent;
     policy.logs_calls = server->settings.orphans == ORPHANS_EXTERMINATED;
+    policy.tuning = tuning_of(&config->policy.tuning, &server->settings.tuning);
     policy.overlay = server->settings.overlay;
     return policy;
 }
@@ -236,6 +265,8 @@ static void run_client(Process *self, void *argument)
     Client *client = argument;
     const RpcClients *all = client->all;
     const Config *config = all->config;
+    client->resource = (Resource){ .end = client_ended };
+    process_owns(self, &client->resource);
     process_sleep(self, config->start);
     for (guint i = 0; i < all->targets->len; i++)
         client->channels[i] = rpc_dial(self, ((RpcPlace *)all->targets->pdata[i])->at, &all->policy);
@@ -258,7 +289,8 @@ static void *build(const ModelSection *section, ModelScope *scope)
     const Config *config = section->config;
     RpcClients *all = model_new0(scope, RpcClients);
     *all = (RpcClients){ .config = config, .targets = ipc_list(model_ipc(scope), NULL),
-                         .latency = model_histogram(scope) };
+                         .latency = model_histogram(scope), .clients = ipc_list(model_ipc(scope), NULL),
+                         .ipc = model_ipc(scope) };
     g_auto(GStrv) list = parse_list(config->rpc);
     for (char **name = list; *name; name++) {
         const RpcServed *served = model_built(scope, "rpc", *name);
@@ -269,7 +301,8 @@ static void *build(const ModelSection *section, ModelScope *scope)
     for (guint i = 0; i < programs->len; i++) {
         Client *client = model_new0(scope, Client);
         *client = (Client){ .all = all, .channels = ipc_new0(model_ipc(scope), RpcChannel *, all->targets->len + 1),
-                            .random = model_process_random(scope, i) };
+                            .random = model_process_random(scope, i), .blocked_since = -1 };
+        g_ptr_array_add(all->clients, client);
         program_thread(programs->pdata[i], section->name, run_client, client);
     }
     return all;
@@ -280,6 +313,7 @@ static void report(void *built, ModelScope *scope)
     const RpcClients *all = built;
     const uint64_t *ended = all->statuses;
     uint64_t over = 0;
+    for (guint i = 0; i < all->clients->len; i++) unblock(all->clients->pdata[i], model_end(scope));
     for (int status = 0; status < RPC_STATUSES; status++) over += ended[status];
     model_value(scope, "rpc_calls", (double)all->calls);
     model_ratio(scope, "rpc_success_ratio", (double)ended[RPC_OK], (double)all->calls);

@@ -3,9 +3,10 @@
 #pragma once
 #include "ipc/rpc/rpc.h"
 #include "model/model.h"
+#include "model/tcp_keys.h"
 
 typedef struct {
-    char *server, *address;
+    char *server, *address, *keepalive;
     uint32_t port, node;                /* parts of `address`; node is NODE_NONE without an address */
     bool idempotent;
     Distribution service;

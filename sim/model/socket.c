@@ -50,17 +50,7 @@ KEY_CONDITIONS(server_params,
 void socket_keys_read(SocketKeys *config, const Keys *keys)
 {
     if (config->type) config->type = 1;                 /* "datagram" and "dgram" have the same meaning */
-    if (!config->keepalive) return;
-    g_auto(GStrv) part = g_strsplit(config->keepalive, "/", -1);
-    uint64_t probes = 0;
-    bool right = g_strv_length(part) == 3 && parse_duration(g_strstrip(part[0]), &config->idle, NULL) &&
-                 parse_duration(g_strstrip(part[1]), &config->interval, NULL) &&
-                 parse_count(g_strstrip(part[2]), &probes, NULL);
-    if (!right || config->idle <= 0 || config->interval <= 0 || probes < 1 || probes > 127)
-        keys_fault(keys, "keepalive",
-                   "invalid value '%s'; write IDLE/INTERVAL/PROBES, for example 2 h/75 s/9 (1 to 127 probes)",
-                   config->keepalive);
-    config->probes = (uint32_t)MIN(probes, 127);
+    tcp_keys_read(config->keepalive, &config->tuning, keys);
 }
 
 int socket_keys_open(const SocketKeys *keys, Process *self)
@@ -69,15 +59,15 @@ int socket_keys_open(const SocketKeys *keys, Process *self)
     socket_set(self, fd, SOCKET_SNDBUF, (int64_t)keys->sndbuf);
     socket_set(self, fd, SOCKET_RCVBUF, (int64_t)keys->rcvbuf);
     socket_set(self, fd, SOCKET_LINGER, keys->linger);
-    if (keys->user_timeout > 0) socket_set(self, fd, SOCKET_USER_TIMEOUT, keys->user_timeout);
+    if (keys->tuning.user_timeout > 0) socket_set(self, fd, SOCKET_USER_TIMEOUT, keys->tuning.user_timeout);
     socket_set(self, fd, SOCKET_TIME_WAIT, keys->time_wait);
     socket_set(self, fd, SOCKET_OVERLAY, keys->route);
-    socket_set(self, fd, SOCKET_CONGESTION, keys->congestion);
-    if (!keys->idle) return fd;
+    socket_set(self, fd, SOCKET_CONGESTION, keys->tuning.congestion);
+    if (!keys->tuning.idle) return fd;
     socket_set(self, fd, SOCKET_KEEPALIVE, 1);
-    socket_set(self, fd, SOCKET_KEEPIDLE, keys->idle);
-    socket_set(self, fd, SOCKET_KEEPINTVL, keys->interval);
-    socket_set(self, fd, SOCKET_KEEPCNT, keys->probes);
+    socket_set(self, fd, SOCKET_KEEPIDLE, keys->tuning.idle);
+    socket_set(self, fd, SOCKET_KEEPINTVL, keys->tuning.interval);
+    socket_set(self, fd, SOCKET_KEEPCNT, keys->tuning.probes);
     return fd;
 }
 

@@ -3,16 +3,15 @@
 #pragma once
 #include "ipc/socket/socket.h"
 #include "model/model.h"
+#include "model/tcp_keys.h"
 
 /* Socket options of [socket-server NAME] and [socket-client NAME]. */
 typedef struct {
-    int type, congestion, route;
+    int type, route;
     uint64_t sndbuf, rcvbuf;
-    SimTime linger, user_timeout, time_wait;
+    SimTime linger, time_wait;
     char *keepalive;
-    SimTime idle;                       /* first part of `keepalive`: idle time before the first probe; 0: off */
-    SimTime interval;                   /* second part of `keepalive`: time between two probes */
-    uint32_t probes;                    /* third part of `keepalive`: number of probes */
+    StreamTuning tuning;
 } SocketKeys;
 
 /* Scenario parameters for the socket options.  The type Config must have a member `keys` of type SocketKeys. */
@@ -21,15 +20,10 @@ typedef struct {
       "stream or datagram (also written dgram)", "stream|datagram|dgram" }, \
     { "sndbuf", PARAM_SIZE, offsetof(Config, keys.sndbuf), "208 KiB", 1, 0x1p40, "size of the send buffer", NULL }, \
     { "rcvbuf", PARAM_SIZE, offsetof(Config, keys.rcvbuf), "208 KiB", 1, 0x1p40, "size of the receive buffer", NULL }, \
-    { "congestion", PARAM_CHOICE, offsetof(Config, keys.congestion), "none", 0, 0, \
-      "congestion control of the data sent: none (only the buffers limit it), Reno or CUBIC", "none|reno|cubic" }, \
+    TCP_KEYS(Config, keys.tuning, keys.keepalive), \
     { "linger", PARAM_DURATION, offsetof(Config, keys.linger), "off", 0, 0x1p62, \
       "maximum time that close() waits for the last acknowledgement; 0 s: reset the connection; off: do not " \
       "wait", NULL }, \
-    { "user-timeout", PARAM_DURATION, offsetof(Config, keys.user_timeout), "off", 1, 0x1p62, \
-      "maximum time without an acknowledgement before the connection fails; off: 15 retransmissions", NULL }, \
-    { "keepalive", PARAM_TEXT, offsetof(Config, keys.keepalive), "off", 0, 0, \
-      "TCP keepalive as IDLE/INTERVAL/PROBES, for example 2 h/75 s/9", NULL }, \
     { "time-wait", PARAM_DURATION, offsetof(Config, keys.time_wait), "0 s", 0, 0x1p62, \
       "time for which the side that closes first keeps its port reserved", NULL }, \
     MODEL_ROUTE(Config, keys.route)

@@ -44,6 +44,8 @@ static const Param producer_params[] = {
       "the broker returns messages that reach no queue", NULL },
     { "confirm", PARAM_BOOL, offsetof(ProducerConfig, options.confirm), "no", 0, 0,
       "the broker confirms each message", NULL },
+    { "wait-for-confirm", PARAM_BOOL, offsetof(ProducerConfig, options.wait), "no", 0, 0,
+      "send the next message only after the broker has confirmed the last one", NULL },
     { "resend-unconfirmed", PARAM_BOOL, offsetof(ProducerConfig, options.resend), "no", 0, 0,
       "resend unconfirmed messages after a reconnection", NULL },
     { "start", PARAM_DURATION, offsetof(ProducerConfig, start), "0 s", 0, 0x1p62,
@@ -55,7 +57,7 @@ KEY_CONDITIONS(producer_params,
     { "persistent priority ttl", "it uses no ZeroMQ socket or consumer.forward is set" },
     { "headers", "it uses an AMQP broker or consumer.forward is set" },
     { "topics keys", "it uses an AMQP broker or it uses a ZeroMQ socket and zmq.type = PUB|XPUB|ROUTER" },
-    { "mandatory confirm resend-unconfirmed", "it uses an AMQP broker" })
+    { "mandatory confirm wait-for-confirm resend-unconfirmed", "it uses an AMQP broker" })
 
 typedef struct {
     char *processes, *from, *forward;
@@ -87,6 +89,9 @@ static const Param consumer_params[] = {
       "maximum number of unacknowledged messages; 0: no limit", NULL },
     { "service-time", PARAM_DURATION_LAW, offsetof(ConsumerConfig, service), "0 s", 0, 0,
       "processing time per message", NULL },
+    { "heartbeats", PARAM_CHOICE, offsetof(ConsumerConfig, options.mute_when_busy), "always", 0, 0,
+      "always: a second thread sends the heartbeats; when-idle: the consumer has one thread and sends none while it is "
+      "busy with a message, so the broker may close the connection", "always|when-idle" },
     { "reject-rate", PARAM_SHARE, offsetof(ConsumerConfig, reject), "0", 0, 1, "share of messages to reject", NULL },
     { "requeue", PARAM_BOOL, offsetof(ConsumerConfig, requeue), "no", 0, 0,
       "return rejected messages to the queue instead of dropping them", NULL },
@@ -104,8 +109,9 @@ KEY_CONDITIONS(consumer_params,
     { "poll", "mode = poll or it uses an AMQP broker and mode = get" },
     { "ack requeue", "it uses no ZeroMQ socket" },
     { "requeue", "reject-rate is set and ack != auto" },
-    { "prefetch priority", "it uses an AMQP broker" },
+    { "prefetch priority heartbeats", "it uses an AMQP broker" },
     { "prefetch", "mode = push|notify or broker.protocol = amqp-0-9-1" },
+    { "heartbeats", "service-time is set" },
     { "priority", "mode = push|notify" })
 
 static void producer_check(void *data, const Keys *keys)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/condition.h"
+#include "model/tcp_keys.h"
 
 const Param zmq_params[] = {
     { "processes", PARAM_TEXT, offsetof(ZmqConfig, processes), "", 0, 0,
@@ -23,9 +24,12 @@ const Param zmq_params[] = {
     { "rcvhwm", PARAM_COUNT, offsetof(ZmqConfig, options.rcvhwm), "1000", 0, 4e9,
       "receive high-water mark: maximum unread messages per peer; 0: no limit", NULL },
     { "sndbuf", PARAM_SIZE, offsetof(ZmqConfig, options.sndbuf), "212992 B", 1, 0x1p40,
-      "send buffer of each connection", NULL },
+      "size of the send buffer of each connection, or auto: it grows up to 4 MiB, as libzmq's does by default on Linux",
+      "auto" },
     { "rcvbuf", PARAM_SIZE, offsetof(ZmqConfig, options.rcvbuf), "212992 B", 1, 0x1p40,
-      "receive buffer of each connection", NULL },
+      "size of the receive buffer of each connection, or auto: it grows with the speed of the reader from 128 KiB to "
+      "6 MiB, as libzmq's does by default on Linux", "auto" },
+    TCP_KEYS(ZmqConfig, options.tuning, keepalive),
     { "linger", PARAM_DURATION, offsetof(ZmqConfig, options.linger), "off", 0, 0x1p62,
       "maximum time for which a closed socket still sends its queued messages; off: no limit", NULL },
     { "immediate", PARAM_BOOL, offsetof(ZmqConfig, options.immediate), "no", 0, 0,
@@ -146,6 +150,7 @@ void zmq_check_keys(void *data, const Keys *keys)
 {
     ZmqConfig *config = data;
     config->processes_key = processes_read(keys, &config->processes, &config->process);
+    tcp_keys_read(config->keepalive, &config->options.tuning, keys);
     if (!config->heartbeat) return;
     g_auto(GStrv) parts = g_strsplit(config->heartbeat, "/", -1);
     g_autoptr(GError) error = NULL;

@@ -5,7 +5,7 @@
 #include "model/model.h"
 
 typedef struct {
-    char *processes, *process, *bind, *connect, *subscribe, *heartbeat, *routing_id;
+    char *processes, *process, *bind, *connect, *subscribe, *heartbeat, *routing_id, *keepalive;
     int type;
     uint64_t reply;
     ZeromqOptions options;

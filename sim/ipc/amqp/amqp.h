@@ -108,6 +108,8 @@ int amqp_connect(Process *self, Address broker, const AmqpSettings *settings, Am
 
 /* Closes and frees the connection and its channels.  If the connection is still open, waits for the broker. */
 void amqp_close(AmqpConnection *connection);
+/* While a client with a single thread is busy, it sends no heartbeats. */
+void amqp_busy(AmqpConnection *connection, bool busy);
 bool amqp_is_open(const AmqpConnection *connection);
 int amqp_code(const AmqpConnection *connection);    /* reply code if the broker closed the connection; else 0 */
 int amqp_error(const AmqpConnection *connection);   /* why the connection was lost, such as IPC_ECONNRESET; else 0 */

@@ -164,6 +164,14 @@ void amqp_close(AmqpConnection *connection)
     end(&connection->resource, PROCESS_EXITED);
 }
 
+void amqp_busy(AmqpConnection *connection, bool busy)
+{
+    AmqpHeartbeat *heartbeat = &connection->heartbeat;
+    bool overdue = heartbeat->timeout > 1 && heartbeat->sent + heartbeat->timeout / 2 <= ipc_now(connection->amqp->ipc);
+    if (heartbeat->mute && !busy && overdue && connection->open) send_heartbeat(connection);
+    heartbeat->mute = busy;
+}
+
 bool amqp_is_open(const AmqpConnection *connection) { return connection->open; }
 int amqp_code(const AmqpConnection *connection) { return connection->code; }
 int amqp_error(const AmqpConnection *connection) { return connection->error; }

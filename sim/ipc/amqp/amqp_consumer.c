@@ -105,12 +105,14 @@ static int consumer_take(void *handle, Taken *taken)
     *taken = (Taken){ ipc_message_hold(delivery.message), delivery.tag, delivery.redelivered };
     amqp_delivery_clear(&delivery);
     if (automatic) (void)renew_credit(consumer);
+    amqp_busy(consumer->connection, consumer->options.mute_when_busy);
     return 0;
 }
 
 static int consumer_settle(void *handle, const Taken *taken, bool done, bool requeue)
 {
     const ConsumerHandle *consumer = handle;
+    amqp_busy(consumer->connection, false);
     if (consumer->options.ack == TAKE_ACK_AUTO) return 0;
     int error = done ? amqp_ack(consumer->channel, taken->tag, false)
                      : amqp_reject(consumer->channel, taken->tag, requeue);

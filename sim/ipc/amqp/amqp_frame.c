@@ -130,8 +130,8 @@ static void send_if_idle(void *subject)
 {
     AmqpHeartbeat *heartbeat = subject;
     SimTime now = ipc_now(heartbeat->ipc), interval = heartbeat->timeout / 2;
-    if (heartbeat->sent + interval <= now) heartbeat->send(heartbeat->owner);
-    SimTime left = heartbeat->sent + interval - now;
+    if (heartbeat->sent + interval <= now && !heartbeat->mute) heartbeat->send(heartbeat->owner);
+    SimTime left = heartbeat->sent + interval > now ? heartbeat->sent + interval - now : interval;
     heartbeat->send_timer = ipc_after(heartbeat->ipc, heartbeat->host, left, send_if_idle, heartbeat);
 }
 

@@ -22,6 +22,7 @@ typedef struct {
     bool over;                  /* the producer has finished */
     WaitList changed;           /* `keeper` waits here for the last confirm, or the end of the channel */
     WaitList ready;             /* the producer waits here for a connection */
+    WaitList settled;           /* the producer waits here until no message is unconfirmed */
 } ProducerHandle;
 
 static bool is_done(const ProducerHandle *producer) { return producer->over && !producer->unconfirmed.length; }
@@ -46,6 +47,7 @@ static void confirmed(void *user, uint64_t number, bool multiple, bool stored)
         unconfirmed_free(open);
         g_queue_delete_link(&producer->unconfirmed, l);
     }
+    wait_list_wake_all(&producer->settled);
     if (is_done(producer)) wait_list_wake_all(&producer->changed);
 }
 
@@ -113,6 +115,7 @@ static void keep(Process *self, void *argument)
         if (!producer->options.resend) {
             producer->exchange->counts.given_up += producer->unconfirmed.length;
             g_queue_clear_full(&producer->unconfirmed, unconfirmed_free);
+            wait_list_wake_all(&producer->settled);
         }
         if (!is_done(producer)) process_sleep(self, RETRY);
     } while (!is_done(producer));
@@ -142,7 +145,7 @@ static void *producer_open(void *object, Process *thread, const OutletOptions *o
     g_autofree char *name = g_strconcat(process_name(thread), ".amqp", NULL);
     *producer = (ProducerHandle){ .of_thread.end = thread_ended, .of_keeper.end = keeper_ended, .exchange = object,
                                   .options = *options };
-    producer->options.confirm = options->confirm || options->resend;
+    producer->options.confirm = options->confirm || options->resend || options->wait;
     producer->keeper = process_spawn(process_ipc(thread), process_host(thread), name, keep, producer);
     process_owns(producer->keeper, &producer->of_keeper);
     process_owns(thread, &producer->of_thread);
@@ -177,6 +180,7 @@ static int producer_put(void *handle, IpcMessage *message, const char *key)
     Unconfirmed *open = g_new(Unconfirmed, 1);
     *open = (Unconfirmed){ number, g_intern_string(key), message };
     g_queue_push_tail(&producer->unconfirmed, open);
+    while (producer->options.wait && producer->unconfirmed.length) (void)process_wait(self, &producer->settled, -1);
     return 0;
 }
 

@@ -10,6 +10,7 @@ typedef struct {
     bool mandatory;             /* only for AMQP: the broker returns messages that it cannot route to a queue */
     bool confirm;               /* only for AMQP: the broker confirms each message */
     bool resend;                /* publish unconfirmed messages again after a reconnection */
+    bool wait;                  /* only for AMQP: put() returns when the message is confirmed, or given up */
 } OutletOptions;
 
 /* Functions that send messages to `object`, such as a queue.  Each thread opens its own handle, which is valid until
@@ -33,6 +34,7 @@ typedef struct {
     SimTime poll;               /* polling interval of TAKE_POLL, ns */
     uint32_t prefetch;          /* maximum number of unacknowledged messages; 0: no limit */
     uint32_t priority;
+    int mute_when_busy;         /* only for AMQP; 1: no heartbeats are sent between take() and settle() */
 } InletOptions;
 
 typedef struct { IpcMessage *message; uint64_t tag; bool redelivered; } Taken;

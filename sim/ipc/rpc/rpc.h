@@ -72,6 +72,7 @@ typedef struct {
     /* (optional) Executes the call after its service time.  Any result except RPC_OK is an error for the client. */
     RpcStatus (*work)(void *user, RpcExecution *execution);
     void *user;
+    StreamTuning tuning;
 } RpcServerSettings;
 
 /* Defaults: datagrams, at-most-once semantics, 64 replies in the cache, one thread, first come first served. */
@@ -129,6 +130,7 @@ typedef struct {
     bool checks_incarnation;        /* only over datagrams: calls fail if the server has restarted since the
                                      * channel was created */
     int overlay;
+    StreamTuning tuning;
 } RpcPolicy;
 
 /* Defaults: datagrams, a retransmission every second, and one attempt per call.  If `max_attempts` is set to more than

@@ -78,13 +78,28 @@ static uint32_t port_take(Streams *all, NodeId host)
     return at.port;
 }
 
+StreamOptions stream_tuned(const StreamTuning *tuning)
+{
+    StreamOptions options = stream_defaults;
+    options.congestion = (CongestionControl)tuning->congestion;
+    options.user_timeout = MAX(tuning->user_timeout, 0);
+    if (!tuning->idle) return options;
+    options.keepalive_idle = tuning->idle;
+    options.keepalive_interval = tuning->interval;
+    options.keepalive_probes = tuning->probes;
+    return options;
+}
+
 Connection *end_new(Streams *all, NodeId host, Address peer, const StreamOptions *options)
 {
     Connection *end = slot_take(all);
     *end = (Connection){ .all = all, .id = end->id, .closed_id = end->closed_id, .here = { host, options->port },
                          .peer = peer, .options = *options, .srtt = -1, .echo_at = -1,
                          .heard = ipc_now(all->ipc) };
-    if (!end->options.sndbuf) end->options.sndbuf = 212992;
+    end->sndbuf_grows = options->sndbuf == STREAM_AUTO;
+    end->rcvbuf_grows = options->rcvbuf == STREAM_AUTO;
+    if (end->rcvbuf_grows) end->options.rcvbuf = 131072;
+    if (!end->options.sndbuf || end->sndbuf_grows) end->options.sndbuf = 212992;
     if (!end->options.rcvbuf) end->options.rcvbuf = 212992;
     if (!end->options.rto) end->options.rto = SIM_S;
     if (!end->here.port) end->here.port = port_take(all, host);

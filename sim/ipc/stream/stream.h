@@ -11,7 +11,8 @@
  *
  * A lost record is retransmitted after three later records have arrived (fast retransmit), or when the
  * retransmission timeout expires.  This timeout is at least 200 ms, and doubles after each retransmission up to
- * 120 s.  Without congestion control, only the buffers of the two ends limit the data in flight.
+ * 120 s.  After a timeout, no new data is sent until the peer acknowledges some.  Without congestion control, only the
+ * buffers of the two ends limit the data in flight.
  *
  * To save events, most acknowledgements are not simulated as packets.  Without losses, data counts as acknowledged
  * one round trip and 40 ms after it was sent.  With congestion control, records are divided into packets of at most
@@ -56,7 +57,7 @@ typedef struct {
 typedef enum { CONGESTION_NONE, CONGESTION_RENO, CONGESTION_CUBIC } CongestionControl;
 
 typedef struct {
-    uint64_t sndbuf, rcvbuf;        /* buffer sizes in bytes; 0 selects the default of Linux (208 KiB) */
+    uint64_t sndbuf, rcvbuf;        /* buffer sizes in bytes, or STREAM_AUTO; 0: the default of Linux (208 KiB) */
     uint32_t syn_retries;           /* maximum retransmissions of a SYN; stream_defaults has 6 (127 s in total) */
     SimTime rto;                    /* initial retransmission timeout; 0 means 1 s */
     SimTime user_timeout;           /* maximum time without an acknowledgement; 0: fail after 15 retransmissions */
@@ -69,6 +70,21 @@ typedef struct {
 } StreamOptions;
 
 extern const StreamOptions stream_defaults;
+
+/* A buffer that grows as on Linux (tcp(7), tcp_wmem and tcp_rmem).  A send buffer doubles whenever it is half full,
+ * up to 4 MiB.  A receive buffer grows from 128 KiB to twice what is read in one round trip, up to 6 MiB. */
+#define STREAM_AUTO UINT64_MAX
+
+/* The options that libraries on top of connections pass on from their users.  All zero: the defaults. */
+typedef struct {
+    int congestion;                 /* a value of CongestionControl */
+    SimTime user_timeout;           /* 0 or less: none */
+    SimTime idle, interval;         /* of keepalive; `idle` is 0 without keepalive */
+    uint32_t probes;
+} StreamTuning;
+
+/* Returns stream_defaults with these changes. */
+StreamOptions stream_tuned(const StreamTuning *tuning);
 
 /* The listener queues at most `backlog` connections that are not accepted yet.  Further requests are dropped, or
  * reset if `overflow_resets` is set.

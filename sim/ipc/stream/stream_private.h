@@ -53,6 +53,7 @@ struct Connection {
     bool suspect;               /* true from the loss of a packet until all data up to `recover` is acknowledged */
     bool blocked;               /* true if queued data must wait because the window is full */
     bool asked;                 /* true if the user waits for free buffer space */
+    bool sndbuf_grows, rcvbuf_grows;
     const ConnectionUser *calls;
     void *user;
     StreamOptions options;
@@ -87,6 +88,8 @@ struct Connection {
     SimTime echo_sent;          /* when the peer sent the last segment that arrived in order */
     SimTime echo_at;            /* when the last segment arrived in order; -1: never */
     SimTime heard;
+    uint64_t read_lately;       /* bytes that the user has read since `read_since`, for a buffer that grows */
+    SimTime read_since;
     IpcTimer timer, keep_timer, wake_timer;
 };
 

@@ -18,6 +18,17 @@ static void tell_window(Connection *end)
 
 /* ---- delivery to the user ---- */
 
+/* Lets the receive buffer grow with the speed of the reader. */
+static void count_read(Connection *end, uint64_t bytes)
+{
+    enum { RCVBUF_MOST = 6 << 20 };
+    SimTime now = ipc_now(end->all->ipc);
+    if (!end->rcvbuf_grows) return;
+    if (now - end->read_since >= end->srtt) end->read_since = now, end->read_lately = 0;
+    end->read_lately += bytes;
+    end->options.rcvbuf = CLAMP(2 * end->read_lately, end->options.rcvbuf, RCVBUF_MOST);
+}
+
 static void deliver_unread(Connection *end)
 {
     uint64_t id = end->id;
@@ -25,6 +36,7 @@ static void deliver_unread(Connection *end)
     while (end->unread.first && !end->paused) {
         Segment *segment = segments_pop(&end->unread);
         end->unread_bytes -= segment->whole - end->head_read;
+        count_read(end, segment->whole - end->head_read);
         end->head_read = 0;
         void *content = end->calls->received ? g_steal_pointer(&segment->content) : NULL;
         uint32_t size = segment->whole;
@@ -91,6 +103,7 @@ void connection_read(Connection *end, uint32_t bytes)
     g_assert(head && bytes <= head->whole - end->head_read);
     end->head_read += bytes;
     end->unread_bytes -= bytes;
+    count_read(end, bytes);
     if (end->head_read == head->whole) {
         end->head_read = 0;
         segment_free(segments_pop(&end->unread), end->all);

@@ -3,6 +3,7 @@
 #include "ipc/stream/stream_private.h"
 
 static const SimTime ACK_DELAY = 40 * SIM_MS;
+enum { SNDBUF_MOST = 4 << 20 };
 
 void send_packet(Connection *end, SegmentKind kind, Segment *segment)
 {
@@ -101,6 +102,7 @@ static void split(Connection *end, uint32_t size)
  * segments while the window is small (RFC 9293, 3.8.6.2.1). */
 static bool fits(Connection *end)
 {
+    if (end->suspect && end->retries) return false;     /* after a timeout, only the retransmissions probe the path */
     if (end->congestion && end->queued.first->size > STREAM_SEGMENT) split(end, STREAM_SEGMENT);
     const Segment *first = end->queued.first;
     uint64_t edge = MIN(end->edge, congestion_edge(end)), window = edge > end->sequence ? edge - end->sequence : 0;
@@ -162,6 +164,8 @@ uint64_t connection_unsent(Connection *end)
 
 uint64_t connection_room(Connection *end)
 {
+    if (end->sndbuf_grows && connection_unsent(end) * 2 > end->options.sndbuf)
+        end->options.sndbuf = MIN(2 * MAX(end->options.sndbuf, connection_unsent(end)), SNDBUF_MOST);
     uint64_t bytes = connection_unsent(end), sndbuf = end->options.sndbuf, room = bytes < sndbuf ? sndbuf - bytes : 0;
     if (room * 2 < sndbuf && end->state == END_OPEN) {
         end->asked = true;

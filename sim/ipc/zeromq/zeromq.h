@@ -24,6 +24,7 @@
 #include "ipc/host/errors.h"
 #include "ipc/host/message.h"
 #include "ipc/host/process.h"
+#include "ipc/stream/stream.h"
 
 typedef struct ZeromqSocket ZeromqSocket;
 
@@ -43,7 +44,8 @@ typedef struct {
     SimTime heartbeat_ivl;              /* interval between pings; 0: no pings */
     SimTime heartbeat_timeout;          /* maximum time without traffic after a ping; 0: the same as heartbeat_ivl */
     SimTime heartbeat_ttl;              /* the peer disconnects after this time without traffic; 0: never */
-    uint64_t sndbuf, rcvbuf;            /* buffers of the connection, bytes; 0: default of the transport */
+    uint64_t sndbuf, rcvbuf;            /* buffers of the connection, as in StreamOptions */
+    StreamTuning tuning;
     int overlay;                        /* 1: route packets hop by hop along the overlay */
     bool immediate;                     /* queue messages only for established connections */
     bool conflate;                      /* keep only the newest message */

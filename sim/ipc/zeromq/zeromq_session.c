@@ -173,7 +173,7 @@ static const ConnectionUser calls = {
 
 static StreamOptions stream_options(const ZeromqSocket *socket)
 {
-    StreamOptions options = stream_defaults;
+    StreamOptions options = stream_tuned(&socket->options.tuning);
     options.sndbuf = socket->options.sndbuf;
     options.rcvbuf = socket->options.rcvbuf;
     options.overlay = socket->options.overlay;

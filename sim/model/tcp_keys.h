@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The keys that tune the connections of a section: congestion, user-timeout and keepalive. */
+#pragma once
+#include "core/param.h"
+#include "ipc/stream/stream.h"
+
+/* `tuning` is a StreamTuning in Config, and `text` a char * for the text of `keepalive`. */
+#define TCP_KEYS(Config, tuning, text) \
+    { "congestion", PARAM_CHOICE, offsetof(Config, tuning.congestion), "none", 0, 0, \
+      "congestion control of the data sent: none (only the buffers limit it), Reno or CUBIC", "none|reno|cubic" }, \
+    { "user-timeout", PARAM_DURATION, offsetof(Config, tuning.user_timeout), "off", 1, 0x1p62, \
+      "maximum time without an acknowledgement before the connection fails; off: 15 retransmissions", NULL }, \
+    { "keepalive", PARAM_TEXT, offsetof(Config, text), "off", 0, 0, \
+      "TCP keepalive as IDLE/INTERVAL/PROBES, for example 2 h/75 s/9", NULL }
+
+/* Reads the text of `keepalive`, which may be NULL. */
+void tcp_keys_read(const char *keepalive, StreamTuning *tuning, const Keys *keys);
