@@ -157,6 +157,7 @@ shows 0 '\(Pdb\) 111$' "breakpoint() works with --only" ring --only default:0:0 
 
 # interrupts WHAT: mine.py says "looping" and never returns
 interrupts() {
+    : > looping
     set -m                      # without job control, a program in the background ignores Ctrl-C
     "$BANYAN" run ring.ini --plugin mine.py --fresh > looping 2>&1 &
     set +m
