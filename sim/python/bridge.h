@@ -31,13 +31,13 @@ typedef struct {
 typedef struct {
     PyObject *object;           /* the instance of the user's class */
     PyTimer *timers;            /* list of the pending timers of this node */
-} State;
+} UserState;
 
 /* The callback that is running; all zero if there is none. */
 typedef struct {
     Node *node;
     Run *run;
-    State *state;
+    UserState *state;
 } NodeTurn;
 
 extern NodeTurn turn;

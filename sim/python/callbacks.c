@@ -24,7 +24,7 @@ static PyObject *value_of(ParamType type, const Value *value)
 }
 
 /* Executes the user's file again, so that this run has its own globals. */
-static bool session_begin(Run *run, const Config *config, uint64_t seed)
+static bool session_begin(Run *run, const UserConfig *config, uint64_t seed)
 {
     const Param *params = config->definition->protocol.variant.params;
     PyObject *values = PyList_New(0);
@@ -207,7 +207,7 @@ static void neighbor_down(Node *self, NodeId other) { neighbor_change(self, name
 static double heap(const void *config, const RunSize *run) { return 400; }
 
 const Protocol callbacks = {
-    .state_size = sizeof(State), .shared_size = sizeof(Run), .one_thread = true, .heap = heap,
+    .state_size = sizeof(UserState), .shared_size = sizeof(Run), .one_thread = true, .heap = heap,
     .prepare = prepare, .release = release, .start = start, .stop = stop, .publish = publish, .receive = receive,
     .timer = timer, .neighbor_up = neighbor_up, .neighbor_down = neighbor_down,
 };

@@ -23,7 +23,7 @@ typedef union {
 typedef struct {
     const UserClass *definition;
     Value values[];             /* one for each of its params */
-} Config;
+} UserConfig;
 
 /* All functions are set, but `variant` and `counters` are not. */
 extern const Protocol callbacks;

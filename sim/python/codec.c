@@ -64,7 +64,8 @@ static guint place_of(Encoded *out, const Message *message)
 {
     guint count = out->items->len, place = 0;
     if (count < FEW) {
-        while (place < count && g_array_index(out->items, BatchItem, place).publication != message->publication) place++;
+        while (place < count && g_array_index(out->items, BatchItem, place).publication != message->publication)
+            place++;
     } else {
         if (!out->places) out->places = g_hash_table_new(NULL, NULL);
         for (guint i = g_hash_table_size(out->places); i < count; i++) {

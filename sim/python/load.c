@@ -28,7 +28,7 @@ static const char integer[] = "integer";        /* Param.choices of such a key; 
 
 static void check(void *data, const Keys *keys)
 {
-    Config *config = data;
+    UserConfig *config = data;
     config->definition = g_hash_table_lookup(definitions, keys_value(keys, "kind"));
     const Param *params = config->definition->protocol.variant.params;
     for (size_t i = 0; params[i].type; i++)
@@ -42,7 +42,7 @@ static bool read_param(PyObject *row, size_t i, Param *param)
     if (!PyArg_ParseTuple(row, "sszsz", &name, &type, &fallback, &help, &choices)) return false;
     size_t t = 0;
     while (t + 1 < G_N_ELEMENTS(types) && strcmp(types[t].name, type) != 0) t++;
-    *param = (Param){ .name = name, .type = types[t].type, .offset = offsetof(Config, values) + i * sizeof(Value),
+    *param = (Param){ .name = name, .type = types[t].type, .offset = offsetof(UserConfig, values) + i * sizeof(Value),
                       .fallback = fallback, .help = help, .choices = strcmp(type, integer) == 0 ? integer : choices };
     return true;
 }
@@ -65,7 +65,7 @@ static const Protocol *define(PyObject *row)
     Param *params = g_new0(Param, key_count + 1);
     MetricName *names = g_new0(MetricName, counter_count + 1);
     variant->params = params;
-    variant->config_size = sizeof(Config) + key_count * sizeof(Value);
+    variant->config_size = sizeof(UserConfig) + key_count * sizeof(Value);
     variant->check = check;
     protocol->counters = names;
     for (size_t i = 0; i < key_count; i++)

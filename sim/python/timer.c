@@ -5,8 +5,8 @@
 struct PyTimer {
     PyObject_HEAD
     PyObject *function, *arguments;     /* NULL if the timer is not pending */
-    PyTimer *next, **link;              /* in the list State.timers; `link` points to the pointer to this timer */
-    const State *owner;
+    PyTimer *next, **link;              /* in the list UserState.timers; `link` points to the pointer to this timer */
+    const UserState *owner;
     uint64_t id;                        /* for node_cancel() */
     uint32_t tag;
 };

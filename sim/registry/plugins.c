@@ -91,14 +91,16 @@ static bool kind_add(const Category *category, const Variant *kind, GError **err
         return added && metrics_add((const Metric *)kind, error);
     }
     if (!wins) return registry_add(category->section, kind, error);
-    g_printerr("note: the %s '%s' of the plug-in is used in place of the built-in one\n", category->section, kind->name);
+    g_printerr("note: the %s '%s' of the plug-in is used in place of the built-in one\n", category->section,
+               kind->name);
     registry_replace(category, present, kind);
     return true;
 }
 
 static bool contract_check(const unsigned *contract, GError **error)
 {
-    if (!contract) return error_set(error, SIM_ERROR_FILE, "not a plug-in; add the line BANYAN_PLUGIN (core/variant.h)");
+    if (!contract)
+        return error_set(error, SIM_ERROR_FILE, "not a plug-in; add the line BANYAN_PLUGIN (core/variant.h)");
     if (*contract < CONTRACT_OLDEST)
         return error_set(error, SIM_ERROR_FILE, "built for another version of banyan (contract %u; %d and later load); "
                          "build it again", *contract, CONTRACT_OLDEST);

@@ -67,7 +67,8 @@ static void fill_beside_kind(const Making *making, const char *section, const Pa
     const Variant *kind = name ? category_find(category_of(section), name, NULL) : NULL;
     g_autoptr(GArray) given = g_array_new(TRUE, FALSE, sizeof(Param));
     for (const Param *p = params; p->type; p++) {
-        if (kind && registry_key_wins(kind, p->name)) params_fill((const Param[]){ *p, PARAM_END }, making->none, config);
+        if (kind && registry_key_wins(kind, p->name))
+            params_fill((const Param[]){ *p, PARAM_END }, making->none, config);
         else g_array_append_vals(given, p, 1);
     }
     fill_settings(making, section, (const Param *)(void *)given->data, config);

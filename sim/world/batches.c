@@ -26,8 +26,8 @@ Message batch_message(const Message *message, const BatchItem *items, uint32_t c
 
 void node_send_batch(Node *self, NodeId to, const Message *message, const BatchItem *items, uint32_t count)
 {
-    Message batch = count ? batch_message(message, items, count)
-                          : message_list(message->kind, message->word, message->size, message->data, message->data_size);
+    Message batch = message_list(message->kind, message->word, message->size, message->data, message->data_size);
+    if (count) batch = batch_message(message, items, count);
     node_send(self, to, &batch);
     if (count) g_free((void *)batch.data);
 }

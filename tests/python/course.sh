@@ -10,7 +10,8 @@ for scenario in "$course"/*.ini; do
     name=$(basename "$scenario" .ini)
     shows 0 'holds|hold' "the solution of $name passes" "$BANYAN" run "$scenario" --strict --fresh --all \
         --plugin "$course/solutions/$name.py"
-    shows 3 '\[expect ' "the skeleton of $name fails" "$BANYAN" run "$scenario" --fresh --plugin "$course/$name.py"
+    shows 3 '\[expect ' "the skeleton of $name fails" "$BANYAN" run "$scenario" --fresh --replications 1 \
+        --plugin "$course/$name.py"
 done
 shows 3 '\[expect few-messages' "the solution of exercise 2 is too costly for exercise 3" \
     "$BANYAN" run "$course/partition.ini" --fresh --replications 1 --plugin "$course/solutions/loss.py"
