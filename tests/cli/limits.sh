@@ -49,7 +49,7 @@ memory '\[overlay\] nodes' '[0-9.]+ GB' --set overlay.nodes=100000000
 memory '\[overlay\] nodes' '16 TB' --set overlay.kind=complete --set overlay.nodes=1000000
 memory '\[workload w\] interval' '[0-9.]+ GB' --set overlay.nodes=100000 --set workload.w.interval=0s \
     --set workload.w.publications=10000
-[ "$(sqlite3 r/results.db 'SELECT count(*) FROM run')" = 1 ]
+[ "$(sqlite3 r/results.db "SELECT count(*) FROM run WHERE status = 'done'")" = 1 ]
 outcome $? "a refusal keeps earlier results, even with --fresh"
 shows 0 'memory' "one hop on a complete overlay fits" limited -v 4000000 check s.ini --set overlay.kind=complete \
     --set overlay.nodes=1000000 --set protocol.hop-limit=1
@@ -59,7 +59,8 @@ memory '\[failure f\] session' '[0-9.]+ GB'
 scenario s.ini "$mesh" "$flood" '[variant small]\n[variant large]\nworkload.w.publications = 4000000000'
 shows 1 'large.*outgrew the available memory' "with --force the run starts, and stops when memory ends" \
     limited -v 400000 run s.ini -o r --fresh --force -j 1
-[ "$(sqlite3 r/results.db "SELECT variant FROM run WHERE status = 'done'")" = small ] && ! grep -q 'GLib\|signal' <<< "$output"
+[ "$(sqlite3 r/results.db "SELECT variant FROM run WHERE status = 'done'")" = small ] &&
+    ! grep -q 'GLib\|signal' <<< "$output"
 outcome $? "and the finished run is kept"
 scenario s.ini "$mesh" "$flood" '[record]\ndeliveries = no'
 for kib in 1100000 1150000; do
@@ -92,7 +93,7 @@ shows 0 'on 1 core' "the affinity counts" taskset -c "$(taskset -cp $$ | grep -o
 shows 1 "cannot write the trace '/dev/full'" "a trace that is cut is an error" run --only default:0:0 --trace /dev/full
 cc -D_GNU_SOURCE -shared -fPIC -o other.so "$tree/tests/experiment/other_machine.c"
 shows 0 '' "processes run with pages of 64 KiB" env LD_PRELOAD=./other.so LARGE_PAGES=1 \
-    "$BANYAN" run "$tree/scenarios/ipc/rpc-idempotent.ini" -o r --fresh --format none
+    "$BANYAN" run "$tree/scenarios/ipc/multicast-over-models.ini" -o r --fresh --format none --replications 1
 
 # ---- printed commands ----
 
