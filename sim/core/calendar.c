@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/calendar.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 /* Chunks are allocated in large pieces, called slabs.  The first slab has SLAB_FIRST chunks.  Each further slab is
- * twice as large, up to SLAB_MOST chunks. */
+ * twice as large, up to SLAB_MOST chunks.  Smaller slabs come from the heap. */
 enum { SLAB_FIRST = 32, SLAB_MOST = 512 };
 
 G_STATIC_ASSERT(sizeof(Chunk) <= CHUNK_BYTES);
@@ -20,10 +21,25 @@ static inline Chunk *chunk_done(Calendar *calendar, Chunk *chunk)
     return next;
 }
 
+/* Chunks need no zeroes.  A short run uses a small part of each, so clearing them would take longer than using them. */
+static char *slab_new(size_t chunks)
+{
+    if (chunks == SLAB_MOST) return big_new(chunks, CHUNK_BYTES);
+    char *slab = aligned_alloc(CACHE_LINE, chunks * CHUNK_BYTES);
+    if (!slab) g_error("not enough memory for %zu bytes", chunks * CHUNK_BYTES);
+    return slab;
+}
+
+static void slab_free(char *slab, size_t chunks)
+{
+    if (chunks == SLAB_MOST) big_free(slab, chunks, CHUNK_BYTES);
+    else free(slab);
+}
+
 static void slab_add(Calendar *calendar)
 {
     size_t count = slab_chunks(calendar->slabs->len);
-    char *slab = big_new(count, CHUNK_BYTES);
+    char *slab = slab_new(count);
     g_ptr_array_add(calendar->slabs, slab);
     while (count--) chunk_done(calendar, (Chunk *)(slab + count * CHUNK_BYTES));
 }
@@ -106,7 +122,7 @@ void calendar_init(Calendar *calendar, uint32_t width_bits)
 
 void calendar_clear(Calendar *calendar)
 {
-    for (guint i = 0; i < calendar->slabs->len; i++) big_free(calendar->slabs->pdata[i], slab_chunks(i), CHUNK_BYTES);
+    for (guint i = 0; i < calendar->slabs->len; i++) slab_free(calendar->slabs->pdata[i], slab_chunks(i));
     g_ptr_array_unref(calendar->slabs);
 }
 

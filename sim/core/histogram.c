@@ -98,6 +98,7 @@ bool histogram_next(const Histogram *histogram, uint32_t *position, uint64_t *lo
     for (; *position < HISTOGRAM_OCTAVES * HISTOGRAM_STEPS; ++*position) {
         uint32_t octave = *position / HISTOGRAM_STEPS, step = *position % HISTOGRAM_STEPS;
         const HistogramBucket *buckets = histogram->octaves[octave];
+        if (!buckets) *position |= HISTOGRAM_STEPS - 1;         /* go on with the next octave */
         if (!buckets || !buckets[step].count) continue;
         *low = low_of(octave, step);
         *high = *low + ((uint64_t)1 << (octave ? octave - 1 : 0));

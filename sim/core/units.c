@@ -155,7 +155,7 @@ char *format_number(double value)
 {
     char text[G_ASCII_DTOSTR_BUF_SIZE];
     if (isnan(value)) return g_strdup("nan");           /* g_ascii_formatd() could print "-nan" */
-    if (fabs(value) < 1e15 && value == trunc(value)) return g_strdup_printf("%.0f", value == 0 ? 0 : value);
+    if (fabs(value) < 1e15 && value == trunc(value)) return g_strdup_printf("%lld", (long long)value);
     /* Use the fewest digits that give the same number when the text is parsed. */
     static const char *const formats[] = { "%.15g", "%.16g", "%.17g" };
     for (size_t i = 0; i < G_N_ELEMENTS(formats); i++) {
