@@ -15,6 +15,7 @@
 #include "experiment/shortage.h"
 #include "experiment/wire.h"
 #include "world/real/control.h"
+#include "world/start/reuse.h"
 
 enum { TICK_MS = 50 };
 
@@ -79,7 +80,8 @@ void pool_serve(const Pool *pool, int connection)
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, NULL);
     shortage_exit_on_failure();
-    while (control_read(connection, &job, sizeof job)) {
+    for (uint64_t done = 0; control_read(connection, &job, sizeof job); done++) {
+        if (done == 1) reuse_begin();   /* a worker with only one job needs no memory for copies */
         g_autoptr(GError) failure = NULL;
         g_autoptr(RunResult) result = pool->work(pool->data, job, &failure);
         g_autoptr(GByteArray) bytes = g_byte_array_new();

@@ -5,6 +5,7 @@
 
 #include "core/compare.h"
 #include "core/memory.h"
+#include "core/parallel.h"
 
 enum { SHORT_ROW = 32 };        /* for up to this number of links, insertion sort is faster than qsort() */
 
@@ -18,9 +19,9 @@ static void sort_short(Link *row, uint32_t count)
     }
 }
 
-static void sort_rows(Graph *graph)
+static void sort_rows(Graph *graph, NodeId begin, NodeId end)
 {
-    for (uint32_t v = 0; v < graph->nodes; v++) {
+    for (uint32_t v = begin; v < end; v++) {
         Link *row = graph->links + graph->first[v];
         uint32_t count = graph_degree(graph, v), sorted = 1;
         while (sorted < count && row[sorted - 1].to <= row[sorted].to) sorted++;
@@ -65,6 +66,67 @@ static void fill_rows(Graph *graph, const NodeId *a, const NodeId *b, uint64_t c
     big_free(cursor, (size_t)graph->nodes + 1, sizeof *cursor);
 }
 
+/* With threads, each one builds the rows of a range of nodes.  Each reads all edges, BATCH at a time, so more than
+ * THREADS_MOST gain nothing. */
+enum { BATCH = 1024, THREADS_MOST = 8 };
+
+typedef struct { Graph *graph; const NodeId *a, *b; uint64_t count; uint32_t *cursor; } Building;
+typedef struct { NodeId from, to; } Arc;
+
+/* Stores the directed links of the batch at edge `at` that start at nodes from `begin` to `end` - 1.  Returns their
+ * number.  `arcs` has room for 2 * BATCH. */
+static uint32_t arcs_select(const Building *building, uint64_t at, NodeId begin, NodeId end, Arc *arcs)
+{
+    const NodeId *a = building->a, *b = building->b;
+    uint32_t count = 0;
+    for (uint64_t i = at, last = MIN(at + BATCH, building->count); i < last; i++) {
+        Arc arc = { a[i], b[i] };
+        arcs[count] = arc;
+        count += arc.from - begin < end - begin;
+        arcs[count] = (Arc){ arc.to, arc.from };
+        count += arc.to - begin < end - begin;
+    }
+    return count;
+}
+
+static void count_part(void *data, NodeId begin, NodeId end)
+{
+    const Building *building = data;
+    uint32_t *degrees = building->graph->first + 1;
+    Arc arcs[2 * BATCH];
+    for (uint64_t at = 0; at < building->count; at += BATCH)
+        for (uint32_t i = 0, count = arcs_select(building, at, begin, end, arcs); i < count; i++) {
+            if (i + AHEAD < count) __builtin_prefetch(&degrees[arcs[i + AHEAD].from], 1);
+            degrees[arcs[i].from]++;
+        }
+}
+
+static void fill_part(void *data, NodeId begin, NodeId end)
+{
+    const Building *building = data;
+    Link *links = building->graph->links;
+    uint32_t *cursor = building->cursor;
+    Arc arcs[2 * BATCH];
+    memcpy(cursor + begin, building->graph->first + begin, (size_t)(end - begin) * sizeof *cursor);
+    for (uint64_t at = 0; at < building->count; at += BATCH)
+        for (uint32_t i = 0, count = arcs_select(building, at, begin, end, arcs); i < count; i++) {
+            if (i + 2 * AHEAD < count) __builtin_prefetch(&cursor[arcs[i + 2 * AHEAD].from], 1);
+            if (i + AHEAD < count) __builtin_prefetch(&links[cursor[arcs[i + AHEAD].from]], 1);
+            links[cursor[arcs[i].from]++].to = arcs[i].to;
+        }
+    sort_rows(building->graph, begin, end);
+}
+
+static void build_together(Building *building, uint32_t threads)
+{
+    const Graph *graph = building->graph;
+    parallel_run(threads, graph->nodes, count_part, building);
+    for (uint32_t v = 0; v < graph->nodes; v++) graph->first[v + 1] += graph->first[v];
+    building->cursor = big_new((size_t)graph->nodes + 1, sizeof(uint32_t));
+    parallel_run(threads, graph->nodes, fill_part, building);
+    big_free(building->cursor, (size_t)graph->nodes + 1, sizeof(uint32_t));
+}
+
 /* Allocates a graph with space for `room` directed links. */
 static Graph *graph_allocate(uint32_t nodes, uint64_t room)
 {
@@ -79,9 +141,14 @@ static Graph *graph_allocate(uint32_t nodes, uint64_t room)
 Graph *graph_new_loose(uint32_t nodes, const NodeId *a, const NodeId *b, uint64_t count)
 {
     Graph *graph = graph_allocate(nodes, 2 * count);
+    uint32_t threads = parallel_threads(count);
+    if (threads > 1) {
+        build_together(&(Building){ graph, a, b, count, NULL }, MIN(threads, THREADS_MOST));
+        return graph;
+    }
     count_degrees(nodes, a, b, count, graph->first);
     fill_rows(graph, a, b, count);
-    sort_rows(graph);
+    sort_rows(graph, 0, nodes);
     return graph;
 }
 

@@ -11,6 +11,7 @@
 #include "world/recorder.h"
 #include "world/recording.h"
 #include "world/remarks.h"
+#include "world/start/start.h"
 #include "world/transport/cut.h"
 #include "world/transport/disturbance.h"
 #include "world/transport/flap.h"
@@ -226,33 +227,26 @@ static void nodes_report(FailureScope *scope, guint first_change, guint first_ab
 {
     const World *world = scope->world;
     const Changes *changes = world->changes;
-    g_autoptr(GHashTable) affected = g_hash_table_new(NULL, NULL);
+    if (first_change == changes->list->len && first_absence == changes->absences->len) return;
+    g_autofree uint64_t *affected = g_new0(uint64_t, world->words + 1);
     double time = 0, downs = 0;
     for (guint i = first_absence; i < changes->absences->len; i++) {
         time += (double)world->end;
-        g_hash_table_add(affected, GUINT_TO_POINTER(g_array_index(changes->absences, NodeId, i)));
+        bit_set(affected, g_array_index(changes->absences, NodeId, i));
     }
     for (guint i = first_change; i < changes->list->len; i++) {
         const Change *change = &g_array_index(changes->list, Change, i);
         if (change->type != CHANGE_NODE || change->ends_other) continue;
         time += (change->up ? -1 : 1) * (double)(world->end - change->time);
         downs += !change->up;
-        g_hash_table_add(affected, GUINT_TO_POINTER(change->node));
+        bit_set(affected, change->node);
     }
-    if (!g_hash_table_size(affected)) return;
-    failure_note(scope, "nodes", g_hash_table_size(affected), NAN);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < world->words; i++) count += (uint32_t)__builtin_popcountll(affected[i]);
+    if (!count) return;
+    failure_note(scope, "nodes", count, NAN);
     failure_note(scope, "downs", downs, NAN);
     if (world->end > 0) failure_note(scope, "down_share", time / ((double)world->end * world->nodes), NAN);
-}
-
-static gint by_time(gconstpointer a, gconstpointer b)
-{
-    const Change *x = a, *y = b;
-    if (x->time != y->time) return x->time < y->time ? -1 : 1;
-    if (x->up != y->up) return x->up ? 1 : -1;
-    if (x->node != y->node) return x->node < y->node ? -1 : 1;
-    if (x->other != y->other) return x->other < y->other ? -1 : 1;
-    return strcmp(x->failure, y->failure);
 }
 
 void failures_plan(World *world)
@@ -275,5 +269,5 @@ void failures_plan(World *world)
         nodes_report(&scope, change, absence);
         remarks_of_plan(&scope, part);
     }
-    g_array_sort(changes->list, by_time);
+    changes->list = changes_sorted(changes->list);
 }

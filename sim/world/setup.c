@@ -5,6 +5,7 @@
 #include "core/error.h"
 #include "core/memory.h"
 #include "graph/analyse.h"
+#include "world/start/start.h"
 #include "world/topics.h"
 
 static void group_draw(World *world, Members *members, const Group *group)
@@ -34,7 +35,7 @@ static bool network_build(World *world, GError **error)
         .asymmetric = settings->asymmetric, .overlay = world->topology,
     };
     void *config = world->scenario->latency.config;
-    world->network_state = world->network->build ? world->network->build(config, &scope, error) : config;
+    world->network_state = reuse_network(world, &scope, error);
     if (!world->network_state) return false;
     world->place = network_place(world->network, config, &scope);
     if (is_always_zero(&settings->access)) return true;
@@ -45,14 +46,6 @@ static bool network_build(World *world, GError **error)
         world->access_latency[v] = distribution_time(&settings->access, &random);
     }
     return true;
-}
-
-/* Sets the latency of every directed link.  Computing both directions is cheaper than finding the opposite link. */
-static void latencies_set(World *world, Graph *graph)
-{
-    for (NodeId v = 0; v < graph->nodes; v++)
-        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++)
-            graph_set_latency(graph, i, world_latency(world, v, graph->links[i].to));
 }
 
 /* A complete graph normally stores no links.  Creates these links, because the algorithms that build trees need
@@ -75,12 +68,12 @@ static Topology *overlay_build(World *world, uint32_t count, GError **error)
     OverlayScope scope = { .nodes = count, .seed = seed_of(world, scenario->overlay_settings.seed) };
     g_autoptr(Topology) mesh = NULL;
     if (scenario->mesh.variant) {
-        mesh = overlay_new((const Overlay *)scenario->mesh.variant, scenario->mesh.config, &scope, error);
+        mesh = reuse_overlay(&scenario->mesh, &scope, error);
         if (!mesh || !mesh_links(mesh, error)) return NULL;
-        latencies_set(world, mesh->graph);
+        reuse_latencies(world, mesh->graph);
         scope.mesh = mesh->graph;
     }
-    return overlay_new(scenario_overlay(scenario), scenario->overlay.config, &scope, error);
+    return reuse_overlay(&scenario->overlay, &scope, error);
 }
 
 /* Returns a copy of the overlay `small`, which contains only the members of a group.  In the copy, node i becomes node
@@ -176,7 +169,7 @@ bool world_build(World *world, GError **error)
     if (!overlay_make(world, members_only ? &world->groups[1] : NULL, error)) return false;
     cost->overlay_s = world_lap(&since);
     if (world->network->after_overlay && !network_build(world, error)) return false;
-    if (world->graph) latencies_set(world, world->topology->graph);
+    if (world->graph) reuse_latencies(world, world->topology->graph);
     cost->network_s += world_lap(&since);
     if (!members_only) groups_draw(world);
     return true;

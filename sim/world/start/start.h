@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The steps of the set-up that runs share (reuse.h), or that threads divide (core/parallel.h). */
+#pragma once
+#include "world/world_private.h"
+
+/* reuse.c: like overlay_new().  The caller owns the result. */
+Topology *reuse_overlay(const Part *part, const OverlayScope *scope, GError **error);
+
+/* reuse.c: returns the value for World.network_state, or NULL after an error.  Other runs may have it, too. */
+void *reuse_network(const World *world, const NetworkScope *scope, GError **error);
+void reuse_network_release(const World *world);
+
+/* reuse.c: like latencies_compute(). */
+void reuse_latencies(const World *world, Graph *graph);
+
+/* latencies.c: sets the latency of every directed link. */
+void latencies_compute(const World *world, Graph *graph);
+
+/* order.c: sorts an array of Change by time.  Changes that are equal in the order keep their places.  Returns the
+ * sorted array, and takes ownership of `list`. */
+GArray *changes_sorted(GArray *list);
