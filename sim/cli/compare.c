@@ -10,14 +10,15 @@
 #include "core/suggest.h"
 #include "experiment/budget.h"
 #include "report/comparison.h"
+#include "report/layout.h"
 
-static char *against, *directory, **names;
+static char *against, *directory;
+static PrintOrder order;
 
 static const GOptionEntry options[] = {
     { "against", 0, 0, G_OPTION_ARG_FILENAME, &against,
       "variant that the others are compared to (default: the first)", "VARIANT" },
-    { "metric", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &names,
-      "metric to compare, or `all` for every metric; may be repeated (default: the main metrics)", "NAME" },
+    PRINT_OPTIONS(order),
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory with the results of a SCENARIO (default: results/<scenario>)",
       "DIR" },
@@ -38,8 +39,26 @@ static Samples *run_and_read(const char *path, GError **error)
     return run_to_samples(&experiment, error);
 }
 
+static void print(const Samples *samples, guint base, const GArray *chosen)
+{
+    bool whole = order.all || order.metrics, plain = print_style(&order) == TABLE_PLAIN;
+    if (print_is_data(&order)) {
+        g_autoptr(GArray) findings = comparison_list(samples, base, chosen);
+        print_findings(samples, findings, &order);
+        return;
+    }
+    if (plain) {
+        g_autofree char *summary = comparison_summary(samples, base, chosen, print_width(), whole);
+        g_autofree char *shown = layout_print(summary, print_colored());
+        printf("%s%s", shown, whole ? "\n" : "");
+    }
+    g_autofree char *text = whole || !plain ? comparison_text(samples, base, chosen, print_style(&order)) : NULL;
+    if (text) fputs(text, stdout);
+}
+
 static bool run(char **arguments, GError **error)
 {
+    if (!print_check(&order, error)) return false;
     g_autoptr(Samples) samples = is_results(arguments[0]) ? samples_read(arguments[0], SAMPLES_ALL, error)
                                                           : run_and_read(arguments[0], error);
     if (!samples) return false;
@@ -51,21 +70,20 @@ static bool run(char **arguments, GError **error)
         g_autofree char *hint = suggest_from(against, samples->variants);
         return error_set(error, SIM_ERROR_UNKNOWN, "unknown variant '%s'%s", against, hint);
     }
-    g_autoptr(GArray) chosen = print_metrics(samples, &(PrintOrder){ .metrics = names }, error);
+    g_autoptr(GArray) chosen = print_metrics(samples, &order, error);
     if (!chosen) return false;
-    g_autofree char *text = comparison_text(samples, (guint)base, chosen);
-    fputs(text, stdout);
+    print(samples, (guint)base, chosen);
     warnings_of_results(samples, 0);
     return true;
 }
 
 const Command command_compare = {
     .name = "compare",
-    .usage = "SCENARIO|RESULTS [--against VARIANT] [--metric NAME]...",
+    .usage = "SCENARIO|RESULTS [--against VARIANT] [--metric NAME]... [options]",
     .summary = "compare variants and test whether they differ significantly",
-    .details = "RESULTS is a results.db or its directory.  With a SCENARIO, missing runs are done first.  Differences "
-               "are shown in percentage points for shares, in ms for durations, and as a ratio for counts.  For a "
-               "sweep, the command also prints where the best variant changes.\n\n"
+    .details = "RESULTS is a results.db or its directory.  With a SCENARIO, missing runs are done first.  Prints one "
+               "table of differences; those of shares are in percentage points.  --metric and --all add complete "
+               "tables, which also say where in a sweep the order of two variants changes.\n\n"
                "Within one replication, all variants have the same failures, network and workload.  So the runs are "
                "compared in pairs.  The column `variance` shows how much this changes the variance of the difference.  "
                "If a metric is compared more than once, the p-values are adjusted with Holm's method.",

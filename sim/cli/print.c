@@ -64,13 +64,9 @@ GArray *print_metrics(const Samples *samples, const PrintOrder *order, GError **
         if (!alias && !samples_measures_machine(name)) g_array_append_val(chosen, m);
     }
     for (char *const *name = order->metrics; !all && *name; name++) {
-        int found = samples_find(samples->metrics, *name);
-        if (found < 0) {
-            g_autofree char *hint = suggest_from(*name, samples->metrics);
-            return error_set(error, SIM_ERROR_UNKNOWN, "--metric: the results have no metric '%s'%s", *name,
-                             hint), NULL;
-        }
-        g_array_append_val(chosen, found);
+        if (choice_add_named(samples, *name, chosen)) continue;
+        g_autofree char *hint = suggest_from(*name, samples->metrics);
+        return error_set(error, SIM_ERROR_UNKNOWN, "--metric: the results have no metric '%s'%s", *name, hint), NULL;
     }
     return g_steal_pointer(&chosen);
 }
@@ -90,28 +86,50 @@ bool print_colored(void)
     return isatty(STDOUT_FILENO) && !(no_color && *no_color) && terminal && strcmp(terminal, "dumb") != 0;
 }
 
-static char *table_text(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
+static bool is_format(const PrintOrder *order, const char *format)
 {
-    const char *format = order->format ? order->format : "table";
-    bool plain = strcmp(format, "table") == 0;
-    if (plain && !order->all && !order->metrics) {
-        phases_add(samples);
-        OverviewScreen screen = { order->results, print_width(), print_colored() };
-        return overview_text(samples, verdicts, &screen);
-    }
-    g_autoptr(GArray) chosen = print_metrics(samples, order, error);
-    if (!chosen) return NULL;
-    TableStyle style = plain ? TABLE_PLAIN : strcmp(format, "latex") == 0 ? TABLE_LATEX : TABLE_MARKDOWN;
-    return listing_text(samples, chosen, verdicts, style);
+    return strcmp(order->format ? order->format : "table", format) == 0;
+}
+
+bool print_check(const PrintOrder *order, GError **error)
+{
+    static const char *const formats[] = { "table", "json", "csv", "markdown", "latex", "none", NULL };
+    if (!order->format || find_named(formats, sizeof *formats, "format", order->format, error)) return true;
+    return g_prefix_error(error, "--format: "), false;
+}
+
+TableStyle print_style(const PrintOrder *order)
+{
+    return is_format(order, "latex") ? TABLE_LATEX : is_format(order, "markdown") ? TABLE_MARKDOWN : TABLE_PLAIN;
+}
+
+bool print_is_data(const PrintOrder *order) { return print_style(order) == TABLE_PLAIN && !is_format(order, "table"); }
+
+void print_findings(const Samples *samples, const GArray *findings, const PrintOrder *order)
+{
+    if (is_format(order, "none")) return;
+    g_autofree char *text = (is_format(order, "csv") ? export_findings_csv : export_findings_json)(samples, findings);
+    fputs(text, stdout);
+}
+
+static char *complete_text(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
+{
+    bool every = print_is_data(order) && (!order->metrics || order->all);
+    g_autoptr(GArray) chosen = every ? NULL : print_metrics(samples, order, error);
+    if (!every && !chosen) return NULL;
+    return is_format(order, "none") ? g_strdup("") :
+           is_format(order, "json") ? export_json_of(samples, chosen, verdicts) :
+           is_format(order, "csv") ? export_csv_of(samples, chosen) :
+           listing_text(samples, chosen, verdicts, print_style(order));
 }
 
 bool print_results(Samples *samples, const GArray *verdicts, const PrintOrder *order, GError **error)
 {
-    bool overview = (!order->format || strcmp(order->format, "table") == 0) && !order->all && !order->metrics;
-    g_autofree char *text = g_strcmp0(order->format, "none") == 0 ? g_strdup("") :
-                            g_strcmp0(order->format, "json") == 0 ? export_json(samples, verdicts) :
-                            g_strcmp0(order->format, "csv") == 0 ? export_csv(samples) :
-                            table_text(samples, verdicts, order, error);
+    bool overview = is_format(order, "table") && !order->all && !order->metrics;
+    if (overview) phases_add(samples);
+    OverviewScreen screen = { order->results, print_width(), print_colored() };
+    g_autofree char *text = overview ? overview_text(samples, verdicts, &screen)
+                                     : complete_text(samples, verdicts, order, error);
     if (!text) return false;
     fputs(text, stdout);
     warnings_of_results(samples, overview && strstr(text, "Warning:") ? CAUTIONS_SHOWN : 0);

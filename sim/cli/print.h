@@ -4,13 +4,32 @@
 #include "experiment/experiment.h"
 #include "report/expectation.h"
 #include "report/samples.h"
+#include "report/table.h"
 
 typedef struct {
     const char *results;        /* the directory of the results */
     const char *format;         /* table, json, csv, markdown, latex or none; NULL: table */
     char *const *metrics;       /* the names given with --metric, ended by NULL; NULL if there are none */
-    bool all;                   /* print every metric for every variant and sweep point */
+    gboolean all;               /* print every metric for every variant and sweep point */
 } PrintOrder;
+
+/* The options of every command that prints tables. */
+#define PRINT_OPTIONS(order) \
+    { "format", 0, 0, G_OPTION_ARG_STRING, &(order).format, \
+      "output format: table (default), json, csv, markdown, latex or none", "FORMAT" }, \
+    { "all", 0, 0, G_OPTION_ARG_NONE, &(order).all, "print every metric for every variant and sweep point", NULL }, \
+    { "metric", 0, 0, G_OPTION_ARG_STRING_ARRAY, &(order).metrics, \
+      "print this metric for every variant and sweep point, or `all`; may be repeated", "NAME" }
+
+/* Fails if the format is unknown. */
+bool print_check(const PrintOrder *order, GError **error);
+
+/* Returns the style of the tables; TABLE_PLAIN if the format has no tables. */
+TableStyle print_style(const PrintOrder *order);
+
+/* True if the format is json, csv or none; then print_findings() prints comparisons (a GArray of Finding). */
+bool print_is_data(const PrintOrder *order);
+void print_findings(const Samples *samples, const GArray *findings, const PrintOrder *order);
 
 /* Returns the settings of the command line, each as "section.key=value": `first`, then the values of --set, --seed and
  * --replications.  Each argument can be NULL.  Free the list with g_strfreev(). */

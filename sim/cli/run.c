@@ -1,20 +1,22 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* `run`: runs a scenario, stores the results and prints a table. */
 #include <stdio.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "cli/plugin.h"
 #include "cli/print.h"
 #include "cli/warnings.h"
-#include "core/suggest.h"
+#include "core/error.h"
 #include "experiment/budget.h"
 #include "experiment/numbering.h"
 #include "experiment/ranks.h"
 #include "report/export.h"
 
-static char **sets, **names, *seed, *replications, *directory, *format, *only, *trace, *jobs, *threads;
+static char **sets, *seed, *replications, *directory, *only, *trace, *jobs, *threads;
 static gboolean trace_drops;
-static gboolean fresh, all;
+static gboolean fresh;
+static PrintOrder order;
 
 static const GOptionEntry options[] = {
     { "set", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &sets,
@@ -27,11 +29,7 @@ static const GOptionEntry options[] = {
       "number of threads for each run (default: 1); more threads make large runs faster, with the same results", "N" },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>)", "DIR" },
-    { "format", 0, 0, G_OPTION_ARG_STRING, &format,
-      "output format: table (default), json, csv, markdown, latex or none", "FORMAT" },
-    { "all", 0, 0, G_OPTION_ARG_NONE, &all, "print every metric for every variant and sweep point", NULL },
-    { "metric", 0, 0, G_OPTION_ARG_STRING_ARRAY, &names,
-      "print this metric for every variant and sweep point; may be repeated", "NAME" },
+    PRINT_OPTIONS(order),
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results of this directory first", NULL },
     { "only", 0, 0, G_OPTION_ARG_STRING, &only, "repeat one run; the numbers of points and replications start at 0",
       "VARIANT:POINT:REPLICATION" },
@@ -44,12 +42,9 @@ static const GOptionEntry options[] = {
     { 0 }
 };
 
-static const char *const formats[] = { "table", "json", "csv", "markdown", "latex", "none", NULL };
-
 static bool check_options(Experiment *experiment, GError **error)
 {
-    if (format && !find_named(formats, sizeof *formats, "format", format, error))
-        return g_prefix_error(error, "--format: "), false;
+    if (!print_check(&order, error)) return false;
     if (trace && !only)
         return error_set(error, SIM_ERROR_SYNTAX, "--trace: no run selected; add --only VARIANT:POINT:REPLICATION");
     return option_count("-j", jobs, 1, 4096, &experiment->workers, error) &&
@@ -82,7 +77,10 @@ static bool report(const Plan *plan, const char *place, const Outcome *outcome, 
     g_autoptr(Samples) samples = samples_read(place, range, error);
     if (!samples) return false;
     g_autoptr(GArray) verdicts = expectation_judge(plan, samples);
-    PrintOrder order = { .results = place, .format = format, .metrics = names, .all = all };
+    order.results = place;
+    for (char **set = sets; set && *set; set++)
+        if (g_str_has_prefix(*set, "scenario.answer="))
+            g_key_file_set_value(samples->scenario, "scenario", "answer", strchr(*set, '=') + 1);
     if (!export_write(samples, place, only ? NULL : verdicts, error)) return false;
     if (only) {
         uint64_t run;

@@ -19,6 +19,7 @@
 
 static char **sets, *replications, *directory, *address;
 static gboolean fresh;
+static PrintOrder order;
 
 static const GOptionEntry options[] = {
     { "set", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &sets,
@@ -26,6 +27,7 @@ static const GOptionEntry options[] = {
     { "replications", 0, 0, G_OPTION_ARG_STRING, &replications, "number of runs of each variant (default: 5)", "N" },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>-verify)", "DIR" },
+    PRINT_OPTIONS(order),
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results of this directory first", NULL },
     { "listen", 0, 0, G_OPTION_ARG_STRING, &address,
       "run the nodes on other machines, where `banyan agent` connects to this address", "ADDRESS:PORT[/KEY]" },
@@ -116,6 +118,7 @@ static void invite(const Plan *plan, const Meeting *meeting, const char *const *
 static bool run(char **arguments, GError **error)
 {
     Meeting meeting = { 0 };
+    if (!print_check(&order, error)) return false;
     if (address && !meeting_parse(address, true, &meeting, error)) return false;
     g_auto(GStrv) overrides = overrides_new("scenario.replications=5", sets, NULL, replications);
     g_autoptr(Plan) plan = read_plan(arguments[0], overrides, error);
@@ -129,7 +132,14 @@ static bool run(char **arguments, GError **error)
     g_autoptr(Samples) samples = run_to_samples(&experiment, error);
     if (!samples) return false;
     g_autoptr(GArray) pairs = pairs_of(plan);
-    g_autofree char *text = verification_text(samples, pairs, print_width());
+    g_autoptr(GArray) chosen = NULL;
+    if ((order.metrics || order.all) && !(chosen = print_metrics(samples, &order, error))) return false;
+    if (print_is_data(&order)) {
+        g_autoptr(GArray) findings = verification_list(samples, pairs, chosen);
+        print_findings(samples, findings, &order);
+        return true;
+    }
+    g_autofree char *text = verification_text(samples, pairs, chosen, print_style(&order), print_width());
     g_autofree char *shown = layout_print(text, print_colored());
     fputs(shown, stdout);
     return true;

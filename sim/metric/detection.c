@@ -3,7 +3,7 @@
 #include "metric/metric.h"
 
 static const MetricName names[] = {
-    { "detection_ms", "ms", "time to detect a crash", BETTER_LOWER, 0,
+    { "detection_ms", "ms", "time to detect a crash", BETTER_LOWER, 4,
       "mean time from a crash until a neighbor detects it; neighbors that do not detect it do not count" },
     { "detection_min_ms", "ms", "shortest time to detect a crash", BETTER_LOWER, 0,
       "shortest time from a crash until a neighbor detects it" },
@@ -15,8 +15,8 @@ static const MetricName names[] = {
       "share of the crashes that a neighbor detected before the node recovered or the run ended" },
     { "detections", "detections", "detections", BETTER_NEITHER, 0,
       "number of times that a node detected the crash of a neighbor" },
-    { "false_suspicions", "suspicions", "false suspicions", BETTER_LOWER, 0,
-      "nodes that were declared failed although they were up" },
+    { "false_suspicions", "suspicions", "false suspicions", BETTER_LOWER, 4,
+      "number of times that a node declared a neighbor failed although it was up" },
     { "repairs", "repairs", "repairs", BETTER_NEITHER, 0,
       "number of times that a node replaced a neighbor that was down" },
     { "repair_ms", "ms", "time to repair", BETTER_LOWER, 0, "mean time until a crashed neighbor is replaced" },

@@ -16,8 +16,10 @@ static const MetricName names[] = {
       "control messages sent per node per second" },
     { "control_bytes_per_node_s", "B/s", "control bytes per node per second", BETTER_LOWER, 0,
       "bytes of control messages sent per node per second" },
-    { "messages_per_delivery", "messages", "messages per node reached", BETTER_LOWER, 3,
-      "messages that carry a publication, divided by the deliveries" },
+    { "all_messages_per_delivery", "messages", "messages per node reached", BETTER_LOWER, 3,
+      "all messages sent, payload and control, divided by the deliveries" },
+    { "messages_per_delivery", "messages", "copies per node reached", BETTER_LOWER, 3,
+      "messages that carry a publication, divided by the deliveries; control messages do not count" },
     { "link_messages", "messages", "messages over the link", BETTER_LOWER, 0,
       "messages and packets in both directions of a link that has its own section, such as [link 3-7]" },
     { "duplicates", "messages", "duplicates", BETTER_LOWER, 0,
@@ -42,6 +44,7 @@ static void deliveries(const Deliveries *part, Report *out)
     report_value(out, "control_bytes", (double)part->bytes[0]);
     report_value(out, "duplicates", (double)part->duplicates);
     report_ratio(out, "redundancy", (double)part->duplicates, (double)(part->arrived - part->duplicates));
+    report_ratio(out, "all_messages_per_delivery", (double)(part->sent[0] + part->sent[1]), (double)part->delivered);
     report_ratio(out, "messages_per_delivery", (double)part->payload, (double)part->delivered);
     if (!part->of_class) report_ratio(out, "useful_ratio", (double)part->useful, bytes);
 }

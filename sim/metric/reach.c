@@ -15,6 +15,15 @@ static const MetricName names[] = {
       "share of the publications that reached 90 % of the members that were up" },
     { "reach_99_share", "%", "publications that reached 99 % of the nodes", BETTER_HIGHER, 0,
       "share of the publications that reached 99 % of the members that were up" },
+    /* world/recorder.c reports these, for the whole run. */
+    { "reach_all_p50_ms", "ms", "median time to reach all nodes", BETTER_LOWER, 0,
+      "median time until a publication has reached all members that were up; counts only publications that get so "
+      "far" },
+    { "reach_all_max_ms", "ms", "longest time to reach all nodes", BETTER_LOWER, 0,
+      "longest time until a publication has reached all members that were up; counts only publications that get so "
+      "far" },
+    { "reach_all_share", "%", "publications that reached all nodes", BETTER_HIGHER, 0,
+      "share of the publications that reached all members that were up when they were made" },
     METRIC_END
 };
 

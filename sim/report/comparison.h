@@ -3,19 +3,24 @@
  * variant overtakes another. */
 #pragma once
 #include "report/sweep.h"
+#include "report/table.h"
 
-/* Writes tables that compare every other variant with variant number `against`.  `chosen` holds the indices of the
- * metrics (a GArray of guint).  For each metric, the tables contain the difference, its 95 % confidence interval, and
- * whether it is significant.  Free the text. */
-char *comparison_text(const Samples *samples, guint against, const GArray *chosen);
+/* Writes one table with the differences of the other variants to variant number `against`, and its notes: at most 24
+ * lines of `width` columns.  `chosen` holds the indices of the metrics (a GArray of guint).  If `whole` is false, a
+ * note says what is left out.  The text contains colour marks (report/layout.h).  Free it. */
+char *comparison_summary(const Samples *samples, guint against, const GArray *chosen, guint width, bool whole);
 
-/* Compares two variants by one metric at one sweep point: "latency p99 is 61 ms lower".  Free the text. */
-char *comparison_verdict(const Samples *samples, guint variant, guint against, guint point, guint metric);
+/* Writes the complete tables: for each variant, metric and sweep point both means, their difference, its 95 %
+ * confidence interval, and whether it is significant.  Free the text. */
+char *comparison_text(const Samples *samples, guint against, const GArray *chosen, TableStyle style);
+
+/* Returns the contents of the complete tables, as a GArray of Finding.  Free it with g_array_unref(). */
+GArray *comparison_list(const Samples *samples, guint against, const GArray *chosen);
 
 /* ---- sentences about a difference (sentence.c) ----
  *
- * Two shares differ by percentage points ("28.6 points more"), and two durations by ms or s ("61 ms lower").  For two
- * counts, the sentence gives their ratio ("6.1 times the messages"). */
+ * Two shares differ by percentage points ("28.6 points higher"), and two durations by ms or s ("61 ms lower").  For two
+ * counts, the sentence gives their ratio ("6.1 times as many"). */
 
 /* The comparison of two variants by one metric at one sweep point. */
 typedef struct {
@@ -25,6 +30,7 @@ typedef struct {
     Estimate base;              /* mean of `against` */
     Estimate other;             /* mean of `variant` */
     double p;                   /* p-value, adjusted for multiple comparisons; NaN: unknown */
+    guint point;
 } Finding;
 
 typedef enum {
@@ -47,9 +53,12 @@ Finding *comparison_findings(const Samples *samples, guint against, guint metric
 
 FindingKind finding_kind(const Finding *finding);
 
-/* Describes a significant difference, such as "latency p99 is 61.0 ± 4.2 ms lower" or "mesh has 6.1 times the
- * messages".  `subject` is the name of the variant, or "it".  Free the text. */
-char *finding_clause(const Finding *finding, const char *subject);
+/* Returns "yes", "no", "equal" or "unknown": whether the difference is significant. */
+const char *finding_significance(const Finding *finding);
+
+/* Describes a significant difference, such as "latency p99: 61.0 ± 4.2 ms lower" or "messages: 6.1 times as many".
+ * Free the text. */
+char *finding_clause(const Finding *finding);
 
 /* Returns the half-width of the confidence interval as text: "± 0.40 points".  Free it. */
 char *finding_precision(const Finding *finding);
@@ -83,6 +92,12 @@ char *crossover_text(const Samples *samples, const Crossover *crossover);
 /* The indices of two variants with the same settings: one was simulated, the other one ran on real sockets. */
 typedef struct { guint simulated, measured; } VerificationPair;
 
-/* Compares simulation and measurement for each pair (`pairs` is a GArray of VerificationPair) and each sweep point.  If
- * the machine was overloaded, the text calls the measurement unreliable and gives no differences.  Free the text. */
-char *verification_text(const Samples *samples, const GArray *pairs, guint width);
+/* Compares simulation and measurement for each pair (`pairs` is a GArray of VerificationPair), sweep point and metric
+ * in `chosen`; NULL: nodes reached, messages and latency.  Returns a GArray of Finding.  If the machine was overloaded,
+ * their p-values are NaN. */
+GArray *verification_list(const Samples *samples, const GArray *pairs, const GArray *chosen);
+
+/* The same as text.  It calls the measurement of an overloaded machine unreliable, and gives no differences for it.
+ * Free the text. */
+char *verification_text(const Samples *samples, const GArray *pairs, const GArray *chosen, TableStyle style,
+                        guint width);

@@ -36,7 +36,7 @@ static void append(GString *out, const char *format, ...)
     va_end(values);
 }
 
-static void append_variants(GString *out, const Samples *samples)
+static void append_variants(GString *out, const Samples *samples, const GArray *chosen)
 {
     const char *comma = "\n";
     g_string_append(out, "  \"variants\": [");
@@ -45,7 +45,8 @@ static void append_variants(GString *out, const Samples *samples)
             append(out, "%j    { \"name\": %s, \"point\": %j,\n      \"metrics\": {", comma,
                    samples_variant(samples, v), samples_point(samples, p));
             const char *inner = "\n";
-            for (guint m = 0; m < samples->metrics->len; m++) {
+            for (guint i = 0; i < (chosen ? chosen->len : samples->metrics->len); i++) {
+                guint m = chosen ? g_array_index(chosen, guint, i) : i;
                 Estimate mean = samples_mean(samples, v, p, m);
                 if (!mean.count) continue;
                 double pooled = samples_pooled(samples, v, p, m).value;
@@ -61,13 +62,14 @@ static void append_variants(GString *out, const Samples *samples)
     g_string_append(out, "\n  ],\n");
 }
 
-static void append_comparisons(GString *out, const Samples *samples)
+static void append_comparisons(GString *out, const Samples *samples, const GArray *chosen)
 {
     const char *comma = "\n";
     g_string_append(out, "  \"comparisons\": [");
     for (guint p = 0; p < samples->points->len; p++)
-        for (guint m = 0; m < samples->metrics->len; m++)
+        for (guint i = 0; i < (chosen ? chosen->len : samples->metrics->len); i++)
             for (guint v = 1; v < samples->variants->len; v++) {
+                guint m = chosen ? g_array_index(chosen, guint, i) : i;
                 if (samples_measures_machine(samples_metric(samples, m))) continue;
                 Estimate difference = samples_difference(samples, v, 0, p, m).difference;
                 if (!difference.count) continue;
@@ -98,18 +100,38 @@ static char *verdicts_text(const GArray *verdicts)
     return g_string_free(out, FALSE);
 }
 
-char *export_json(const Samples *samples, const GArray *verdicts)
+char *export_json_of(const Samples *samples, const GArray *chosen, const GArray *verdicts)
 {
     GString *out = g_string_new("");
     g_autofree char *seed = g_strdup_printf("%" G_GUINT64_FORMAT, samples->seed), *judged = verdicts_text(verdicts);
     append(out, "{\n  \"scenario\": %s, \"title\": %s, \"seed\": %j, \"replications\": %f,\n", samples->stem,
            samples->title, seed, (double)samples->replications);
-    append_variants(out, samples);
-    append_comparisons(out, samples);
+    append_variants(out, samples, chosen);
+    append_comparisons(out, samples, chosen);
     append(out, "  \"expectations\": %j,\n", judged);
     g_autoptr(GPtrArray) warnings = caution_list(samples);
     g_string_append(out, "  \"warnings\": [");
     for (guint i = 0; i < warnings->len; i++) append(out, "%j\n    %s", i ? "," : "", (char *)warnings->pdata[i]);
+    g_string_append(out, "\n  ]\n}\n");
+    return g_string_free(out, FALSE);
+}
+
+char *export_json(const Samples *samples, const GArray *verdicts) { return export_json_of(samples, NULL, verdicts); }
+
+char *export_findings_json(const Samples *samples, const GArray *findings)
+{
+    GString *out = g_string_new("");
+    append(out, "{\n  \"scenario\": %s, \"title\": %s, \"replications\": %f,\n  \"comparisons\": [", samples->stem,
+           samples->title, (double)samples->replications);
+    for (guint i = 0; i < findings->len; i++) {
+        const Finding *finding = &g_array_index(findings, Finding, i);
+        const Estimate *difference = &finding->paired.difference;
+        append(out, "%j\n    { \"metric\": %s, \"variant\": %s, \"against\": %s, \"point\": %j, \"mean\": %f, "
+               "\"mean_against\": %f, \"difference\": %f, \"ci95\": %i, \"n\": %f, \"p\": %f, \"significant\": %s }",
+               i ? "," : "", finding->metric, finding->variant, finding->against,
+               samples_point(samples, finding->point), finding->other.value, finding->base.value, difference->value,
+               difference, (double)difference->count, finding->p, finding_significance(finding));
+    }
     g_string_append(out, "\n  ]\n}\n");
     return g_string_free(out, FALSE);
 }

@@ -4,6 +4,7 @@
  * Each number has enough digits, so that a program reads exactly the same value.  Unknown values are empty fields in
  * CSV and null in JSON. */
 #pragma once
+#include "report/comparison.h"
 #include "report/expectation.h"
 #include "report/samples.h"
 #include "report/table.h"
@@ -14,6 +15,14 @@ char *export_csv(const Samples *samples);
 /* The text of summary.json.  It also contains the differences between all variants and the first one.  `verdicts`
  * comes from expectation_judge(), or is NULL.  Free it. */
 char *export_json(const Samples *samples, const GArray *verdicts);
+
+/* Like export_csv() and export_json(), but only with the metrics in `chosen` (a GArray of guint); NULL: all. */
+char *export_csv_of(const Samples *samples, const GArray *chosen);
+char *export_json_of(const Samples *samples, const GArray *chosen, const GArray *verdicts);
+
+/* Writes comparisons (a GArray of Finding) as CSV or JSON, one record for each.  Free the text. */
+char *export_findings_csv(const Samples *samples, const GArray *findings);
+char *export_findings_json(const Samples *samples, const GArray *findings);
 
 /* The text of runs.csv: one line per run.  The columns are the variant, each swept key, the replication, and each
  * metric except those that measure the speed of the machine.  Free it. */
@@ -31,3 +40,8 @@ bool export_write(const Samples *samples, const char *directory, const GArray *v
  * and sweep points, and with the paired differences to the first variant.  `chosen` holds the indices of the metrics (a
  * GArray of guint).  `verdicts` may be NULL.  Free the text. */
 char *listing_text(const Samples *samples, const GArray *chosen, const GArray *verdicts, TableStyle style);
+
+/* The parts of a document in any style but HTML: its title, a paragraph, and its end. */
+void listing_begin(const char *title, TableStyle style, GString *out);
+void listing_paragraph(const char *text, TableStyle style, GString *out);
+void listing_end(TableStyle style, GString *out);

@@ -59,17 +59,39 @@ static void add_line(GString *out, const Samples *samples, guint variant, guint 
     g_string_append_c(out, '\n');
 }
 
-char *export_csv(const Samples *samples)
+char *export_csv_of(const Samples *samples, const GArray *chosen)
 {
     GString *out = g_string_new("variant,point,metric,mean,ci_low,ci_high,n,min,max,pooled\n");
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < samples->points->len; p++)
-            for (guint m = 0; m < samples->metrics->len; m++) {
+            for (guint i = 0; i < (chosen ? chosen->len : samples->metrics->len); i++) {
+                guint m = chosen ? g_array_index(chosen, guint, i) : i;
                 Estimate mean = samples_mean(samples, v, p, m);
                 double values[] = { mean.value, mean.low, mean.high, (double)mean.count, mean.least, mean.most,
                                     samples_pooled(samples, v, p, m).value };
                 if (mean.count) add_line(out, samples, v, p, m, values, G_N_ELEMENTS(values));
             }
+    return g_string_free(out, FALSE);
+}
+
+char *export_csv(const Samples *samples) { return export_csv_of(samples, NULL); }
+
+char *export_findings_csv(const Samples *samples, const GArray *findings)
+{
+    GString *out = g_string_new("variant,against,point,metric,mean,mean_against,difference,ci_low,ci_high,n,p,"
+                                "significant\n");
+    for (guint i = 0; i < findings->len; i++) {
+        const Finding *finding = &g_array_index(findings, Finding, i);
+        const Estimate *difference = &finding->paired.difference;
+        const char *texts[] = { finding->variant, finding->against, samples_point(samples, finding->point),
+                                finding->metric };
+        double values[] = { finding->other.value, finding->base.value, difference->value, difference->low,
+                            difference->high, (double)difference->count, finding->p };
+        for (size_t k = 0; k < G_N_ELEMENTS(texts); k++) add_text(out, texts[k]);
+        for (size_t k = 0; k < G_N_ELEMENTS(values); k++) add_value(out, values[k]);
+        add_text(out, finding_significance(finding));
+        g_string_append_c(out, '\n');
+    }
     return g_string_free(out, FALSE);
 }
 

@@ -7,12 +7,12 @@
 
 /* Characters that mark where a colour starts, where bold text starts, and where the colour or the bold text ends.  They
  * are from the private use area of Unicode. */
-enum { MARK_FIRST = 0xe000, COLORS = 8, MARK_BOLD = MARK_FIRST + COLORS, MARK_END };
+enum { MARK_FIRST = 0xe000, COLORS = 12, MARK_BOLD = MARK_FIRST + COLORS, MARK_END };
 
 /* The colours of the variants, as numbers in the 256-colour palette of terminals.  They are like those in figures
  * (plots/style.gp).  Only the dark blue of the fifth variant is lighter here, so that it is readable on a dark
  * terminal. */
-static const int palette[COLORS] = { 25, 36, 97, 102, 60, 100, 132, 74 };
+static const int palette[COLORS] = { 25, 36, 97, 102, 60, 100, 132, 74, 66, 28, 91, 142 };
 
 static bool is_mark(gunichar c) { return c >= MARK_FIRST && c <= MARK_END; }
 

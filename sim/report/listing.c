@@ -3,6 +3,8 @@
 
 #include <math.h>
 
+#include "report/caveat.h"
+#include "report/layout.h"
 #include "report/sweep.h"
 
 /* The contents and the style of a table. */
@@ -30,9 +32,8 @@ static Estimate rounded(Estimate estimate)
     return estimate;
 }
 
-static void add_cells(const Sheet *sheet, Table *table, guint point, guint metric)
+static void add_cells(const Sheet *sheet, Table *table, guint point, guint metric, double factor)
 {
-    double factor = scale_of(sheet->samples, metric).factor;
     for (guint v = sheet->differences; v < sheet->samples->variants->len; v++) {
         Estimate value = sheet->differences ? samples_difference(sheet->samples, v, 0, point, metric).difference
                                             : samples_mean(sheet->samples, v, point, metric);
@@ -48,7 +49,7 @@ static Table *start(const Sheet *sheet, const char *corner, bool named)
     Table *table = table_new("");
     table_column(table, 'l', corner, "");
     for (guint v = sheet->differences; v < sheet->samples->variants->len; v++)
-        table_column(table, 'r', samples_variant(sheet->samples, v), "");
+        table_column(table, 'r', samples_label(sheet->samples, v), "");
     if (named) table_column(table, 'l', "name", "");
     return table;
 }
@@ -61,11 +62,12 @@ static void write_sheet(const Sheet *sheet, const GArray *chosen, GString *out)
     Table *table = NULL;
     for (guint i = 0; i < chosen->len; i++) {
         guint m = g_array_index(chosen, guint, i);
-        g_autofree char *heading = measure_heading(samples_metric(samples, m), scale_of(samples, m));
+        Scale scale = scale_of(samples, m);
+        g_autofree char *heading = measure_heading(samples_metric(samples, m), scale);
         if (!table) table = start(sheet, swept ? heading : "", named);
         for (guint p = 0; p < samples->points->len; p++) {
             table_take(table, swept ? sweep_phrase(samples, samples->order[p]) : g_strdup(heading));
-            add_cells(sheet, table, samples->order[p], m);
+            add_cells(sheet, table, samples->order[p], m, scale.factor);
             if (named) table_add(table, samples_metric(samples, m));
         }
         if (!swept && i + 1 < chosen->len) continue;
@@ -92,10 +94,13 @@ static void write_verdicts(const GArray *verdicts, TableStyle style, GString *ou
     g_string_append_c(out, '\n');
 }
 
-static void write_line(const char *text, TableStyle style, GString *out)
+void listing_paragraph(const char *text, TableStyle style, GString *out)
 {
+    enum { WIDTH = 80 };
     g_autofree char *safe = table_escape(text, style);
-    g_string_append_printf(out, "%s\n\n", safe);
+    if (style == TABLE_PLAIN) layout_paragraph(out, safe, WIDTH);
+    else g_string_append_printf(out, "%s\n", safe);
+    g_string_append_c(out, '\n');
 }
 
 /* LaTeX code that begins a document, unless another document includes this text.  In that case, LaTeX has already set
@@ -107,25 +112,37 @@ static const char latex_head[] =
     "\\IfFileExists{lmodern.sty}{\\usepackage{lmodern}}{}\\setlength\\parindent{0pt}\\setlength\\parskip{2ex}\n"
     "\\begin{document}\\def\\banyanend{\\end{document}}\\fi\n";
 
+void listing_begin(const char *title, TableStyle style, GString *out)
+{
+    g_autofree char *safe = table_escape(title, style);
+    if (style == TABLE_LATEX) g_string_append_printf(out, "%s\\section*{%s}\n\n", latex_head, safe);
+    else g_string_append_printf(out, "%s%s\n\n", style == TABLE_MARKDOWN ? "## " : "", safe);
+}
+
+void listing_end(TableStyle style, GString *out)
+{
+    if (style == TABLE_LATEX) g_string_append(out, "\\banyanend\n");
+}
+
 char *listing_text(const Samples *samples, const GArray *chosen, const GArray *verdicts, TableStyle style)
 {
     Sheet sheet = { samples, false, style };
     GString *out = g_string_new("");
     g_autofree char *runs = g_strdup_printf("Mean of %u runs, ± 95 %% confidence interval; seed %" G_GUINT64_FORMAT ".",
                                             samples->replications, samples->seed);
-    g_autofree char *title = table_escape(samples->title, style);
-    if (style == TABLE_LATEX) g_string_append_printf(out, "%s\\section*{%s}\n\n", latex_head, title);
-    else g_string_append_printf(out, "%s%s\n\n", style == TABLE_MARKDOWN ? "## " : "", title);
+    listing_begin(samples->title, style, out);
     write_sheet(&sheet, chosen, out);
     if (samples->variants->len > 1) {
         g_autofree char *text = g_strdup_printf("Differences to %s, paired by replication:",
-                                                samples_variant(samples, 0));
-        write_line(text, style, out);
+                                                samples_label(samples, 0));
+        listing_paragraph(text, style, out);
         sheet.differences = true;
         write_sheet(&sheet, chosen, out);
     }
     if (verdicts && verdicts->len) write_verdicts(verdicts, style, out);
-    write_line(runs, style, out);
-    if (style == TABLE_LATEX) g_string_append(out, "\\banyanend\n");
+    g_auto(GStrv) caveats = caveat_list(samples, chosen);
+    for (char **caveat = caveats; *caveat; caveat++) listing_paragraph(*caveat, style, out);
+    listing_paragraph(runs, style, out);
+    listing_end(style, out);
     return g_string_free(out, FALSE);
 }

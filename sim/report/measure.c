@@ -71,16 +71,6 @@ char *measure_noun(const char *metric)
     return participle ? g_strconcat("messages ", label, NULL) : g_steal_pointer(&label);
 }
 
-bool measure_is_plural(const char *label)
-{
-    static const char *const ends[] = { "of", "in", "that", "to", "per", "at", "from", "and", "up", NULL };
-    const char *colon = strstr(label, ": ");
-    g_auto(GStrv) words = g_strsplit_set(colon ? colon + 2 : label, " ,", -1);
-    for (char **word = words; *word && **word && !g_strv_contains(ends, *word); word++)
-        if (g_str_has_suffix(*word, "s") && !g_str_has_suffix(*word, "ss")) return true;
-    return false;
-}
-
 static const char *unit_of(const char *metric)
 {
     const MetricName *declared = measure_find(metric);
@@ -149,13 +139,23 @@ static char *fixed(double value, int places)
     return g_string_free(text, FALSE);
 }
 
-/* Formats a percentage.  Never rounds to 100 or to 0: 99.97 becomes ">99.9". */
-static char *percent(double value)
+/* Returns the round share that `value` does not reach, but would be rounded to; 0 if there is none. */
+static double limit_crossed(double value, int places)
 {
-    if (value > 99.9 && value < 100) return g_strdup(">99.9");
+    static const double limits[] = { 50, 90, 95, 99, 99.9, 100 };
+    for (size_t i = 0; i < G_N_ELEMENTS(limits); i++)
+        if (value < limits[i] - 1e-9 && value >= limits[i] - 0.5 * pow(10, -places) - 1e-9) return limits[i];
+    return 0;
+}
+
+/* Formats a percentage.  Never rounds to 0, or up to a round share: 98.96 becomes "98.9", and 99.97 ">99.9". */
+static char *percent(double value, int places)
+{
+    if (value > 99.9 + 1e-9 && value < 100) return g_strdup(">99.9");
     if (value > 0 && value < 0.1) return g_strdup("<0.1");
-    bool extreme = value != 0 && value != 100 && (value > 99 || value < 1);
-    return fixed(value, extreme ? 1 : 0);
+    bool extreme = value != 0 && value != 100 && (value > 99 + 1e-9 || value < 1);
+    if (extreme || limit_crossed(value, 0)) places = 1;
+    return fixed(places && limit_crossed(value, 1) ? limit_crossed(value, 1) - 0.1 : value, places);
 }
 
 /* Returns how many decimal places to show: fewer if the confidence interval (value ± half) is wide. */
@@ -171,7 +171,7 @@ static int places_of(double value, double half, Scale scale)
 static char *mean_text(double value, double half, Scale scale)
 {
     if (isnan(value)) return g_strdup("–");
-    return strcmp(scale.unit, "%") == 0 ? percent(value) : fixed(value, places_of(value, half, scale));
+    return strcmp(scale.unit, "%") == 0 ? percent(value, 0) : fixed(value, places_of(value, half, scale));
 }
 
 char *measure_number(double value, Scale scale) { return mean_text(value * scale.factor, NAN, scale); }
@@ -191,15 +191,41 @@ static char *interval_text(const Estimate *estimate, Scale scale, int places)
     return g_strdup_printf("(%s–%s)", from, to);
 }
 
-char *measure_estimate(const Estimate *estimate, Scale scale, char **half_text)
+static int places_in(const char *number)
+{
+    const char *point = strchr(number, '.');
+    return point ? (int)strlen(point + 1) : 0;
+}
+
+char *measure_aligned(const Estimate *estimate, Scale scale, int places, char **half_text)
 {
     double half = estimate_half_width(estimate) * scale.factor, value = estimate->value * scale.factor;
-    char *number = mean_text(value, half, scale);
-    const char *point = strchr(number, '.');
-    int places = point ? (int)strlen(point + 1) : 0;
+    double small = (places ? 0.95 : 9.5) * pow(10, -places);
+    bool own = places < 0 || isnan(value) || (fabs(value) < small && value != round(value));
+    char *number = own ? mean_text(value, half, scale) :
+                   strcmp(scale.unit, "%") == 0 ? percent(value, places) : fixed(value, places);
+    places = places_in(number);
     bool shown = isfinite(half) && half > 0.05 * fabs(value) && half >= 0.5 * pow(10, -places);
     *half_text = shown ? interval_text(estimate, scale, places) : g_strdup("");
     return number;
+}
+
+char *measure_estimate(const Estimate *estimate, Scale scale, char **half)
+{
+    return measure_aligned(estimate, scale, -1, half);
+}
+
+int measure_places(const Estimate *estimates, guint count, Scale scale)
+{
+    int places = 0, digits = strcmp(scale.unit, "%") == 0 ? 4 : 3;
+    double largest = 1;
+    for (guint i = 0; i < count; i++) {
+        double value = estimates[i].value * scale.factor;
+        g_autofree char *number = mean_text(value, estimate_half_width(&estimates[i]) * scale.factor, scale);
+        places = MAX(places, places_in(number));
+        if (isfinite(value)) largest = fmax(largest, fabs(value));
+    }
+    return CLAMP(digits - 1 - (int)log10(largest), 0, places);
 }
 
 char *measure_duration(double seconds)

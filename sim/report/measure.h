@@ -24,9 +24,6 @@ char *measure_label(const char *metric);
 /* Like measure_label(), but always returns a noun: "messages received" instead of "received".  Free the result. */
 char *measure_noun(const char *metric);
 
-/* True if the label is plural, such as "successful calls" or "nodes up". */
-bool measure_is_plural(const char *label);
-
 /* Returns the text in the brackets of a name: "reader" for "consumer_taken[reader]"; NULL if there is none.  Free
  * it. */
 char *measure_object(const char *metric);
@@ -53,6 +50,13 @@ char *measure_count(double count);
 /* Formats the mean like measure_number(), and sets *half to its confidence interval: "± 6", or "(0–100)" if it is not
  * symmetric.  *half is "" if the interval is unknown or within 5 % of the mean.  Free both texts. */
 char *measure_estimate(const Estimate *estimate, Scale scale, char **half);
+
+/* Returns the number of decimal places that suits all of `count` estimates, so that a column has the same digits. */
+int measure_places(const Estimate *estimates, guint count, Scale scale);
+
+/* Like measure_estimate(), with the decimal places from measure_places().  A value gets more if it would look like 0,
+ * or like a round share that it does not reach. */
+char *measure_aligned(const Estimate *estimate, Scale scale, int places, char **half);
 
 /* Formats a value with its unit for a sentence: "45 ± 6 %", "212 ms", "10 min 13 s".  Free the result. */
 char *measure_text(const char *metric, const Estimate *estimate);

@@ -4,7 +4,7 @@
 #include <math.h>
 #include <string.h>
 
-/* True if the metric is a count.  The difference of two counts is described as a ratio: "6.1 times the messages". */
+/* True if the metric is a count.  The difference of two counts is described as a ratio: "6.1 times as many". */
 static bool is_count(const char *metric)
 {
     static const char *const others[] = { "%", "1", "ms", "s", "hops", NULL };
@@ -63,28 +63,22 @@ static char *times_text(double ratio)
     }
 }
 
-static char *count_clause(const Finding *finding, const char *subject)
+char *finding_clause(const Finding *finding)
 {
-    g_autofree char *label = measure_label(finding->metric), *amount = amount_text(finding);
-    if (finding->base.value == 0)
-        return g_strdup_printf("%s has %s %s, %s none", subject, amount, label, finding->against);
-    if (finding->other.value == 0)
-        return g_strdup_printf("%s has no %s, %s %s", subject, label, finding->against, amount);
+    g_autofree char *label = measure_noun(finding->metric), *amount = amount_text(finding);
+    if (!is_count(finding->metric) || !(finding->base.value > 0) || !(finding->other.value > 0))
+        return g_strdup_printf("%s: %s %s", label, amount, finding->paired.difference.value > 0 ? "higher" : "lower");
     g_autofree char *times = times_text(finding->other.value / finding->base.value);
-    return g_strdup_printf("%s has %s times the %s", subject, times, label);
+    return g_strdup_printf("%s: %s times as many", label, times);
 }
 
-char *finding_clause(const Finding *finding, const char *subject)
+const char *finding_significance(const Finding *finding)
 {
-    if (is_count(finding->metric)) return count_clause(finding, subject);
-    bool more = finding->paired.difference.value > 0;
-    g_autofree char *amount = amount_text(finding), *label = measure_label(finding->metric);
-    if (strcmp(finding->metric, "delivery_ratio") == 0)
-        return g_strdup_printf("%s reaches %s %s of the nodes", subject, amount, more ? "more" : "less");
-    if (measure_is_share(finding->metric) && measure_is_plural(label))
-        return g_strdup_printf("%s has %s %s %s", subject, amount, more ? "more" : "fewer", label);
-    return g_strdup_printf("%s %s %s %s", label, measure_is_plural(label) ? "are" : "is", amount,
-                           more ? "higher" : "lower");
+    static const char *const words[] = {
+        [FINDING_DIFFERENT] = "yes", [FINDING_UNCLEAR] = "no", [FINDING_EQUAL] = "equal", [FINDING_UNKNOWN] = "unknown",
+    };
+    FindingKind kind = finding_kind(finding);
+    return words[kind == FINDING_UNCLEAR && isnan(finding->p) ? FINDING_UNKNOWN : kind];
 }
 
 /* Says how many replications would make a difference of this size significant. */
@@ -108,7 +102,7 @@ char *finding_verdict(const Finding *finding)
     FindingKind kind = finding_kind(finding);
     if (kind == FINDING_UNKNOWN) return g_strdup("only one pair of runs; add replications");
     if (kind == FINDING_EQUAL) return g_strdup("equal in every replication");
-    if (kind == FINDING_DIFFERENT) return finding_clause(finding, finding->variant);
+    if (kind == FINDING_DIFFERENT) return finding_clause(finding);
     g_autofree char *precision = finding_precision(finding), *needed = needed_text(finding);
     return g_strdup_printf("no significant difference (confidence interval %s)%s", precision, needed);
 }

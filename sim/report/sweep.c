@@ -9,20 +9,20 @@
 #include "report/query.h"
 
 /* Words for a swept key.  An entry applies only to sections with `kind` (NULL: all sections).  `heading` is for tables;
- * `phrase` follows the value in a sentence, as in "5 % of the messages lost". */
+ * only shares have a `phrase`, which follows the value in a sentence, as in "5 % of the messages lost". */
 typedef struct { const char *key, *kind, *heading, *phrase; } Words;
 static const Words words[] = {
     { "fraction", "crash", "nodes crashed", "of the nodes crashed" },
     { "fraction", "link-cut", "links cut", "of the links cut" },
+    { "fraction", "flap", "links affected", "of the links affected" },
     { "fraction", NULL, "nodes affected", "of the nodes affected" },
-    { "count", "crash", "nodes crashed", "nodes crashed" },
-    { "count", "link-cut", "links cut", "links cut" },
+    { "count", "crash", "nodes crashed", NULL },
+    { "count", "link-cut", "links cut", NULL },
     { "loss", NULL, "messages lost", "of the messages lost" },
-    { "nodes", NULL, "nodes", "nodes" },
-    { "degree", NULL, "neighbors", "neighbors per node" },
-    { "fanout", NULL, "neighbors contacted", "neighbors contacted per node" },
-    { "arity", NULL, "children", "children per node" },
-    { "trees", NULL, "trees", "trees" },
+    { "nodes", "crash", "crashed node", NULL },
+    { "degree", NULL, "neighbors", NULL },
+    { "fanout", NULL, "neighbors contacted", NULL },
+    { "arity", NULL, "children", NULL },
 };
 
 /* Returns the last part of a key: "fraction" for "failure.crashes.fraction". */
@@ -58,8 +58,12 @@ char *sweep_phrase_of(const Samples *samples, guint point, guint key)
     const SweepKey *swept = sweep_key(samples, key);
     const Words *known = words_of(samples->scenario, swept->key);
     const char *text = sweep_value(samples, point, key)->text;
-    if (known) return g_strdup_printf("%s %s", text, known->phrase);
-    return g_strdup_printf("%s %s of %s", strchr("aeiou", *swept->heading) ? "an" : "a", swept->heading, text);
+    bool share = sweep_value(samples, point, key)->unit == UNIT_SHARE, unique = true;
+    if (known && known->phrase && share) return g_strdup_printf("%s %s", text, known->phrase);
+    for (guint other = 0; other < samples->keys->len; other++)
+        unique &= other == key || strcmp(short_key(sweep_key(samples, other)->key), short_key(swept->key)) != 0;
+    const char *name = known && known->kind ? known->heading : unique ? short_key(swept->key) : swept->key;
+    return g_strdup_printf("%s" NO_BREAK "=" NO_BREAK "%s", name, text);
 }
 
 char *sweep_phrase(const Samples *samples, guint point)
@@ -205,23 +209,21 @@ static guint place_of(SweepKey *key, JsonObject *object, guint point)
     return key->count++;
 }
 
-/* Sets the text of each value of a key.  Numbers without a unit are written as percentages if all are from 0 to 1, and
- * not all are whole numbers. */
-static void write_texts(SweepKey *key)
+/* Sets the text of each value of a key.  If `shares` is true, numbers are written as percentages. */
+static void write_texts(SweepKey *key, bool shares)
 {
-    bool shares = true, whole = true;
+    bool whole = true;
     for (guint i = 0; i < key->count; i++) {
         SweepValue *value = &key->values[i];
         for (Unit unit = UNIT_TIME; unit <= UNIT_RATE && isnan(value->value); unit++)
             if (parse_quantity(value->raw, unit, &value->value, NULL)) value->unit = unit;
         if (value->unit || isnan(value->value)) continue;
-        shares = shares && value->value >= 0 && value->value <= 1;
         whole = whole && value->value == round(value->value);
     }
     for (guint i = 0; i < key->count; i++) {
         SweepValue *value = &key->values[i];
         bool number = !value->unit && !isnan(value->value);
-        if (number && shares && !whole) {
+        if (number && shares) {
             value->unit = UNIT_SHARE;
             g_autofree char *percent = format_number(round(value->value * 1e8) / 1e6);
             value->text = g_strconcat(percent, NO_BREAK "%", NULL);
@@ -270,7 +272,7 @@ static void add_key(Samples *samples, const char *name, const GPtrArray *objects
     key->values = g_new(SweepValue, objects->len);
     key->places = g_new(guint, objects->len);
     for (guint p = 0; p < objects->len; p++) place_of(key, objects->pdata[p], p);
-    write_texts(key);
+    write_texts(key, in_percent(samples, name) || (known && known->phrase));
     make_axis(samples, key);
     for (guint p = 0; p < objects->len; p++) key->places[p] = place_of(key, objects->pdata[p], p);
     g_ptr_array_add(samples->keys, key);

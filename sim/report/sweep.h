@@ -47,7 +47,7 @@ int sweep_find(const Samples *samples, const char *key);
 /* Returns the text of a value without its unit, because the label of an axis shows the unit.  Free it. */
 char *sweep_tick(const SweepKey *key, const SweepValue *value);
 
-/* Describes a sweep point in words that can follow "with": "20 % of the nodes crashed and 4 neighbors per node".
+/* Describes a sweep point in words that can follow "with": "20 % of the nodes crashed and degree = 4".
  * Returns "" if there is no sweep.  Free the text. */
 char *sweep_phrase(const Samples *samples, guint point);
 

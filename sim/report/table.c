@@ -190,9 +190,14 @@ static Column measure_column(const Table *table, guint c, guint rows)
 {
     Column column = { 0 };
     guint integer = 0;
+    bool numbers = table->aligns->str[c] == 'r';            /* numbers with units are not aligned at their points */
+    for (guint row = 1; row <= rows; row++) {
+        const char *unit = strrchr(table->texts->pdata[row * columns_of(table) + c], ' ');
+        numbers &= !unit || g_ascii_isdigit(unit[1]);
+    }
     for (guint row = 1; row <= rows; row++) {
         guint i = row * columns_of(table) + c, interval = layout_width(table->extras->pdata[i]);
-        guint decimals = table->aligns->str[c] == 'r' ? decimals_of(table->texts->pdata[i]) : 0;
+        guint decimals = numbers ? decimals_of(table->texts->pdata[i]) : 0;
         integer = MAX(integer, layout_width(table->texts->pdata[i]) - decimals);
         column.decimals = MAX(column.decimals, decimals);
         if (interval) column.interval = MAX(column.interval, interval + 1);

@@ -4,11 +4,12 @@
 #include <math.h>
 #include <string.h>
 
+#include "report/caveat.h"
+#include "report/export.h"
 #include "report/layout.h"
 #include "report/table.h"
 
 static const char *const compared[] = { "delivery_ratio", "messages", "latency_p50_ms", "latency_p99_ms" };
-enum { METRICS = G_N_ELEMENTS(compared) };
 
 #define MOST_DELAY 0.05         /* a reliable machine delays messages by at most 5 % of their latency */
 #define MOST_LOST 0.001         /* a reliable machine loses at most 0.1 % of the datagrams */
@@ -20,7 +21,9 @@ typedef struct {
     VerificationPair pair;
     guint point;
     bool reliable;
-    Finding *findings;          /* one for each metric in `compared` */
+    const Finding *findings;    /* one for each metric */
+    guint metrics;
+    TableStyle style;
 } Block;
 
 static double mean_of(const Samples *samples, guint variant, guint point, const char *metric)
@@ -38,19 +41,41 @@ static bool is_reliable(const Samples *samples, VerificationPair pair, guint poi
     return !(late > MOST_DELAY * latency / hops) && !(lost > MOST_LOST * datagrams);
 }
 
-/* Compares a pair of variants at a sweep point.  Stores the results in `findings`, which has METRICS elements. */
-static Block block_of(const Samples *samples, VerificationPair pair, guint point, Finding *findings)
+/* Returns `chosen`, or else the metrics in `compared` that the results have.  Free it with g_array_unref(). */
+static GArray *metrics_of(const Samples *samples, const GArray *chosen)
 {
-    bool reliable = is_reliable(samples, pair, point);
-    for (guint m = 0; m < METRICS; m++) {
-        int found = samples_find(samples->metrics, compared[m]);
-        findings[m] = found < 0 ? (Finding){ .metric = compared[m], .p = NAN }
-                                : comparison_finding(samples, pair.measured, pair.simulated, point, (guint)found);
-        findings[m].variant = "the measurement";
-        findings[m].against = "the simulation";
-        if (!reliable) findings[m].p = NAN;
+    if (chosen) return g_array_copy((GArray *)chosen);
+    GArray *usual = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (size_t i = 0; i < G_N_ELEMENTS(compared); i++) {
+        int found = samples_find(samples->metrics, compared[i]);
+        if (found >= 0) g_array_append_val(usual, found);
     }
-    return (Block){ .pair = pair, .point = point, .reliable = reliable, .findings = findings };
+    return usual;
+}
+
+GArray *verification_list(const Samples *samples, const GArray *pairs, const GArray *chosen)
+{
+    g_autoptr(GArray) shown = metrics_of(samples, chosen);
+    GArray *list = g_array_new(FALSE, FALSE, sizeof(Finding));
+    for (guint b = 0, points = samples->points->len; b < pairs->len * points; b++) {
+        VerificationPair pair = g_array_index(pairs, VerificationPair, b / points);
+        for (guint m = 0; m < shown->len; m++) {
+            Finding finding = comparison_finding(samples, pair.measured, pair.simulated, b % points,
+                                                 g_array_index(shown, guint, m));
+            if (!is_reliable(samples, pair, b % points)) finding.p = NAN;
+            g_array_append_val(list, finding);
+        }
+    }
+    findings_correct((Finding *)(void *)list->data, list->len);
+    return list;
+}
+
+static void write_paragraph(const char *text, TableStyle style, guint width, GString *out)
+{
+    if (style == TABLE_PLAIN) {
+        layout_paragraph(out, text, width);
+        g_string_append_c(out, '\n');
+    } else listing_paragraph(text, style, out);
 }
 
 /* If `different` is true, lists the significant differences.  Otherwise lists the metrics without a significant
@@ -58,10 +83,10 @@ static Block block_of(const Samples *samples, VerificationPair pair, guint point
 static char *labels(const Block *block, bool different)
 {
     g_autoptr(GPtrArray) list = g_ptr_array_new_with_free_func(g_free);
-    for (guint m = 0; m < METRICS; m++) {
+    for (guint m = 0; m < block->metrics; m++) {
         const Finding *finding = &block->findings[m];
         if (!finding->other.count || (finding_kind(finding) == FINDING_DIFFERENT) != different) continue;
-        g_ptr_array_add(list, different ? finding_clause(finding, finding->variant) : measure_label(finding->metric));
+        g_ptr_array_add(list, different ? finding_clause(finding) : measure_label(finding->metric));
     }
     return layout_list(list);
 }
@@ -73,15 +98,14 @@ static void write_sentence(const Block *block, guint width, GString *out)
     if (!block->reliable)
         g_string_assign(text, "Unreliable: the machine is overloaded.  Repeat the command when other programs use "
                               "less processor time, or use fewer nodes or longer latencies.");
-    else if (block->findings[0].paired.difference.count < 2)
+    else if (!block->metrics || block->findings[0].paired.difference.count < 2)
         g_string_assign(text, "One pair of runs does not show whether the difference is due to chance; "
                               "add replications.");
     else if (*differ && *agree)
         g_string_printf(text, "On sockets, %s.  There is no significant difference in %s.", differ, agree);
     else if (*differ) g_string_printf(text, "On sockets, %s.", differ);
     else g_string_printf(text, "Simulation and measurement agree: there is no significant difference in %s.", agree);
-    layout_paragraph(out, text->str, width);
-    g_string_append_c(out, '\n');
+    write_paragraph(text->str, block->style, width, out);
 }
 
 /* Adds a table cell with the difference in one metric, or with "unreliable" if the measurement is unreliable. */
@@ -98,7 +122,7 @@ static void write_table(const Block *block, guint width, GString *out)
 {
     g_autoptr(Table) table = table_new("lrrr");
     table_row(table, "", "simulated", "measured", "difference", NULL);
-    for (guint m = 0; m < METRICS; m++) {
+    for (guint m = 0; m < block->metrics; m++) {
         const Finding *finding = &block->findings[m];
         if (!finding->paired.difference.count) continue;
         Scale scale = measure_scale(finding->metric, fmax(finding->base.value, finding->other.value));
@@ -107,8 +131,9 @@ static void write_table(const Block *block, guint width, GString *out)
         table_take(table, measure_number(finding->other.value, scale));
         write_difference(block, m, scale.factor, table);
     }
-    g_autofree char *text = table_screen(table, table_rows(table), width);
-    g_string_append_printf(out, "%s\n", text);
+    g_autofree char *text = block->style == TABLE_PLAIN ? table_screen(table, table_rows(table), width) : NULL;
+    if (!text) table_end(g_steal_pointer(&table), block->style, out);
+    g_string_append_printf(out, "%s\n", text ? text : "");
 }
 
 static void write_delays(const Samples *samples, const Block *block, guint width, GString *out)
@@ -128,41 +153,44 @@ static void write_delays(const Samples *samples, const Block *block, guint width
         g_string_append_printf(text, "  For %.0f" NO_BREAK "%% of the time, the nodes waited for a processor.",
                                100 * waits);
     if (clocks >= CLOCK_SHOWN_MS) g_string_append_printf(text, "  The machines' clocks differ by at most %s.", error);
-    layout_paragraph(out, text->str, width);
+    write_paragraph(text->str, block->style, width, out);
 }
 
 /* Writes a heading with the name of the variant and the sweep point. */
 static void write_heading(const Samples *samples, const Block *block, guint width, GString *out)
 {
     g_autofree char *phrase = sweep_phrase(samples, block->point), *clean = table_clean(phrase);
-    const char *name = samples_variant(samples, block->pair.simulated);
+    const char *name = samples_label(samples, block->pair.simulated);
     g_autofree char *text = g_strdup_printf("%s%s%s", name, *clean ? ", with " : "", clean), *bold = layout_bold(text);
-    layout_paragraph(out, bold, width);
+    if (block->style == TABLE_PLAIN) layout_paragraph(out, bold, width);
+    else listing_paragraph(text, block->style, out);
 }
 
-char *verification_text(const Samples *samples, const GArray *pairs, guint width)
+char *verification_text(const Samples *samples, const GArray *pairs, const GArray *chosen, TableStyle style,
+                        guint width)
 {
     guint points = samples->points->len, count = pairs->len * points;
-    g_autofree Block *blocks = g_new(Block, count);
-    g_autofree Finding *findings = g_new(Finding, count * METRICS);
-    for (guint b = 0; b < count; b++)
-        blocks[b] = block_of(samples, g_array_index(pairs, VerificationPair, b / points), b % points,
-                             &findings[b * METRICS]);
-    findings_correct(findings, count * METRICS);
+    g_autoptr(GArray) shown = metrics_of(samples, chosen), findings = verification_list(samples, pairs, shown);
     GString *out = g_string_new("");
     g_autofree char *title = table_clean(samples->title), *bold = layout_bold(title);
-    layout_paragraph(out, bold, width);
-    g_string_append_c(out, '\n');
+    if (style == TABLE_PLAIN) write_paragraph(bold, style, width, out);
+    else listing_begin(title, style, out);
     for (guint b = 0; b < count; b++) {
-        const Block *block = &blocks[b];
-        if (count > 1) write_heading(samples, block, width, out);
-        write_sentence(block, width, out);
-        write_table(block, width, out);
-        write_delays(samples, block, width, out);
-        g_string_append_c(out, '\n');
+        VerificationPair pair = g_array_index(pairs, VerificationPair, b / points);
+        Block block = { pair, b % points, is_reliable(samples, pair, b % points),
+                        shown->len ? &g_array_index(findings, Finding, (size_t)b * shown->len) : NULL, shown->len,
+                        style };
+        if (count > 1) write_heading(samples, &block, width, out);
+        write_sentence(&block, width, out);
+        write_table(&block, width, out);
+        write_delays(samples, &block, width, out);
     }
+    g_auto(GStrv) caveats = caveat_list(samples, shown);
+    for (char **caveat = caveats; *caveat; caveat++) write_paragraph(*caveat, style, width, out);
     g_autofree char *foot = g_strdup_printf("Mean of %u runs each.  Difference: mean over pairs with the same seed, "
                                             "± 95" NO_BREAK "%% confidence interval.", samples->replications);
-    layout_paragraph(out, foot, width);
+    if (style == TABLE_PLAIN) layout_paragraph(out, foot, width);
+    else listing_paragraph(foot, style, out);
+    listing_end(style, out);
     return g_string_free(out, FALSE);
 }

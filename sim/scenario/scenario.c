@@ -8,6 +8,8 @@
 #include "scenario/make.h"
 #include "scenario/metrics.h"
 
+#define STORED_SETTINGS (settings_params + 1)       /* all keys of [scenario] except `answer` */
+
 static void group_free(gpointer group)
 {
     params_clear(group_params, group);
@@ -16,7 +18,7 @@ static void group_free(gpointer group)
 
 void scenario_free(Scenario *scenario)
 {
-    params_clear(settings_params, &scenario->settings);
+    params_clear(STORED_SETTINGS, &scenario->settings);
     params_clear(record_params, &scenario->record);
     params_clear(network_params, &scenario->network);
     g_free(scenario->network.class_list);
@@ -81,9 +83,12 @@ static void fill_scenario(Making *making)
     /* `auto` is not a duration, so params_fill() must not read it. */
     bool automatic = keys && g_strcmp0(keys_value(keys, "warmup"), "auto") == 0;
     if (automatic) keys_replace(keys, "warmup", "0 s");
-    fill_settings(making, "scenario", settings_params, settings);
+    fill_settings(making, "scenario", STORED_SETTINGS, settings);
     if (automatic) settings->warmup = WARMUP_AUTO;
     metric_check(keys, "precision-metric", settings->precision_metric);
+    const char *answer = keys ? keys_value(keys, "answer") : NULL;
+    g_auto(GStrv) names = parse_list(answer ? answer : "");
+    for (char **name = names; *name; name++) metric_check(keys, "answer", *name);
     if (isnan(settings->precision) || settings->replications_max >= settings->replications) return;
     keys_conflict(keys, "replications", keys, "replications-max",
                   "replications (%u) is more than replications-max (%u); use a larger maximum",

@@ -9,6 +9,10 @@
 #define LONGEST_TIME 0x1p63         /* limit of SimTime, ns */
 
 const Param settings_params[] = {
+    /* Must be first.  Settings has no place for it, because only reports use it, and they read it from the text. */
+    { "answer", PARAM_TEXT, 0, "", 0, 0,
+      "metrics that answer the question of the scenario, separated by commas; sentences, tables and figures begin "
+      "with them; default: the main metrics", NULL },
     { "title", PARAM_TEXT, offsetof(Settings, title), "", 0, 0,
       "title of the scenario; default: name of the file", NULL },
     { "seed", PARAM_WHOLE, offsetof(Settings, seed), "1", 0, 0, "seed of all random numbers", NULL },
@@ -56,7 +60,8 @@ KEY_CONDITIONS(settings_params,
 bool settings_are_common(const char *key)
 {
     static const char *const common[] = {
-        "title", "seed", "replications", "first-replication", "precision", "precision-metric", "replications-max", NULL
+        "title", "seed", "replications", "first-replication", "precision", "precision-metric", "replications-max",
+        "answer", NULL
     };
     return g_strv_contains(common, key);
 }

@@ -52,6 +52,7 @@ static void deliveries_free(World *world)
     for (uint32_t c = 0; subtotals->classes && c < world->scenario->network.class_count; c++)
         clear(&subtotals->classes[c]);
     clear(&world->seen.all);
+    histogram_clear(&subtotals->completion);
     g_free(subtotals->cells);
     g_free(subtotals->classes);
     g_free(subtotals);
@@ -241,6 +242,8 @@ void deliveries_evaluate(World *world, const PublicationState *publication)
     part->with_stayed += stayed > 0;
     part->complete += stayed > 0 && reached == stayed;
     if (publication->expected) reach_count(part, publication);
+    if (publication->expected && publication->delivered == publication->expected)
+        histogram_add(&world->subtotals->completion, MAX(publication->latency[0].most, publication->latency[1].most));
     histogram_merge(&part->latency, publication->latency);
 }
 
@@ -261,7 +264,8 @@ static void add(Deliveries *to, const Deliveries *from)
 
 static void deliveries_add(World *world, const World *shard)
 {
-    const Subtotals *subtotals = world->subtotals;
+    Subtotals *subtotals = world->subtotals;
+    histogram_merge(&subtotals->completion, &shard->subtotals->completion);
     for (size_t i = 0; i < (size_t)subtotals->workloads * world->group_count; i++)
         if (subtotals->cells[i]) add(subtotals->cells[i], shard->subtotals->cells[i]);
     for (uint32_t c = 0; subtotals->classes && c < world->scenario->network.class_count; c++)

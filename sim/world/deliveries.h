@@ -7,6 +7,7 @@ typedef struct Subtotals {
     Deliveries **cells;         /* counts for each pair of workload and group; NULL for a pair without publications */
     uint32_t workloads;         /* number of workloads in the scenario, plus 1 if the protocol creates publications */
     Deliveries *classes;        /* counts for each class of nodes; NULL if the network has no classes */
+    Histogram completion;       /* for each publication that reached all expected members: its largest latency, ns */
 } Subtotals;
 
 /* The counts of the publication's workload and group. */

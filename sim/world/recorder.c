@@ -210,6 +210,20 @@ void recorder_deliveries(World *world, const Deliveries *deliveries, const char 
     }
 }
 
+/* Reports the time until all members have a publication.  Deliveries is frozen, and has no place for its histogram. */
+static void completion_report(World *world, Report *report)
+{
+    extern const Metric metric_reach;
+    const Histogram *times = &world->subtotals->completion;
+    guint before = report->rows->len;
+    if (times->count) {
+        report_value(report, "reach_all_p50_ms", histogram_quantile(times, 0.5) / 1e6);
+        report_value(report, "reach_all_max_ms", (double)times->most / 1e6);
+    }
+    report_ratio(report, "reach_all_share", (double)times->count, (double)world->seen.all.with_expected);
+    metric_rows_yield(world, &metric_reach, before);
+}
+
 static gint by_time(gconstpointer a, gconstpointer b)
 {
     const EventRow *x = a, *y = b;
@@ -245,6 +259,7 @@ void recorder_end(World *world)
     histograms_write(world);
     Report report = { world->result, world->result->metrics, NULL };
     recorder_deliveries(world, &seen->all, NULL);
+    completion_report(world, &report);
     for (int i = 0; metrics[i]; i++) {
         guint before = report.rows->len;
         if (metrics[i]->report) metrics[i]->report(seen, &report);

@@ -13,12 +13,30 @@ static const Expected *find(const Expected *table, const char *name)
     return table->name ? table : NULL;
 }
 
+static double cost_of(const Expected *table, const char *part);
+static double reach_all_of(const Expected *table, const char *name);
+
 static double value_of(const Expected *table, const char *name)
 {
     const Expected *own = find(table, name);
     g_autofree char *total = g_strndup(name, strcspn(name, "["));
     if (!own && (strstr(name, "[workload.") || strstr(name, "[protocol."))) own = find(table, total);
+    if (!own && strcmp(total, "all_messages_per_delivery") == 0) return cost_of(table, name + strlen(total));
+    if (!own && g_str_has_prefix(name, "reach_all_")) return reach_all_of(table, name);
     return own ? own->value : 0;
+}
+
+static double cost_of(const Expected *table, const char *part)
+{
+    g_autofree char *all = g_strconcat("messages", part, NULL);
+    g_autofree char *deliveries = g_strconcat("deliveries", part, NULL);
+    return value_of(table, all) / value_of(table, deliveries);
+}
+
+/* With fewer than 100 nodes, 99 % of them are all.  The times equal their mean unless the table has others. */
+static double reach_all_of(const Expected *table, const char *name)
+{
+    return value_of(table, strcmp(name, "reach_all_share") == 0 ? "reach_99_share" : "reach_99_ms");
 }
 
 static void assert_metrics(const char *text, const Expected *table)

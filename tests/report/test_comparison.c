@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/comparison.h"
 
+#include "report/layout.h"
 #include "results.h"
 
 /* Differences of mesh to tree: at the first point a[r], at the second b[r]. */
@@ -29,16 +30,18 @@ static void says_what_differs_in_plain_words(Results *results, gconstpointer unu
     (void)unused;
     g_autoptr(Samples) samples = results_make(results, fill);
     g_autoptr(GArray) all = all_metrics(samples);
-    g_autofree char *text = comparison_text(samples, 0, all);
+    g_autofree char *text = comparison_text(samples, 0, all, TABLE_PLAIN);
     g_test_message("%s", text);
     g_assert_nonnull(strstr(text, "mesh against tree\n\n"
-        "Mean latency is 4.0 ± 3.5 ms higher; shifted is 1 higher; equal in every\nreplication: equal.\n\n"
         "                   tree  mesh  difference  variance  significant\n"
         "mean latency (ms)   150   154  +4.0 ± 3.5    −100 %  yes\n"
         "equal               5.0   5.0           0         –  equal\n"
         "shifted             2.0   3.0          +1         –  yes\n"));
     g_assert_null(strstr(text, "Holm"));
-    g_autofree char *turned = comparison_text(samples, 1, all);
+    g_autofree char *marked = comparison_summary(samples, 0, all, 80, false), *summary = layout_print(marked, false);
+    g_test_message("%s", summary);
+    g_assert_nonnull(strstr(summary, "\nmesh   +4.0 ± 3.5 *       0      +1 *\n"));
+    g_autofree char *turned = comparison_text(samples, 1, all, TABLE_PLAIN);
     g_assert_nonnull(strstr(turned, "tree against mesh"));
     g_assert_nonnull(strstr(turned, "−4.0 ± 3.5"));
 }
@@ -48,13 +51,14 @@ static void many_comparisons_are_judged_together(Results *results, gconstpointer
     (void)unused;
     g_autoptr(Samples) samples = results_make(results, fill);
     g_autoptr(GArray) all = all_metrics(samples);
-    g_autofree char *text = comparison_text(samples, 0, all);
+    g_autofree char *text = comparison_text(samples, 0, all, TABLE_PLAIN);
     g_test_message("%s", text);
-    g_assert_nonnull(strstr(text, "with Holm's correction for 2 comparisons"));
+    g_assert_nonnull(strstr(text, "with Holm's correction\nfor 2 comparisons"));
     /* p = 0.0385 and 0.0742, so 0.0770 and 0.0770 together. */
     g_assert_nonnull(strstr(text, "+4.0 ± 3.5    −100 %  no\n"));
-    g_assert_nonnull(strstr(text, "\nWith 10 % of the nodes affected, shifted is 1 higher; no significant difference\n"
-                                  "in mean latency (± 3.5 ms);"));
+    g_autofree char *summary = comparison_summary(samples, 0, all, 80, false);
+    g_assert_nonnull(strstr(summary, "+4.0 ± 3.5  "));
+    g_assert_null(strstr(summary, "3.5 *"));
     g_assert_nonnull(strstr(text, "\nThe order of the variants changes at nodes affected = 16.7 %"));
 }
 
@@ -64,7 +68,7 @@ static void few_pairs_prove_nothing(Results *results, gconstpointer unused)
     results->plan->replications = 1;
     g_autoptr(Samples) samples = results_make(results, fill);
     g_autoptr(GArray) all = all_metrics(samples);
-    g_autofree char *text = comparison_text(samples, 0, all);
+    g_autofree char *text = comparison_text(samples, 0, all, TABLE_PLAIN);
     g_assert_nonnull(strstr(text, "With one replication a difference may be chance"));
     g_assert_null(strstr(text, "significant"));
 }

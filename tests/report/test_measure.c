@@ -12,6 +12,9 @@ static void texts_have_units_and_three_digits(void)
         { "delivery_ratio", 0.449374, 0.061, "45 ± 6 %" },      { "delivery_ratio", 0.449374, 0.01, "45 %" },
         { "delivery_ratio", 1, 0, "100 %" },                    { "delivery_ratio", 0.99996, 0, "more than 99.9 %" },
         { "delivery_ratio", 0.9952, 0, "99.5 %" },              { "delivery_ratio", 0.0004, 0, "less than 0.1 %" },
+        { "delivery_ratio", 0.9893, 0, "98.9 %" },              { "delivery_ratio", 0.9897, 0, "98.9 %" },
+        { "delivery_ratio", 0.99, 0, "99 %" },                  { "delivery_ratio", 0.8999, 0, "89.9 %" },
+        { "delivery_ratio", 0.9989, 0, "99.8 %" },              { "delivery_ratio", 0.946, 0, "94.6 %" },
         { "latency_p99_ms", 212.4, NAN, "212 ms" },             { "latency_p99_ms", 3130, NAN, "3.13 s" },
         { "latency_p99_ms", 612908, NAN, "10 min 13 s" },       { "latency_p99_ms", 7500000, NAN, "2 h 5 min" },
         { "latency_p99_ms", 391, 47.2, "391 ± 47 ms" },         { "messages", 1100, NAN, "1,100" },
@@ -55,10 +58,6 @@ static void labels_have_no_identifiers(void)
         g_autofree char *label = measure_label(rows[i].metric);
         g_assert_cmpstr(label, ==, rows[i].label);
     }
-    g_assert_true(measure_is_plural("successful calls"));
-    g_assert_true(measure_is_plural("nodes up"));
-    g_assert_false(measure_is_plural("utilisation of the servers"));
-    g_assert_false(measure_is_plural("loss"));
 }
 
 static void marks_need_no_space(void)

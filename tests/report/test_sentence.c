@@ -16,23 +16,23 @@ static Finding finding_of(const char *metric, double base, double value, double 
 static void each_kind_of_metric_has_its_unit(void)
 {
     static const struct { const char *metric; double base, value, half; const char *said; } rows[] = {
-        { "delivery_ratio", 0.7, 0.286, 0.021, "mesh reaches 28.6 ± 2.1 points more of the nodes" },
-        { "delivery_ratio", 0.7, -0.286, 0.021, "mesh reaches 28.6 ± 2.1 points less of the nodes" },
-        { "available_mean", 0.7, 0.1, 0.01, "mesh has 10.0 ± 1.0 points more nodes up" },
-        { "latency_p99_ms", 300, -61, 4.2, "latency p99 is 61.0 ± 4.2 ms lower" },
-        { "latency_p99_ms", 300, 6100, 420, "latency p99 is 6.10 ± 0.42 s higher" },
-        { "messages", 1000, 5100, 30, "mesh has 6.1 times the messages" },
-        { "messages", 1000, -840, 30, "mesh has 0.16 times the messages" },
-        { "messages", 1000, 4, 1, "mesh has 1.004 times the messages" },
-        { "duplicates", 0, 12, 3, "mesh has 12.0 ± 3.0 duplicates, tree none" },
-        { "duplicates", 12, -12, 3, "mesh has no duplicates, tree 12.0 ± 3.0" },
-        { "hops_mean", 5, -1.82, 0.1, "hops are 1.82 ± 0.10 lower" },
-        { "of_a_plugin", 4, 45, 0, "of a plugin is 45 higher" },
+        { "delivery_ratio", 0.7, 0.286, 0.021, "nodes reached: 28.6 ± 2.1 points higher" },
+        { "delivery_ratio", 0.7, -0.286, 0.021, "nodes reached: 28.6 ± 2.1 points lower" },
+        { "available_mean", 0.7, 0.1, 0.01, "nodes up: 10.0 ± 1.0 points higher" },
+        { "latency_p99_ms", 300, -61, 4.2, "latency p99: 61.0 ± 4.2 ms lower" },
+        { "latency_p99_ms", 300, 6100, 420, "latency p99: 6.10 ± 0.42 s higher" },
+        { "messages", 1000, 5100, 30, "messages: 6.1 times as many" },
+        { "messages", 1000, -840, 30, "messages: 0.16 times as many" },
+        { "messages", 1000, 4, 1, "messages: 1.004 times as many" },
+        { "duplicates", 0, 12, 3, "duplicates: 12.0 ± 3.0 higher" },
+        { "duplicates", 12, -12, 3, "duplicates: 12.0 ± 3.0 lower" },
+        { "hops_mean", 5, -1.82, 0.1, "hops: 1.82 ± 0.10 lower" },
+        { "of_a_plugin", 4, 45, 0, "of a plugin: 45 higher" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         Finding finding = finding_of(rows[i].metric, rows[i].base, rows[i].value, rows[i].half);
         g_assert_true(finding_kind(&finding) == FINDING_DIFFERENT);
-        g_autofree char *clause = finding_clause(&finding, "mesh");
+        g_autofree char *clause = finding_clause(&finding);
         g_assert_cmpstr(clause, ==, rows[i].said);
     }
 }

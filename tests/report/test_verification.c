@@ -27,7 +27,7 @@ static char *text_with(Results *results, double delay, double losses, double dif
     delay_ms = delay, lost = losses, shift = difference;
     g_autoptr(Samples) samples = results_make(results, fill);
     g_array_append_vals(pairs, &(VerificationPair){ 0, 1 }, 1);
-    char *text = verification_text(samples, pairs, 80);
+    char *text = verification_text(samples, pairs, NULL, TABLE_PLAIN, 80);
     g_test_message("%s", text);
     return text;
 }

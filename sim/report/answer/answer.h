@@ -14,31 +14,36 @@ typedef struct {
 /* Formats the results for a terminal; free the text. */
 char *overview_text(const Samples *samples, const GArray *verdicts, const OverviewScreen *screen);
 
-/* ---- one or two sentences (answer.c) ---- */
+/* ---- a few sentences with one fact each (answer.c) ---- */
 
 /* Selects the metric that the answer describes: the first one in `chosen` whose results differ clearly.  If no results
  * differ, this is the first metric.  Returns its index in `samples->metrics`. */
 guint answer_subject(const Samples *samples, const GArray *chosen);
 
-/* Returns one or two sentences that sum up the results.  `chosen` holds the indices of the metrics, the most important
+/* Returns the sentences that sum up the results.  `chosen` holds the indices of the metrics, the most important
  * first (a GArray of guint, not empty).  The text contains colour marks (report/layout.h).  Free it. */
 char *answer_text(const Samples *samples, const GArray *chosen);
 
-/* Like answer_text(), but only describes the results at the sweep point with the index `point`. */
+/* Like answer_text(), but only describes the results at the sweep point with the index `point`.  The first
+ * metric in `chosen` must be that of answer_subject(). */
 char *answer_at(const Samples *samples, const GArray *chosen, guint point);
 
 /* ---- which metrics and which sweep point are the most important (choice.c) ---- */
 
-/* Selects the metrics to report, the most important first.  A metric is important if it has a rank
- * (core/metric_name.h), or if a [plot] or [expect] section names it.  Metrics that are equal in all results are left
- * out, except the first.  Returns a GArray of guint with indices in `samples->metrics`; free it. */
+/* Selects the metrics to report, the most important first: those of `[scenario] answer`, then those that have a rank
+ * (core/metric_name.h) or that a [plot] or [expect] section names.  Of the latter, most are left out if they are equal
+ * in all results.  Returns a GArray of guint with indices in `samples->metrics`; free it. */
 GArray *choice_key_metrics(const Samples *samples);
+
+/* Appends the index of the metric `name` to `chosen`.  If the metric exists only for single sections, as in
+ * "consumer_last_s[reader]", appends all of these.  Returns false if there is none. */
+bool choice_add_named(const Samples *samples, const char *name, GArray *chosen);
 
 /* True if the scenario only uses communication models, such as sockets or queues, and has no publications. */
 bool choice_of_models(const Samples *samples);
 
 /* True if any two variants differ significantly in this metric.  If there is only one variant, compares its sweep
- * points instead. */
+ * points instead.  The test is corrected for the number of pairs. */
 bool choice_differs(const Samples *samples, guint metric);
 
 /* True if the lowest and the highest mean of this metric differ enough to matter: by at least 1 percentage point if it

@@ -13,20 +13,25 @@ typedef struct {
     const Samples *samples;
     const GArray *chosen;
     TableRoom room;
-    guint subject, point;       /* the metric and the sweep point that the answer describes */
+    guint subject, point;       /* what the answer describes: a position in `chosen`, and a sweep point */
+    Scale *scales;              /* for each chosen metric: its unit, and its decimal places */
+    int *places;
+    guint *variants, *points;   /* the variants and the sweep points, in the order of the rows */
 } Sheet;
 
 static guint metric_at(const Sheet *sheet, guint i) { return g_array_index(sheet->chosen, guint, i); }
 
-static void add_value(const Sheet *sheet, Table *table, guint variant, guint point, guint metric)
+/* `i` is a position in `chosen`. */
+static void add_value(const Sheet *sheet, Table *table, guint variant, guint point, guint i)
 {
-    Estimate mean = samples_mean(sheet->samples, variant, point, metric);
-    table_estimate(table, &mean, samples_scale(sheet->samples, metric));
+    Estimate mean = samples_mean(sheet->samples, variant, point, metric_at(sheet, i));
+    g_autofree char *interval = NULL, *number = measure_aligned(&mean, sheet->scales[i], sheet->places[i], &interval);
+    table_add_pair(table, number, interval);
 }
 
-static char *heading_of(const Sheet *sheet, guint metric)
+static char *heading_of(const Sheet *sheet, guint i)
 {
-    return measure_heading(samples_metric(sheet->samples, metric), samples_scale(sheet->samples, metric));
+    return measure_heading(samples_metric(sheet->samples, metric_at(sheet, i)), sheet->scales[i]);
 }
 
 /* True if the table also shows this metric with brackets, such as "delivery_ratio[before]" for "delivery_ratio". */
@@ -47,7 +52,7 @@ static void add_metric_columns(const Sheet *sheet, Table *table)
     for (guint i = 0; i < sheet->chosen->len; i++) {
         const char *metric = samples_metric(sheet->samples, metric_at(sheet, i));
         g_autofree char *plain = measure_base(metric), *object = measure_object(metric);
-        g_autofree char *heading = measure_heading(plain, samples_scale(sheet->samples, metric_at(sheet, i)));
+        g_autofree char *heading = measure_heading(plain, sheet->scales[i]);
         table_column(table, 'r', heading, object ? object : has_parts(sheet, plain) ? "overall" : "");
     }
 }
@@ -65,36 +70,41 @@ static void metric_rows(const Sheet *sheet, Table *table, guint rows)
     }
 }
 
-/* True if variant `a` comes before `b` in the table: it is better in the first metric in which they differ. */
-static bool goes_before(const Sheet *sheet, guint a, guint b)
+/* Sorts variants: the better one in the first metric in which they differ comes first. */
+static int better_first(const void *a, const void *b, void *data)
 {
+    const Sheet *sheet = data;
     for (guint i = 0; i < sheet->chosen->len; i++) {
         guint metric = metric_at(sheet, i);
         const MetricName *declared = measure_find(samples_metric(sheet->samples, metric));
-        double x = samples_mean(sheet->samples, a, sheet->point, metric).value;
-        double y = samples_mean(sheet->samples, b, sheet->point, metric).value;
+        double x = samples_mean(sheet->samples, *(const guint *)a, sheet->point, metric).value;
+        double y = samples_mean(sheet->samples, *(const guint *)b, sheet->point, metric).value;
         if (x == y || isnan(x) || isnan(y) || !declared || declared->better == BETTER_NEITHER) continue;
-        return (x > y) == (declared->better == BETTER_HIGHER);
+        return (x > y) == (declared->better == BETTER_HIGHER) ? -1 : 1;
     }
-    return false;
+    return 0;
+}
+
+/* Sorts sweep points that are names, such as the nodes that crash: the worst comes first. */
+static int worse_first(const void *a, const void *b, void *data)
+{
+    const Sheet *sheet = data;
+    guint metric = metric_at(sheet, sheet->subject);
+    const MetricName *declared = measure_find(samples_metric(sheet->samples, metric));
+    double x = samples_mean(sheet->samples, 0, *(const guint *)a, metric).value;
+    double y = samples_mean(sheet->samples, 0, *(const guint *)b, metric).value;
+    return declared && declared->better == BETTER_HIGHER ? (x > y) - (x < y) : (x < y) - (x > y);
 }
 
 /* Fills the table for several variants at one sweep point.  Each row is a variant. */
 static void variant_rows(const Sheet *sheet, Table *table, guint rows)
 {
-    guint count = sheet->samples->variants->len;
-    g_autofree guint *order = g_new(guint, count + 1);
-    for (guint v = 0; v < count; v++) {         /* only the first `rows` are kept in order */
-        guint at = MIN(v, rows);
-        for (; at && goes_before(sheet, v, order[at - 1]); at--) order[at] = order[at - 1];
-        order[at] = v;
-    }
     table_column(table, 'l', "", "");
     add_metric_columns(sheet, table);
     for (guint i = 0; i < rows; i++) {
-        table_take(table, layout_variant(samples_variant(sheet->samples, order[i]), order[i]));
-        for (guint m = 0; m < sheet->chosen->len; m++)
-            add_value(sheet, table, order[i], sheet->point, metric_at(sheet, m));
+        guint v = sheet->variants[i];
+        table_take(table, layout_variant(samples_label(sheet->samples, v), v));
+        for (guint m = 0; m < sheet->chosen->len; m++) add_value(sheet, table, v, sheet->point, m);
     }
 }
 
@@ -116,18 +126,18 @@ static void setting_rows(const Sheet *sheet, Table *table, guint rows)
     g_autofree char *keys = setting_name(sheet->samples, -1);
     table_column(table, 'l', keys, "");
     for (guint m = 0; m < sheet->chosen->len; m++) {
-        g_autofree char *heading = heading_of(sheet, metric_at(sheet, m));
+        g_autofree char *heading = heading_of(sheet, m);
         for (guint v = 0; v < variants; v++) {
-            g_autofree char *name = variants > 1 ? layout_variant(samples_variant(sheet->samples, v), v) : g_strdup("");
+            g_autofree char *name = variants > 1 ? layout_variant(samples_label(sheet->samples, v), v) : g_strdup("");
             table_column(table, 'r', heading, name);
         }
     }
     for (guint i = 0; i < rows; i++) {
         /* If there are more sweep points than rows, select evenly spaced points. */
-        guint point = sheet->samples->order[i * (points - 1) / MAX(rows - 1, 1)];
+        guint point = sheet->points[i * (points - 1) / MAX(rows - 1, 1)];
         table_take(table, setting_name(sheet->samples, (int)point));
         for (guint m = 0; m < sheet->chosen->len; m++)
-            for (guint v = 0; v < variants; v++) add_value(sheet, table, v, point, metric_at(sheet, m));
+            for (guint v = 0; v < variants; v++) add_value(sheet, table, v, point, m);
     }
 }
 
@@ -159,7 +169,7 @@ typedef void Form(const Sheet *sheet, Table *table, guint rows);
 /* Makes the table, and reduces *rows until the table fits on the screen. */
 static char *fit(const Sheet *sheet, Form *form, guint *rows)
 {
-    for (*rows = MIN(*rows, MAX(sheet->room.lines, 2));; (*rows)--) {
+    for (*rows = MIN(*rows, sheet->room.lines); ; (*rows)--) {
         g_autoptr(Table) table = table_new("");
         form(sheet, table, *rows);
         char *text = table_screen(table, table_rows(table), sheet->room.width);
@@ -172,7 +182,7 @@ static char *fit(const Sheet *sheet, Form *form, guint *rows)
  * once per metric. */
 static bool shows_two_metrics(const Sheet *sheet, const char *text)
 {
-    const char *name = samples_variant(sheet->samples, 0), *second = strstr(text, name);
+    const char *name = samples_label(sheet->samples, 0), *second = strstr(text, name);
     return sheet->chosen->len < 2 || (second && strstr(second + strlen(name), name));
 }
 
@@ -198,7 +208,7 @@ static char *omission(const Sheet *sheet, guint variants, guint points)
 static guint append_table(const Table *table, TableRoom room, GString *out)
 {
     guint all = table_rows(table);
-    for (guint rows = all; rows >= MIN(all, 2); rows--) {
+    for (guint rows = MIN(all, room.lines); rows >= MIN(all, 2); rows--) {
         g_autofree char *text = table_screen(table, rows, room.width);
         if (layout_lines(out->str) + (out->len > 0) + layout_lines(text) > room.lines) continue;
         g_string_append_printf(out, "%s%s", out->len ? "\n" : "", text);
@@ -218,29 +228,78 @@ static char *section_tables(const Samples *samples, TableRoom room, char **omitt
     return g_string_free(out, FALSE);
 }
 
-char *answer_table(const Samples *samples, const GArray *chosen, TableRoom room, char **omitted)
+/* Gives each metric one unit and one number of decimal places. */
+static void measure_columns(Sheet *sheet)
 {
-    if (exchange_applies(samples)) return section_tables(samples, room, omitted);
-    guint variants = samples->variants->len, points = samples->points->len, subject = answer_subject(samples, chosen);
-    Sheet sheet = { samples, chosen, room, subject, choice_point(samples, subject) };
-    guint rows = points;
+    guint points = sheet->samples->points->len, count = sheet->samples->variants->len * points;
+    g_autofree Estimate *means = g_new(Estimate, count + 1);
+    for (guint m = 0; m < sheet->chosen->len; m++) {
+        for (guint i = 0; i < count; i++)
+            means[i] = samples_mean(sheet->samples, i / points, i % points, metric_at(sheet, m));
+        sheet->scales[m] = samples_scale(sheet->samples, metric_at(sheet, m));
+        sheet->places[m] = measure_places(means, count, sheet->scales[m]);
+    }
+}
+
+static char *sheet_text(const Sheet *sheet, char **omitted, Form **form)
+{
+    guint variants = sheet->samples->variants->len, points = sheet->samples->points->len, rows = points;
     char *text = NULL;
     if (variants == 1) {
-        bool single = points == 1, crossed = samples->keys->len == 2;
-        if (single) rows = chosen->len;
-        text = fit(&sheet, single ? metric_rows : crossed ? two_keys : setting_rows, &rows);
-        *omitted = omission(&sheet, 1, single || crossed ? points : rows);
+        bool single = points == 1, crossed = sheet->samples->keys->len == 2;
+        if (single) rows = sheet->chosen->len;
+        text = fit(sheet, *form = single ? metric_rows : crossed ? two_keys : setting_rows, &rows);
+        guint longer = crossed ? MAX(sweep_key(sheet->samples, 0)->count, sweep_key(sheet->samples, 1)->count) : 1;
+        *omitted = omission(sheet, 1, single ? 1 : crossed ? points * MIN(rows, longer) / longer : rows);
         return text;
     }
     if (points > 1 && variants <= MOST_ACROSS) {
-        text = fit(&sheet, setting_rows, &rows);
-        *omitted = omission(&sheet, variants, rows);
-        if (shows_two_metrics(&sheet, text)) return text;
+        text = fit(sheet, *form = setting_rows, &rows);
+        *omitted = omission(sheet, variants, rows);
+        if (shows_two_metrics(sheet, text)) return text;
         g_free(text);
         g_free(*omitted);
     }
     rows = variants;
-    text = fit(&sheet, variant_rows, &rows);
-    *omitted = omission(&sheet, rows, 1);
+    text = fit(sheet, *form = variant_rows, &rows);
+    *omitted = omission(sheet, rows, 1);
+    return text;
+}
+
+/* Returns the number of metrics that the table `text` shows: without the others, it stays the same. */
+static guint metrics_shown(Sheet sheet, Form *form, const char *text)
+{
+    if (form == two_keys) return sheet.subject + 1;
+    if (form == metric_rows) return MIN(layout_lines(text), sheet.chosen->len);
+    const GArray *chosen = sheet.chosen;
+    g_autoptr(GArray) first = g_array_new(FALSE, FALSE, sizeof(guint));
+    sheet.chosen = first;
+    while (first->len < chosen->len) {
+        g_array_append_val(first, g_array_index(chosen, guint, first->len));
+        guint rows = form == variant_rows ? sheet.samples->variants->len : sheet.samples->points->len;
+        g_autofree char *part = fit(&sheet, form, &rows);
+        if (strcmp(part, text) == 0) break;
+    }
+    return first->len;
+}
+
+char *answer_table(const Samples *samples, const GArray *chosen, TableRoom room, char **omitted, guint *shown)
+{
+    *shown = chosen->len;
+    if (exchange_applies(samples)) return section_tables(samples, room, omitted);
+    guint variants = samples->variants->len, points = samples->points->len, subject = answer_subject(samples, chosen);
+    g_autofree Scale *scales = g_new(Scale, chosen->len);
+    g_autofree int *places = g_new(int, chosen->len);
+    g_autofree guint *rows = g_new(guint, variants), *settings = g_memdup2(samples->order, points * sizeof(guint));
+    Sheet sheet = { samples, chosen, room, 0, choice_point(samples, subject), scales, places, rows, settings };
+    while (metric_at(&sheet, sheet.subject) != subject) sheet.subject++;
+    measure_columns(&sheet);
+    for (guint v = 0; v < variants; v++) rows[v] = v;
+    g_qsort_with_data(rows, (int)variants, sizeof *rows, better_first, &sheet);
+    if (variants == 1 && samples->keys->len == 1 && !sweep_key(samples, 0)->numeric)
+        g_qsort_with_data(settings, (int)points, sizeof *settings, worse_first, &sheet);
+    Form *form;
+    char *text = sheet_text(&sheet, omitted, &form);
+    *shown = metrics_shown(sheet, form, text);
     return text;
 }

@@ -4,6 +4,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/units.h"
+#include "report/query.h"
 #include "scenario/metrics.h"
 
 enum { MOST = 12 };                 /* maximum number of metrics to report */
@@ -23,6 +25,29 @@ bool choice_of_models(const Samples *samples)
     for (guint m = 0; m < samples->metrics->len; m++)
         if (metric_of_model(samples_metric(samples, m))) return true;
     return false;
+}
+
+bool choice_add_named(const Samples *samples, const char *name, GArray *chosen)
+{
+    int found = samples_find(samples->metrics, name);
+    if (found >= 0) {
+        g_array_append_val(chosen, found);
+        return true;
+    }
+    guint before = chosen->len;
+    g_autofree char *prefix = g_strconcat(name, "[", NULL);
+    for (guint m = 0; m < samples->metrics->len; m++)
+        if (g_str_has_prefix(samples_metric(samples, m), prefix)) g_array_append_val(chosen, m);
+    return chosen->len > before;
+}
+
+GArray *choice_answer(const Samples *samples)
+{
+    GArray *asked = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_autofree char *answer = g_key_file_get_value(samples->scenario, "scenario", "answer", NULL);
+    g_auto(GStrv) names = parse_list(answer ? answer : "");
+    for (char **name = names; *name; name++) choice_add_named(samples, *name, asked);
+    return asked;
 }
 
 /* Reads a metric name from `key` in `section`, and appends its index to `named`.  If the section also has "of =
@@ -75,14 +100,15 @@ static bool equal_values(const Samples *samples, guint a, guint b)
     return true;
 }
 
-/* True if two metrics give the same information: they have the same label, or they have equal values and their names
- * differ only in the brackets, as in "consumer_taken" and "consumer_taken[reader]". */
+/* True if two metrics give the same information: they have the same label, or they have equal values and one name
+ * ends with the other apart from brackets, as in "consumer_taken" and "consumer_taken[reader]". */
 static bool is_repetition(const Samples *samples, guint a, guint b)
 {
     const char *x = samples_metric(samples, a), *y = samples_metric(samples, b);
     g_autofree char *label_x = measure_label(x), *label_y = measure_label(y);
     g_autofree char *base_x = measure_base(x), *base_y = measure_base(y);
-    return strcmp(label_x, label_y) == 0 || (strcmp(base_x, base_y) == 0 && equal_values(samples, a, b));
+    bool related = g_str_has_suffix(base_x, base_y) || g_str_has_suffix(base_y, base_x);
+    return strcmp(label_x, label_y) == 0 || (related && equal_values(samples, a, b));
 }
 
 static void add_metric(const Samples *samples, guint metric, GArray *chosen)
@@ -94,11 +120,39 @@ static void add_metric(const Samples *samples, guint metric, GArray *chosen)
     g_array_append_val(chosen, metric);
 }
 
+/* True if all failures of the last run happened at its start, so that there was no good state to recover. */
+static bool fails_only_at_start(const Samples *samples)
+{
+    g_autoptr(sqlite3_stmt) row = query_new((Samples *)samples, "SELECT max(time_s) = 0 FROM event WHERE run = "
+                                            "(SELECT max(id) FROM run WHERE status = 'done')", "");
+    return query_next((Samples *)samples, row) && sqlite3_column_int(row, 0);
+}
+
+/* Adds what became of the messages of communication models, even if it is the same in all results. */
+static void add_balance(const Samples *samples, GArray *chosen)
+{
+    static const char *const ends[] = {
+        "rpc_success_ratio", "producer_sent", "consumer_taken",         /* these three also if they are 0 */
+        "consumer_duplicates", "_delivered", "_dropped", "_queued", "_in_flight",
+    };
+    int duplicates = samples_find(samples->metrics, "consumer_duplicates");
+    for (size_t i = 0; i < G_N_ELEMENTS(ends); i++)
+        for (guint m = 0; m < samples->metrics->len; m++) {
+            const char *name = samples_metric(samples, m);
+            if (!g_str_has_suffix(name, ends[i])) continue;
+            /* Without duplicates, "delivered" says the same as "received". */
+            int telling = strcmp(ends[i], "_delivered") == 0 ? duplicates : (int)m;
+            bool matters = i <= 2 || (telling >= 0 && choice_any_value(samples, (guint)telling));
+            if (matters && metric_of_communication(name) && !answer_contains(chosen, m)) g_array_append_val(chosen, m);
+        }
+}
+
 static void add_rank(const Samples *samples, int rank, GArray *chosen)
 {
     for (guint m = 0; m < samples->metrics->len; m++) {
         const MetricName *declared = metric_find(samples_metric(samples, m));
         bool total = declared && declared->rank == rank && !strchr(samples_metric(samples, m), '[');
+        if (total && strcmp(declared->name, "recovery_ms") == 0 && fails_only_at_start(samples)) continue;
         if (total && (!chosen->len || choice_any_value(samples, m))) add_metric(samples, m, chosen);
     }
 }
@@ -108,12 +162,18 @@ GArray *choice_key_metrics(const Samples *samples)
     enum { RANKS = 9 };
     GArray *chosen = g_array_new(FALSE, FALSE, sizeof(guint));
     g_autoptr(GArray) named = named_metrics(samples);
+    g_autoptr(GArray) asked = choice_answer(samples);
     static const char *const phases[] = { PHASE_BEFORE, PHASE_DURING, PHASE_AFTER };
-    for (guint i = 0; i < G_N_ELEMENTS(phases); i++) {
-        int found = samples_find(samples->metrics, phases[i]);
-        if (found >= 0) g_array_append_val(chosen, found);
+    bool split = samples_find(samples->metrics, PHASE_BEFORE) >= 0;
+    if (split && !asked->len) choice_add_named(samples, "delivery_ratio", asked);
+    for (guint i = 0; i < asked->len; i++) {
+        guint metric = g_array_index(asked, guint, i);
+        if (split && strcmp(samples_metric(samples, metric), "delivery_ratio") == 0)
+            for (guint k = 0; k < G_N_ELEMENTS(phases); k++) choice_add_named(samples, phases[k], chosen);
+        else if (!answer_contains(chosen, metric)) g_array_append_val(chosen, metric);
     }
-    if (!chosen->len) add_rank(samples, 1, chosen);
+    if (choice_of_models(samples)) add_balance(samples, chosen);
+    else if (!split) add_rank(samples, 1, chosen);
     guint first = chosen->len + 1, next = 0;
     while (next < named->len && chosen->len < first)
         add_metric(samples, g_array_index(named, guint, next++), chosen);
@@ -123,21 +183,39 @@ GArray *choice_key_metrics(const Samples *samples)
     /* If nothing was chosen so far, choose the first metric that is not always 0. */
     for (guint m = 0; m < samples->metrics->len && !chosen->len; m++)
         if (choice_any_value(samples, m)) add_metric(samples, m, chosen);
-    if (chosen->len > MOST) g_array_set_size(chosen, MOST);
+    if (chosen->len > MAX(MOST, asked->len)) g_array_set_size(chosen, MAX(MOST, asked->len));
     return chosen;
+}
+
+/* Like choice_differs(), for the variants at one sweep point, or for the sweep points of the only variant.  Among many,
+ * it compares each only with the lowest and the highest, so that the time stays linear. */
+static bool any_pair_differs(const Samples *samples, guint metric, guint point)
+{
+    enum { ALL_PAIRS = 16 };
+    bool swept = samples->variants->len == 1;
+    guint count = swept ? samples->points->len : samples->variants->len, low = 0, high = 0;
+    double tests = 0.5 * count * (count - 1) * (swept ? 1 : samples->points->len), least = INFINITY, most = -INFINITY;
+    for (guint i = 0; count > ALL_PAIRS && i < count; i++) {
+        double mean = samples_mean(samples, swept ? 0 : i, swept ? i : point, metric).value;
+        if (mean < least) least = mean, low = i;
+        if (mean > most) most = mean, high = i;
+    }
+    for (guint i = 0; i < count; i++)
+        for (guint j = 0; j < (count > ALL_PAIRS ? 2 : i); j++) {
+            guint k = count <= ALL_PAIRS ? j : j ? high : low;
+            guint one[2] = { swept ? 0 : i, swept ? i : point }, other[2] = { swept ? 0 : k, swept ? k : point };
+            Paired paired = samples_paired(samples, metric, one, other);
+            /* One replication has no confidence interval, so any difference counts. */
+            if (paired.difference.count && paired.difference.value != 0 &&
+                (paired.difference.count == 1 || paired.p * tests < 1 - SAMPLES_CONFIDENCE)) return true;
+        }
+    return false;
 }
 
 bool choice_differs(const Samples *samples, guint metric)
 {
-    guint variants = samples->variants->len, points = samples->points->len;
-    for (guint i = 0; i < variants * points; i++)
-        for (guint k = 0; k < i; k++) {
-            if (variants > 1 && i % points != k % points) continue;
-            guint one[2] = { i / points, i % points }, other[2] = { k / points, k % points };
-            Estimate difference = samples_paired(samples, metric, one, other).difference;
-            /* One replication has no confidence interval, so any difference counts. */
-            if (difference.count == 1 ? difference.value != 0 : difference.low > 0 || difference.high < 0) return true;
-        }
+    for (guint p = 0; p < (samples->variants->len > 1 ? samples->points->len : 1); p++)
+        if (any_pair_differs(samples, metric, p)) return true;
     return false;
 }
 

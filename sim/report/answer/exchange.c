@@ -4,12 +4,61 @@
 #include <math.h>
 #include <string.h>
 
+#include "ipc/host/drops.h"
 #include "registry.h"
 #include "report/table.h"
 
 bool exchange_applies(const Samples *samples)
 {
     return samples->variants->len == 1 && samples->points->len == 1 && choice_of_models(samples);
+}
+
+/* The mean of a metric in one section of the scenario. */
+static double mean_in(const Samples *samples, const char *metric, const char *object)
+{
+    g_autofree char *name = g_strdup_printf("%s[%s]", metric, object);
+    return samples_value(samples, 0, 0, name);
+}
+
+/* Messages that were dropped or missed.  `most` of the `total` messages have the most frequent `reason`. */
+typedef struct { double total, most; const char *reason; } Losses;
+
+static void add(Losses *losses, double count, const char *reason)
+{
+    losses->total += count;
+    if (count > losses->most) {
+        losses->most = count;
+        losses->reason = reason;
+    }
+}
+
+/* Adds the messages that a communication model dropped in the section `object`. */
+static void add_dropped(const Samples *samples, const char *books, const char *object, Losses *losses)
+{
+    for (int reason = 0; reason < IPC_DROP_REASONS; reason++) {
+        g_autofree char *metric = g_strdelimit(g_strdup_printf("%s_dropped_%s", books, ipc_drop_names[reason]), "-",
+                                               '_');
+        add(losses, mean_in(samples, metric, object), ipc_drop_words[reason]);
+    }
+}
+
+/* Adds the messages that a consumer missed.  They are counted at the ZeroMQ socket from which the consumer reads. */
+static void add_missed(const Samples *samples, const char *consumer, Losses *losses)
+{
+    static const char *const metrics_of[] = { "zmq_missed_early", "zmq_missed_filtered", "zmq_missed_full" };
+    g_autofree char *group = g_strconcat("consumer ", consumer, NULL);
+    g_autofree char *from = g_key_file_get_value(samples->scenario, group, "from", NULL);
+    for (size_t i = 0; from && i < G_N_ELEMENTS(metrics_of); i++)
+        add(losses, mean_in(samples, metrics_of[i], from), measure_find(metrics_of[i])->label);
+}
+
+/* Counts the messages that a section missed or dropped.  `kind` is the kind of the section, such as "consumer". */
+static Losses exchange_losses(const Samples *samples, const Model *model, const char *kind, const char *name)
+{
+    Losses losses = { .reason = "" };
+    if (strcmp(kind, "consumer") == 0) add_missed(samples, name, &losses);
+    else if (model->books && strcmp(kind, "zmq") != 0) add_dropped(samples, model->books, name, &losses);
+    return losses;
 }
 
 /* All sections of one kind, such as "consumer" or "amqp-queue".  They are the rows of one table. */

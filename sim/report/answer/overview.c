@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "report/caution.h"
+#include "report/caveat.h"
 #include "report/layout.h"
 #include "report/table.h"
 
@@ -54,12 +55,10 @@ static const char *dash_note(const Samples *samples, const char *table)
 
 /* Formats the lines below the table: remarks, notes about the table, and suggested commands. */
 static char *foot_text(const Samples *samples, const GArray *verdicts, const OverviewScreen *screen,
-                       const char *table, const char *omitted, guint subject)
+                       const char *table, const char *omitted, const char *remarks)
 {
-    GString *out = g_string_new("");
+    GString *out = g_string_new(remarks);
     guint width = screen->width;
-    g_autoptr(GPtrArray) remarks = remark_list(samples, subject);
-    for (guint i = 0; i < MIN(remarks->len, MOST_REMARKS); i++) layout_paragraph(out, remarks->pdata[i], width);
     layout_paragraph(out, dash_note(samples, table), width);
     layout_paragraph(out, omitted, width);
     if (samples->replications > 1) {
@@ -74,6 +73,28 @@ static char *foot_text(const Samples *samples, const GArray *verdicts, const Ove
     return g_string_free(out, FALSE);
 }
 
+/* Formats the caveats of the first `shown` metrics, and the most important remarks. */
+static char *remarks_text(const Samples *samples, const GArray *chosen, guint shown, guint width)
+{
+    GString *out = g_string_new("");
+    g_autoptr(GPtrArray) remarks = remark_list(samples, answer_subject(samples, chosen));
+    for (guint i = 0; i < MIN(remarks->len, MOST_REMARKS); i++) layout_paragraph(out, remarks->pdata[i], width);
+    g_autoptr(GArray) printed = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_auto(GStrv) caveats = caveat_list(samples, g_array_append_vals(printed, chosen->data, shown));
+    for (char **caveat = caveats; *caveat; caveat++) layout_paragraph(out, *caveat, width);
+    return g_string_free(out, FALSE);
+}
+
+/* Removes suggested commands while the text is too long, because warnings matter more. */
+static void shorten(GString *out)
+{
+    static const char *const starts[] = { "\nPage:    banyan ", "\nDetails: banyan ", "\nFigures: banyan " };
+    for (size_t i = 0; i < G_N_ELEMENTS(starts) && layout_lines(out->str) > MOST_LINES; i++) {
+        const char *line = g_strrstr(out->str, starts[i]);
+        if (line) g_string_erase(out, line - out->str, (gssize)strcspn(line + 1, "\n") + 1);
+    }
+}
+
 char *overview_text(const Samples *samples, const GArray *verdicts, const OverviewScreen *screen)
 {
     g_autoptr(GArray) chosen = choice_key_metrics(samples);
@@ -86,16 +107,22 @@ char *overview_text(const Samples *samples, const GArray *verdicts, const Overvi
     g_autofree char *answer = answer_text(samples, chosen);
     layout_paragraph(out, answer, MIN(screen->width, WIDEST_TEXT));
     g_string_append_c(out, '\n');
-    guint subject = answer_subject(samples, chosen);
-    g_autofree char *shortest_foot = foot_text(samples, verdicts, screen, "", "", subject);
+    guint shown;
+    g_autoptr(GArray) asked = choice_answer(samples);
+    g_autofree char *note = NULL;
+    g_free(answer_table(samples, chosen, (TableRoom){ screen->width, MOST_LINES }, &note, &shown));
+    shown = MAX(shown, MIN(asked->len, chosen->len));
+    g_autofree char *remarks = remarks_text(samples, chosen, shown, screen->width);
+    g_autofree char *shortest_foot = foot_text(samples, verdicts, screen, "", "", remarks);
     int left = MOST_LINES - (int)layout_lines(out->str) - 1;
     /* Notes about the table need lines, too.  Shorten the table until it fits on the screen together with them. */
     for (int lines = left - (int)layout_lines(shortest_foot); ; lines--) {
         TableRoom room = { screen->width, (guint)MAX(LEAST_TABLE, lines) };
-        g_autofree char *omitted = NULL, *table = answer_table(samples, chosen, room, &omitted);
-        g_autofree char *foot = foot_text(samples, verdicts, screen, table, omitted, subject);
+        g_autofree char *omitted = NULL, *table = answer_table(samples, chosen, room, &omitted, &shown);
+        g_autofree char *foot = foot_text(samples, verdicts, screen, table, omitted, remarks);
         if (lines > LEAST_TABLE && (int)(layout_lines(table) + layout_lines(foot)) > left) continue;
         g_string_append_printf(out, "%s\n%s", table, foot);
+        shorten(out);
         return layout_print(out->str, screen->colored);
     }
 }

@@ -5,10 +5,14 @@
 
 /* Selects the mean delivery ratio of each run before, during and after its failure.  Leaves out runs in which less than
  * 10 % or more than 90 % of the time is before the first failure.  This excludes runs in which nodes fail all the time
- * (churn). */
+ * (churn).  Also leaves out runs in which failures begin at different times after the start, because they have no
+ * single "during". */
 static const char query[] =
-    "WITH span AS (SELECT run, min(time_s) FILTER (WHERE kind IN ('down', 'cut', 'part')) AS first,"
-    "   max(time_s) FILTER (WHERE kind NOT IN ('down', 'cut', 'part')) AS last FROM event GROUP BY run),"
+    "WITH section AS (SELECT run, min(time_s) AS start,"
+    "   min(time_s) FILTER (WHERE kind IN ('down', 'cut', 'part')) AS first,"
+    "   max(time_s) FILTER (WHERE kind NOT IN ('down', 'cut', 'part')) AS last FROM event GROUP BY run, failure),"
+    " span AS (SELECT run, min(first) AS first, max(last) FILTER (WHERE first IS NOT NULL) AS last FROM section"
+    "   GROUP BY run HAVING count(DISTINCT nullif(start, 0)) <= 1),"
     " value AS (SELECT run, value,"
     "   CASE WHEN time_s <= first THEN 0 WHEN last IS NULL OR time_s > last THEN 2 ELSE 1 END AS phase"
     "   FROM series JOIN span USING (run) WHERE name = 'delivery_ratio' AND first IS NOT NULL),"

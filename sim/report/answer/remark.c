@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "core/units.h"
 #include "report/caution.h"
 #include "report/expectation.h"
 #include "report/layout.h"
@@ -78,6 +79,19 @@ static G_GNUC_PRINTF(2, 3) void add(GPtrArray *remarks, const char *format, ...)
     va_end(values);
 }
 
+/* Names the metrics of `[scenario] answer` that no run has. */
+static void add_unanswered(const Samples *samples, GPtrArray *remarks)
+{
+    g_autofree char *answer = g_key_file_get_value(samples->scenario, "scenario", "answer", NULL);
+    g_auto(GStrv) names = parse_list(answer ? answer : "");
+    g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (char **name = names; *name; name++) {
+        g_autofree char *label = measure_noun(*name), *clean = table_clean(label);
+        if (!choice_add_named(samples, *name, found))
+            add(remarks, "No run has a value for \"%s\", which [scenario] answer names.", clean);
+    }
+}
+
 GPtrArray *remark_list(const Samples *samples, guint subject)
 {
     GPtrArray *remarks = g_ptr_array_new_with_free_func(g_free);
@@ -94,6 +108,7 @@ GPtrArray *remark_list(const Samples *samples, guint subject)
         add(remarks, "In %u of %u runs a source was down: %s publication%s not made and do%s not count.  "
             "Set spare = source in the [failure] section to keep the sources up.", skipped.affected, skipped.runs,
             skips, skipped.sum == 1 ? " was" : "s were", skipped.sum == 1 ? "es" : "");
+    add_unanswered(samples, remarks);
     add_outlier(samples, subject, remarks);
     if (split.affected)
         add(remarks, "In %u of %u runs the overlay was not connected when the run started.", split.affected,

@@ -44,6 +44,7 @@ static GPtrArray *main_metrics(char **names, Samples *samples)
             const MetricName *metric = metric_find(names[i]);
             /* Skip the metrics of a single section, such as consumer_taken[NAME]. */
             bool shown = metric && metric->rank == rank && !strchr(names[i], '[') && !plot_has(answer, names[i]);
+            shown &= strcmp(names[i], "messages_per_delivery") != 0 || !plot_has(names, "all_messages_per_delivery");
             if (shown && !is_redundant(chosen, names[i]) && varies(samples, names[i]))
                 g_ptr_array_add(chosen, names[i]);
         }
@@ -55,9 +56,14 @@ static GPtrArray *main_metrics(char **names, Samples *samples)
 }
 
 /* Adds a figure.  Its files are named after the label of the metric, such as "nodes-reached". */
-static void add(GPtrArray *requests, const char *metric, const char *suffix, PlotMaker *make, const char *x)
+static void add(GPtrArray *requests, const Samples *samples, const char *metric, const char *suffix, PlotMaker *make,
+                const char *x)
 {
-    g_autofree char *label = measure_label(metric), *name = g_strconcat(label, suffix, NULL);
+    /* Results of earlier versions have only the copies; their figure keeps the name of its file. */
+    bool as_cost = strcmp(metric, "messages_per_delivery") == 0 &&
+                   samples_find(samples->metrics, "all_messages_per_delivery") < 0;
+    g_autofree char *label = measure_label(as_cost ? "all_messages_per_delivery" : metric);
+    g_autofree char *name = g_strconcat(label, suffix, NULL);
     plot_choice_add(requests, name, make, metric, x);
 }
 
@@ -71,12 +77,12 @@ static void add_metrics(GPtrArray *requests, Samples *samples, const GPtrArray *
                    samples->points->len == first->count * second->count;
     g_autofree char *both = crowded ? g_strdup_printf("%s, %s", first->key, second->key) : NULL;
     for (guint i = 0; i < chosen->len; i++) {
-        if (both) add(requests, chosen->pdata[i], "", plot_heat, both);
-        else if (first) add(requests, chosen->pdata[i], "", plot_sweep, first->key);
-        else if (samples->variants->len > 1) add(requests, chosen->pdata[i], "", plot_variants, "variant");
+        if (both) add(requests, samples, chosen->pdata[i], "", plot_heat, both);
+        else if (first) add(requests, samples, chosen->pdata[i], "", plot_sweep, first->key);
+        else if (samples->variants->len > 1) add(requests, samples, chosen->pdata[i], "", plot_variants, "variant");
     }
     bool pair = samples->variants->len == 2 && samples->points->len > 1 && samples->points->len <= MOST_ROWS;
-    if (pair && chosen->len > 1) add(requests, chosen->pdata[1], "-difference", plot_differences, "difference");
+    if (pair && chosen->len > 1) add(requests, samples, chosen->pdata[1], "-difference", plot_differences, "difference");
 }
 
 /* True if some run recorded an overlay that is small enough to be drawn. */
@@ -113,7 +119,7 @@ static void add_sequences(GPtrArray *requests, Samples *samples)
 }
 
 /* Adds a figure that compares the queues or the consumers of a run with each other. */
-static void add_sections(GPtrArray *requests, char **names)
+static void add_sections(GPtrArray *requests, const Samples *samples, char **names)
 {
     static const char *const candidates[] = { "consumer_latency_mean_ms", "queue_wait_mean_ms", "consumer_taken",
                                               "producer_sent" };
@@ -122,7 +128,7 @@ static void add_sections(GPtrArray *requests, char **names)
         guint sections = 0;
         for (guint i = 0; names[i]; i++) sections += g_str_has_prefix(names[i], start);
         if (sections < 2) continue;
-        add(requests, candidates[m], "", plot_sections, "variant");
+        add(requests, samples, candidates[m], "", plot_sections, "variant");
         return;
     }
 }
@@ -135,7 +141,7 @@ void plot_choice_default(GPtrArray *requests, Samples *samples)
     add_sequences(requests, samples);
     add_metrics(requests, samples, chosen);
     if (choice_of_models(samples)) {
-        if (!requests->len) add_sections(requests, names);
+        if (!requests->len) add_sections(requests, samples, names);
         return;
     }
     if (plot_has(series, "delivery_ratio") && changes_in_time(samples, "delivery_ratio"))

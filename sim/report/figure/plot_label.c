@@ -4,10 +4,10 @@
 
 #include "report/comment.h"
 #include "report/figure/font.h"
+#include "report/caveat.h"
 #include "report/figure/plot_private.h"
 
 #define SMALL 9.333             /* font size in px: 7 pt */
-#define MOST_REACHED 0.9        /* if fewer nodes are reached, a latency needs a caveat */
 #define LEAD 12.0               /* distance between two lines of text, px */
 
 /* Adds a paragraph, with a full stop at the end if it is missing. */
@@ -79,11 +79,9 @@ void plot_explain(PlotSheet *sheet, Samples *samples, const char *metric, const 
     const MetricName *known = metric ? measure_find(metric) : NULL;
     if (known && *known->label)
         plot_sheet_explain(sheet, "%c%s: %s.", g_ascii_toupper(*known->label), known->label + 1, known->help);
-    int reach = metric && g_str_has_prefix(metric, "latency_") ? samples_find(samples->metrics, "delivery_ratio") : -1;
-    double lowest, highest;
-    if (reach >= 0 && samples_extremes(samples, (guint)reach, &lowest, &highest) && lowest < MOST_REACHED) {
-        static const char caveat[] = "Latency counts only the nodes that were reached.";
-        plot_sheet_explain(sheet, caveat);
+    const char *caveat = metric ? caveat_of(samples, metric) : NULL;
+    if (caveat) {
+        plot_sheet_explain(sheet, "%s", caveat);
         g_string_append_printf(sheet->omitted, "%s%s", sheet->omitted->len ? " " : "", caveat);
     }
     guint least = G_MAXUINT, most = 0, points = samples->points->len;

@@ -2,6 +2,7 @@
 /* Writes the tables of a report: all numbers, and the differences between the variants.  Also explains how to read
  * them. */
 #include "report/answer/answer.h"
+#include "report/caveat.h"
 #include "report/comparison.h"
 #include "report/page/page_private.h"
 
@@ -72,6 +73,8 @@ void page_numbers(Page *page)
                         runs) :
         g_strdup("One run, so there is no confidence interval.");
     page_paragraph(page, how);
+    g_auto(GStrv) caveats = caveat_list(page->samples, page->chosen);
+    for (char **caveat = caveats; *caveat; caveat++) page_paragraph(page, *caveat);
     if (points > MOST_ROWS) page_paragraph(page, "These tables show only the first 60 settings; see summary.csv.");
 }
 

@@ -48,13 +48,14 @@ static void variants_are_rows_without_a_sweep(Results *results, gconstpointer un
     g_assert_cmpstr(text, ==,
         "a title                                                                   6 runs\n"
         "\n"
-        "mesh reaches all nodes; tree reaches 60 ± 22 %.\n"
+        "mesh reaches 100 % of the nodes, and tree 60 ± 22 %.\n"
         "\n"
         "             nodes   latency p99\n"
         "       reached (%)           (s)\n"
-        "mesh      100               2.6\n"
+        "mesh      100               2.60\n"
         "tree       60 ± 22          0.39\n"
         "\n"
+        "Latency counts only the nodes that were reached: 60 % for tree.\n"
         "Mean of 3 runs, ± 95 % confidence interval (left out below 5 %).\n"
         "Figures: banyan plot results/two\n"
         "Page:    banyan report results/two\n"
@@ -71,12 +72,12 @@ static void variants_are_columns_along_a_sweep(Results *results, gconstpointer u
     g_autofree char *text = text_of(samples);
     g_test_message("%s", text);
     g_assert_true(g_str_has_prefix(text, "?[31mred?  "));
-    g_assert_nonnull(strstr(text, "\nWith 10 % of the nodes affected, mesh reaches all nodes; tree reaches 60 ± 22 %.\n\n"
+    g_assert_nonnull(strstr(text, "\nWith 10 % of the nodes affected, mesh reaches 100 % of the nodes, and tree\n60 ± 22 %.\n\n"
                                   "nodes       nodes reached   latency p99\n"
                                   "affected              (%)           (s)\n"
                                   "              tree   mesh   tree   mesh\n"
-                                  "10 %       60 ± 22    100   0.39    2.6\n"
-                                  "20 %       40 ± 22    100   0.39    2.6\n\n"));
+                                  "10 %       60 ± 22    100   0.39   2.60\n"
+                                  "20 %       40 ± 22    100   0.39   2.60\n\n"));
 }
 
 /* 20 messages are sent; tree delivers ten of them twice. */
@@ -95,7 +96,8 @@ static void counts_are_sentences(Results *results, gconstpointer unused)
     g_autoptr(Samples) samples = results_make(results, fill_counts);
     g_autofree char *text = text_of(samples);
     g_test_message("%s", text);
-    g_assert_nonnull(strstr(text, "\n20 messages were sent; 30 were received with tree and 20 with mesh.\n"));
+    g_assert_nonnull(strstr(text, "\nMessages sent: 20 for tree and mesh. Messages received: 30 for tree; 20 for\n"
+                                  "mesh. Duplicates: 0 for mesh; 10 for tree.\n"));
 }
 
 /* The mesh recovers from a failure; the tree never does. */

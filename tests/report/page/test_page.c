@@ -34,7 +34,7 @@ static void it_has_all_sections(Made *made, gconstpointer unused)
 {
     static const char *const parts[] = {
         "<title>Storms</title>", "<p class=\"question\">Who is reached?</p>", "<span class=\"t v0\">tree</span> reaches 98",
-        "Second thought.", "nodes reached (%)", "mesh reaches 20", "overlay: ring (", "nodes = 6", "<td>seed</td><td>7</td>",
+        "Second thought.", "nodes reached (%)", "nodes reached: 20", "overlay: ring (", "nodes = 6", "<td>seed</td><td>7</td>",
         "<td>abc</td>", "banyan run storms.ini --seed 7 --replications ", "<section class=\"first\" id=\"stage\"",
         "{\"name\":\"mesh\",\"about\":\"Forwards to two neighbors.\"}",
     };

@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The templates of the sentences.  They use the label of a metric and the words of the user as they are:
+ *
+ *     mesh reaches 100 % of the nodes, and tree 45 %.          the two metrics that have a verb
+ *     mesh sends 7.0 messages per node reached, and tree 1.2.
+ *     45 % of the nodes are reached.
+ *     Latency p99: 230 ms for mesh; 391 ms for tree.           any other metric
+ *     Latency p99: from 230 ms for mesh to 2.1 s for ring.     too many different values */
+#include <string.h>
+
+#include "core/compare.h"
+#include "report/answer/answer_private.h"
+#include "report/layout.h"
+
+enum { MOST_GROUPS = 4, MOST_NAMES = 4 };
+
+/* Values that are equal after rounding. */
+typedef struct { char *text; guint first, count; } Group;
+
+static const FactValue *value_at(const Fact *fact, guint i) { return &g_array_index(fact->values, FactValue, i); }
+
+static int by_mean(const void *a, const void *b, void *ascending)
+{
+    int order = compare_doubles(&((const FactValue *)a)->mean.value, &((const FactValue *)b)->mean.value);
+    return *(bool *)ascending ? order : -order;
+}
+
+static void group_clear(void *group) { g_free(((Group *)group)->text); }
+
+static GArray *groups_of(const Fact *fact)
+{
+    GArray *groups = g_array_new(FALSE, FALSE, sizeof(Group));
+    g_array_set_clear_func(groups, group_clear);
+    for (guint i = 0; i < fact->values->len; i++) {
+        g_autofree char *text = measure_text(fact->metric, &value_at(fact, i)->mean);
+        Group *last = i ? &g_array_index(groups, Group, groups->len - 1) : NULL;
+        if (last && strcmp(last->text, text) == 0) last->count++;
+        else g_array_append_vals(groups, &(Group){ g_steal_pointer(&text), i, 1 }, 1);
+    }
+    return groups;
+}
+
+/* "flood, plumtree and hybrid", or "a, b, c and 9 more". */
+static char *names_of(const Fact *fact, const Group *group)
+{
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    guint shown = group->count > MOST_NAMES ? MOST_NAMES - 1 : group->count;
+    for (guint i = 0; i < shown; i++) g_ptr_array_add(names, g_strdup(value_at(fact, group->first + i)->name));
+    if (shown < group->count) g_ptr_array_add(names, g_strdup_printf("%u more", group->count - shown));
+    return layout_list(names);
+}
+
+/* "mesh reaches 100 % of the nodes, and tree 45 %" */
+static void with_verb(const Fact *fact, const GArray *groups, const char *const verb[2], const char *object,
+                      GString *out)
+{
+    bool lists = groups->len < fact->values->len;
+    for (guint i = 0; i < groups->len; i++) {
+        const Group *group = &g_array_index(groups, Group, i);
+        g_autofree char *names = names_of(fact, group);
+        if (i) g_string_append(out, lists ? "; " : i + 1 < groups->len ? ", " : ", and ");
+        if (i) g_string_append_printf(out, "%s %s", names, group->text);
+        else g_string_append_printf(out, "%s %s %s %s", names, verb[group->count > 1], group->text, object);
+    }
+}
+
+/* "latency p99: 230 ms for mesh; 391 ms for tree" */
+static void with_label(const Fact *fact, const GArray *groups, GString *out)
+{
+    g_autofree char *base = measure_base(fact->metric), *label = measure_noun(base);
+    g_autofree char *object = fact->of == FACT_SECTIONS ? NULL : measure_object(fact->metric);
+    bool range = groups->len > MOST_GROUPS;
+    if (!out->len && !g_ascii_isupper(label[1])) *label = g_ascii_toupper(*label);
+    g_string_append(out, label);
+    if (object) g_string_append_printf(out, " (%s)", object);
+    g_string_append(out, !groups->len ? ": no run has a value" : range ? ": from " : ": ");
+    for (guint i = 0; i < groups->len; i += range ? groups->len - 1 : 1) {
+        const Group *group = &g_array_index(groups, Group, i);
+        g_string_append_printf(out, "%s%s", !i ? "" : range ? " to " : "; ", group->text);
+        g_autofree char *names = value_at(fact, 0)->name ? names_of(fact, group) : NULL;
+        if (names) g_string_append_printf(out, " %s %s", fact->of == FACT_SETTINGS ? "with" : "for", names);
+    }
+}
+
+char *fact_sentence(const Fact *fact)
+{
+    const MetricName *declared = measure_find(fact->metric);
+    bool reach = strcmp(fact->metric, "delivery_ratio") == 0;
+    bool cost = g_str_has_suffix(fact->metric, "messages_per_delivery");
+    bool ascending = !cost && declared && declared->better == BETTER_LOWER;
+    if (fact->of != FACT_SETTINGS) g_array_sort_with_data(fact->values, by_mean, &ascending);
+    g_autoptr(GArray) groups = groups_of(fact);
+    g_autofree char *object = reach ? g_strconcat("of the ", fact->receivers, NULL) : measure_label(fact->metric);
+    bool few = groups->len && groups->len <= MOST_GROUPS, named = few && value_at(fact, 0)->name;
+    GString *out = g_string_new("");
+    if (*fact->condition) g_string_printf(out, "With %s, ", fact->condition);
+    if ((reach || cost) && named && fact->of == FACT_VARIANTS)
+        with_verb(fact, groups, reach ? (const char *[]){ "reaches", "reach" } : (const char *[]){ "sends", "send" },
+                  object, out);
+    else if (reach && few && !named) {
+        g_string_append_printf(out, "%s %s are reached", g_array_index(groups, Group, 0).text, object);
+        *out->str = g_ascii_toupper(*out->str);
+    } else with_label(fact, groups, out);
+    g_string_append_c(out, '.');
+    return g_string_free(out, FALSE);
+}

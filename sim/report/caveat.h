@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Caveats for means that leave out the bad cases, such as the latency of the few nodes that were reached. */
+#pragma once
+#include "report/samples.h"
+
+/* Returns a sentence on what the metric leaves out, or NULL if it leaves out little or nothing in these results. */
+const char *caveat_of(const Samples *samples, const char *metric);
+
+/* Returns the caveats of the metrics in `chosen` (a GArray of guint), each once, with the worst case of the results:
+ * "Latency counts only the nodes that were reached: 11 % for tree."  Free the list with g_strfreev(). */
+char **caveat_list(const Samples *samples, const GArray *chosen);

@@ -1,0 +1,218 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs seeded random scenarios, and checks each sentence of their answers against results.db.
+
+A sentence that matches no template fails.  Means are computed here, from the values of the runs.
+SCENARIOS=N sets the number of scenarios."""
+import collections
+import json
+import os
+import random
+import re
+import sqlite3
+import statistics
+import subprocess
+import sys
+import tempfile
+
+BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
+LABELS = {
+    "nodes reached": "delivery_ratio", "messages per node reached": "all_messages_per_delivery",
+    "copies per node reached": "messages_per_delivery", "latency p99": "latency_p99_ms",
+    "latency p50": "latency_p50_ms", "messages": "messages", "hops": "hops_mean", "time to recover": "recovery_ms",
+    "publications that reached every node": "atomic_ratio", "longest time to reach all nodes": "reach_all_max_ms",
+    "control messages per node per second": "control_per_node_s",
+}
+UNITS = {"%": 0.01, "ms": 1, "s": 1000, "k": 1000, None: 1}
+SWEEPS = {
+    "network.loss": ["0 %", "2 %", "20 %", "50 %"], "failure.f.fraction": ["0 %", "10 %", "30 %", "60 %"],
+    "overlay.degree": ["3", "4", "6", "10"], "protocol.fanout": ["0.5", "1", "3", "6"],
+}
+VALUE = r"(?:more than |less than )?[\d,.]*\d(?: ± [\d,.]*\d)?(?: (?:%|ms|s|k)\b| %)?(?: \([\d,.]*\d–[\d,.]*\d\))?"
+WHO = r"(nodes that are up|nodes|members that are up|members)"
+seen = collections.Counter()
+
+
+def scenario(rng):
+    variants = rng.choice([0, 0, 2, 3, 6])
+    keys = rng.sample(sorted(SWEEPS)[:4 if not variants else 3], rng.choice([0, 1, 2] if variants else [0, 1, 2, 2]))
+    answer = rng.sample(["delivery_ratio", "hops_mean", "messages", "reach_all_max_ms"], rng.choice([0, 0, 0, 2]))
+    calm = rng.random() < 0.4
+    kinds = ["flood"] if calm else ["flood", "tree", "gossip", "plumtree"]
+    lines = ["[scenario]", f"seed = {rng.randrange(1000)}", f"replications = {rng.choice([1, 3])}", "drain = 3 s"]
+    lines += [f"answer = {', '.join(answer)}"] if answer else []
+    lines += ["[network]", "latency = uniform(5 ms, 60 ms)", f"loss = {rng.choice([0, 0, 5, 35])} %",
+              "[overlay]", "kind = random-regular", "nodes = 60", "degree = 6",
+              "[protocol]", f"kind = {'gossip' if 'protocol.fanout' in keys else rng.choice(kinds)}",
+              "[group fans]", "members = 50 %", "[workload w]", "kind = publish", "publications = 4"]
+    lines += ["group = fans"] if rng.random() < 0.2 else []
+    lines += ["[failure f]", "kind = crash", "spare = source", f"fraction = {rng.choice([0, 0, 10, 40])} %"]
+    for v in range(variants):
+        lines += [f"[variant v{v}]", f"protocol.kind = {rng.choice(kinds)}", f"network.jitter = {v * 4} ms"]
+    lines += ["[sweep]"] if keys else []
+    lines += [f"{key} = {', '.join(rng.sample(SWEEPS[key], 2 if len(keys) > i + 1 else 4))}"
+              for i, key in enumerate(keys)]
+    return "\n".join(lines) + "\n"
+
+
+class Results:
+    def __init__(self, path, text):
+        values = collections.defaultdict(list)
+        db = sqlite3.connect(path)
+        for variant, point, name, value in db.execute(
+                "SELECT variant, point, name, value FROM run JOIN metric ON metric.run = id WHERE value IS NOT NULL"):
+            values[variant, point, name].append(value)
+        db.close()
+        self.means = {key: statistics.fmean(runs) for key, runs in values.items()}
+        self.variants = sorted({key[0] for key in values})
+        self.points = {key[1]: json.loads(key[1]) for key in values}
+        self.members = "group = fans" in text
+        self.point = next(iter(self.points)) if len(self.points) == 1 else None
+
+    def of(self, metric, point):
+        assert point is not None, "the sweep point is not named"
+        return {v: self.means[v, point, metric] for v in self.variants if (v, point, metric) in self.means}
+
+    def everywhere(self, metric):
+        return [mean for point in self.points for mean in self.of(metric, point).values()]
+
+    def find(self, phrase):
+        wanted = dict(setting(part) for part in phrase.split(" and "))
+        found = [point for point, values in self.points.items() if values == wanted]
+        assert len(found) == 1, f"no sweep point: {phrase}"
+        return found[0]
+
+    def check_receivers(self, words, points):
+        down = any(up < 1 for point in points for up in self.of("available_mean", point).values())
+        assert words == ("members" if self.members else "nodes") + (" that are up" if down else ""), words
+
+
+def setting(phrase):
+    share = re.fullmatch(r"([\d.]+) % of the (messages lost|nodes crashed)", phrase)
+    if share:
+        return "network.loss" if share[2] == "messages lost" else "failure.f.fraction", float(share[1]) / 100
+    key, value = phrase.split(" = ")
+    return {"degree": "overlay.degree", "fanout": "protocol.fanout"}[key], float(value)
+
+
+def check_value(text, mean):
+    limit, digits, unit = re.match(r"(more than |less than )?([\d,.]+)(?: ± [\d,.]+)?(?: (%|ms|s|k))?", text).groups()
+    said, mean = float(digits.replace(",", "")), round(mean / UNITS[unit], 9)
+    step = 10.0 ** -len(digits.partition(".")[2])
+    seen["number"] += 1
+    if limit:
+        assert mean > said if limit == "more than " else mean < said, f"{text} for {mean}"
+        return
+    assert abs(said - mean) <= step * (1 if unit == "%" else 0.5) + 1e-9, f"{text} for {mean}"
+    for border in (50, 90, 95, 99, 100) if unit == "%" else ():
+        assert said < border or mean >= border, f"{text} for {mean}"
+
+
+def check_groups(groups, means, whole=True):
+    """`groups` are pairs of a list of names and a value."""
+    count = 0
+    for names, text in groups:
+        more = re.search(r"(\d+) more", names)
+        count += len(re.findall(r"v\d", names)) + (int(more[1]) if more else 0)
+        for name in re.findall(r"v\d", names):
+            check_value(text, means[name])
+    assert not whole or count == len(means), "variants are missing"
+
+
+def check_limits(results, sentence, receivers):
+    results.check_receivers(receivers, results.points)
+    clauses = re.sub(r"at least 90 % of the .* are reached ", "", sentence).split("; ")
+    for clause in clauses:
+        given, limit, way = re.fullmatch(r"[Ww]ith (.*), with (.*) or (less|more)", clause).groups()
+        (outer, fixed), (inner, border) = setting(given), setting(limit)
+        for point, values in results.points.items():
+            if values[outer] == fixed:
+                inside = values[inner] <= border if way == "less" else values[inner] >= border
+                assert (min(results.of("delivery_ratio", point).values()) >= 0.9) == inside, clause
+
+
+def check_label(results, label, rest):
+    metric = LABELS[label.lower()]
+    if " with " in rest:
+        for part in rest.split("; "):
+            text, phrases = part.split(" with ")
+            phrases, size = phrases.split(" and "), len(next(iter(results.points.values())))
+            for i in range(0, len(phrases), size):
+                check_value(text, *results.of(metric, results.find(" and ".join(phrases[i:i + size]))).values())
+        return "settings"
+    means = results.of(metric, results.point) if results.point else {}
+    if rest == "no run has a value":
+        assert not means
+    elif rest.startswith("from "):
+        ends = [part.split(" for ") for part in rest[5:].split(" to ")]
+        check_groups([(names, text) for text, names in ends], means, whole=False)
+        ascending = means[ends[0][1][:2]] < means[ends[1][1][:2]]
+        check_value(ends[not ascending][0], min(means.values()))
+        check_value(ends[ascending][0], max(means.values()))
+        return "range"
+    elif " for " in rest:
+        check_groups([part.split(" for ")[::-1] for part in rest.split("; ")], means)
+    else:
+        check_value(rest, *means.values())
+    return "label"
+
+
+def check_sentence(results, sentence):
+    """Returns the name of the template."""
+    if found := re.fullmatch(rf"(?:All|At least ([\d.]+) % of the) {WHO} are reached", sentence):
+        least = min(results.everywhere("delivery_ratio"))
+        assert 0 <= round(least * 100 - float(found[1]), 9) <= 0.1 if found[1] else least == 1
+        results.check_receivers(found[2], results.points)
+        return "at least" if found[1] else "all"
+    if found := re.search(rf"at least 90 % of the {WHO} are reached with", sentence):
+        check_limits(results, sentence, found[1])
+        return "limits"
+    if re.fullmatch(r"(The difference in .* is not significant|No two \w+ differ .*) with 3 replications", sentence):
+        return "doubt"
+    if found := re.fullmatch(r"With (.*?), (.*)", sentence):
+        results.point, sentence = results.find(found[1]), found[2]
+    if found := re.fullmatch(rf"(?i:({VALUE})) of the {WHO} are reached", sentence):
+        check_value(found[1].lower(), *results.of("delivery_ratio", results.point).values())
+        results.check_receivers(found[2], [results.point])
+        return "one"
+    if found := re.fullmatch(r"([^:]*): (.*)", sentence):
+        return check_label(results, found[1], found[2])
+    found = re.search(rf" (?:reach(?:es)?|sends?) ({VALUE}) (of the {WHO}|messages per node reached)", sentence)
+    assert found, "no template"
+    if found[3]:
+        results.check_receivers(found[3], [results.point])
+    rest = re.findall(rf"(v\d(?:(?:, | and )(?:v\d|\d+ more))*) ({VALUE})", sentence[found.end():])
+    means = results.of("delivery_ratio" if found[3] else "all_messages_per_delivery", results.point)
+    check_groups([(sentence[:found.start()], found[1])] + rest, means)
+    return "verb"
+
+
+def check(seed, directory):
+    text = scenario(random.Random(seed))
+    with open(os.path.join(directory, "s.ini"), "w") as file:
+        file.write(text)
+    done = subprocess.run([BANYAN, "run", "s.ini", "-o", "r", "--fresh", "-j", "1"], cwd=directory,
+                          capture_output=True, encoding="utf-8")
+    try:
+        assert done.returncode == 0, done.stderr
+        results = Results(os.path.join(directory, "r", "results.db"), text)
+        answer = done.stdout.split("\n\n")[1].replace("\n", " ")
+        for sentence in answer[:-1].split(". "):
+            seen[check_sentence(results, sentence)] += 1
+        assert done.stdout.count("\n") <= 24, "more than 24 lines"
+    except (AssertionError, KeyError, TypeError, ValueError) as problem:
+        print("\n".join("# " + line for line in f"{problem!r}\n{text}{done.stdout}".splitlines()))
+        return False
+    return True
+
+
+def main():
+    count = int(os.environ.get("SCENARIOS", 1000 if "slow" in sys.argv else 80))
+    with tempfile.TemporaryDirectory() as directory:
+        for seed in range(1, count + 1):
+            print(f"{'ok' if check(seed, directory) else 'not ok'} {seed} - the answer of scenario {seed} is true")
+    print(f"# {dict(seen)}")
+    complete = all(seen[name] for name in ("all", "at least", "limits", "one", "label", "range", "settings", "verb"))
+    print(f"{'ok' if complete else 'not ok'} {count + 1} - every template was used\n1..{count + 1}")
+
+
+main()
