@@ -65,18 +65,18 @@ const char *caveat_of(const Samples *samples, const char *metric)
 
 static char *text_of(const Samples *samples, guint metric, const Worst *worst)
 {
-    g_autofree char *label = measure_noun(samples_metric(samples, metric));
+    g_autofree char *noun = measure_noun(samples_metric(samples, metric)), *label = table_clean(noun);
     g_autofree char *share = measure_value("delivery_ratio", worst->share);
     g_autofree char *phrase = sweep_phrase(samples, worst->point);
+    g_autofree char *name = table_clean(samples_label(samples, worst->variant));
     GString *out = g_string_new("");
     if (worst->caveat) g_string_append_len(out, worst->caveat->text, (gssize)strlen(worst->caveat->text) - 1);
-    else g_string_printf(out, "The mean of \"%s\" counts only the runs that have a value", label);
+    else g_string_printf(out, "A mean counts only the runs that have a value; for %s", label);
     g_string_append_printf(out, ": %s", share);
-    if (samples->variants->len > 1) g_string_append_printf(out, " for %s", samples_label(samples, worst->variant));
+    if (samples->variants->len > 1) g_string_append_printf(out, " for %s", name);
     if (*phrase) g_string_append_printf(out, " with %s", phrase);
     g_string_append_c(out, '.');
-    g_autofree char *text = g_string_free(out, FALSE);
-    return table_clean(text);
+    return g_string_free(out, FALSE);
 }
 
 char **caveat_list(const Samples *samples, const GArray *chosen)
@@ -87,8 +87,7 @@ char **caveat_list(const Samples *samples, const GArray *chosen)
         guint metric = g_array_index(chosen, guint, i);
         Worst worst = worst_of(samples, metric);
         if (worst.share >= (worst.caveat ? worst.caveat->enough : 1)) continue;
-        if (!g_hash_table_add(said, (gpointer)(worst.caveat ? worst.caveat->text : samples_metric(samples, metric))))
-            continue;
+        if (!g_hash_table_add(said, (gpointer)(worst.caveat ? worst.caveat->text : ""))) continue;
         g_autofree char *text = text_of(samples, metric, &worst);
         g_strv_builder_add(list, text);
     }

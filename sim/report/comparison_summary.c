@@ -47,7 +47,7 @@ static void add_cell(Table *table, const Finding *finding, Scale scale, int plac
     g_autofree char *format = g_strdup_printf("%%.%df", places);
     g_autofree char *digits = digits_format(format, size), *reach = digits_format(format, half);
     g_autofree char *number = g_strconcat(difference.value > 0 ? "+" : difference.value < 0 ? "−" : "", digits, NULL);
-    bool shown = isfinite(half) && half > 0;
+    bool shown = isfinite(half) && half * pow(10, places) >= 0.5;
     g_autofree char *rest = g_strconcat(shown ? "± " : "", shown ? reach : "", shown && significant ? " " : "",
                                         significant ? "*" : "", NULL);
     table_add_pair(table, number, rest);

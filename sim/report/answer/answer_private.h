@@ -34,7 +34,7 @@ bool answer_contains(const GArray *indices, guint index);       /* `indices`: ar
 
 typedef struct {
     guint width;                /* maximum width, in columns of the terminal */
-    guint lines;                /* maximum number of lines, with headings; at least 6 */
+    guint lines;                /* maximum number of lines, with headings; at least 4 */
 } TableRoom;
 
 /* Makes the table.  `chosen` holds the indices of the metrics, the most important first (a GArray of guint).  If the

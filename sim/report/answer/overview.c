@@ -9,7 +9,8 @@
 #include "report/layout.h"
 #include "report/table.h"
 
-enum { MOST_LINES = 24, LEAST_TABLE = 6, MOST_REMARKS = CAUTIONS_SHOWN, WIDEST_TEXT = 100 };
+enum { LONGEST_REMARKS = 7 };           /* after so many lines, further caveats are left to --all */
+enum { MOST_LINES = 24, LEAST_TABLE = 6, SMALLEST_TABLE = 4, MOST_REMARKS = CAUTIONS_SHOWN, WIDEST_TEXT = 100 };
 
 /* Writes the title, with the number of runs at the right end of its first line. */
 static void write_title(const Samples *samples, guint width, GString *out)
@@ -81,7 +82,8 @@ static char *remarks_text(const Samples *samples, const GArray *chosen, guint sh
     for (guint i = 0; i < MIN(remarks->len, MOST_REMARKS); i++) layout_paragraph(out, remarks->pdata[i], width);
     g_autoptr(GArray) printed = g_array_new(FALSE, FALSE, sizeof(guint));
     g_auto(GStrv) caveats = caveat_list(samples, g_array_append_vals(printed, chosen->data, shown));
-    for (char **caveat = caveats; *caveat; caveat++) layout_paragraph(out, *caveat, width);
+    for (guint i = 0; caveats[i] && (i == 0 || layout_lines(out->str) < LONGEST_REMARKS); i++)
+        layout_paragraph(out, caveats[i], width);
     return g_string_free(out, FALSE);
 }
 
@@ -116,13 +118,15 @@ char *overview_text(const Samples *samples, const GArray *verdicts, const Overvi
     g_autofree char *shortest_foot = foot_text(samples, verdicts, screen, "", "", remarks);
     int left = MOST_LINES - (int)layout_lines(out->str) - 1;
     /* Notes about the table need lines, too.  Shorten the table until it fits on the screen together with them. */
-    for (int lines = left - (int)layout_lines(shortest_foot); ; lines--) {
-        TableRoom room = { screen->width, (guint)MAX(LEAST_TABLE, lines) };
+    for (int lines = MAX(LEAST_TABLE, left - (int)layout_lines(shortest_foot)); ; lines--) {
+        TableRoom room = { screen->width, (guint)lines };
         g_autofree char *omitted = NULL, *table = answer_table(samples, chosen, room, &omitted, &shown);
         g_autofree char *foot = foot_text(samples, verdicts, screen, table, omitted, remarks);
         if (lines > LEAST_TABLE && (int)(layout_lines(table) + layout_lines(foot)) > left) continue;
-        g_string_append_printf(out, "%s\n%s", table, foot);
-        shorten(out);
-        return layout_print(out->str, screen->colored);
+        g_autoptr(GString) all = g_string_new(out->str);
+        g_string_append_printf(all, "%s\n%s", table, foot);
+        shorten(all);
+        if (lines <= SMALLEST_TABLE || layout_lines(all->str) <= MOST_LINES)
+            return layout_print(all->str, screen->colored);
     }
 }
