@@ -30,7 +30,7 @@ static bool run(char **arguments, GError **error)
 {
     if (columns < 0 || columns > 2)
         return error_set(error, SIM_ERROR_RANGE, "--columns: %d is out of range; use 1 or 2", columns);
-    g_auto(Source) source = { 0 };
+    g_auto(ResultsSource) source = { 0 };
     if (!plugins_load(error) || !source_find(&source, arguments[0], results, error)) return false;
     g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) advice = g_ptr_array_new_with_free_func(g_free);

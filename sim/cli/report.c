@@ -30,7 +30,7 @@ static bool run(char **arguments, GError **error)
     TableStyle chosen = TABLE_HTML;
     for (guint i = 0; endings[i]; i++)
         if (strcmp(endings[i], ending) == 0) chosen = (TableStyle)i;
-    g_auto(Source) source = { 0 };
+    g_auto(ResultsSource) source = { 0 };
     if (!plugins_load(error) || !source_find(&source, arguments[0], results, error)) return false;
     g_autofree char *name = g_strdup_printf("report.%s", endings[chosen]);
     g_autofree char *beside = file ? g_path_get_dirname(file)

@@ -10,7 +10,7 @@
 #include "report/layout.h"
 #include "scenario/ini.h"
 
-void source_clear(Source *source)
+void source_clear(ResultsSource *source)
 {
     g_clear_pointer(&source->results, g_free);
     g_clear_pointer(&source->scenario, g_free);
@@ -82,9 +82,9 @@ static char *changes_of(sqlite3 *db, const Plan *plan, const char *set)
     return g_strdup("  sections were added, removed or reordered\n");
 }
 
-bool source_find(Source *source, const char *argument, const char *results, GError **error)
+bool source_find(ResultsSource *source, const char *argument, const char *results, GError **error)
 {
-    *source = (Source){ 0 };
+    *source = (ResultsSource){ 0 };
     if (!is_scenario(argument)) {
         source->results = g_strdup(argument);
         return !results || error_set(error, SIM_ERROR_SYNTAX, "--results: %s is not a scenario; remove the option",

@@ -7,12 +7,12 @@
 typedef struct {
     char *results;              /* a directory of results, or its results.db */
     char *scenario;             /* text of the scenario file; NULL: use the text that is stored with the results */
-} Source;
+} ResultsSource;
 
 /* `argument` names results, or a scenario file.  The results of a scenario file are in the directory `results`; if that
  * is NULL, they are where `banyan run` puts them by default.  Fails if the file has errors, if it has no results, or if
  * it differs from the stored scenario in anything that changes runs. */
-bool source_find(Source *source, const char *argument, const char *results, GError **error);
+bool source_find(ResultsSource *source, const char *argument, const char *results, GError **error);
 
-void source_clear(Source *source);
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Source, source_clear)
+void source_clear(ResultsSource *source);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(ResultsSource, source_clear)

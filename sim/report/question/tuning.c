@@ -35,7 +35,7 @@ bool tuning_is_exact(const Expect *goal)
 /* ---- judging one setting ---- */
 
 /* Returns the estimate of a metric from the replications `from` to setting->runs - 1.  `goal` may be NULL. */
-static Estimate estimate_of(const Tuning *tuning, const Setting *setting, const char *metric, const Expect *goal,
+static Estimate estimate_of(const Tuning *tuning, const Candidate *setting, const char *metric, const Expect *goal,
                             uint32_t from, double confidence)
 {
     const Samples *samples = tuning->samples;
@@ -67,36 +67,36 @@ static bool excludes(const Expect *goal, double low, double high)
     return (goal->op != EXPECT_EQ && goal->op != EXPECT_WITHIN) || goal->value < low || goal->value > high;
 }
 
-static SettingState judge_goal(const Tuner *tuner, const Setting *setting, const Expect *goal)
+static CandidateState judge_goal(const Tuner *tuner, const Candidate *setting, const Expect *goal)
 {
     uint32_t from = setting->unseen, runs = setting->runs - from;
     Estimate usual = estimate_of(tuner->tuning, setting, goal->metric, goal, from, SAMPLES_CONFIDENCE);
-    if (!usual.count) return runs >= LEAST_RUNS ? SETTING_MISSES : SETTING_OPEN;
+    if (!usual.count) return runs >= LEAST_RUNS ? CANDIDATE_MISSES : CANDIDATE_OPEN;
     if (tuning_is_exact(goal))
-        return !expectation_holds(goal, usual.value) ? SETTING_MISSES
-             : runs >= tuner->exact_runs ? SETTING_MEETS : SETTING_OPEN;
+        return !expectation_holds(goal, usual.value) ? CANDIDATE_MISSES
+             : runs >= tuner->exact_runs ? CANDIDATE_MEETS : CANDIDATE_OPEN;
     bool straddles = goal->op == EXPECT_NE && usual.low <= goal->value && goal->value <= usual.high;
     if (expectation_holds(goal, usual.low) && expectation_holds(goal, usual.high) && !straddles)
-        return runs >= MIN(LEAST_RUNS, tuner->most) ? SETTING_MEETS : SETTING_OPEN;
+        return runs >= MIN(LEAST_RUNS, tuner->most) ? CANDIDATE_MEETS : CANDIDATE_OPEN;
     Estimate wide = estimate_of(tuner->tuning, setting, goal->metric, goal, 0, CONFIDENCE_TO_DROP);
-    return excludes(goal, wide.low, wide.high) ? SETTING_MISSES : SETTING_OPEN;
+    return excludes(goal, wide.low, wide.high) ? CANDIDATE_MISSES : CANDIDATE_OPEN;
 }
 
-static void judge(const Tuner *tuner, Setting *setting)
+static void judge(const Tuner *tuner, Candidate *setting)
 {
     const Plan *plan = tuner->tuning->plan;
     setting->cost = estimate_of(tuner->tuning, setting, tuner->tuning->metric, NULL, 0, SAMPLES_CONFIDENCE);
-    setting->state = SETTING_WITHOUT_GOAL;
-    for (guint i = 0; i < plan->expects->len && setting->state != SETTING_MISSES; i++) {
+    setting->state = CANDIDATE_WITHOUT_GOAL;
+    for (guint i = 0; i < plan->expects->len && setting->state != CANDIDATE_MISSES; i++) {
         const Expect *goal = plan->expects->pdata[i];
         if (!expectation_applies(goal, plan, setting->variant, setting->point)) continue;
-        SettingState state = judge_goal(tuner, setting, goal);
-        if (state == setting->state || (state == SETTING_MEETS && setting->state == SETTING_OPEN)) continue;
+        CandidateState state = judge_goal(tuner, setting, goal);
+        if (state == setting->state || (state == CANDIDATE_MEETS && setting->state == CANDIDATE_OPEN)) continue;
         setting->state = state;
         setting->goal = goal;
     }
-    if (setting->state == SETTING_OPEN && setting->runs - setting->unseen >= tuner->most)
-        setting->state = SETTING_CLOSE;
+    if (setting->state == CANDIDATE_OPEN && setting->runs - setting->unseen >= tuner->most)
+        setting->state = CANDIDATE_CLOSE;
     if (setting->goal)
         setting->value = estimate_of(tuner->tuning, setting, setting->goal->metric, setting->goal, 0,
                                      SAMPLES_CONFIDENCE);
@@ -106,7 +106,7 @@ static void judge(const Tuner *tuner, Setting *setting)
 
 static int by_cost(const void *a, const void *b)
 {
-    const Setting *x = a, *y = b;
+    const Candidate *x = a, *y = b;
     double first = isnan(x->cost.value) ? INFINITY : x->cost.value;
     double second = isnan(y->cost.value) ? INFINITY : y->cost.value;
     if (first != second) return first < second ? -1 : 1;
@@ -115,7 +115,7 @@ static int by_cost(const void *a, const void *b)
 }
 
 /* Plans the runs of a setting, and those of the variants that its goals compare it with. */
-static void want(Tuner *tuner, Setting *setting, uint32_t runs)
+static void want(Tuner *tuner, Candidate *setting, uint32_t runs)
 {
     const Plan *plan = tuner->tuning->plan;
     setting->runs = runs;
@@ -131,24 +131,24 @@ static void want(Tuner *tuner, Setting *setting, uint32_t runs)
     }
 }
 
-static void want_more(Tuner *tuner, Setting *setting)
+static void want_more(Tuner *tuner, Candidate *setting)
 {
     uint32_t judged = setting->runs - setting->unseen;
     uint32_t most = judged < tuner->exact_runs ? tuner->exact_runs : tuner->most;
     want(tuner, setting, setting->unseen + MIN(MAX(judged + FIRST_RUNS, judged * 3 / 2), most));
 }
 
-static bool can_win(const Setting *setting)
+static bool can_win(const Candidate *setting)
 {
-    return (setting->state == SETTING_OPEN || setting->state == SETTING_MEETS) && !isnan(setting->cost.value);
+    return (setting->state == CANDIDATE_OPEN || setting->state == CANDIDATE_MEETS) && !isnan(setting->cost.value);
 }
 
 /* Gives a dearer setting more runs if its cost may in truth be lower than that of the best, and is less well known. */
-static bool check_rivals(Tuner *tuner, const Setting *best)
+static bool check_rivals(Tuner *tuner, const Candidate *best)
 {
     bool more = false;
     const Tuning *tuning = tuner->tuning;
-    for (Setting *rival = tuning->settings + (best - tuning->settings) + 1; rival < tuning->settings + tuning->count;
+    for (Candidate *rival = tuning->settings + (best - tuning->settings) + 1; rival < tuning->settings + tuning->count;
          rival++) {
         if (!can_win(rival) || !(rival->cost.low < best->cost.high) || rival->runs >= MIN(best->runs, tuner->most))
             continue;
@@ -163,11 +163,11 @@ static bool plan_round(Tuner *tuner)
 {
     Tuning *tuning = tuner->tuning;
     uint32_t open = 0, at_once = 2 + tuning->count / 16;
-    Setting *meeting[2] = { NULL, NULL };
-    for (Setting *s = tuning->settings; s < tuning->settings + tuning->count && !meeting[1]; s++) {
+    Candidate *meeting[2] = { NULL, NULL };
+    for (Candidate *s = tuning->settings; s < tuning->settings + tuning->count && !meeting[1]; s++) {
         if (open + (meeting[0] != NULL) == at_once) break;
         if (!can_win(s)) continue;
-        if (s->state == SETTING_MEETS) meeting[meeting[0] != NULL] = s;
+        if (s->state == CANDIDATE_MEETS) meeting[meeting[0] != NULL] = s;
         else want_more(tuner, s), open++;
     }
     tuning->best = meeting[0];
@@ -197,7 +197,7 @@ static bool run_round(Tuner *tuner, GError **error)
                          tuning->metric, hint);
     }
     for (uint32_t i = 0; i < tuning->count; i++) judge(tuner, &tuning->settings[i]);
-    qsort(tuning->settings, tuning->count, sizeof(Setting), by_cost);
+    qsort(tuning->settings, tuning->count, sizeof(Candidate), by_cost);
     return true;
 }
 
@@ -235,10 +235,10 @@ bool tuning_search(const Experiment *experiment, Plan *plan, const char *metric,
     tuner.exact_runs = MIN(MAX(plan->replications, EXACT_RUNS), tuner.most);
     tuner.experiment.wanted = wanted;
     plan->precision = NAN;
-    out->settings = g_new0(Setting, count);
+    out->settings = g_new0(Candidate, count);
     out->count = count;
     for (uint32_t i = 0; i < count; i++) {
-        out->settings[i] = (Setting){ .variant = i / plan->point_count, .point = i % plan->point_count };
+        out->settings[i] = (Candidate){ .variant = i / plan->point_count, .point = i % plan->point_count };
         want(&tuner, &out->settings[i], FIRST_RUNS);
     }
     do {

@@ -10,30 +10,30 @@
 #include "report/samples.h"
 
 typedef enum {
-    SETTING_OPEN,               /* needs more runs, or is too dear to be worth them */
-    SETTING_MEETS,              /* the whole interval meets each goal */
-    SETTING_MISSES,
-    SETTING_CLOSE,              /* too close to a goal to decide within replications-max */
-    SETTING_WITHOUT_GOAL,       /* no [expect] section applies to it */
-} SettingState;
+    CANDIDATE_OPEN,               /* needs more runs, or is too dear to be worth them */
+    CANDIDATE_MEETS,              /* the whole interval meets each goal */
+    CANDIDATE_MISSES,
+    CANDIDATE_CLOSE,              /* too close to a goal to decide within replications-max */
+    CANDIDATE_WITHOUT_GOAL,       /* no [expect] section applies to it */
+} CandidateState;
 
 typedef struct {
     uint32_t variant, point;
-    SettingState state;
+    CandidateState state;
     uint32_t runs;              /* its replications 0 to runs - 1 are judged, counted from first-replication */
     uint32_t unseen;            /* the replications from this one on confirm it; 0: it is not being confirmed */
     Estimate cost;
     const Expect *goal;         /* the goal that it misses; else one that is undecided; else its first; may be NULL */
     Estimate value;             /* its value for that goal, in all its runs */
-} Setting;
+} Candidate;
 
 typedef struct {
     const Plan *plan;
     const char *metric;         /* the cost */
-    Setting *settings;          /* the cheapest first */
+    Candidate *settings;        /* the cheapest first */
     uint32_t count;
-    const Setting *best;        /* NULL: no setting meets the goals */
-    const Setting *second;      /* the next cheapest that meets them; may be NULL */
+    const Candidate *best;      /* NULL: no setting meets the goals */
+    const Candidate *second;    /* the next cheapest that meets them; may be NULL */
     uint64_t runs;
     Samples *samples;
 } Tuning;

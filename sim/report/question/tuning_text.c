@@ -13,7 +13,7 @@
 enum { LINES_MOST = 22, GOALS_NAMED = 2, ROWS_MOST = 10 };
 
 /* Returns a name such as "mesh with fanout = 5". */
-static char *name_of(const Tuning *tuning, const Setting *setting)
+static char *name_of(const Tuning *tuning, const Candidate *setting)
 {
     const Plan *plan = tuning->plan;
     const char *label = plan->points[setting->point].label;
@@ -47,7 +47,7 @@ static char *goal_text(const Expect *goal)
 }
 
 /* Returns the goals that apply to a setting, or all if it is NULL: "the goal (nodes reached ≥ 99 %)". */
-static char *goals_text(const Tuning *tuning, const Setting *setting)
+static char *goals_text(const Tuning *tuning, const Candidate *setting)
 {
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < tuning->plan->expects->len; i++) {
@@ -60,19 +60,19 @@ static char *goals_text(const Tuning *tuning, const Setting *setting)
     return g_strdup_printf("the goal%s (%s)", texts->len > 1 ? "s" : "", list);
 }
 
-static uint32_t count_in(const Tuning *tuning, SettingState state, const Setting *before)
+static uint32_t count_in(const Tuning *tuning, CandidateState state, const Candidate *before)
 {
     uint32_t count = 0;
-    for (const Setting *s = tuning->settings; s < (before ? before : tuning->settings + tuning->count); s++)
+    for (const Candidate *s = tuning->settings; s < (before ? before : tuning->settings + tuning->count); s++)
         count += s->state == state;
     return count;
 }
 
 static void add_headline(GString *text, const Tuning *tuning)
 {
-    const Setting *best = tuning->best, *second = tuning->second;
+    const Candidate *best = tuning->best, *second = tuning->second;
     g_autofree char *goals = goals_text(tuning, best), *cost = measure_label(tuning->metric);
-    uint32_t close = count_in(tuning, SETTING_CLOSE, best);
+    uint32_t close = count_in(tuning, CANDIDATE_CLOSE, best);
     if (best) {
         g_autofree char *name = name_of(tuning, best), *value = measure_text(tuning->metric, &best->cost);
         g_string_append_printf(text, "%s is the cheapest setting that %s %s.  Its cost (%s) is %s.", name,
@@ -93,7 +93,7 @@ static void add_headline(GString *text, const Tuning *tuning)
                                "decide it.", close, best ? "cheaper " : "", close > 1 ? "s are" : " is");
 }
 
-static const char *verdict_of(const Tuning *tuning, const Setting *setting)
+static const char *verdict_of(const Tuning *tuning, const Candidate *setting)
 {
     static const char *const words[] = { "not needed", "meets", "misses", "too close", "has no goal" };
     if (isnan(setting->cost.value)) return "cost unknown";
@@ -101,7 +101,7 @@ static const char *verdict_of(const Tuning *tuning, const Setting *setting)
 }
 
 /* Returns the value for a goal with enough digits to see on which side of the goal it lies. */
-static char *value_text(const Setting *setting)
+static char *value_text(const Candidate *setting)
 {
     bool share = setting->goal && measure_is_share(setting->goal->metric);
     if (!setting->goal || !setting->value.count) return g_strdup("–");
@@ -122,7 +122,7 @@ static void add_table(GString *out, const Tuning *tuning, guint rows, guint widt
     g_autofree char *label = one ? measure_label(((const Expect *)tuning->plan->expects->pdata[0])->metric) : NULL;
     g_autoptr(Table) table = table_new("lrlrr");
     table_row(table, "", cost, "verdict", one ? label : "deciding goal", "runs", NULL);
-    for (const Setting *s = tuning->settings + first; s < tuning->settings + first + shown; s++) {
+    for (const Candidate *s = tuning->settings + first; s < tuning->settings + first + shown; s++) {
         g_autofree char *value = value_text(s);
         table_take(table, name_of(tuning, s));
         table_estimate(table, &s->cost, scale);
@@ -139,7 +139,7 @@ static void add_table(GString *out, const Tuning *tuning, guint rows, guint widt
 /* The share of runs that may miss a goal although none of `runs` did, with 95 % confidence. */
 static double miss_bound(uint32_t runs) { return 1 - pow(1 - SAMPLES_CONFIDENCE, 1.0 / runs); }
 
-static bool has_exact_goal(const Tuning *tuning, const Setting *setting)
+static bool has_exact_goal(const Tuning *tuning, const Candidate *setting)
 {
     for (guint i = 0; i < tuning->plan->expects->len; i++) {
         const Expect *goal = tuning->plan->expects->pdata[i];
@@ -151,7 +151,7 @@ static bool has_exact_goal(const Tuning *tuning, const Setting *setting)
 
 static void add_method(GString *text, const Tuning *tuning)
 {
-    const Setting *best = tuning->best;
+    const Candidate *best = tuning->best;
     g_string_append_printf(text, "%" G_GUINT64_FORMAT " runs in all.  A goal is met if the whole 95" NO_BREAK
                            "%% confidence interval meets it.", tuning->runs);
     if (!best) return;
@@ -181,7 +181,7 @@ char *tuning_text(const Tuning *tuning, guint width)
 
 bool tuning_store(const Tuning *tuning, const char *directory, GError **error)
 {
-    const Setting *best = tuning->best;
+    const Candidate *best = tuning->best;
     const Expect *goal = best ? best->goal : tuning->plan->expects->pdata[0];
     g_autofree char *low = goal->against ? NULL : format_number(goal->value);
     g_autofree char *high = low && goal->op == EXPECT_WITHIN ? format_number(goal->high) : NULL;
@@ -203,7 +203,7 @@ static void add_estimate(JsonBuilder *json, const Estimate *estimate)
     json_add(json, "}");
 }
 
-static void add_setting(JsonBuilder *json, const Tuning *tuning, const Setting *setting, bool details)
+static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate *setting, bool details)
 {
     static const char *const states[] = { "open", "meets", "misses", "close", "without_goal" };
     if (!setting) {

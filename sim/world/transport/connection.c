@@ -15,14 +15,14 @@
 
 #define DIAL_EVERY SIM_S
 
-Peer *peer_find(const World *world, NodeId node, NodeId other)
+LinkPeer *peer_find(const World *world, NodeId node, NodeId other)
 {
     const Host *host = &world->hosts[node];
     uint32_t at = list_place(host->peers, host->count, node, other);
     return at < host->count && host->peers[at].node == other ? &host->peers[at] : NULL;
 }
 
-Peer *peer_get(World *world, NodeId node, NodeId other)
+LinkPeer *peer_get(World *world, NodeId node, NodeId other)
 {
     enum { FEW = 16 };
     Host *host = &world->hosts[node];
@@ -32,10 +32,10 @@ Peer *peer_get(World *world, NodeId node, NodeId other)
         (void)links_of(world, node, &degree, &first);
         uint32_t room = MAX(2 * host->room, FEW);
         host->room = degree > host->count ? MIN(room, degree) : host->room + host->room / 2 + 1;
-        host->peers = g_renew(Peer, host->peers, host->room);
+        host->peers = g_renew(LinkPeer, host->peers, host->room);
     }
-    memmove(&host->peers[at + 1], &host->peers[at], (host->count++ - at) * sizeof(Peer));
-    host->peers[at] = (Peer){ .node = other };
+    memmove(&host->peers[at + 1], &host->peers[at], (host->count++ - at) * sizeof(LinkPeer));
+    host->peers[at] = (LinkPeer){ .node = other };
     return &host->peers[at];
 }
 
@@ -54,7 +54,7 @@ static bool is_static_neighbor(const World *world, NodeId node, NodeId other)
 static bool neighbor_report(World *world, NodeId node, NodeId other, bool down)
 {
     if (!is_static_neighbor(world, node, other)) return false;
-    Peer *peer = peer_get(world, node, other);
+    LinkPeer *peer = peer_get(world, node, other);
     if (peer->down == down) return false;
     peer->down = down;
     void (*call)(Node *, NodeId) = down ? world->protocol->neighbor_down : world->protocol->neighbor_up;
@@ -106,8 +106,8 @@ static void signal_receive(World *world, NodeId node, NodeId from, const Signal 
             dial(world, node, from, signal->detail);
         break;
     case SIGNAL_OPEN: {                         /* so the old connection has ended, even if this node has not noticed */
-        Peer *peer = peer_get(world, node, from);
-        if (!peer->sends) peer->window = (Window){ 0 };
+        LinkPeer *peer = peer_get(world, node, from);
+        if (!peer->sends) peer->window = (LinkWindow){ 0 };
         tell(world, node, from, 0, SIGNAL_OPENED);
         (void)neighbor_report(world, node, from, true);
         (void)neighbor_report(world, node, from, false);

@@ -63,6 +63,6 @@ bool node_opened_connection(const Node *self, NodeId other)
 
 bool node_connection_is_up(const Node *self, NodeId other)
 {
-    const Peer *peer = self->world->hosts ? peer_find(self->world, self->id, other) : NULL;
+    const LinkPeer *peer = self->world->hosts ? peer_find(self->world, self->id, other) : NULL;
     return !peer || !peer->down;
 }

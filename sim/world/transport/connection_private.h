@@ -29,28 +29,28 @@ void line_join(Line *line, Turn *turn);
 Turn *line_next(Line *line);    /* removes the first turn; NULL: there is none */
 
 /* The congestion window, in bytes.  Below `threshold` it doubles in each round trip.  0: the connection is new. */
-typedef struct { float size, threshold; } Window;
+typedef struct { float size, threshold; } LinkWindow;
 
 /* A message in the queue of a connection. */
-typedef struct Queued {
-    struct Queued *next;
+typedef struct LinkQueued {
+    struct LinkQueued *next;
     SimTime since;
     uint32_t body;
-} Queued;
+} LinkQueued;
 
-typedef struct { Queued *head, *tail; uint32_t count; } Queue;
+typedef struct { LinkQueued *head, *tail; uint32_t count; } LinkQueue;
 
 /* The sending end of a connection, while it has bytes that are not acknowledged. */
 typedef struct {
     Turn turn;                  /* must be the first member */
     Hop hop;
-    Queue queues[PRIORITIES];   /* messages that have not begun to leave */
+    LinkQueue queues[PRIORITIES];   /* messages that have not begun to leave */
     uint32_t body;              /* the message that is leaving, if `left` is not 0 */
     uint32_t piece;             /* size of its pieces */
     uint64_t left;              /* its bytes that have not left yet */
     uint64_t waiting;           /* `left`, and the bytes in `queues` */
     uint32_t in_flight;         /* bytes that are not acknowledged yet */
-    Window window;
+    LinkWindow window;
     SimTime opened;             /* signals about pieces from before this time belong to an earlier connection */
     SimTime lost;               /* when a piece was sent whose loss has not reduced the window yet; else SIM_NEVER */
     SimTime calm_until;         /* a queue at the receiver does not reduce the window again before this time */
@@ -63,7 +63,7 @@ typedef struct Incoming Incoming;       /* the receiving end, while pieces wait 
 /* All that a node keeps of an idle connection. */
 typedef struct {
     NodeId node;
-    Window window;
+    LinkWindow window;
     bool sends;                 /* true if `out` is valid, instead of `idle_since` and `window` */
     bool down;                  /* true if the protocol has been told that this neighbor is down */
     union {
@@ -71,11 +71,11 @@ typedef struct {
         SimTime idle_since;
     };
     Incoming *in;
-} Peer;
-G_STATIC_ASSERT(sizeof(Peer) <= 32);
+} LinkPeer;
+G_STATIC_ASSERT(sizeof(LinkPeer) <= 32);
 
 typedef struct Host {
-    Peer *peers;                /* sorted by Peer.node */
+    LinkPeer *peers;            /* sorted by LinkPeer.node */
     uint32_t count, room;
     Line up, down;
     SimTime up_free;            /* the uplink is busy until this time */
@@ -85,12 +85,12 @@ typedef struct Host {
 } Host;
 
 /* The results are valid until the next call of peer_get() for this node. */
-Peer *peer_find(const World *world, NodeId node, NodeId other);         /* NULL: they have had no connection */
-Peer *peer_get(World *world, NodeId node, NodeId other);
+LinkPeer *peer_find(const World *world, NodeId node, NodeId other);         /* NULL: they have had no connection */
+LinkPeer *peer_get(World *world, NodeId node, NodeId other);
 
 static inline Flow *flow_find(const World *world, NodeId node, NodeId other)
 {
-    const Peer *peer = peer_find(world, node, other);
+    const LinkPeer *peer = peer_find(world, node, other);
     return peer && peer->sends ? peer->out : NULL;
 }
 
@@ -101,7 +101,7 @@ static inline SimTime link_time(uint64_t bytes, double rate)
 }
 
 /* connection_window.c */
-Window window_resume(const World *world, const Hop *hop, const Peer *peer);     /* the window of a new Flow */
+LinkWindow window_resume(const World *world, const Hop *hop, const LinkPeer *peer);     /* the window of a new Flow */
 void window_acknowledge(const World *world, Flow *flow, const Signal *ack);
 
 /* connection_send.c */
@@ -109,7 +109,7 @@ void uplink_turn(World *world, NodeId node);
 void flow_acknowledge(World *world, NodeId node, NodeId other, const Signal *ack);
 uint32_t flow_take_back(World *world, Flow *flow, uint32_t publication);
 /* Drops what waits for `peer`, and forgets the window.  If `returned` is true, a live overlay is told. */
-void flow_break(World *world, Peer *peer, DropReason reason, bool returned);
+void flow_break(World *world, LinkPeer *peer, DropReason reason, bool returned);
 void flows_free(Host *host);
 
 /* connection_receive.c */

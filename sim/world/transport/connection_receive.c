@@ -66,7 +66,7 @@ void piece_arrive(World *world, NodeId node, NodeId from, const Signal *piece)
         piece_answer(world, node, from, world_latency(world, node, from), &arrived, 0);
         return;
     }
-    Peer *peer = peer_get(world, node, from);
+    LinkPeer *peer = peer_get(world, node, from);
     if (!peer->in) {
         peer->in = g_new(Incoming, 1);
         *peer->in = (Incoming){ .from = from, .latency = world_latency(world, node, from) };
@@ -78,7 +78,7 @@ void piece_arrive(World *world, NodeId node, NodeId from, const Signal *piece)
 
 bool message_waits(World *world, const Event *event)
 {
-    const Peer *peer = peer_find(world, event->to, event->from);
+    const LinkPeer *peer = peer_find(world, event->to, event->from);
     if (!peer || !peer->in) return false;
     arrived_add(peer->in, &(Arrived){ .body = event->word });
     world->parked++;

@@ -25,10 +25,10 @@ static void waiting_remove(World *world, Flow *flow, uint64_t bytes)
 }
 
 /* Removes the first message of the highest priority.  Returns false if no message waits. */
-static bool queued_take(Flow *flow, Queued *taken)
+static bool queued_take(Flow *flow, LinkQueued *taken)
 {
     for (int p = PRIORITIES - 1; p >= 0; p--) {
-        Queue *queue = &flow->queues[p];
+        LinkQueue *queue = &flow->queues[p];
         if (!queue->head) continue;
         *taken = *queue->head;
         g_free(queue->head);
@@ -47,7 +47,7 @@ static uint32_t piece_size(uint64_t message)
     return segments_of(MIN(bytes, PIECE_MOST)) * SEGMENT;
 }
 
-static void message_begin(World *world, Flow *flow, const Queued *queued)
+static void message_begin(World *world, Flow *flow, const LinkQueued *queued)
 {
     Observation *seen = &world->seen;
     flow->body = queued->body;
@@ -64,7 +64,7 @@ static void message_begin(World *world, Flow *flow, const Queued *queued)
 /* Sends the next piece of a connection, if it has one. */
 static void piece_send(World *world, Host *host, Flow *flow)
 {
-    Queued queued;
+    LinkQueued queued;
     bool first = !flow->left;
     if (first && !queued_take(flow, &queued)) return;
     if (first) message_begin(world, flow, &queued);
@@ -73,7 +73,7 @@ static void piece_send(World *world, Host *host, Flow *flow)
     SimTime up = link_time(bytes, access_rate(world, STAGE_UPLOAD, flow->hop.from));
     SimTime down = link_time(bytes, access_rate(world, STAGE_DOWNLOAD, flow->hop.to));
     /* Both links work at the same time: the downlink begins so that it cannot finish before the uplink. */
-    Parcel parcel = { .body = flow->body, .bytes = bytes, .first = first, .last = bytes == flow->left,
+    LinkParcel parcel = { .body = flow->body, .bytes = bytes, .first = first, .last = bytes == flow->left,
                       .announced = true, .lead = MAX(up - down, 0) };
     ParcelFate fate = resend_send(world, &flow->hop, &parcel);
     if (fate == PARCEL_WITHHELD) {
@@ -99,7 +99,7 @@ static void flow_settle(World *world, Host *host, Flow *flow)
         flow->in_line = true;
         line_join(&host->up, &flow->turn);
     } else if (!flow->waiting && !flow->in_flight) {
-        Peer *peer = peer_find(world, flow->hop.from, flow->hop.to);
+        LinkPeer *peer = peer_find(world, flow->hop.from, flow->hop.to);
         peer->sends = false;
         peer->window = flow->window;
         peer->idle_since = world->now;
@@ -133,7 +133,7 @@ void uplink_turn(World *world, NodeId node)
 
 static Flow *flow_get(World *world, const Hop *hop)
 {
-    Peer *peer = peer_get(world, hop->from, hop->to);
+    LinkPeer *peer = peer_get(world, hop->from, hop->to);
     if (peer->sends) return peer->out;
     Flow *flow = g_new(Flow, 1);
     *flow = (Flow){ .hop = *hop, .window = window_resume(world, hop, peer), .opened = world->now, .lost = SIM_NEVER };
@@ -170,9 +170,9 @@ void connection_enter(World *world, const Hop *hop, uint32_t body, Priority prio
     }
     sent_count(world, hop->from, body, -1);
     Flow *flow = flow_get(world, hop);
-    Queue *queue = &flow->queues[priority];
-    Queued *queued = g_new(Queued, 1);
-    *queued = (Queued){ .since = world->now, .body = body };
+    LinkQueue *queue = &flow->queues[priority];
+    LinkQueued *queued = g_new(LinkQueued, 1);
+    *queued = (LinkQueued){ .since = world->now, .body = body };
     *(queue->head ? &queue->tail->next : &queue->head) = queued;
     queue->tail = queued;
     queue->count++;
@@ -196,8 +196,8 @@ void flow_acknowledge(World *world, NodeId node, NodeId other, const Signal *ack
 uint32_t flow_take_back(World *world, Flow *flow, uint32_t publication)
 {
     uint32_t taken = 0;
-    for (Queue *queue = flow->queues; queue < flow->queues + PRIORITIES; queue++)
-        for (Queued **at = &queue->head, *queued; (queued = *at);) {
+    for (LinkQueue *queue = flow->queues; queue < flow->queues + PRIORITIES; queue++)
+        for (LinkQueued **at = &queue->head, *queued; (queued = *at);) {
             const Message *message = &world->bodies.list[queued->body].message;
             if (message->publication != publication || !(message->flags & MESSAGE_PAYLOAD)) {
                 queue->tail = queued;
@@ -216,11 +216,11 @@ uint32_t flow_take_back(World *world, Flow *flow, uint32_t publication)
     return taken;
 }
 
-void flow_break(World *world, Peer *peer, DropReason reason, bool returned)
+void flow_break(World *world, LinkPeer *peer, DropReason reason, bool returned)
 {
     Flow *flow = peer->sends ? peer->out : NULL;
     peer->sends = false;
-    peer->window = (Window){ 0 };
+    peer->window = (LinkWindow){ 0 };
     if (!flow) return;
     const Hop *hop = &flow->hop;
     waiting_remove(world, flow, flow->waiting);
@@ -228,7 +228,7 @@ void flow_break(World *world, Peer *peer, DropReason reason, bool returned)
         world->parked--;
         (returned ? copy_return : copy_drop)(world, hop->from, hop->to, flow->body, reason);
     }
-    for (Queued queued; queued_take(flow, &queued);) {
+    for (LinkQueued queued; queued_take(flow, &queued);) {
         sent_count(world, hop->from, queued.body, 1);
         (returned ? copy_return : copy_drop)(world, hop->from, hop->to, queued.body, reason);
     }
@@ -242,7 +242,7 @@ void flows_free(Host *host)
         if (flow->broken) g_free(flow);
     for (uint32_t i = 0; i < host->count; i++) {
         if (!host->peers[i].sends) continue;
-        for (Queued queued; queued_take(host->peers[i].out, &queued);) continue;
+        for (LinkQueued queued; queued_take(host->peers[i].out, &queued);) continue;
         g_free(host->peers[i].out);
     }
 }

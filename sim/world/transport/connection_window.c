@@ -11,7 +11,7 @@
 
 /* The window that a long transfer would have reached: twice what the slower access link carries in a round trip, or
  * the mean that the loss allows (Mathis et al., 1997). */
-static Window window_warm(const World *world, const Hop *hop, SimTime round_trip)
+static LinkWindow window_warm(const World *world, const Hop *hop, SimTime round_trip)
 {
     const Loss *loss = &world->scenario->network.loss;
     double rate = fmin(access_rate(world, STAGE_UPLOAD, hop->from), access_rate(world, STAGE_DOWNLOAD, hop->to));
@@ -19,22 +19,22 @@ static Window window_warm(const World *world, const Hop *hop, SimTime round_trip
     double bad = loss_bursts(loss) ? loss->turn_bad / (loss->turn_bad + loss->turn_good) : 0;
     double share = bad * loss->bad + (1 - bad) * loss->good;
     double allowed = share > 0 ? fmax(2, 1.22 / sqrt(share)) * SEGMENT : WINDOW_MOST;
-    return (Window){ (float)fmin(size, allowed), (float)fmin(WINDOW_MOST, allowed) };
+    return (LinkWindow){ (float)fmin(size, allowed), (float)fmin(WINDOW_MOST, allowed) };
 }
 
-Window window_resume(const World *world, const Hop *hop, const Peer *peer)
+LinkWindow window_resume(const World *world, const Hop *hop, const LinkPeer *peer)
 {
     const ProtocolSettings *settings = &world->scenario->protocol_settings;
-    Window window = peer->window;
+    LinkWindow window = peer->window;
     bool fresh = window.size == 0;
-    if (fresh && settings->start == START_COLD) return (Window){ WINDOW_FIRST, WINDOW_MOST };
+    if (fresh && settings->start == START_COLD) return (LinkWindow){ WINDOW_FIRST, WINDOW_MOST };
     if (!fresh && (settings->idle == IDLE_KEEP || window.size <= WINDOW_FIRST)) return window;
     SimTime round_trip = hop->latency + world_latency(world, hop->to, hop->from);
     if (fresh) return window_warm(world, hop, round_trip);
     /* Linux halves the window once for each timeout that the connection was idle. */
     SimTime timeouts = (world->now - peer->idle_since) / resend_timeout(round_trip);
     if (!timeouts) return window;
-    return (Window){ fmaxf(WINDOW_FIRST, ldexpf(window.size, -(int)MIN(timeouts, 32))),
+    return (LinkWindow){ fmaxf(WINDOW_FIRST, ldexpf(window.size, -(int)MIN(timeouts, 32))),
                      fmaxf(window.threshold, 0.75F * window.size) };
 }
 
@@ -46,7 +46,7 @@ static void window_reduce(const World *world, Flow *flow, const Signal *ack, flo
 
 void window_acknowledge(const World *world, Flow *flow, const Signal *ack)
 {
-    Window *window = &flow->window;
+    LinkWindow *window = &flow->window;
     bool used = !flow->in_line && (flow->waiting || (float)flow->in_flight >= window->size / 2);
     bool piled = (float)ack->detail * SEGMENT > fmaxf(2 * (float)flow->piece, window->size / 2);
     if (ack->sent >= flow->lost) {

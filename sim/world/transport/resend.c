@@ -14,7 +14,7 @@
 /* A parcel that has lost segments, or that waits behind such a parcel. */
 typedef struct Held {
     struct Held *next;
-    Parcel parcel;
+    LinkParcel parcel;
     uint32_t missing;           /* segments that have not come through yet */
     DropReason reason;          /* why they were lost */
     SimTime sent, tried;        /* time of the first and of the last attempt */
@@ -88,7 +88,7 @@ static void attempt_plan(World *world, Stall *stall, SimTime delay)
     stall->timer = world_timer(&(Node){ world, stall->hop.from }, delay, TAG_RESEND + stall->hop.to, TIMER_DETECTOR);
 }
 
-static void deliver(World *world, const Hop *hop, const Parcel *parcel, SimTime sent, SimTime arrival)
+static void deliver(World *world, const Hop *hop, const LinkParcel *parcel, SimTime sent, SimTime arrival)
 {
     arrival = channel_in_order(world, hop, arrival);
     if (parcel->announced)
@@ -107,7 +107,7 @@ static void attempt_note(const World *world, Stall *stall, Held *held, const Att
     stall->timeout = resend_timeout(stall->round_trip);
 }
 
-ParcelFate resend_send(World *world, const Hop *hop, const Parcel *parcel)
+ParcelFate resend_send(World *world, const Hop *hop, const LinkParcel *parcel)
 {
     const Message message = world->bodies.list[parcel->body].message;
     Attempt attempt = { .bytes = parcel->bytes, .segments = segments_of(parcel->bytes), .first = parcel->first };
@@ -162,7 +162,7 @@ static Held held_take(World *world, Stall *stall)
 static void stall_drop(World *world, Stall *stall, DropReason reason, bool returned)
 {
     while (stall->head) {
-        Parcel parcel = held_take(world, stall).parcel;
+        LinkParcel parcel = held_take(world, stall).parcel;
         if (!parcel.last) copy_end(world, parcel.body);
         else (returned ? copy_return : copy_drop)(world, stall->hop.from, stall->hop.to, parcel.body, reason);
     }

@@ -19,7 +19,7 @@ typedef struct {
     bool first, last;           /* true if the parcel begins, and if it ends the message */
     bool announced;             /* true if the receiver gets a SIGNAL_PIECE for it */
     SimTime lead;               /* ns that are added to its latency, for the time on the sender's link */
-} Parcel;
+} LinkParcel;
 
 typedef enum {
     PARCEL_SENT,
@@ -27,7 +27,7 @@ typedef enum {
     PARCEL_WITHHELD,            /* a misbehaving node does not send the message, which is counted as dropped */
 } ParcelFate;
 
-ParcelFate resend_send(World *world, const Hop *hop, const Parcel *parcel);
+ParcelFate resend_send(World *world, const Hop *hop, const LinkParcel *parcel);
 void resend_timer(World *world, NodeId node, NodeId to);
 void resend_node_down(World *world, NodeId node);
 
@@ -43,5 +43,5 @@ static inline void network_send(World *world, const Hop *hop, uint32_t body)
         return;
     }
     uint64_t bytes = message->size + world->scenario->network.header;
-    (void)resend_send(world, hop, &(Parcel){ .body = body, .bytes = bytes, .first = true, .last = true });
+    (void)resend_send(world, hop, &(LinkParcel){ .body = body, .bytes = bytes, .first = true, .last = true });
 }
