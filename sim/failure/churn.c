@@ -6,6 +6,7 @@
  * In steady state, a node is up at the start with probability E[session] / (E[session] + E[downtime]).  Its first
  * session or downtime began before the start, so only the rest of it is planned (core/residual.h). */
 #include "core/condition.h"
+#include "core/parallel.h"
 #include "core/residual.h"
 #include "dataset/trace.h"
 #include "failure/failure.h"
@@ -132,23 +133,57 @@ static void depart(Churn *churn, Random *random, NodeId node, SimTime at, SimTim
     (graceful ? failure_node_leave : failure_node_down)(churn->scope, node, at, until);
 }
 
-static void node_plan(Churn *churn, NodeId node)
+/* How a node begins. */
+typedef struct {
+    Random random;              /* the node's random numbers after these draws */
+    bool up;
+    SimTime rest;               /* in steady state: the rest of the first session or downtime */
+} Start;
+
+typedef struct { const Churn *churn; const NodeId *nodes; Start *starts; } Batch;
+
+static void starts_draw(void *data, uint32_t begin, uint32_t end)
+{
+    const Batch *batch = data;
+    const Config *config = batch->churn->config;
+    bool stationary = config->begin == BEGIN_STATIONARY;
+    for (uint32_t i = begin; i < end; i++) {
+        Random random = random_keyed(batch->churn->key, batch->nodes[i]);
+        double first = random_unit(&random);
+        bool up = stationary ? first < batch->churn->up_share : config->begin == BEGIN_UP;
+        SimTime rest = stationary ? residual_time(up ? &config->session : &config->downtime, &random) : 0;
+        batch->starts[i] = (Start){ random, up, rest };
+    }
+}
+
+static void node_plan(Churn *churn, NodeId node, const Start *start)
 {
     const Config *config = churn->config;
-    Random random = random_keyed(churn->key, node);
-    double first = random_unit(&random);
-    bool stationary = config->begin == BEGIN_STATIONARY;
-    bool up = stationary ? first < churn->up_share : config->begin == BEGIN_UP;
+    Random random = start->random;
+    bool stationary = config->begin == BEGIN_STATIONARY, up = start->up;
     churn->up_at_begin += up;
     SimTime time = config->at;
     for (bool is_first = true; is_first || time <= churn->until; is_first = false, up = !up) {
         const Distribution *law = up ? &config->session : &config->downtime;
-        SimTime length = is_first && stationary ? residual_time(law, &random)
+        SimTime length = is_first && stationary ? start->rest
                                                 : failure_draw(law, &random, up ? &churn->sessions : &churn->downs);
         SimTime end = failure_later(time, length);
         if (!up && is_first && time == 0) failure_node_absent(churn->scope, node, end);
         else if (!up) depart(churn, &random, node, time, end);
         time = end;
+    }
+}
+
+/* The rest of a period is found by iteration, which takes most of the time.  So all threads draw the starts. */
+static void nodes_plan(Churn *churn, const NodeId *nodes, uint32_t count)
+{
+    enum { BATCH = 1 << 15, STEPS_PER_START = 64 };
+    g_autofree Start *starts = g_new(Start, MIN(count, BATCH) + 1);
+    uint64_t steps = churn->config->begin == BEGIN_STATIONARY ? STEPS_PER_START : 1;
+    for (uint32_t done = 0; done < count; done += BATCH) {
+        uint32_t size = MIN(count - done, BATCH);
+        parallel_run(parallel_threads(steps * size), size, starts_draw, &(Batch){ churn, nodes + done, starts });
+        for (uint32_t i = 0; i < size; i++) node_plan(churn, nodes[done + i], &starts[i]);
     }
 }
 
@@ -207,7 +242,7 @@ static void plan(const void *data, FailureScope *scope)
     }
     double on = distribution_mean(&config->session), off = distribution_mean(&config->downtime);
     churn.up_share = on / (on + off);
-    for (uint32_t i = 0; i < count; i++) node_plan(&churn, nodes[i]);
+    nodes_plan(&churn, nodes, count);
     failure_note_mean(scope, "session_mean_ms", &churn.sessions, &config->session);
     failure_note_mean(scope, "downtime_mean_ms", &churn.downs, &config->downtime);
     if (count)

@@ -24,12 +24,29 @@ static const MetricName names[] = {
     METRIC_END
 };
 
-/* The Gini coefficient: sum((2i - n - 1) x[i]) / (n sum(x)), where x[1] … x[n] are the loads in ascending order. */
-static double gini(const NodeLoad *load, uint32_t nodes, double total)
+/* Returns the messages of each node in ascending order.  `most` is the largest of these numbers. */
+static uint32_t *loads_sorted(const NodeLoad *load, uint32_t nodes, uint32_t most)
 {
-    g_autofree uint32_t *sorted = g_new(uint32_t, nodes);
-    for (uint32_t i = 0; i < nodes; i++) sorted[i] = load[i].messages;
-    qsort(sorted, nodes, sizeof *sorted, compare_u32);
+    uint32_t *sorted = g_new(uint32_t, nodes);
+    if (most / 4 > nodes) {
+        for (uint32_t i = 0; i < nodes; i++) sorted[i] = load[i].messages;
+        qsort(sorted, nodes, sizeof *sorted, compare_u32);
+        return sorted;
+    }
+    g_autofree uint32_t *counts = g_new0(uint32_t, (size_t)most + 1);   /* with few values, counting is faster */
+    for (uint32_t i = 0; i < nodes; i++) counts[load[i].messages]++;
+    for (uint32_t i = 0, value = 0; i < nodes; i++) {
+        while (!counts[value]) value++;
+        counts[value]--;
+        sorted[i] = value;
+    }
+    return sorted;
+}
+
+/* The Gini coefficient: sum((2i - n - 1) x[i]) / (n sum(x)), where x[1] … x[n] are the loads in ascending order. */
+static double gini(const NodeLoad *load, uint32_t nodes, uint32_t most, double total)
+{
+    g_autofree uint32_t *sorted = loads_sorted(load, nodes, most);
     double sum = 0;
     for (uint32_t i = 0; i < nodes; i++) sum += (2.0 * i + 1 - nodes) * sorted[i];
     return sum / (nodes * total);
@@ -61,7 +78,7 @@ static void report(const Observation *seen, Report *out)
         report_value(out, "out_degree_max", most.payload / publications);
     }
     if (total == 0) return;
-    report_value(out, "load_gini", gini(seen->load, seen->nodes, total));
+    report_value(out, "load_gini", gini(seen->load, seen->nodes, most.messages, total));
     report_value(out, "load_jain", total * total / (seen->nodes * squares));
 }
 

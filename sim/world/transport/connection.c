@@ -15,10 +15,26 @@
 
 #define DIAL_EVERY SIM_S
 
+/* Returns the number of peers below `other`.  In most overlays, the peers are spread evenly over all nodes.  So the
+ * place is near a guess, and a walk from there loads fewer cache lines than a binary search. */
+static inline uint32_t peer_place(const World *world, const Host *host, NodeId other)
+{
+    enum { STEPS = 8 };
+    const LinkPeer *peers = host->peers;
+    uint32_t count = host->count, at = (uint32_t)MIN((uint64_t)other * count / world->nodes, count);
+    for (int step = 0; step < STEPS; step++) {
+        if (at < count && peers[at].node == other) return at;
+        if (at < count && peers[at].node < other) at++;
+        else if (at && peers[at - 1].node >= other) at--;
+        else return at;
+    }
+    return list_place(peers, count, node, other);
+}
+
 LinkPeer *peer_find(const World *world, NodeId node, NodeId other)
 {
     const Host *host = &world->hosts[node];
-    uint32_t at = list_place(host->peers, host->count, node, other);
+    uint32_t at = peer_place(world, host, other);
     return at < host->count && host->peers[at].node == other ? &host->peers[at] : NULL;
 }
 
@@ -26,7 +42,7 @@ LinkPeer *peer_get(World *world, NodeId node, NodeId other)
 {
     enum { FEW = 16 };
     Host *host = &world->hosts[node];
-    uint32_t at = list_place(host->peers, host->count, node, other), degree, first;
+    uint32_t at = peer_place(world, host, other), degree, first;
     if (at < host->count && host->peers[at].node == other) return &host->peers[at];
     if (host->count == host->room) {
         (void)links_of(world, node, &degree, &first);
