@@ -40,6 +40,18 @@ static const char elsewhere[] =
     "network/routing network/heal network/convergence record/sequence failure/partition/speed failure/churn/format "
     "failure/churn/origin failure/churn/window failure/churn/speed failure/churn/mapping";
 
+/* Keys for which the drawn scenarios show no effect within a second.  They need topics, attackers or full queues; a
+ * hint takes a key off these lists.  Without scores, d-score rightly gets a warning, but still changes which random
+ * neighbors stay. */
+static const char unshown[] =
+    "consumer/heartbeats group/all-topics group/topics-per-node workload/publish/to-topics";
+static const char unshown_of_gossipsub[] =
+    "d-score "
+    "control-first forward-expiry gossip-threshold graylist-threshold idontwant-asked idontwant-heartbeats "
+    "idontwant-take-back ihave-messages iwant-followup opportunistic-heartbeats opportunistic-threshold p2-cap "
+    "p3-activation p3-cap p3-decay p3-weight p3b-weight p4-decay p4-weight p6-threshold p6-weight p7-decay "
+    "p7-threshold p7-weight publish-threshold publish-to-d score-many-topics score-retain score-zero send-queue";
+
 typedef struct {
     const char *type;           /* such as "failure" */
     const char *section;        /* such as "failure.a"; NULL: any section of a communication model */
@@ -203,6 +215,8 @@ static void add_keys(const char *type, const char *section, const Variant *kind,
     for (const Param *p = params; p && p->type; p++) {
         g_autofree char *name = g_strjoin("/", type, kind ? kind->name : p->name, kind ? p->name : NULL, NULL);
         if (p->type == PARAM_TEXT || p->type == PARAM_FILE || is_listed(elsewhere, name)) continue;
+        bool gossipsub = kind && strcmp(kind->name, "gossipsub") == 0;
+        if (gossipsub ? is_listed(unshown_of_gossipsub, p->name) : is_listed(unshown, name)) continue;
         g_autofree char *path = g_strconcat("/keys/", name, NULL);
         Subject subject = { type, section, kind, params, p };
         g_test_add_data_func_full(path, g_memdup2(&subject, sizeof subject), key_has_effect, g_free);
