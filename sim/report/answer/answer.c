@@ -60,8 +60,7 @@ static void value_clear(void *value) { g_free(((FactValue *)value)->name); }
 
 static void add_value(Fact *fact, char *name, Estimate mean)
 {
-    if (mean.count) g_array_append_vals(fact->values, &(FactValue){ name, mean }, 1);
-    else g_free(name);
+    g_array_append_vals(fact->values, &(FactValue){ name, mean }, 1);
 }
 
 /* Returns the metrics from `first` on that differ only in their section, if there is nothing else to compare. */

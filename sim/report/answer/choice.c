@@ -139,7 +139,7 @@ static void add_balance(const Samples *samples, GArray *chosen)
     for (size_t i = 0; i < G_N_ELEMENTS(ends); i++)
         for (guint m = 0; m < samples->metrics->len; m++) {
             const char *name = samples_metric(samples, m);
-            if (!g_str_has_suffix(name, ends[i])) continue;
+            if (!g_str_has_suffix(name, ends[i]) || g_str_has_prefix(name, "socket_")) continue;    /* counts bytes */
             /* Without duplicates, "delivered" says the same as "received". */
             int telling = strcmp(ends[i], "_delivered") == 0 ? duplicates : (int)m;
             bool matters = i <= 2 || (telling >= 0 && choice_any_value(samples, (guint)telling));

@@ -19,10 +19,12 @@ typedef struct { char *text; guint first, count; } Group;
 
 static const FactValue *value_at(const Fact *fact, guint i) { return &g_array_index(fact->values, FactValue, i); }
 
-static int by_mean(const void *a, const void *b, void *ascending)
+/* `direction` points to 1 (ascending), -1 (descending) or 0 (as they are).  Missing values come last. */
+static int by_mean(const void *a, const void *b, void *direction)
 {
-    int order = compare_doubles(&((const FactValue *)a)->mean.value, &((const FactValue *)b)->mean.value);
-    return *(bool *)ascending ? order : -order;
+    const Estimate *x = &((const FactValue *)a)->mean, *y = &((const FactValue *)b)->mean;
+    if (!x->count || !y->count) return !x->count - !y->count;
+    return *(int *)direction * compare_doubles(&x->value, &y->value);
 }
 
 static void group_clear(void *group) { g_free(((Group *)group)->text); }
@@ -31,7 +33,7 @@ static GArray *groups_of(const Fact *fact)
 {
     GArray *groups = g_array_new(FALSE, FALSE, sizeof(Group));
     g_array_set_clear_func(groups, group_clear);
-    for (guint i = 0; i < fact->values->len; i++) {
+    for (guint i = 0; i < fact->values->len && value_at(fact, i)->mean.count; i++) {
         g_autofree char *text = measure_text(fact->metric, &value_at(fact, i)->mean);
         Group *last = i ? &g_array_index(groups, Group, groups->len - 1) : NULL;
         if (last && strcmp(last->text, text) == 0) last->count++;
@@ -87,8 +89,8 @@ char *fact_sentence(const Fact *fact)
     const MetricName *declared = measure_find(fact->metric);
     bool reach = strcmp(fact->metric, "delivery_ratio") == 0;
     bool cost = g_str_has_suffix(fact->metric, "messages_per_delivery");
-    bool ascending = !cost && declared && declared->better == BETTER_LOWER;
-    if (fact->of != FACT_SETTINGS) g_array_sort_with_data(fact->values, by_mean, &ascending);
+    int direction = fact->of == FACT_SETTINGS ? 0 : !cost && declared && declared->better == BETTER_LOWER ? 1 : -1;
+    g_array_sort_with_data(fact->values, by_mean, &direction);
     g_autoptr(GArray) groups = groups_of(fact);
     g_autofree char *object = reach ? g_strconcat("of the ", fact->receivers, NULL) : measure_label(fact->metric);
     bool few = groups->len && groups->len <= MOST_GROUPS, named = few && value_at(fact, 0)->name;
@@ -101,6 +103,10 @@ char *fact_sentence(const Fact *fact)
         g_string_append_printf(out, "%s %s are reached", g_array_index(groups, Group, 0).text, object);
         *out->str = g_ascii_toupper(*out->str);
     } else with_label(fact, groups, out);
+    const Group *last = groups->len ? &g_array_index(groups, Group, groups->len - 1) : NULL;
+    guint known = last ? last->first + last->count : fact->values->len;
+    g_autofree char *missing = names_of(fact, &(Group){ NULL, known, fact->values->len - known });
+    if (*missing) g_string_append_printf(out, "; no value %s %s", fact->of == FACT_SETTINGS ? "with" : "for", missing);
     g_string_append_c(out, '.');
     return g_string_free(out, FALSE);
 }

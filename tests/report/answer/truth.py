@@ -170,6 +170,11 @@ def check_sentence(results, sentence):
         return "doubt"
     if found := re.fullmatch(r"With (.*?), (.*)", sentence):
         results.point, sentence = results.find(found[1]), found[2]
+    if found := re.fullmatch(r"(.*); no value (for|with) (.*)", sentence):
+        sentence = found[1]
+        metric = LABELS[sentence.partition(":")[0].lower()] if ":" in sentence else "all_messages_per_delivery"
+        means = results.of(metric, results.point if found[2] == "for" else results.find(found[3]))
+        assert not (set(re.findall(r"v\d", found[3])) & set(means) if found[2] == "for" else means), found[3]
     if found := re.fullmatch(rf"(?i:({VALUE})) of the {WHO} are reached", sentence):
         check_value(found[1].lower(), *results.of("delivery_ratio", results.point).values())
         results.check_receivers(found[2], [results.point])
