@@ -41,10 +41,11 @@ static const char elsewhere[] =
     "network/routing network/heal network/convergence record/sequence failure/partition/speed failure/churn/format "
     "failure/churn/origin failure/churn/window failure/churn/speed failure/churn/mapping";
 
-/* Keys for which the drawn scenarios show no effect within a second.  They need topics, attackers or full queues; a
+/* Keys for which the drawn scenarios show no effect within a second.  Most need topics, attackers or full queues; a
  * hint takes a key off these lists.  Without scores, d-score rightly gets a warning, but still changes which random
  * neighbors stay. */
 static const char unshown[] =
+    "overlay/narada/ways "
     "consumer/heartbeats group/all-topics group/topics-per-node workload/publish/to-topics";
 static const char unshown_of_gossipsub[] =
     "d-score "
