@@ -62,12 +62,15 @@
     X(mesh_pull) \
     X(nice) \
     X(plumtree) \
+    X(raptorcast) \
     X(reverse_path) \
+    X(rotor) \
     X(scribe) \
     X(splitstream) \
     X(rumour) \
     X(tree) \
     X(tree_mesh) \
+    X(turbine) \
     X(unicast)
 
 #define WORKLOADS(X) \
@@ -129,6 +132,7 @@
     X(load) \
     X(order) \
     X(topics) \
+    X(weights) \
     X(drops) \
     X(connections) \
     X(availability) \

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes crash: they stop without notifying their neighbors, and can restart later.
  * world/availability.c simulates the crash itself. */
-#include "failure/failure.h"
+#include "core/condition.h"
+#include "failure/weights.h"
 
 typedef struct {
     Distribution at, recover_after;
     FailureSelection selection;
-    double probability;
+    double probability, weight;
+    int heaviest;
 } Config;
 
 static const Param params[] = {
@@ -22,12 +24,18 @@ static const Param params[] = {
       "nodes that never crash: none, or all sources", "none|source" },
     { "recover-after", PARAM_DURATION_LAW, FIELD(recover_after), "off", 0, 0,
       "time until the node restarts with empty state; off: never", NULL },
+    { "weight", PARAM_SHARE, FIELD(weight), "", 0, 0,
+      "share of the weight of all nodes that crashes, as nearly as whole nodes allow; see [overlay] weights", NULL },
+    { "pick", PARAM_CHOICE, FIELD(heaviest), "random", 0, 0,
+      "which nodes make up `weight`: random ones, or the heaviest", "random|heaviest" },
     PARAM_END
 };
 
+KEY_CONDITIONS(params, { "pick", "weight is set and overlay.weights is set" })
+
 static void check(void *config, const Keys *keys)
 {
-    failure_check_one(keys, "fraction probability nodes count", "no nodes selected");
+    failure_check_one(keys, "fraction probability nodes count weight", "no nodes selected");
 }
 
 static void plan(const void *data, FailureScope *scope)
@@ -37,7 +45,8 @@ static void plan(const void *data, FailureScope *scope)
     Random *random = failure_random(scope);
     uint32_t count, crashed = 0;
     g_autofree NodeId *nodes = failure_candidates(scope, &selection->nodes, selection->spare == 1, &count);
-    uint32_t selected = failure_choose(scope, selection, nodes, count);
+    uint32_t selected = isnan(config->weight) ? failure_choose(scope, selection, nodes, count)
+                        : failure_choose_weight(scope, config->weight, config->heaviest, nodes, count);
     for (uint32_t i = 0; i < selected; i++) {
         if (!isnan(config->probability) && random_unit(random) >= config->probability) continue;
         failure_crash_node(scope, nodes[i], distribution_time(&config->at, random), &config->recover_after);
@@ -54,6 +63,7 @@ static double up(const void *data, double nodes)
     if (config->recover_after.kind != LAW_ABSENT) return 1;
     if (config->selection.count != PARAM_NO_COUNT) return fmax(0, 1 - config->selection.count / nodes);
     if (config->selection.nodes.kind != NODES_ABSENT) return 1;
+    if (!isnan(config->weight)) return config->heaviest ? 1 : 1 - config->weight;
     return 1 - (isnan(config->selection.fraction) ? config->probability : config->selection.fraction);
 }
 

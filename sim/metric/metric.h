@@ -144,6 +144,14 @@ typedef struct {
     uint64_t taken_back;                /* copies that the protocol removed from a queue */
     /* Publications to all topics of a group at once: the members that were up, and when they had all their topics. */
     struct { uint64_t expected; Histogram latency; } rounds;
+    /* Deliveries by the weights of the nodes; all zero without [overlay] weights.  Weights are in a common unit. */
+    struct {
+        unsigned __int128 expected;     /* weight of the members that were up, summed over the publications */
+        unsigned __int128 delivered;    /* the part of it that received the publication in time */
+        uint64_t publications;          /* number of publications whose members have some weight */
+        uint64_t reached;               /* those that reached two thirds of the weight of all members */
+        unsigned __int128 reach_time;   /* sum of the times until they did, ns */
+    } weights;
 } Observation;
 
 typedef struct Report Report;           /* collects the metrics of a run */

@@ -11,7 +11,7 @@
 #include "network/network.h"
 
 /* `up_to` is the sum of the weights of this city and all earlier ones. */
-typedef struct { double latitude, longitude, up_to; } City;
+typedef struct { double latitude, longitude, up_to; char *name; } City;
 
 typedef struct {
     char *path;
@@ -47,7 +47,8 @@ static void check(void *data, const Keys *keys)
     for (uint32_t i = 0; i < towns->len; i++) {
         const Town *town = &g_array_index(towns, Town, i);
         config->cities[i] =
-            (City){ town->latitude, town->longitude, town->weight + (i ? config->cities[i - 1].up_to : 0) };
+            (City){ town->latitude, town->longitude, town->weight + (i ? config->cities[i - 1].up_to : 0),
+                    g_strdup(town->name) };
     }
     config->notes = g_strdup_printf("%s: %u cities", name, config->count);
 }
@@ -55,6 +56,7 @@ static void check(void *data, const Keys *keys)
 static void clear(void *data)
 {
     Config *config = data;
+    for (uint32_t i = 0; config->cities && i < config->count; i++) g_free(config->cities[i].name);
     g_clear_pointer(&config->cities, g_free);
     g_clear_pointer(&config->notes, g_free);
 }
@@ -89,6 +91,7 @@ static bool position(const void *config, uint32_t place, double *x, double *y)
 static SimTime least(const void *config) { return ((const Config *)config)->local; }
 static uint32_t places(const void *config) { return ((const Config *)config)->count; }
 static const char *notes(const void *config) { return ((const Config *)config)->notes; }
+static const char *place_name(const void *config, uint32_t i) { return ((const Config *)config)->cities[i].name; }
 
 const Network network_cities = {
     .variant = {
@@ -98,4 +101,5 @@ const Network network_cities = {
         .params = params, .config_size = sizeof(Config), .check = check, .clear = clear,
     },
     .places = places, .draw = draw, .latency = latency, .least = least, .position = position, .notes = notes,
+    .place_name = place_name,
 };

@@ -2,13 +2,20 @@
 /* Reads measured latencies from a matrix or a list of pairs.  Each node gets one row of the matrix. */
 #include <math.h>
 
+#include "core/file.h"
+#include "core/memory.h"
+#include "core/spelling.h"
+#include "core/warning.h"
+#include "dataset/weights.h"
 #include "graph/detours.h"
 #include "network/network.h"
 
 typedef enum { DIRECTION_RTT, DIRECTION_ONE_WAY } Direction;
 
+typedef struct { double weight, up_to; } Share;     /* `up_to` is the sum of this weight and all earlier ones */
+
 typedef struct {
-    char *path, *from, *to, *value;
+    char *path, *from, *to, *value, *weights;
     int unit, direction, missing, diagonal, repeats, form;
     /* The next members are set by check(). */
     uint32_t rows;              /* number of rows of the matrix */
@@ -16,6 +23,8 @@ typedef struct {
     Detours *detours;           /* instead of `cells`, for a long list of few pairs */
     double factor;              /* converts a value of the file to a one-way latency in ns */
     char *notes;
+    char **names;               /* of the places; may be NULL */
+    Share *shares;              /* one for each place; NULL without `weights` */
 } Config;
 
 static const Param params[] = {
@@ -42,6 +51,9 @@ static const Param params[] = {
       "if a pair has several values: report an error, or use their minimum, mean or median", REPEATS_NAMES },
     { "form", PARAM_CHOICE, FIELD(form), "auto", 0, 0,
       "content of the file: a matrix, or one pair per line; auto: detect it from the first lines", LATENCIES_FORMS },
+    { "weights", PARAM_FILE, FIELD(weights), "", 0, 0,
+      "table with the name and the weight of each place; with random placement, a heavier place gets more nodes; for a "
+      "matrix without labels, the rows are in its order and name its places", NULL },
     PARAM_END
 };
 
@@ -76,6 +88,62 @@ static bool columns_make_sense(const Config *config, const Keys *keys)
     return false;
 }
 
+/* Finds the weight of each place by its name.  Rows of other places are left out, with a note. */
+static bool weights_match(Config *config, const GArray *rows, const Keys *keys)
+{
+    g_autoptr(GHashTable) by_name = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (guint i = 0; i < rows->len; i++) {
+        Weighted *row = &g_array_index(rows, Weighted, i);
+        if (g_hash_table_insert(by_name, name_folded(row->name), row)) continue;
+        keys_fault(keys, "latency", "%s:%u: the place '%s' is repeated; remove one row", config->weights, row->line,
+                   row->name);
+        return false;
+    }
+    for (uint32_t p = 0; p < config->rows; p++) {
+        g_autofree char *name = name_folded(config->names[p]);
+        const Weighted *row = g_hash_table_lookup(by_name, name);
+        if (!row) {
+            keys_fault(keys, "latency", "%s: the place '%s' has no weight; add a row, with 0 if it has no nodes",
+                       config->weights, config->names[p]);
+            return false;
+        }
+        config->shares[p].weight = row->weight;
+    }
+    if (rows->len <= config->rows) return true;
+    g_autofree char *note = g_strdup_printf("%u left out that the matrix does not have", rows->len - config->rows);
+    file_note(config->weights, note, "");
+    return true;
+}
+
+static void weights_read(Config *config, const Keys *keys)
+{
+    g_autoptr(GError) error = NULL;
+    g_autoptr(GArray) rows = weights_load(config->weights, &error);
+    if (!rows) {
+        keys_fault(keys, "latency", "%s", error->message);
+        return;
+    }
+    const Weighted *row = (const Weighted *)(const void *)rows->data;
+    config->shares = g_new0(Share, config->rows);
+    if (config->names && row->name) {
+        if (!weights_match(config, rows, keys)) return;
+    } else if (rows->len != config->rows) {
+        keys_fault(keys, "latency", "%s has %u weights, but the matrix has %u places; write one row for each place",
+                   config->weights, rows->len, config->rows);
+        return;
+    } else {
+        if (row->name) config->names = g_new0(char *, config->rows + 1);
+        for (uint32_t p = 0; p < config->rows; p++) config->shares[p].weight = row[p].weight;
+        for (uint32_t p = 0; row->name && p < config->rows; p++) config->names[p] = g_strdup(row[p].name);
+    }
+    double sum = 0;
+    for (uint32_t p = 0; p < config->rows; p++) config->shares[p].up_to = sum += config->shares[p].weight;
+    if (sum == 0) keys_fault(keys, "latency", "%s: all places have the weight 0; use larger ones", config->weights);
+    const char *placement = keys_value(keys, "placement");
+    if (placement && !g_str_equal(placement, "random"))
+        keys_warn(keys, "latency", "the weights have no effect with placement = %s; use placement = random", placement);
+}
+
 static void check(void *data, const Keys *keys)
 {
     static const double ns[] = { 1, 1e3, 1e6, 1e9 };
@@ -94,6 +162,10 @@ static void check(void *data, const Keys *keys)
         keys_fault(keys, "latency", "%s: %s", config->path, error->message);
     else if (!convert(config, l, factor))
         keys_fault(keys, "latency", "%s: a latency is above 36 years; check the unit", config->path);
+    else {
+        config->names = g_strdupv(l->names);
+        if (config->weights) weights_read(config, keys);
+    }
 }
 
 static void clear(void *data)
@@ -101,6 +173,8 @@ static void clear(void *data)
     g_free(((Config *)data)->cells);
     detours_free(((Config *)data)->detours);
     g_free(((Config *)data)->notes);
+    g_strfreev(((Config *)data)->names);
+    g_free(((Config *)data)->shares);
 }
 
 static SimTime latency(const void *data, uint32_t a, uint32_t b)
@@ -121,6 +195,20 @@ static SimTime least(const void *data)
     return least;
 }
 
+static uint32_t draw(const void *data, Random *random)
+{
+    const Config *config = data;
+    double drawn = random_unit(random) * config->shares[config->rows - 1].up_to;
+    return list_place(config->shares, config->rows - 1, up_to, nextafter(drawn, INFINITY));
+}
+
+static const char *place_name(const void *data, uint32_t place)
+{
+    const Config *config = data;
+    return config->names ? config->names[place] : NULL;
+}
+
+static bool weighted(const void *config) { return ((const Config *)config)->shares != NULL; }
 static uint32_t places(const void *config) { return ((const Config *)config)->rows; }
 static const char *notes(const void *config) { return ((const Config *)config)->notes; }
 
@@ -131,5 +219,6 @@ const Network network_matrix = {
         .source = "data sets such as PlanetLab, WonderProxy, King and RIPE Atlas",
         .params = params, .config_size = sizeof(Config), .check = check, .clear = clear,
     },
-    .places = places, .latency = latency, .least = least, .notes = notes,
+    .places = places, .latency = latency, .least = least, .notes = notes, .place_name = place_name, .draw = draw,
+    .weighted = weighted,
 };

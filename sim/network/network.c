@@ -77,12 +77,13 @@ KEY_CONDITIONS(network_params,
 /* Places each node at random.  Each node has its own random numbers, so additional nodes do not move the others. */
 static void place_random(const Network *network, const void *config, const NetworkScope *scope, uint32_t *out)
 {
-    g_autofree char *stream = g_strconcat("network/", network->draw ? network->variant.name : "placement", NULL);
+    bool draws = network->draw && (!network->weighted || network->weighted(config));
+    g_autofree char *stream = g_strconcat("network/", draws ? network->variant.name : "placement", NULL);
     uint64_t key = random_key(scope->seed, stream);
     uint32_t places = network->places(config);
     for (uint32_t i = 0; i < scope->nodes; i++) {
         Random random = random_keyed(key, i);
-        out[i] = network->draw ? network->draw(config, &random) : (uint32_t)random_below(&random, places);
+        out[i] = draws ? network->draw(config, &random) : (uint32_t)random_below(&random, places);
     }
 }
 

@@ -18,6 +18,7 @@ typedef struct {
     char *mesh;                 /* kind of the mesh from which a tree is computed */
     uint64_t seed;              /* seed of the overlay; UINT64_MAX: each replication has its own seed */
     DetectorSettings detector;
+    char *weights;              /* text of the key `weights`: a file or a distribution; NULL: not set */
 } OverlaySettings;
 
 extern const Param overlay_params[];

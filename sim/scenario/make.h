@@ -44,6 +44,7 @@ const Keys *making_keys(const Making *making, const char *section, const char *n
 const char *making_last_key(const Keys *keys, const Variant *variant, bool (*accepts)(const Param *));
 void making_name_nodes(Making *making);
 void making_latency(Making *making);
+void making_weights(Making *making);            /* call it when the number of nodes is known */
 
 /* These functions check rules that concern several sections of the scenario. */
 void fits_nodes(Making *making);

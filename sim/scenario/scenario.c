@@ -30,6 +30,7 @@ void scenario_free(Scenario *scenario)
     g_free(scenario->network.links);
     params_clear(overlay_params, &scenario->overlay_settings);
     params_clear(protocol_params, &scenario->protocol_settings);
+    g_free(scenario->weights);
     g_ptr_array_unref(scenario->groups);
     g_ptr_array_unref(scenario->workloads);
     g_ptr_array_unref(scenario->models);
@@ -263,6 +264,7 @@ Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const 
     }
     fill(&making);
     fits_nodes(&making);
+    making_weights(&making);
     fits_members(&making);
     fits_places(&making);
     fits_live(&making);

@@ -85,6 +85,8 @@ typedef struct {
     Part overlay;               /* overlay.variant points to an Overlay */
     /* Some overlays are a spanning tree of another overlay, the mesh. mesh.variant points to an Overlay. */
     Part mesh;
+    double *weights;            /* the weight of each node, from a file; owned; may be NULL */
+    const Distribution *weight_law;     /* each run draws the weights from this distribution; may be NULL */
     ProtocolSettings protocol_settings;
     Part protocol;              /* protocol.variant points to a Protocol */
     GPtrArray *groups;          /* array of Group *, in the order of the file */

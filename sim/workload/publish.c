@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes publish messages to a group or to all nodes. */
 #include "core/condition.h"
+#include "workload/packets.h"
 #include "workload/topics.h"
 
 #define LATEST ((SimTime)1 << 62)       /* limit for the times of publications, so that they cannot overflow */
@@ -11,7 +12,7 @@ typedef struct {
     Distribution interval, size;
     SimTime start;
     char *group;
-    uint32_t packets, needed;
+    uint32_t packets, needed, packet_groups;
     int to_topics;              /* a value of TopicChoice */
 } Config;
 
@@ -31,6 +32,9 @@ static const Param params[] = {
       "number of packets that are enough to restore a publication; the size of a packet is `size` divided by this "
       "number; default: all packets",
       NULL },
+    { "packet-groups", PARAM_COUNT, FIELD(packet_groups), "1", 1, 65535,
+      "splits a publication into this many parts; each part has `packets` packets, and a node needs `needed` of each",
+      NULL },
     { "to-topics", PARAM_CHOICE, FIELD(to_topics), "all", 0, 0,
       "if the group has topics; all: each publication becomes one of this size in each topic; random, in-turn: it goes "
       "to one topic", "all|random|in-turn" },
@@ -42,6 +46,9 @@ KEY_CONDITIONS(params, { "to-topics", "the group has topics" })
 static void check(void *data, const Keys *keys)
 {
     const Config *config = data;
+    if ((uint64_t)config->packets * config->packet_groups > 65535)
+        keys_fault(keys, "packet-groups", "%u groups of %u packets are too many; use at most 65535 packets in all",
+                   config->packet_groups, config->packets);
     if (config->needed == PARAM_NO_COUNT || config->needed <= config->packets) return;
     keys_fault(keys, "needed", "%u is more than 'packets' (%u); use at most %u", config->needed, config->packets,
                config->packets);
@@ -63,7 +70,8 @@ static void plan(const void *data, WorkloadScope *scope)
     g_autofree NodeId *sources = workload_nodes(scope, &config->source, &count);
     SimTime at = config->start;
     Code code = { config->packets, config->needed == PARAM_NO_COUNT ? config->packets : config->needed };
-    if (code.packets == 1) code = (Code){ 0 };
+    if (code.packets == 1 && config->packet_groups == 1) code = (Code){ 0 };
+    workload_choose_packet_groups(scope, config->packet_groups);
     workload_choose_topics(scope, (TopicChoice)config->to_topics);
     for (uint32_t i = 0; count && i < config->publications; i++) {
         Random *random = workload_random(scope);

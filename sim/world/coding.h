@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Forward error correction with an erasure code: a publication is sent as several packets.  A node has received the
- * publication as soon as it has enough of these packets.
+ * publication as soon as it has enough of these packets.  A large publication has several groups of packets, and a
+ * node needs enough of each group.
  *
  * The protocol handles each packet like a separate publication, so packets can take different paths.
  *
@@ -12,6 +13,10 @@
 
 void coding_expand(World *world);                           /* splits the erasure-coded publications into packets */
 void coding_send(World *world, uint32_t index);             /* sends all packets of an erasure-coded publication */
+
+void coding_forget_at(PublicationState *block, NodeId node);        /* the node has lost all packets */
+void coding_free(const World *world, PublicationState *block);      /* frees the counts of the packets */
+void memos_free(World *world, PublicationState *whole);             /* frees its memo and those of its packets */
 
 /* Counts a packet that a node has received.  Returns true if the node can now restore the coded publication. */
 bool coding_receive(World *world, const PublicationState *packet, NodeId node);

@@ -142,6 +142,7 @@ static void count(World *world, PublicationState *publication, NodeId node, cons
         delivery.expected = delivery.stayed || up_at(world, node, published);
     }
     publication->delivered += delivery.expected;
+    if (G_UNLIKELY(publication->arrivals != NULL)) publication->arrivals[node] = delivery.latency + 1;
     if (G_UNLIKELY(publication->round) && delivery.expected) topics_delivered(world, publication, node);
     if (delivery.stayed) histogram_add(&publication->latency[0], (uint64_t)delivery.latency);
     else if (delivery.expected) histogram_add(&publication->latency[1], (uint64_t)delivery.latency);

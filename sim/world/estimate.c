@@ -115,6 +115,11 @@ static Spread spread_of(const Scenario *scenario, const Part *part)
     return (Spread){ 1, 1 };
 }
 
+static double packets_of(const Part *workload)
+{
+    return fmax(value_of(workload, "packets"), 1) * fmax(value_of(workload, "packet-groups"), 1);
+}
+
 /* Number of publications after the time `since` (ns).  For coded publications, this is the number of their packets. */
 static double publications_guess(const Scenario *scenario, double since)
 {
@@ -123,7 +128,7 @@ static double publications_guess(const Scenario *scenario, double since)
         const Part *part = scenario->workloads->pdata[i];
         double own = made_guess(scenario, part), interval = value_of(part, "interval");
         double before = since > published_at(part, 0) ? (since - published_at(part, 0)) / fmax(interval, 1) : 0;
-        sum += fmax(0, own - before) * fmax(value_of(part, "packets"), 1) * spread_of(scenario, part).received;
+        sum += fmax(0, own - before) * packets_of(part) * spread_of(scenario, part).received;
     }
     return sum;
 }
@@ -371,7 +376,7 @@ static double planned_guess(const Scenario *scenario, const RunSize *run, Burden
     burden_keep(largest, failure);
     for (guint i = 0; i < scenario->workloads->len; i++) {
         const Part *part = scenario->workloads->pdata[i];
-        double count = made_guess(scenario, part) * fmax(value_of(part, "packets"), 1) *
+        double count = made_guess(scenario, part) * packets_of(part) *
                        spread_of(scenario, part).made;
         sum += burden_keep(largest, (Burden){ count * (sizeof(PublicationState) + BYTES_PLANNED), "workload",
                                               part->name, "publications", "use fewer publications" });

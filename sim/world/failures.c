@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "failure/weights.h"
 #include "world/changes.h"
 #include "world/failure_scope.h"
 #include "world/host/models.h"
@@ -19,6 +20,11 @@
 uint32_t failure_node_count(const FailureScope *scope) { return scope->world->nodes; }
 SimTime failure_end(const FailureScope *scope) { return scope->world->end; }
 Random *failure_random(FailureScope *scope) { return &scope->random; }
+
+double failure_weight(const FailureScope *scope, NodeId node)
+{
+    return scope->world->weights ? scope->world->weights[node] : 1;
+}
 
 const Topology *failure_overlay(const FailureScope *scope)
 {
@@ -221,8 +227,8 @@ static void joins_plan(World *world)
 }
 
 /* Adds three metrics for one [failure] section: the number of affected nodes, the number of node failures, and the
- * average share of nodes that are down.  The entries of this section begin at Changes.list[first_change] and at
- * Changes.absences[first_absence]. */
+ * average share of nodes that are down.  With weights, also adds the share of the weight that these nodes have.  The
+ * entries of this section begin at Changes.list[first_change] and at Changes.absences[first_absence]. */
 static void nodes_report(FailureScope *scope, guint first_change, guint first_absence)
 {
     const World *world = scope->world;
@@ -247,6 +253,13 @@ static void nodes_report(FailureScope *scope, guint first_change, guint first_ab
     failure_note(scope, "nodes", count, NAN);
     failure_note(scope, "downs", downs, NAN);
     if (world->end > 0) failure_note(scope, "down_share", time / ((double)world->end * world->nodes), NAN);
+    if (!world->weights) return;
+    double weight = 0, total = 0;
+    for (NodeId v = 0; v < world->nodes; v++) {
+        total += world->weights[v];
+        if (bit_get(affected, v)) weight += world->weights[v];
+    }
+    failure_note(scope, "weight_share", weight / total, NAN);
 }
 
 void failures_plan(World *world)

@@ -40,6 +40,7 @@ typedef struct {
     X(deliveries) \
     X(stress) \
     X(topics) \
+    X(weights) \
     X(link_rules) \
     X(channel) \
     X(warmup) \

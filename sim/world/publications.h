@@ -38,9 +38,12 @@ struct PublicationState {
     uint32_t order;             /* 1 for the first publication of its source, 2 for the second, … */
     uint32_t round;             /* the same for all publications of a round (topics.h), from 1; 0: in no round */
     uint32_t packets;           /* number of packets of the erasure code; 0 if the publication has no such code */
-    uint32_t needed;            /* number of packets that a node needs to restore the coded publication */
+    uint32_t packet_groups;     /* the packets form this many groups of equal length, each with its own code */
+    uint32_t needed;            /* number of packets of each group that a node needs to restore the publication */
     uint32_t first;             /* index of the first packet in World.publications */
-    uint16_t *received;         /* for each node: number of packets received since its last start; may be NULL */
+    uint16_t *received;         /* for each node: counts of the packets since its last start (coding.c); may be NULL */
+    SimTime *arrivals;          /* for each node: 1 + the latency of its delivery, or 0; NULL without weights */
+    void *memo;                 /* see node_memo(); each thread has its own */
     uint64_t *had;              /* one bit per node: set if the node has ever received the publication.  Until
                                  * a node restarts, this may be the same array as `seen`. */
     uint32_t *copies;           /* number of copies that each physical link has carried; NULL: none yet */

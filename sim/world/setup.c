@@ -7,6 +7,7 @@
 #include "graph/analyse.h"
 #include "world/start/start.h"
 #include "world/topics.h"
+#include "world/weights.h"
 
 static void group_draw(World *world, Members *members, const Group *group)
 {
@@ -172,5 +173,5 @@ bool world_build(World *world, GError **error)
     if (world->graph) reuse_latencies(world, world->topology->graph);
     cost->network_s += world_lap(&since);
     if (!members_only) groups_draw(world);
-    return true;
+    return weights_draw(world, error);
 }

@@ -120,6 +120,7 @@ void shards_begin(World *world, uint32_t index)
         PublicationState *own = &shard->publications[index];
         own->seen = whole->seen;
         own->had = whole->had;
+        own->arrivals = whole->arrivals;
         own->order = whole->order;
         own->latency = own_lines_new(2 * sizeof(Histogram));
         own->restarts = shard->publishing->restarts->len;

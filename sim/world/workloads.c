@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/memory.h"
+#include "workload/packets.h"
 #include "workload/topics.h"
 #include "world/publications.h"
 #include "world/topics.h"
@@ -13,6 +14,7 @@ struct WorkloadScope {
     Random random;
     uint32_t planned;           /* number of publications that this workload has planned so far */
     TopicChoice choice;
+    uint32_t packet_groups;
 };
 
 static uint32_t group_find(const World *world, const char *name)
@@ -36,6 +38,7 @@ NodeId *workload_nodes(WorkloadScope *scope, const Nodes *nodes, uint32_t *count
 }
 
 void workload_choose_topics(WorkloadScope *scope, TopicChoice choice) { scope->choice = choice; }
+void workload_choose_packet_groups(WorkloadScope *scope, uint32_t count) { scope->packet_groups = count; }
 
 static void plan_one(WorkloadScope *scope, SimTime at, NodeId source, uint64_t size, uint32_t group, Code code,
                      uint32_t round)
@@ -49,7 +52,8 @@ static void plan_one(WorkloadScope *scope, SimTime at, NodeId source, uint64_t s
     PublicationState publication = {
         .public = { .published = at, .source = source, .number = number, .size = (uint32_t)MIN(size, UINT32_MAX),
                     .group = group },
-        .workload = scope->workload, .packets = code.packets, .needed = code.needed, .round = round,
+        .workload = scope->workload, .packets = code.packets * scope->packet_groups,
+        .packet_groups = scope->packet_groups, .needed = code.needed, .round = round,
     };
     g_array_append_val(world->publishing->planned, publication);
 }
@@ -85,7 +89,7 @@ void workloads_plan(World *world)
     const GPtrArray *parts = world->scenario->workloads;
     for (guint i = 0; i < parts->len; i++) {
         const Part *part = parts->pdata[i];
-        WorkloadScope scope = { .world = world, .workload = i,
+        WorkloadScope scope = { .world = world, .workload = i, .packet_groups = 1,
                                 .random = section_stream(world, "workload", part->name) };
         ((const Workload *)part->variant)->plan(part->config, &scope);
     }

@@ -87,6 +87,8 @@ struct World {
     void *network_state;
     uint32_t *place;            /* position of each node in the network model; NULL: node i has position i */
     SimTime *access_latency;    /* latency of each node's access link, ns; NULL if there is none */
+    double *weights;            /* weight of each node; NULL without [overlay] weights */
+    double weight_scale;        /* a power of two that converts weights to whole numbers (weights.h) */
     Members *groups;            /* groups[0] is the group of all nodes */
     uint32_t group_count;
 

@@ -12,6 +12,8 @@ static const char *const hints[][2] = {
     { "protocol/over-idle", "protocol.over=connection;workload.w.size=100 kB;workload.w.interval=1500 ms;"
                             "workload.w.publications=3" },
     { "network/connection-timeout", "protocol.over=connection;failure.p.kind=partition;failure.p.until=6 s" },
+    { "turbine/resend", "protocol.fanout=2;workload.w.packets=8;workload.w.needed=3;network.loss=20 %" },
+    { "crash/pick", "overlay.weights=pareto(1, 1.5)" },
     { "record/stress", "network.latency=waxman(20, 20 ms)" },
     { "zmq/verbose", "zmq.a.type=XPUB;zmq.b.type=SUB;zmq.b.processes=s, m;zmq.a.connect=s.b, m.b;zmq.b.bind=s.b, m.b;"
                      "consumer.n.processes=c;consumer.n.from=a" },

@@ -106,7 +106,11 @@ static bool has_coordinates(const Subject *subject)
 
 static bool has_place_names(const Subject *subject)
 {
-    return scenario_network(subject->scenario)->place_name || overlay_may_describe_nodes(subject->scenario);
+    const Part *latency = &subject->scenario->latency;
+    const Network *network = scenario_network(subject->scenario);
+    bool unnamed = !network->place_name || (strcmp(latency->variant->name, "matrix") == 0 &&
+                                            !network->place_name(latency->config, 0));
+    return !unnamed || overlay_may_describe_nodes(subject->scenario);
 }
 
 static bool routes_over_overlay(const Subject *subject)

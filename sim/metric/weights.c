@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Deliveries by the weights of the nodes, such as their stake. */
+#include "metric/metric.h"
+
+static const MetricName names[] = {
+    { "weight_ratio", "%", "weight reached", BETTER_HIGHER, 0,
+      "like delivery_ratio, but each node counts with its weight from [overlay] weights" },
+    { "weight_two_thirds_ms", "ms", "time to reach two thirds of the weight", BETTER_LOWER, 0,
+      "mean time until members with two thirds of the weight of all members have a publication; the source and members "
+      "that are down are part of this weight; counts only publications that get so far" },
+    { "weight_two_thirds_share", "%", "publications that reached two thirds of the weight", BETTER_HIGHER, 0,
+      "share of the publications that reached members with two thirds of the weight of all members, up or down" },
+    METRIC_END
+};
+
+static void report(const Observation *seen, Report *out)
+{
+    double reached = (double)seen->weights.reached;
+    /* The unit of weight differs between runs, so only the quotient may be combined with that of other runs. */
+    if (seen->weights.expected)
+        report_value(out, "weight_ratio", (double)seen->weights.delivered / (double)seen->weights.expected);
+    if (reached > 0) report_value(out, "weight_two_thirds_ms", (double)seen->weights.reach_time / reached / 1e6);
+    report_ratio(out, "weight_two_thirds_share", reached, (double)seen->weights.publications);
+}
+
+const Metric metric_weights = {
+    .variant = { .name = "weights", .summary = "share of the weight that publications reach, and time to two thirds",
+                 .source = "the quorum of Byzantine agreement; M. Castro, B. Liskov, OSDI 1999" },
+    .names = names, .report = report,
+};

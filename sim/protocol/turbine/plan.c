@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "protocol/turbine/plan.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+typedef struct { double rank; uint32_t tie; NodeId node; } Ranked;
+
+static int by_rank(const void *a, const void *b)
+{
+    const Ranked *x = a, *y = b;
+    if (x->rank != y->rank) return x->rank < y->rank ? -1 : 1;
+    return (x->tie > y->tie) - (x->tie < y->tie);
+}
+
+/* Returns the members in ascending order, in one block that has `extra` bytes directly after the struct. */
+static Order *order_new(Node *self, uint32_t publication, bool with_source, size_t extra)
+{
+    uint32_t count;
+    const NodeId *members = node_members(self, publication, &count);
+    NodeId source = node_publication(self, publication)->source;
+    Order *order = g_malloc(sizeof *order + extra + count * sizeof(NodeId));
+    *order = (Order){ .nodes = (void *)((char *)(order + 1) + extra) };
+    for (uint32_t i = 0; i < count; i++) {
+        NodeId node = members ? members[i] : i;
+        if (with_source || node != source) order->nodes[order->count++] = node;
+    }
+    return order;
+}
+
+static bool weights_are_equal(const Node *self, const Order *order)
+{
+    for (uint32_t i = 1; i < order->count; i++)
+        if (node_weight(self, order->nodes[i]) != node_weight(self, order->nodes[0])) return false;
+    return true;
+}
+
+/* Sorts by descending weight.  With `random`, sorts by exponential times whose rates are the weights, which is a
+ * weighted shuffle. */
+static void order_sort(const Node *self, Order *order, Random *random)
+{
+    g_autofree Ranked *list = g_new(Ranked, order->count + 1);
+    for (uint32_t i = 0; i < order->count; i++) {
+        double weight = node_weight(self, order->nodes[i]), rank = -weight;
+        if (random) rank = weight > 0 ? -log(random_open(random)) / weight : INFINITY;
+        list[i] = (Ranked){ rank, i, order->nodes[i] };
+    }
+    qsort(list, order->count, sizeof *list, by_rank);
+    for (uint32_t i = 0; i < order->count; i++) order->nodes[i] = list[i].node;
+}
+
+const Order *plan_shuffle(Node *self, uint32_t packet, uint64_t key)
+{
+    void **memo = node_memo(self, packet);
+    if (*memo) return *memo;
+    size_t bytes = node_count(self) * sizeof(uint32_t);
+    Order *order = *memo = order_new(self, packet, false, bytes);
+    Random random = random_keyed(key, packet);
+    random_shuffle(&random, order->nodes, order->count);
+    if (!weights_are_equal(self, order)) order_sort(self, order, &random);
+    order->places = memset(order + 1, 0xff, bytes);
+    for (uint32_t i = 0; i < order->count; i++) order->places[order->nodes[i]] = i;
+    return order;
+}
+
+const Order *plan_roster(Node *self, uint32_t whole, bool with_source)
+{
+    void **memo = node_memo(self, whole);
+    if (*memo) return *memo;
+    Order *order = *memo = order_new(self, whole, with_source, node_count(self) * sizeof(double));
+    bool equal = weights_are_equal(self, order);
+    if (!equal) order_sort(self, order, NULL);
+    order->up_to = (void *)(order + 1);
+    double sum = 0;
+    for (uint32_t i = 0; i < order->count; i++) order->up_to[i] = sum += equal ? 1 : node_weight(self, order->nodes[i]);
+    return order;
+}
+
+NodeId plan_node_at(const Order *roster, double share)
+{
+    uint32_t low = 0, high = roster->count - 1;
+    double at = fmin(share * roster->up_to[high], nextafter(roster->up_to[high], 0));
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        if (roster->up_to[middle] > at) high = middle;
+        else low = middle + 1;
+    }
+    return roster->nodes[low];
+}

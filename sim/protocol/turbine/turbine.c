@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* A tree for each packet: Turbine, Rotor and RaptorCast.
+ *
+ * The source sends each packet once, to the root of the packet's tree, and the tree takes it to all other members.
+ * Heavy nodes are roots more often.  A crashed node costs each node only some packets, which the code makes up for.
+ * Nodes send directly to each other, so the links of the overlay are not used. */
+#include "protocol/turbine/plan.h"
+
+typedef struct {
+    uint32_t fanout;
+    bool resend;
+} Config;
+
+typedef struct { uint64_t key; } Shared;        /* the seed that all nodes know */
+
+enum { TO_ROOT, FROM_ROOT };                    /* kinds of message of the forms with two hops */
+
+static const Param params[] = {
+    { "fanout", PARAM_COUNT, FIELD(fanout), "200", 1, 1e6, "most children of a node in the tree of a packet", NULL },
+    { "resend", PARAM_BOOL, FIELD(resend), "yes", 0, 0,
+      "a node that has restored a group of packets passes on the data packets that it missed; the first `needed` "
+      "packets of a group are the data", NULL },
+    PARAM_END
+};
+
+static bool prepare(const void *config, const ProtocolScope *scope, void *shared, GError **error)
+{
+    ((Shared *)shared)->key = random_key(scope->seed, "protocol/turbine");
+    return true;
+}
+
+static uint64_t key_of(Node *self) { return ((const Shared *)node_shared(self))->key; }
+
+static double copies(const void *config, const RunSize *run) { return 1; }
+
+/* ---- Turbine ---- */
+
+static void turbine_publish(Node *self, const Message *packet)
+{
+    const Order *order = plan_shuffle(self, packet->publication, key_of(self));
+    if (order->count) node_send(self, order->nodes[0], packet);
+}
+
+/* The places 1 to `fanout` are below the root.  After them, each run of `fanout` places shares the next fanout² places
+ * in turn, so that all have about equally many children. */
+static void send_to_children(Node *self, const Message *packet)
+{
+    const Order *order = plan_shuffle(self, packet->publication, key_of(self));
+    uint64_t fanout = ((const Config *)node_config(self))->fanout, place = order->places[node_id(self)];
+    uint64_t offset = place ? (place - 1) % fanout : 0, child = (place - offset) * fanout + offset + 1;
+    for (uint64_t i = 0; i < fanout && child < order->count; i++, child += place ? fanout : 1)
+        node_send(self, order->nodes[child], packet);
+}
+
+static void turbine_receive(Node *self, NodeId from, const Message *packet)
+{
+    if (!node_deliver(self, packet)) return;
+    send_to_children(self, packet);
+    if (!((const Config *)node_config(self))->resend) return;
+    PacketPlace place = node_packet(self, packet->publication);
+    if (node_packets_received(self, packet->publication) != place.needed) return;
+    for (uint32_t data = place.first; data < place.first + place.needed; data++) {
+        if (!node_restore_packet(self, data)) continue;
+        Message restored = node_message(self, data, packet->hops, packet->kind);
+        send_to_children(self, &restored);
+    }
+}
+
+const Protocol protocol_turbine = {
+    .variant = {
+        .name = "turbine",
+        .summary = "each packet has its own tree, a shuffle of the nodes by weight (Solana)",
+        .source = "Turbine block propagation, in the documentation of the Agave validator; SIMD-0057",
+        .omits = "requests for missing packets (repair); signatures and the time to check and decode packets",
+        .note = "set `packets` and `needed` in [workload] and `weights` in [overlay]; the links of the overlay are not "
+                "used",
+        .params = params, .config_size = sizeof(Config),
+    },
+    .shared_size = sizeof(Shared), .once = true, .restores = true, .copies = copies, .prepare = prepare,
+    .publish = turbine_publish, .receive = turbine_receive,
+};
+
+/* ---- two hops: Rotor and RaptorCast ---- */
+
+static void send_to_all(Node *self, const Order *roster, const Message *packet)
+{
+    NodeId source = node_publication(self, packet->publication)->source, own = node_id(self);
+    Message copy = *packet;
+    copy.kind = FROM_ROOT;
+    for (uint32_t i = 0; i < roster->count; i++)
+        if (roster->nodes[i] != own && roster->nodes[i] != source) node_send(self, roster->nodes[i], &copy);
+}
+
+static void send_to_root(Node *self, const Order *roster, double share, const Message *packet)
+{
+    if (!roster->count) return;
+    NodeId root = plan_node_at(roster, share);
+    if (root == node_id(self)) send_to_all(self, roster, packet);
+    else node_send(self, root, packet);
+}
+
+static void relay(Node *self, const Message *packet, bool with_source)
+{
+    if (!node_deliver(self, packet) || packet->kind != TO_ROOT) return;
+    send_to_all(self, plan_roster(self, node_packet(self, packet->publication).whole, with_source), packet);
+}
+
+/* Each packet draws its root independently.  The source can draw itself. */
+static void rotor_publish(Node *self, const Message *packet)
+{
+    Random random = random_keyed(key_of(self), packet->publication);
+    const Order *roster = plan_roster(self, node_packet(self, packet->publication).whole, true);
+    send_to_root(self, roster, random_unit(&random), packet);
+}
+
+/* The packets of a group are evenly spaced over the weights, from a random start.  So each node gets its exact share,
+ * rounded up or down. */
+static void raptorcast_publish(Node *self, const Message *packet)
+{
+    PacketPlace place = node_packet(self, packet->publication);
+    Random random = random_keyed(key_of(self), place.first);
+    double share = (place.index + random_unit(&random)) / place.count;
+    send_to_root(self, plan_roster(self, place.whole, false), share, packet);
+}
+
+static void rotor_receive(Node *self, NodeId from, const Message *packet) { relay(self, packet, true); }
+static void raptorcast_receive(Node *self, NodeId from, const Message *packet) { relay(self, packet, false); }
+
+const Protocol protocol_rotor = {
+    .variant = {
+        .name = "rotor",
+        .summary = "each packet goes to a relay, drawn by weight, which sends it to all others (Alpenglow)",
+        .source = "the white paper of Alpenglow, 2025",
+        .omits = "requests for missing packets; signatures and the time to check and decode packets",
+        .note = "set packets = 64 and needed = 32 in [workload] and `weights` in [overlay]; the links of the overlay "
+                "are not used",
+    },
+    .shared_size = sizeof(Shared), .once = true, .copies = copies, .prepare = prepare, .publish = rotor_publish,
+    .receive = rotor_receive,
+};
+
+const Protocol protocol_raptorcast = {
+    .variant = {
+        .name = "raptorcast",
+        .summary = "each node relays a share of the packets, equal to its share of the weight, to all others (Monad)",
+        .source = "RaptorCast, in the documentation of Monad",
+        .omits = "the additional packets that come from rounding every share up; the few packets that a Raptor code "
+                 "needs beyond `needed`; the time to check and decode packets",
+        .note = "set `packets` to 2.5 times `needed` in [workload], and `weights` in [overlay]; the links of the "
+                "overlay are not used",
+    },
+    .shared_size = sizeof(Shared), .once = true, .copies = copies, .prepare = prepare, .publish = raptorcast_publish,
+    .receive = raptorcast_receive,
+};

@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/weights.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#include "core/error.h"
+#include "protocol/packets.h"
+#include "world/availability.h"
+#include "world/modules.h"
+
+double node_weight(const Node *self, NodeId node) { return self->world->weights ? self->world->weights[node] : 1; }
+
+bool weights_draw(World *world, GError **error)
+{
+    const Scenario *scenario = world->scenario;
+    if (!scenario->weights && !scenario->weight_law) return true;
+    uint64_t key = random_key(seed_of(world, scenario->overlay_settings.seed), "overlay/weights");
+    double total = 0;
+    world->weights = g_new(double, world->nodes);
+    for (NodeId v = 0; v < world->nodes; v++) {
+        Random random = random_keyed(key, v);
+        world->weights[v] = scenario->weights ? scenario->weights[v] : distribution_draw(scenario->weight_law, &random);
+        total += world->weights[v];
+    }
+    if (!(total >= 1e-200))
+        return error_set(error, SIM_ERROR_RANGE, "[overlay] weights: all nodes drew the weight 0; use larger weights");
+    world->weight_scale = ldexp(1, 60 - ilogb(total));
+    return true;
+}
+
+typedef struct { SimTime latency; uint64_t weight; } Arrival;
+
+static int by_latency(const void *a, const void *b)
+{
+    SimTime x = ((const Arrival *)a)->latency, y = ((const Arrival *)b)->latency;
+    return (x > y) - (x < y);
+}
+
+void weights_evaluate(World *world, const PublicationState *publication)
+{
+    const Members *members = &world->groups[publication->public.group];
+    g_autofree Arrival *list = g_new(Arrival, members->count + 1);
+    uint32_t count = 0;
+    uint64_t total = 0, sum = 0;
+    for (uint32_t i = 0; i < members->count; i++) {
+        NodeId node = members->members ? members->members[i] : i;
+        uint64_t weight = (uint64_t)(world->weights[node] * world->weight_scale);
+        bool source = node == publication->public.source, got = publication->arrivals[node] > 0;
+        total += weight;
+        if (source || got) list[count++] = (Arrival){ source ? 0 : publication->arrivals[node] - 1, weight };
+        if (source || !up_at(world, node, publication->public.published)) continue;
+        world->seen.weights.expected += weight;
+        world->seen.weights.delivered += got ? weight : 0;
+    }
+    if (!total) return;
+    world->seen.weights.publications++;
+    qsort(list, count, sizeof *list, by_latency);
+    for (uint32_t i = 0; i < count; i++) {
+        sum += list[i].weight;
+        if (3 * sum < 2 * total) continue;
+        world->seen.weights.reached++;
+        world->seen.weights.reach_time += (uint64_t)list[i].latency;
+        return;
+    }
+}
+
+static void weights_free(World *world) { g_free(world->weights); }
+
+const Module module_weights = { .free = weights_free };
