@@ -50,7 +50,7 @@ static const char unshown[] =
     "overlay/narada/ways "
     "consumer/heartbeats group/all-topics group/topics-per-node workload/publish/to-topics";
 static const char unshown_of_gossipsub[] =
-    "d-score "
+    "d-score fanout-ttl "
     "control-first forward-expiry gossip-threshold graylist-threshold idontwant-asked idontwant-heartbeats "
     "idontwant-take-back ihave-messages iwant-followup opportunistic-heartbeats opportunistic-threshold p2-cap "
     "p3-activation p3-cap p3-decay p3-weight p3b-weight p4-decay p4-weight p6-threshold p6-weight p7-decay "
