@@ -125,7 +125,8 @@ static double normal_quantile(double mean, double deviation, double u)
  * comes from the inequality P(X <= x) <= x^shape / Gamma(shape + 1). */
 static double gamma_quantile(double shape, double u)
 {
-    double low = exp((log(u) + lgamma(shape + 1)) / shape), high = INFINITY, x = fmax(low, shape - 1);
+    int sign;                   /* lgamma() writes a global variable, and threads call this function */
+    double low = exp((log(u) + lgamma_r(shape + 1, &sign)) / shape), high = INFINITY, x = fmax(low, shape - 1);
     if (low < 1e-15) return low;                /* for such small quantiles, the lower bound is exact enough */
     for (int i = 0; i < 200; i++) {
         double over = u < 0.5 ? gsl_cdf_gamma_P(x, shape, 1) - u : (1 - u) - gsl_cdf_gamma_Q(x, shape, 1);
