@@ -47,6 +47,11 @@ exact = ask("tune", shapes)
 equal((exact["best"]["variant"], exact["runner_up"]["variant"]), ("ring", "all"), "a goal of exactly 100 %")
 check(abs((1 - exact["miss_bound"]) ** 60 - 0.05) < 1e-9, "its bound is that of 60 runs without a miss", exact)
 says(0, "none of its 60 runs missed, so at most 4.9 % of all runs would", "and is printed", "tune", shapes)
+# No miss in n deliveries supports 0.025 ** (1 / n); a run of the ring has 60, so 99.9 % needs 62 runs.
+with open(shapes, encoding="utf-8") as file:
+    nines = ask("tune", write("nines.ini", file.read().replace("100 %", "99.9 %")))
+check(min(s["confirming_runs"] for s in nines["settings"] if s["variant"] == "ring") >= 62, "no miss is no proof",
+      nines)
 with open(shapes, "a", encoding="utf-8") as longer:
     longer.write("of = all\n")
 equal(ask("tune", shapes)["best"]["variant"], "all", "a setting without a goal cannot win")

@@ -48,16 +48,24 @@ static Estimate estimate_of(const Tuning *tuning, const Candidate *setting, cons
     const Sample *list = v < 0 || p < 0 || m < 0 ? NULL : samples_of(samples, (guint)v, (guint)p, (guint)m, &count);
     g_autofree double *a = g_new(double, count + 1), *b = g_new(double, count + 1);
     bool pooled = goal && goal->pooled;
+    double trials = 0;
     for (guint i = 0; i < count; i++) {
         uint32_t number = list[i].replication - plan->first_replication;
         a[used] = pooled ? list[i].numerator : list[i].value;
         b[used] = pooled ? list[i].denominator
                 : base >= 0 ? samples_at(samples, (guint)base, (guint)p, (guint)m, list[i].replication) : 0;
-        used += number >= from && number < setting->runs && !isnan(a[used]) && !isnan(b[used]);
+        if (number < from || number >= setting->runs || isnan(a[used]) || isnan(b[used])) continue;
+        used++;
+        trials += list[i].denominator;
     }
     if (base >= 0) return statistics_paired(a, b, used, confidence).difference;
     Estimate found = pooled ? statistics_ratio(a, b, used, confidence) : statistics_mean(a, used, confidence);
-    return measure_is_share(metric) ? estimate_of_share(found, confidence) : found;
+    if (!measure_is_share(metric)) return found;
+    if (found.low == 1 && found.high == 1 && samples_trials(samples, (guint)v, (guint)p, (guint)m) > 0) {
+        found.low = statistics_without_miss(trials, confidence);        /* no miss is not certainty */
+        found.lopsided = true;
+    }
+    return estimate_of_share(found, confidence);
 }
 
 /* True if no value from `low` to `high` meets the goal. */
