@@ -38,7 +38,8 @@ static RunResult *run_with(const char *weights, const char *latency, const char 
 static void two_thirds_in_each_form_of_file(void)
 {
     static const char *const files[] = {
-        STAKES, "stake\n" STAKES, "node,weight\n4,1\n3,2\n0,1\n1,2\n2,3\n", "0 1\n1 2\n2 3\n3 2\n4 1\n",
+        STAKES, "stake\n1\n2\n3\n2\n1\n", "node,weight\n4,1\n3,2\n0,1\n1,2\n2,3\n",
+        "0 1\n1 2\n2 3\n3 2\n4 1\n",
         "0,1\n1,2\n2,3\n3,2\n4,1\n", "Stake;Identity\n0,5;x\n1;y\n1,5;z\n1;u\n0,5;v\n",
     };
     for (size_t i = 0; i < G_N_ELEMENTS(files); i++) {

@@ -4,6 +4,7 @@
  * The source sends each packet once, to the root of the packet's tree, and the tree takes it to all other members.
  * Heavy nodes are roots more often.  A crashed node costs each node only some packets, which the code makes up for.
  * Nodes send directly to each other, so the links of the overlay are not used. */
+#include "core/condition.h"
 #include "protocol/turbine/plan.h"
 
 typedef struct {
@@ -22,6 +23,8 @@ static const Param params[] = {
       "packets of a group are the data", NULL },
     PARAM_END
 };
+
+KEY_CONDITIONS(params, { "resend", "workload.packets != 1" })
 
 static bool prepare(const void *config, const ProtocolScope *scope, void *shared, GError **error)
 {

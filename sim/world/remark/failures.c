@@ -56,7 +56,7 @@ void remarks_of_plan(const FailureScope *scope, const Part *failure)
     World *world = scope->world;
     double count = amount(failure, "count"), probability = amount(failure, "probability");
     double share = fmin(amount(failure, "fraction"), amount(failure, "budget"));
-    if (count == 0 || share == 0 || probability == 0) return;
+    if (count == 0 || share == 0 || probability == 0 || amount(failure, "weight") == 0) return;
     uint32_t left = scope->offered - scope->spared;
     bool exact = !isnan(count) || !isnan(share) || scope->listed;
     bool chance = !exact && strcmp(failure->variant->name, "region") != 0;
