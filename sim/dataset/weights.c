@@ -47,6 +47,11 @@ GArray *weights_load(const char *path, GError **error)
     if (!table_open(&table, path, error)) return NULL;
     guint skip = table.width == 1;              /* a single column has the weights */
     if (!sheet_columns(&table, wanted + skip, COLUMNS - skip, at + skip, error)) return NULL;
+    g_autofree char *title = skip && table.titles ? title_key(table.titles[0], true) : NULL;
+    g_auto(GStrv) of_names = g_strsplit(wanted[NAME].names, "|", -1);
+    if (title && g_strv_contains((const char *const *)of_names, title))
+        return sheet_fault(&table, SHEET_NONE, SIM_ERROR_SYNTAX, error, "the only column is '%s'; add a column "
+                           "'weight'", table.titles[0]), NULL;
     if (!table.titles && table.width > COLUMNS)
         return sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error, "%u columns without titles; write 'NAME, WEIGHT', or "
                            "add a header with these words", table.width), NULL;

@@ -102,6 +102,7 @@ static void bad_weights_are_refused(void)
     static const struct { const char *weights, *latency, *overlay, *says; } rows[] = {
         { "1\n2\n", "1 ms", CHAIN, "the file has 2 weights, but the overlay has 5 nodes" },
         { "1\n2\n-3\n4\n5\n", "1 ms", CHAIN, "w.csv:3: the weight -3 is out of range" },
+        { "node\n0\n1\n2\n3\n4\n", "1 ms", CHAIN, "the only column is 'node'" },
         { "0\n0\n0\n0\n0\n", "1 ms", CHAIN, "no weight is above 0" },
         { "0,1\n1,1\n1,1\n3,1\n4,1\n", "1 ms", CHAIN, "w.csv:3: the node '1' is repeated" },
         { "1,1\n2,1\n3,1\n4,1\n5,1\n", "1 ms", CHAIN, "w.csv:5: the node '5' is unknown" },
