@@ -19,6 +19,7 @@ readable() {
          NR > 24 { print "more than 24 lines"; bad = 1; exit }
          length($0) > 80 { print "line " NR " has " length($0) " columns"; bad = 1 }
          /[a-z]_[a-z]/ { print "line " NR " has an identifier"; bad = 1 }
+         /^No run has a value for/ { print "the answer names a metric without a value"; bad = 1 }
          /^$/ { paragraph++; next }
          paragraph == 1 { answer = answer $0 " " }
          END { if (answer !~ /[a-z].*\. $/) { print "no sentence: " answer; bad = 1 } exit bad }' "$1"
