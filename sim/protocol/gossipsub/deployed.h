@@ -80,7 +80,7 @@ typedef struct {
     Note *notes;
     uint32_t note_count, note_room;
     Copies copies;
-} Entry;
+} Cached;
 
 typedef struct { NodeId node; Peer *peer; } PeerRow;
 typedef struct { uint32_t group; Topic *topic; } TopicRow;
@@ -88,7 +88,7 @@ typedef struct { uint32_t group; Topic *topic; } TopicRow;
 typedef struct {
     PeerRow *peers;             /* sorted by node */
     TopicRow *topics;           /* sorted by group */
-    GHashTable *entries;        /* maps a publication to its Entry */
+    GHashTable *entries;        /* maps a publication to its Cached */
     GPtrArray *ordered;         /* the same entries, the oldest first */
     uint64_t *seen;             /* one bit for each publication that has arrived */
     uint32_t peer_count, peer_room, topic_count, topic_room, seen_words;
@@ -157,14 +157,14 @@ void mesh_receive_graft(const Router *r, Peer *from, uint32_t group);
 void mesh_receive_prune(const Router *r, Peer *from, uint32_t group);
 
 /* relay.c */
-Entry *entry_find(const Router *r, uint32_t publication);       /* NULL: unknown */
-Entry *entry_get(const Router *r, uint32_t publication, uint32_t beats);        /* keeps it for `beats` heartbeats */
-Note  *entry_note(Entry *entry, NodeId node);
-void   relay_copy(const Router *r, const Entry *entry, NodeId to, bool requested);
+Cached *entry_find(const Router *r, uint32_t publication);       /* NULL: unknown */
+Cached *entry_get(const Router *r, uint32_t publication, uint32_t beats);        /* keeps it for `beats` heartbeats */
+Note  *entry_note(Cached *entry, NodeId node);
+void   relay_copy(const Router *r, const Cached *entry, NodeId to, bool requested);
 void   relay_publish(const Router *r, const Message *message);
 void   relay_receive(const Router *r, Peer *from, const Message *message);
 void   relay_receive_idontwant(const Router *r, const Peer *from, uint32_t publication);
-void   relay_validated(const Router *r, Entry *entry);
+void   relay_validated(const Router *r, Cached *entry);
 void   relay_expire(const Router *r, bool all);                 /* frees old entries, or all */
 
 /* gossip.c */
@@ -174,6 +174,6 @@ void gossip_receive_ihave(const Router *r, Peer *from, const Message *message);
 void gossip_receive_iwant(const Router *r, Peer *from, const Message *message);
 
 /* wire.c */
-Message wire_payload(const Router *r, const Entry *entry);
+Message wire_payload(const Router *r, const Cached *entry);
 Message wire_control(const Router *r, uint8_t kind, uint64_t word, const uint32_t *ids, uint32_t count);
 bool    wire_send(const Router *r, NodeId to, const Message *message);  /* false: the queue is full */

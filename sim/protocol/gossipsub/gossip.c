@@ -36,7 +36,7 @@ static void promise_add(const Router *r, const Peer *from, const uint32_t *ids, 
 void gossip_check_promises(const Router *r)
 {
     for (guint e = 0; e < r->state->ordered->len; e++) {
-        Entry *entry = r->state->ordered->pdata[e];
+        Cached *entry = r->state->ordered->pdata[e];
         for (uint32_t i = 0; entry->state == ENTRY_MISSING && i < entry->note_count; i++) {
             Note *note = &entry->notes[i];
             if (!note->promise || note->promise > r->now) continue;
@@ -80,7 +80,7 @@ void gossip_receive_iwant(const Router *r, Peer *from, const Message *message)
     const uint32_t *ids = message->data;
     if (!takes_gossip(r, from)) return;
     for (uint32_t i = 0; i < message->data_size / sizeof *ids; i++) {
-        Entry *entry = entry_find(r, ids[i]);
+        Cached *entry = entry_find(r, ids[i]);
         if (!entry || entry->state != ENTRY_VALID || r->state->beats - entry->beat >= r->config->mcache_len) continue;
         Note *note = entry_note(entry, from->node);
         if (note->answers >= r->config->iwant_answers) continue;

@@ -175,7 +175,7 @@ static double heap(const void *data, const RunSize *run)
 {
     const Config *config = data;
     double stored = fmin(run->publications, config->mcache_len * (double)config->heartbeat / SIM_S / run->interval);
-    double entry = sizeof(Entry) + 64 + (config->idontwant ? config->d * sizeof(Note) : 0);
+    double entry = sizeof(Cached) + 64 + (config->idontwant ? config->d * sizeof(Note) : 0);
     double peer = sizeof(Peer) + 16 + 1.5 * (sizeof(PeerRow) + sizeof(Seat)) + config->scores * sizeof(TopicScore);
     return 600 + run->degree * peer + stored * entry + run->publications / 8;
 }

@@ -166,7 +166,7 @@ void peers_forget(const Router *r)
 {
     State *state = r->state;
     SimTime before = r->now - 2 * MIN(r->config->prune_backoff, SIM_NEVER / 4);
-    if (state->ordered->len) before = MIN(before, ((const Entry *)state->ordered->pdata[0])->created);
+    if (state->ordered->len) before = MIN(before, ((const Cached *)state->ordered->pdata[0])->created);
     for (uint32_t i = state->peer_count; i--; ) {
         Peer *peer = state->peers[i].peer;
         if (peer->connected || peer->meshes || peer->score.away || peer->used >= before) continue;

@@ -2,17 +2,17 @@
 /* The way of a publication through a node: first copy, IDONTWANT, validation, forwarding. */
 #include "protocol/gossipsub/deployed.h"
 
-Entry *entry_find(const Router *r, uint32_t publication)
+Cached *entry_find(const Router *r, uint32_t publication)
 {
     return g_hash_table_lookup(r->state->entries, &publication);
 }
 
-Entry *entry_get(const Router *r, uint32_t publication, uint32_t beats)
+Cached *entry_get(const Router *r, uint32_t publication, uint32_t beats)
 {
-    Entry *entry = entry_find(r, publication);
+    Cached *entry = entry_find(r, publication);
     if (!entry) {
-        entry = g_new(Entry, 1);
-        *entry = (Entry){ .publication = publication, .created = r->now };
+        entry = g_new(Cached, 1);
+        *entry = (Cached){ .publication = publication, .created = r->now };
         g_hash_table_add(r->state->entries, entry);             /* its first member is the key */
         g_ptr_array_add(r->state->ordered, entry);
     }
@@ -20,13 +20,13 @@ Entry *entry_get(const Router *r, uint32_t publication, uint32_t beats)
     return entry;
 }
 
-static Note *note_find(const Entry *entry, NodeId node)
+static Note *note_find(const Cached *entry, NodeId node)
 {
     uint32_t at = list_find(entry->notes, entry->note_count, node, node);
     return at < entry->note_count ? &entry->notes[at] : NULL;
 }
 
-Note *entry_note(Entry *entry, NodeId node)
+Note *entry_note(Cached *entry, NodeId node)
 {
     Note *note = note_find(entry, node);
     if (note) return note;
@@ -35,7 +35,7 @@ Note *entry_note(Entry *entry, NodeId node)
     return &entry->notes[entry->note_count++];
 }
 
-static bool is_needed(const Router *r, const Entry *entry)
+static bool is_needed(const Router *r, const Cached *entry)
 {
     if (r->state->beats < entry->keep || entry->state == ENTRY_VALIDATING) return true;
     if (entry->copies.state == COPIES_VALID) return r->now - entry->copies.validated <= r->config->rules.window;
@@ -49,7 +49,7 @@ void relay_expire(const Router *r, bool all)
     GPtrArray *ordered = r->state->ordered;
     gint kept = 0;
     for (guint i = 0; i < ordered->len; i++) {
-        Entry *entry = ordered->pdata[i];
+        Cached *entry = ordered->pdata[i];
         if (!all && is_needed(r, entry)) {
             ordered->pdata[kept++] = entry;
             continue;
@@ -64,7 +64,7 @@ void relay_expire(const Router *r, bool all)
 }
 
 /* Stores a publication that this node has not seen yet. */
-static Entry *store(const Router *r, const Message *message, Peer *from)
+static Cached *store(const Router *r, const Message *message, Peer *from)
 {
     State *state = r->state;
     uint32_t word = message->publication / 64;
@@ -75,7 +75,7 @@ static Entry *store(const Router *r, const Message *message, Peer *from)
         state->seen_words = words;
     }
     state->seen[word] |= UINT64_C(1) << message->publication % 64;
-    Entry *entry = entry_get(r, message->publication, 0);
+    Cached *entry = entry_get(r, message->publication, 0);
     entry->state = ENTRY_VALIDATING;
     entry->hops = message->hops;
     entry->first = from;
@@ -83,13 +83,13 @@ static Entry *store(const Router *r, const Message *message, Peer *from)
     return entry;
 }
 
-static void timer_set(const Router *r, SimTime delay, const Entry *entry, uint32_t kind)
+static void timer_set(const Router *r, SimTime delay, const Cached *entry, uint32_t kind)
 {
     (void)node_after(r->node, delay, entry->publication << TIMER_BITS | kind);
 }
 
 /* From now on the node announces the publication and answers requests for it. */
-static void offer(const Router *r, Topic *topic, Entry *entry, SimTime expiry)
+static void offer(const Router *r, Topic *topic, Cached *entry, SimTime expiry)
 {
     entry->state = ENTRY_VALID;
     entry->beat = r->state->beats;
@@ -100,7 +100,7 @@ static void offer(const Router *r, Topic *topic, Entry *entry, SimTime expiry)
     topic->recent[topic->recent_count++] = (Recent){ entry->publication, entry->beat };
 }
 
-void relay_copy(const Router *r, const Entry *entry, NodeId to, bool requested)
+void relay_copy(const Router *r, const Cached *entry, NodeId to, bool requested)
 {
     const Note *note = note_find(entry, to);
     if (note && note->sent && !requested) return;
@@ -112,7 +112,7 @@ void relay_copy(const Router *r, const Entry *entry, NodeId to, bool requested)
     (void)wire_send(r, to, &message);
 }
 
-static void idontwant_send(const Router *r, const Topic *topic, const Entry *entry)
+static void idontwant_send(const Router *r, const Topic *topic, const Cached *entry)
 {
     const Config *config = r->config;
     if (!config->idontwant || node_publication(r->node, entry->publication)->size < config->idontwant_size) return;
@@ -139,7 +139,7 @@ void relay_publish(const Router *r, const Message *message)
 {
     const Config *config = r->config;
     Topic *topic = topics_get(r, node_publication(r->node, message->publication)->group);
-    Entry *entry = store(r, message, NULL);
+    Cached *entry = store(r, message, NULL);
     offer(r, topic, entry, config->publish_expiry);
     topic->published = r->now;
     if (!topic->joined && !config->flood_publish) mesh_fill(r, topic);
@@ -159,7 +159,7 @@ static bool is_valid(const Router *r, const Publication *publication)
     return !peers_listed(&r->config->invalid_sources, publication->source);
 }
 
-void relay_validated(const Router *r, Entry *entry)
+void relay_validated(const Router *r, Cached *entry)
 {
     const Publication *publication = node_publication(r->node, entry->publication);
     Topic *topic = topics_find(r, publication->group);
@@ -179,7 +179,7 @@ void relay_validated(const Router *r, Entry *entry)
 
 static void receive_again(const Router *r, const Topic *topic, Peer *from, uint32_t publication)
 {
-    Entry *entry = entry_find(r, publication);
+    Cached *entry = entry_find(r, publication);
     if (!entry || !entry->first) return;
     if (entry->state == ENTRY_VALIDATING) entry_note(entry, from->node)->sent = true;
     if (topic->scored) score_duplicate(&r->config->rules, &entry->copies, &from->score, topic->group, r->now);
@@ -196,7 +196,7 @@ void relay_receive(const Router *r, Peer *from, const Message *message)
         return;
     }
     if (is_valid(r, publication)) (void)node_deliver(r->node, message);
-    Entry *entry = store(r, message, from);
+    Cached *entry = store(r, message, from);
     if (!r->state->sybil) idontwant_send(r, topic, entry);
     if (r->config->validation.kind == LAW_ABSENT) relay_validated(r, entry);
     else timer_set(r, distribution_time(&r->config->validation, node_random(r->node)), entry, TIMER_VALIDATED);

@@ -20,7 +20,7 @@ static uint64_t name_field(const Router *r, uint32_t group)
     return field(node_group_is_topic(r->node, group) ? COLUMN_NAME : BLOCK_NAME);
 }
 
-Message wire_payload(const Router *r, const Entry *entry)
+Message wire_payload(const Router *r, const Cached *entry)
 {
     Message message = node_message(r->node, entry->publication, entry->hops, PUBLISH);
     if (!r->config->real_sizes) return message;
