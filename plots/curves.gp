@@ -8,17 +8,24 @@ if (!exists("others")) { others = 0 }
 if (!exists("thin")) { thin = 0 }
 steps = number("steps", 1); marked = number("marked", 1) == 1; bands = number("bands", 1) == 1
 line_ = "with ".(steps > 0 ? "steps" : "lines")
-pen(b) = look_of[b]
+# A hollow block has no point.  Block number b of the others is block at_[b] of the data.
+array at_[blocks + 1]; full = 0
+do for [b = 1:blocks] { if (!hollow_[b]) { full = full + 1; at_[full] = b } }
+upto(last) = int(sum [k_ = 1:blocks] (k_ <= last && !hollow_[k_]))
+pen(b) = look_of[at_[b]]
 # Marks have a white edge, and later ones are smaller, so that marks at the same place remain visible.
-shrink(b, p) = (panels > 1 ? 0.85 : 1)*(last_[p] > first_[p] + 1 ? 1.2 - 0.35*(b - first_[p])/(last_[p] - first_[p]) : 1)
+shrink(b, p) = (panels > 1 ? 0.85 : 1)*(last_[p] > first_[p] + 1 ? 1.2 - 0.35*(at_[b] - first_[p])/(last_[p] - first_[p]) : 1)
 set clip two
 set multiplot
 do for [p = 1:panels] {
     eval place(p)
-    each = "for [b = first_[p]:last_[p]] data index b using "
+    lowest = upto(first_[p] - 1) + 1; highest = upto(last_[p])
+    each = "for [b = lowest:highest] data index at_[b] using "
     pale = last_[p] > first_[p] + 2 ? 3.0/(last_[p] - first_[p] + 1) : 1       # many bands must not hide the curves
     command = "plot NaN"
-    if (others) { command = command.", for [b = 1:blocks] data index b using 2:3 ".line_." linecolor rgb faint linewidth 0.6" }
+    if (others && full) { command = command.", for [b = 1:full] data index at_[b] using 2:3 ".line_.\
+        " linecolor rgb faint linewidth 0.6" }
+    empty = command
     if (bands) { command = command.", ".each."2:4:5 with filledcurves linecolor rgb tint[pen(b)] ".\
         "fillstyle transparent solid band*pale noborder" }
     if (steps == 1) { command = command.", ".each."2:3 with fillsteps linecolor rgb tint[pen(b)] ".\
@@ -28,7 +35,7 @@ do for [p = 1:panels] {
     if (marked) { command = command.", ".each."2:3 with points pointtype 7 linecolor rgb '#ffffff' ".\
         "pointsize shrink(b, p)*dot_size[pen(b)] + 0.15, ".each."2:3 with points pointtype dot[pen(b)] ".\
         "pointsize shrink(b, p)*dot_size[pen(b)] linecolor rgb tint[pen(b)]" }
-    eval command
+    eval lowest <= highest ? command : empty
     if (p == 1) { unset label; do for [i = 1:arrows] { unset arrow 5000 + i } }
 }
 unset multiplot

@@ -131,6 +131,19 @@ PlotSheet *plot_curves_of_metric(PlotCurves *chart, const char *metric, const ch
 
 /* ---- data and layout ---- */
 
+static bool is_drawn(const PlotCurves *chart, const PlotCurvePoint *point)
+{
+    return isfinite(point->x) && isfinite(point->value) && !(chart->y.log && point->value <= 0) &&
+           !(chart->x.log && point->x <= 0);
+}
+
+static bool has_points(const PlotCurves *chart, const PlotCurve *curve)
+{
+    for (guint i = 0; i < curve->points->len; i++)
+        if (is_drawn(chart, point_at(curve, i))) return true;
+    return false;
+}
+
 /* Writes the points of a curve, and returns the last value; NaN if it has none.  Sets *gaps if values are missing. */
 static double write_points(PlotSheet *sheet, const PlotCurves *chart, const PlotCurve *curve, bool *gaps)
 {
@@ -142,7 +155,7 @@ static double write_points(PlotSheet *sheet, const PlotCurves *chart, const Plot
         const PlotCurvePoint *point = point_at(curve, i);
         double x = point->x * chart->x.scale.factor, y = point->value * f;
         *gaps = *gaps || !isfinite(y);
-        if (!isfinite(x) || !isfinite(y) || (chart->y.log && y <= 0) || (chart->x.log && x <= 0)) {
+        if (!is_drawn(chart, point)) {
             joined = false;
             continue;
         }
@@ -200,7 +213,7 @@ void plot_curves_finish(PlotCurves *chart, PlotSheet *sheet)
         const PlotCurve *curve = chart->curves->pdata[c];
         Paint paint = plot_cell_paint(chart->samples, roles, curve->cell);
         int look = frame_look(sheet, &paint);
-        frame_block(sheet, look, false);
+        frame_block(sheet, look, !has_points(chart, curve));
         double last = write_points(sheet, chart, curve, &gaps);
         bool ends = curve->cell->panel + 1 == roles->titles->len && chart->kind != CURVES_TRADEOFF;
         g_array_index(names, FrameName, curve->cell->curve) =

@@ -41,4 +41,8 @@ for scenario in "$scenarios"/*.ini "$scenarios"/failures/*.ini "$scenarios"/ipc/
     draws "$scenario"
     result $? "$name"
 done
+sed 's/^answer = .*/answer = detector_messages_per_node_s/; s/^nodes = .*/nodes = 30/' \
+    "$scenarios/failures/detectors.ini" > "$work/empty.ini"
+draws "$work/empty.ini"
+result $? "a variant without values"
 echo "1..$count"
