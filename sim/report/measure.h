@@ -4,6 +4,8 @@
  * Labels and units come from the declaration of the metric (core/metric_name.h).  Numbers have at most
  * three significant digits, except exact counts below 100,000.  They do not depend on the locale. */
 #pragma once
+#include <glib.h>
+
 #include "core/metric_name.h"
 #include "experiment/statistics.h"
 
