@@ -149,7 +149,10 @@ static bool overlay_make(World *world, const Members *members_only, GError **err
     if (!members_only) return true;
     world->nodes = nodes;
     world->words = (nodes + 63) / 64;
-    if (world->topology->complete) return true;
+    if (world->topology->complete) {                /* it has no list of links, so all nodes are neighbors */
+        world->topology->nodes = world->seen.largest = nodes;
+        return true;
+    }
     g_autoptr(Topology) small = world->topology;
     world->topology = expand(world, small, members_only);
     world->graph = world->topology->graph;
