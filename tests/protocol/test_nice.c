@@ -66,7 +66,7 @@ static void random_copies_and_requests_compensate_losses(void)
     g_assert_cmpfloat(ratio[0], <, 0.95);
     g_assert_cmpfloat(ratio[1], >, ratio[0] + 0.01);
     g_assert_cmpfloat(ratio[2], >, 0.99);
-    g_assert_cmpfloat(ratio[3], >, 0.98);
+    g_assert_cmpfloat(1 - ratio[3], <, (1 - ratio[0]) / 3);     /* requests alone repair most of the misses */
 }
 
 static void without_losses_there_are_no_requests(void)
