@@ -85,7 +85,7 @@ test: deps                      ## run all tests except the slow ones
 	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) run-tests
 
 asan: deps                      ## run the tests in C and some scripts with the address and undefined-behaviour sanitizers
-	@$(MAKE) $(ALL_CORES) $(ASAN_BUILD) SCRIPTS="$(SAMPLE)" run-tests
+	@LIMIT=$${LIMIT:-1200} $(MAKE) $(ALL_CORES) $(ASAN_BUILD) SCRIPTS="$(SAMPLE)" run-tests
 
 tsan: deps                      ## run every protocol on several threads with the thread sanitizer
 	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) build/test/libsim.a
