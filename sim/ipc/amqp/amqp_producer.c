@@ -142,11 +142,12 @@ static void keeper_ended(Resource *resource, ProcessEnd why)
 static void *producer_open(void *object, Process *thread, const OutletOptions *options)
 {
     ProducerHandle *producer = g_new0(ProducerHandle, 1);
-    g_autofree char *name = g_strconcat(process_name(thread), ".amqp", NULL);
+    char *name = g_strconcat(process_name(thread), ".amqp", NULL);
     *producer = (ProducerHandle){ .of_thread.end = thread_ended, .of_keeper.end = keeper_ended, .exchange = object,
                                   .options = *options };
     producer->options.confirm = options->confirm || options->resend || options->wait;
     producer->keeper = process_spawn(process_ipc(thread), process_host(thread), name, keep, producer);
+    g_free(name);               /* now, because the run may end while this thread waits below */
     process_owns(producer->keeper, &producer->of_keeper);
     process_owns(thread, &producer->of_thread);
     g_ptr_array_add(producer->exchange->topology->producers, producer);
