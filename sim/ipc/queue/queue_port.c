@@ -78,7 +78,9 @@ static void *outlet_open(void *object, Process *thread, const OutletOptions *opt
 static int outlet_put(void *handle, IpcMessage *message, const char *key)
 {
     User *user = handle;
+    process_keep(user->process, message);
     int error = user_open(user);
+    process_unkeep(user->process, message);
     if (error) {
         ipc_message_drop(message);
         return error;
