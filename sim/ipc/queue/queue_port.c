@@ -136,7 +136,9 @@ static int inlet_take(void *handle, Taken *taken)
         bool poison = port->set.backout_threshold && got.backouts >= port->set.backout_threshold
             && user->options.ack != TAKE_ACK_AUTO;
         if (!poison) return 0;
+        process_keep(user->process, got.message);
         error = check_handle(user, move_away(user, &got));
+        process_unkeep(user->process, got.message);
         ipc_message_drop(got.message);
         if (error) return error;
     }
