@@ -67,7 +67,7 @@ static void add_sentence(GString *text, const WorstAnswer *answer, uint32_t vari
     if (!one) g_string_append_printf(text, "%u ", answer->size);
     g_string_append(text, answer->links ? (one ? "cut link" : "cut links") : one ? "crash" : "crashes");
     if (!worst->complete) g_string_append(text, one ? " that was found" : " that were found");
-    g_string_append_printf(text, ", %s reaches %s of the nodes that are up; with %s, %s.",
+    g_string_append_printf(text, ", %s reaches %s of the receivers that are up; with %s, %s.",
                            answer->plan->variant_count > 1 ? name : "a publication", ratio,
                            one ? "a random one" : "random ones", random);
 }
