@@ -69,6 +69,19 @@ static void random_copies_and_requests_compensate_losses(void)
     g_assert_cmpfloat(1 - ratio[3], <, (1 - ratio[0]) / 3);     /* requests alone repair most of the misses */
 }
 
+/* One run varies too much for this bound, so the test takes the mean. */
+static void requests_alone_reach_98_percent(void)
+{
+    enum { RUNS = 16 };
+    double sum = 0;
+    for (uint32_t r = 0; r < RUNS; r++) {
+        g_autoptr(RunResult) result = run_nice("loss = 2 %", "nack = yes", "", r);
+        sum += metric_value(result, "delivery_ratio");
+    }
+    g_test_message("mean: %g", sum / RUNS);
+    g_assert_cmpfloat(sum / RUNS, >, 0.98);
+}
+
 static void without_losses_there_are_no_requests(void)
 {
     g_autoptr(RunResult) plain = run_nice("", "", "", 0), asking = run_nice("", "nack = yes", "", 0);
@@ -119,6 +132,7 @@ int main(int argc, char **argv)
     ADD(every_node_receives_one_copy);
     ADD(the_number_of_random_copies_is_as_configured);
     ADD(random_copies_and_requests_compensate_losses);
+    ADD(requests_alone_reach_98_percent);
     ADD(without_losses_there_are_no_requests);
     ADD(joining_nodes_receive_no_old_publications);
     ADD(it_needs_an_overlay_with_clusters);
