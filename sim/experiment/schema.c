@@ -19,9 +19,10 @@ static const char fixed[] =
     "CREATE TABLE problem(run INTEGER PRIMARY KEY, message TEXT NOT NULL);"
     "CREATE TABLE origin(run INTEGER PRIMARY KEY, version TEXT NOT NULL);"
 
-    /* Example of a query: SELECT * FROM outcome WHERE metric = 'delivery_ratio' AND variant = 'mesh' */
+    /* Example of a query: SELECT * FROM outcome WHERE metric = 'delivery_ratio' AND variant = 'mesh'
+     * CROSS JOIN gives the rows in the order of the runs, so that sums do not depend on which worker was first. */
     "CREATE VIEW outcome AS SELECT run.id AS run, variant, point, replication, metric.name AS metric, value,"
-    "  numerator, denominator FROM run JOIN metric ON metric.run = run.id WHERE status = 'done';"
+    "  numerator, denominator FROM run CROSS JOIN metric ON metric.run = run.id WHERE status = 'done';"
 
     /* Example of a query: SELECT variant, mean FROM summary WHERE metric = 'latency_mean_ms' */
     "CREATE VIEW summary AS SELECT variant, point, metric, avg(value) AS mean, count(value) AS n,"

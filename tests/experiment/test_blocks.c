@@ -245,6 +245,30 @@ static void only_the_views_of_the_schema_are_accepted(void)
     }
 }
 
+/* Returns the rows of `summary` after three runs were stored in this order. */
+static char *summary_after(const char *order)
+{
+    sqlite3 *db = database_new();
+    for (const char *run = order; *run; run++) {
+        g_autofree char *sql = g_strdup_printf("INSERT INTO run VALUES(%c, 'v', '{}', %c, 0, 'done', 0, 0);"
+                                               "INSERT INTO metric VALUES(%c, 'm', 0.%c, 0.%c, 1)",
+                                               *run, *run, *run, *run, *run);
+        g_assert_true(database_exec(db, "", sql, NULL));
+    }
+    g_assert_cmpint(number(db, "SELECT n FROM summary"), ==, 3);
+    char *rows = rows_of(db, "", "summary", "");
+    sqlite3_close(db);
+    return rows;
+}
+
+/* 0.1 + 0.2 + 0.3 and 0.3 + 0.2 + 0.1 differ in the last bit. */
+static void means_do_not_depend_on_the_order_of_storing(void)
+{
+    g_autofree char *forward = summary_after("123");
+    g_autofree char *backward = summary_after("321");
+    g_assert_cmpstr(backward, ==, forward);
+}
+
 #define CASE(name) g_test_add_func("/blocks/" #name, name)
 
 int main(int argc, char **argv)
@@ -255,6 +279,7 @@ int main(int argc, char **argv)
     CASE(views_can_be_changed_like_tables);
     CASE(metrics_are_unpacked_without_the_view);
     CASE(names_are_stored_once);
+    CASE(means_do_not_depend_on_the_order_of_storing);
     CASE(damaged_bytes_are_not_read_beyond_their_end);
     CASE(only_the_views_of_the_schema_are_accepted);
     return g_test_run();
