@@ -171,7 +171,7 @@ static void search_models(Search *search)
     for (guint i = 0; models[i]; i++) {
         for (const MetricName *m = models[i]->metrics; m && m->name; m++)
             if (is_wanted(search, m->name)) print_metric(search, m, models[i]->variant.source);
-        for (const MetricName *column = accounting_metrics; models[i]->books && column->name; column++) {
+        for (const MetricName *column = accounting_metrics(models[i]); models[i]->books && column->name; column++) {
             g_autofree char *name = g_strconcat(models[i]->books, "_", column->name, NULL);
             MetricName row = *column;
             row.name = name;
@@ -179,7 +179,7 @@ static void search_models(Search *search)
             if (reason) row.name = search->name;
             if (reason || strcmp(name, search->name) == 0)
                 print_metric(search, &row,
-                             "each message is counted once, as delivered, dropped, queued or in flight");
+                             "each one is counted once, as delivered, dropped, queued or in flight");
         }
     }
 }

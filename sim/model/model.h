@@ -40,6 +40,7 @@ typedef struct {
     const Variant *const *sections;         /* the kinds of sections that the model defines; ended by NULL */
     const MetricName *metrics;              /* metrics that report() stores; ended by METRIC_END */
     const char *books;                      /* prefix of the message counters, as in zmq_published; NULL: none */
+    bool counts_bytes;                      /* these counters count bytes, not messages */
 } Model;
 
 /* Parameter `route` of all sections that send packets.  `field` is an int: 0 is direct, 1 is overlay. */

@@ -328,5 +328,5 @@ static const MetricName metrics[] = {
 const Model model_socket = {
     .variant = { .name = "socket", .summary = "POSIX sockets: streams and datagrams",
                  .source = "POSIX.1-2017; RFC 9293, RFC 6298, tcp(7)" },
-    .sections = sections, .metrics = metrics, .books = "socket",
+    .sections = sections, .metrics = metrics, .books = "socket", .counts_bytes = true,
 };

@@ -22,7 +22,7 @@ static const MetricName failure_metric = {
     "cut; with the suffix _asked: the value that the scenario specifies"
 };
 
-const MetricName accounting_metrics[] = {
+static const MetricName message_counters[] = {
     { "published", "messages", "published", BETTER_NEITHER, 0, "messages that applications sent" },
     { "delivered", "messages", "delivered", BETTER_HIGHER, 0,
       "messages that an application received and, if required, acknowledged" },
@@ -38,13 +38,33 @@ const MetricName accounting_metrics[] = {
     METRIC_END
 };
 
+static const MetricName byte_counters[] = {
+    { "published", "B", "bytes published", BETTER_NEITHER, 0, "bytes that applications sent" },
+    { "delivered", "B", "bytes delivered", BETTER_HIGHER, 0, "bytes that an application received" },
+    { "queued", "B", "bytes queued at the end", BETTER_NEITHER, 0, "bytes still queued at the end of the run" },
+    { "in_flight", "B", "bytes in flight at the end", BETTER_NEITHER, 0,
+      "bytes still in flight at the end of the run" },
+    { "dropped", "B", "bytes dropped", BETTER_LOWER, 0, "bytes that were not delivered, for any reason" },
+    { "dropped_…", "B", "bytes dropped", BETTER_LOWER, 0,
+      "bytes that were not delivered, for the reason in the name of the metric" },
+    { "returned", "B", "bytes returned", BETTER_LOWER, 0, "bytes returned to the sender" },
+    { "expired", "B", "bytes expired", BETTER_LOWER, 0, "bytes whose time to live ended" },
+    { "dead_lettered", "B", "bytes dead-lettered", BETTER_LOWER, 0, "bytes moved to a dead-letter queue" },
+    METRIC_END
+};
+
+const MetricName *accounting_metrics(const Model *model)
+{
+    return model->counts_bytes ? byte_counters : message_counters;
+}
+
 /* Finds a message counter of a communication model, such as zmq_dropped_hwm. */
 static const MetricName *find_accounting(const char *name)
 {
     for (size_t m = 0; models[m]; m++) {
         size_t length = models[m]->books ? strlen(models[m]->books) : 0;
         if (!length || strncmp(name, models[m]->books, length) != 0 || name[length] != '_') continue;
-        for (const MetricName *column = accounting_metrics; column->name; column++)
+        for (const MetricName *column = accounting_metrics(models[m]); column->name; column++)
             if (strcmp(name + length + 1, column->name) == 0 ||
                 (g_str_has_suffix(column->name, "…") && g_str_has_prefix(name + length + 1, "dropped_"))) return column;
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* All metrics that a scenario and its results can name. */
 #pragma once
+#include "model/model.h"
 #include "registry.h"
 
 /* Returns an array of the metrics (const MetricName *) that a run can report.  It contains the metrics of communication
@@ -13,7 +14,7 @@ char *metric_protocols(const char *name);
 
 /* The message counters of a communication model: how many messages were delivered, dropped and so on.  The model puts
  * its own name in front, as in zmq_dropped.  The array ends with METRIC_END. */
-extern const MetricName accounting_metrics[];
+const MetricName *accounting_metrics(const Model *model);
 
 /* Returns the description of a metric, or NULL if the name is unknown.  Also accepts names with a suffix, such as
  * rpc_executions[print] or delivery_ratio[group.NAME], and all names that start with failure_. */

@@ -27,4 +27,7 @@ outcome $? "the description of a kind has no list"
 "$BANYAN" run examples.ini -o out --format none 2>&1 | sed 's/^/# /'
 [ "$(grep -cE '^(tree|mesh),' out/runs.csv)" = 12 ]
 outcome $? "the examples of variant and sweep give 2 variants at 6 points"
+
+"$BANYAN" explain socket_delivered | grep -q 'unit  *B$' && "$BANYAN" explain zmq_delivered | grep -q 'unit  *messages$'
+outcome $? "the counters of sockets have the unit of bytes, and those of ZeroMQ that of messages"
 echo "1..$n"
