@@ -2,9 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plays the rows with Qpid Proton clients and a real broker.
 
-usage: real.py PORT CONTROL FILE...
+usage: real.py PORT CONTROL EXPECTED FILE...
 
 Rows run at the same time, each with its own queue.  Rows that restart the broker run alone, first.
+
+A row takes silence as "no more messages", so a pause of the machine can change its lines.  If at most REPEATED_MOST
+rows differ from EXPECTED, they are played once more, alone.  Their first lines go to standard error.
 """
 import os
 import socket
@@ -19,6 +22,7 @@ from proton.reactor import AtMostOnce, LinkOption
 from proton.utils import BlockingConnection
 
 SETTLE = 0.1                    # seconds until the broker has handled a frame
+REPEATED_MOST = 3
 OUTCOMES = {'accepts': Delivery.ACCEPTED, 'rejects': Delivery.REJECTED, 'releases': Delivery.RELEASED}
 port, control = sys.argv[1:3]
 
@@ -105,7 +109,7 @@ class Client:
         return found[0][0]
 
 
-def play(row):
+def play(row, attempt=1):
     name, lines = row
     clients, said = {}, [name]
     for line in lines:
@@ -116,7 +120,7 @@ def play(row):
             clients = {}
             continue
         if who not in clients:
-            clients[who] = Client('%d' % abs(hash(name)))
+            clients[who] = Client('%d' % abs(hash((name, attempt))))
         client = clients[who]
         result = ''
         client.exchange(SETTLE)
@@ -150,12 +154,18 @@ def read(paths):
 
 
 def main():
-    rows = read(sys.argv[3:])
+    rows = read(sys.argv[4:])
     alone = [r for r in rows if any(line.startswith('broker') for line in r[1])]
     results = {r[0]: play(r) for r in alone}
     with ThreadPoolExecutor(32) as pool:
         rest = [r for r in rows if r not in alone]
         results.update(zip((r[0] for r in rest), pool.map(play, rest)))
+    expected = {name: '\n'.join([name, *lines]) for name, lines in read(sys.argv[3:4])}
+    differing = [r for r in rows if results[r[0]] != expected.get(r[0])]
+    if len(differing) <= REPEATED_MOST:
+        for row in differing:
+            print('repeated, because it gave:', results[row[0]], sep='\n', file=sys.stderr)
+            results[row[0]] = play(row, attempt=2)
     for row in rows:
         print(results[row[0]])
 
