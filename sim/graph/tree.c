@@ -5,37 +5,6 @@
 #include "graph/heap.h"
 #include "graph/edges.h"
 
-/* Prefetches the memory that graph_hops() needs for later nodes of its queue. */
-static inline void fetch_ahead(const Graph *graph, const uint32_t *hops, const NodeId *queue, uint32_t left)
-{
-    enum { FIRST = 32, LINKS = 16, NEIGHBORS = 6 };     /* how far ahead in the queue to prefetch */
-    if (left > FIRST) line_fetch(&graph->first[queue[FIRST]]);
-    if (left > LINKS) line_fetch(&graph->links[graph->first[queue[LINKS]]]);
-    if (left <= NEIGHBORS) return;
-    NodeId v = queue[NEIGHBORS];
-    for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) line_fetch(&hops[graph->links[i].to]);
-}
-
-uint32_t graph_hops(const Graph *graph, NodeId source, uint32_t *hops, NodeId *queue)
-{
-    g_assert(source < graph->nodes);
-    for (uint32_t v = 0; v < graph->nodes; v++) hops[v] = UINT32_MAX;
-    uint32_t reached = 0;
-    queue[reached++] = source;
-    hops[source] = 0;
-    for (uint32_t head = 0; head < reached; head++) {
-        NodeId v = queue[head];
-        fetch_ahead(graph, hops, queue + head, reached - head);
-        for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++) {
-            NodeId u = graph->links[i].to;
-            if (hops[u] != UINT32_MAX) continue;
-            hops[u] = hops[v] + 1;
-            queue[reached++] = u;
-        }
-    }
-    return reached;
-}
-
 uint32_t graph_bfs_tree(const Graph *graph, NodeId source, NodeId *parents)
 {
     uint32_t *hops = big_new(graph->nodes, sizeof *hops);

@@ -22,6 +22,9 @@ uint32_t graph_bfs_tree(const Graph *graph, NodeId source, NodeId *parents);
  * of reached nodes. */
 uint32_t graph_hops(const Graph *graph, NodeId source, uint32_t *hops, NodeId *queue);
 
+/* Like graph_hops(), without the queue.  It is faster, and uses the threads that parallel_allow() permits. */
+uint32_t graph_distances(const Graph *graph, NodeId source, uint32_t *hops);
+
 /* Sets `parents` to the tree with the lowest latency from the source to each node.  If several parents are
  * equally good, uses the one with the lowest number.  Sets distances[i] to the latency in ns (SIM_NEVER if not
  * reached), unless `distances` is NULL.  Returns the number of reached nodes. */

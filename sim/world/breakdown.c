@@ -26,8 +26,7 @@ static const uint8_t *depths_of(World *world, NodeId node)
     bool large = (uint64_t)world->publishing->source_count * world->nodes > DEPTHS_MOST;
     if (source->depths || !world->graph || large) return source->depths;
     g_autofree uint32_t *hops = g_new(uint32_t, world->nodes + 1);
-    g_autofree NodeId *queue = g_new(NodeId, world->nodes + 1);
-    graph_hops(world->graph, node, hops, queue);
+    graph_distances(world->graph, node, hops);
     source->depths = g_new(uint8_t, world->nodes + 1);
     for (NodeId v = 0; v < world->nodes; v++)
         source->depths[v] = hops[v] == UINT32_MAX ? BIN_NONE : (uint8_t)depth_bin(hops[v]);

@@ -5,6 +5,7 @@
 #include "core/error.h"
 #include "core/memory.h"
 #include "graph/analyse.h"
+#include "graph/tree.h"
 #include "world/start/start.h"
 #include "world/topics.h"
 #include "world/weights.h"
@@ -117,6 +118,7 @@ static bool components_check(World *world, GError **error)
     seen->largest = world->nodes;
     if (!world->graph) return true;
     g_autofree uint32_t *labels = g_new(uint32_t, world->nodes);
+    if (world->nodes && graph_distances(world->graph, 0, labels) == world->nodes) return true;
     seen->components = graph_components(world->graph, labels);
     if (seen->components <= 1) return true;
     (void)graph_largest(labels, world->nodes, seen->components, &seen->largest);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What threads set up together is what one thread sets up. */
 #include "core/parallel.h"
+#include "graph/tree.h"
 #include "run_text.h"
 #include "world/changes.h"
 #include "world/start/start.h"
@@ -26,6 +27,29 @@ static void equal_graphs(void)
         g_assert_cmpmem(one->first, (nodes + 1) * sizeof(uint32_t), three->first, (nodes + 1) * sizeof(uint32_t));
         g_assert_cmpmem(one->links, sizeof(Link) * 2 * EDGES, three->links, sizeof(Link) * 2 * EDGES);
     }
+}
+
+/* From many small components to one, and from long paths to few levels. */
+static void equal_distances(void)
+{
+    enum { NODES = 3001, MOST = 12000 };
+    static const uint32_t sizes[] = { 0, 1400, 1700, 3000, MOST };
+    static NodeId a[MOST], b[MOST], queue[NODES];
+    static uint32_t expected[NODES], hops[NODES];
+    Random random = random_stream(1, "test", 2);
+    for (int i = 0; i < MOST; i++) {
+        a[i] = (NodeId)random_below(&random, NODES);
+        b[i] = (NodeId)random_below(&random, NODES);
+    }
+    for (size_t s = 0; s < G_N_ELEMENTS(sizes); s++) {
+        g_autoptr(Graph) graph = graph_new(NODES, a, b, sizes[s]);
+        for (NodeId source = 0; source < NODES; source += 300) {
+            (void)parallel_allow(source % 600 ? 3 : 1);
+            g_assert_cmpuint(graph_distances(graph, source, hops), ==, graph_hops(graph, source, expected, queue));
+            g_assert_cmpmem(hops, sizeof hops, expected, sizeof expected);
+        }
+    }
+    (void)parallel_allow(1);
 }
 
 /* Latencies above 4.3 s need more than 32 bits. */
@@ -80,6 +104,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     parallel_least_steps = 10;
     g_test_add_func("/together/graphs", equal_graphs);
+    g_test_add_func("/together/distances", equal_distances);
     g_test_add_data_func("/together/short-latencies", "uniform(10 ms, 100 ms)", equal_rows);
     g_test_add_data_func("/together/long-latencies", "uniform(100 ms, 6 s)", equal_rows);
     g_test_add_func("/together/changes", order_of_changes);
