@@ -10,7 +10,7 @@
 
 bool database_fail(sqlite3 *db, const char *path, GError **error)
 {
-    const char *reason = sqlite3_errmsg(db);
+    g_autofree char *reason = error_text(sqlite3_errmsg(db));           /* it can quote a damaged file */
     int cause = sqlite3_system_errno(db);
     switch (sqlite3_errcode(db) & 0xff) {
     case SQLITE_BUSY: case SQLITE_LOCKED:
@@ -55,6 +55,12 @@ char *database_meta(sqlite3 *db, const char *key)
     if (sqlite3_prepare_v2(db, "SELECT value FROM meta WHERE key = ?", -1, &row, NULL) != SQLITE_OK) return NULL;
     sqlite3_bind_text(row, 1, key, -1, SQLITE_STATIC);
     return sqlite3_step(row) == SQLITE_ROW ? g_strdup((const char *)sqlite3_column_text(row, 0)) : NULL;
+}
+
+char *database_version(sqlite3 *db)
+{
+    g_autofree char *stored = database_meta(db, "version");
+    return stored ? error_text(stored) : NULL;
 }
 
 char *database_path(const char *path)

@@ -29,6 +29,9 @@ bool database_number(sqlite3 *db, const char *path, const char *sql, int64_t *ou
 /* Returns the value of `key` in table `meta`, or NULL.  Free it. */
 char *database_meta(sqlite3 *db, const char *key);
 
+/* Returns the version that wrote the results, in a form that is safe to print; NULL if it is missing.  Free it. */
+char *database_version(sqlite3 *db);
+
 /* Opens results for reading; `path` is results.db or its directory.  Results of an earlier schema look like
  * present ones.  On failure, returns NULL and sets *error.  Close the database with sqlite3_close(). */
 sqlite3 *database_read(const char *path, GError **error);

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "core/error.h"
+
 /* What differs in the results of a version and of all versions before it.  A note is given only if the results have
  * the metric `metric`; NULL: always. */
 static const struct { const char *until, *metric, *note; } changes[] = {
@@ -66,7 +68,8 @@ char **history_notes(sqlite3 *db)
     sqlite3_prepare_v2(db, sql, -1, &row, NULL);
     sqlite3_bind_text(row, 1, last ? last : BANYAN_VERSION, -1, SQLITE_STATIC);
     while (sqlite3_step(row) == SQLITE_ROW) {
-        g_autofree char *version = g_strndup((const char *)sqlite3_column_text(row, 0), 20);
+        g_autofree char *stored = g_strndup((const char *)sqlite3_column_text(row, 0), 20);
+        g_autofree char *version = stored ? error_text(stored) : NULL;
         if (sqlite3_column_int(row, 3) > 1) mixed = sqlite3_column_int64(row, 2);
         if (!version || strcmp(version, BANYAN_VERSION) == 0) continue;
         if (mixed)

@@ -21,7 +21,8 @@ static char **origin_read(const char *source, GError **error)
     g_auto(GStrv) origin = g_new0(char *, FACTS + 1);
     int known = HASH;
     origin[PATH] = database_path(source);
-    while (known < FACTS && (origin[known] = database_meta(db, keys[known]))) known++;
+    while (known < FACTS && (origin[known] = known == VERSION ? database_version(db) : database_meta(db, keys[known])))
+        known++;
     sqlite3_close(db);
     if (known == FACTS) return g_steal_pointer(&origin);
     return error_set(error, SIM_ERROR_RESULT, "%s: damaged: rows missing in table meta", origin[PATH]), NULL;

@@ -137,7 +137,7 @@ static bool prepare(Store *store, bool fresh, GError **error)
     /* If all earlier runs failed, delete them, because the scenario was probably corrected. */
     if (!finished) return create(store, true, error);
     if (!fits(store, plan, store->set, error)) return false;
-    store->earlier = database_meta(store->writer.db, "version");
+    store->earlier = database_version(store->writer.db);
     if (strcmp(store->earlier, BANYAN_VERSION) == 0) return store_take_over(store, error);
     /* The file keeps its version.  Only [plot], [expect] or the like can have changed. */
     g_autofree char *text = database_meta(store->writer.db, "scenario");

@@ -55,7 +55,7 @@ bool upgrade_check(sqlite3 *db, const char *path, GError **error)
         int64_t plain = 0;
         database_number(db, path, "SELECT count(*) FROM sqlite_master WHERE name = 'meta' AND "
                         "sql LIKE 'CREATE TABLE %'", &plain, NULL);
-        g_autofree char *version = plain ? database_meta(db, "version") : NULL;
+        g_autofree char *version = plain ? database_version(db) : NULL;
         return error_set(error, SIM_ERROR_RESULT, "%s: written by another version of banyan (%s, schema %d; "
                          "this is %s, schema %d); use that version, or repeat the experiment with -o DIR", path,
                          version ? version : "unknown", (int)schema, BANYAN_VERSION, BANYAN_SCHEMA);
