@@ -37,8 +37,10 @@ bool query_fail(Samples *samples, SimError code, const char *format, ...)
 {
     va_list values;
     va_start(values, format);
-    if (!samples->error) samples->error = g_error_new_valist(SIM_ERROR, (int)code, format, values);
+    g_autofree char *message = g_strdup_vprintf(format, values);
     va_end(values);
+    g_autofree char *printable = error_text(message);           /* the message can quote stored texts */
+    if (!samples->error) samples->error = g_error_new_literal(SIM_ERROR, (int)code, printable);
     return false;
 }
 
