@@ -100,7 +100,7 @@ char *text_data_line(Text *text)
 {
     char *line;
     do line = text_filled_line(text);
-    while (line && *g_strstrip(line) == '#');
+    while (line && (*g_strstrip(line) == '#' || !*line));       /* a line with only a form feed is empty now */
     return line;
 }
 

@@ -70,7 +70,6 @@ static bool read_native(Draft *draft)
     for (char *line; (line = text_data_line(draft->text)); ) {
         if (*line == '?') continue;
         unsigned count = text_fields(line, fields, G_N_ELEMENTS(fields));
-        if (!count) continue;           /* the line has only control characters */
         if (count == 2 && strcmp(fields[1], "(") == 0)
             section = strcmp(fields[0], "NODES") == 0 ? NODES : strcmp(fields[0], "LINKS") == 0 ? LINKS : OTHER;
         else if (*fields[0] == ')') section = OTHER;
