@@ -156,6 +156,12 @@ run file.ini --set overlay.path=gexf-weight-one.gexf --set 'network.latency=link
 run file.ini --set overlay.path=gexf-default.gexf --set 'network.latency=link(delay, ms)'; has 'latency_max_ms=12$'
 topology gml-negative-ids.gml; has '^nodes +2$' '^links +1$'
 topology gml-text-ids.gml; has '^nodes +2$' '^links +1$'
+printf '%s\n' 'graph [ node [ id 0 label "C:\" kind "disk" copy "D:\" ] node [ id 1 ] edge [ source 0 target 1 ] ]' > slash.gml
+topology slash.gml -o x.graphml; output+=$'\n'$(cat x.graphml); has '^nodes +2$' '>C:[\]<'
+printf '%s\n' 'graph [ node [ id 0 label "the \"old\" hub" ] node [ id 1 ] edge [ source 0 target 1 ] ]' > quote.gml
+topology quote.gml -o x.graphml; output+=$'\n'$(cat x.graphml); has '^nodes +2$' '>the .?&quot;old.?&quot; hub<'
+printf '%%%%MatrixMarket matrix array real general\n2 2\n\f\n0\n1\n1\n0\n' > form-feed.mtx
+topology form-feed.mtx; has '^nodes +2$' '^links +1$'
 topology graphml-mixed.graphml; has '^nodes +3$' '^links +2$'
 topology graphml-key-twice.graphml; has '^nodes +3$' '^links +2$'
 topology graphml-no-edgedefault.graphml; has '^nodes +3$' '^links +2$'

@@ -61,7 +61,7 @@ char *entities_encode(const char *text)
         gunichar c = g_utf8_get_char(p);
         if (c == '"') g_string_append(out, "&quot;");
         else if (c == '&') g_string_append(out, "&amp;");
-        else if (c < 0x80 && (c != '\\' || p[1])) g_string_append_c(out, (char)c);
+        else if (c < 0x80) g_string_append_c(out, (char)c);
         else g_string_append_printf(out, "&#%u;", c);
     }
     return g_string_free(out, FALSE);

@@ -5,6 +5,5 @@
 /* Replaces entities by their characters, in place; unknown ones stay.  Returns `text`. */
 char *entities_decode(char *text);
 
-/* Returns the text with entities for quotes, & and all characters outside ASCII.  A backslash at the end gets one too,
- * because it would seem to escape a closing quote.  Free the result. */
+/* Returns the text with entities for quotes, & and all characters outside ASCII.  Free the result. */
 char *entities_encode(const char *text);

@@ -26,6 +26,7 @@ typedef struct {
     GPtrArray *memory;              /* all items with their keys and values, so that they can be freed at the end */
     unsigned lists;                 /* number of lists in nodes and edges; these lists are ignored */
     unsigned repeated;              /* number of repeated keys in nodes and edges */
+    bool escapes;                   /* true if \" can be a quote within a string */
 } Gml;
 
 static void skip_blanks(Gml *gml)
@@ -57,10 +58,10 @@ static bool take_key(Gml *gml, Item *item)
 }
 
 /* Returns the quote that ends the string at `start`, or NULL.  Some programs write a quote in a string as \". */
-static const char *string_end(const char *start)
+static const char *string_end(const Gml *gml, const char *start)
 {
     const char *end = strchr(start + 1, '"');
-    while (end && end[-1] == '\\' && end[1 + strcspn(end + 1, "\"\n")] == '"') {
+    while (gml->escapes && end && end[-1] == '\\' && end[1 + strcspn(end + 1, "\"\n")] == '"') {
         unsigned quotes = 0;
         for (const char *p = end + 1; *p && *p != '\n' && p < end + 1000; p++) quotes += *p == '"' && p[-1] != '\\';
         if (quotes % 2 == 0) break;
@@ -72,7 +73,8 @@ static const char *string_end(const char *start)
 /* Reads a number, a word or a quoted string. */
 static bool take_value(Gml *gml, Item *item)
 {
-    const char *start = gml->p, *end = *start == '"' ? string_end(start) : start + strcspn(start, " \t\r\n[]\"#");
+    const char *start = gml->p;
+    const char *end = *start == '"' ? string_end(gml, start) : start + strcspn(start, " \t\r\n[]\"#");
     if (!end) return draft_fault(gml->draft, "closing quote missing");
     for (const char *p = start; p < end; p++) gml->draft->text->line += *p == '\n';
     gml->p = end + (*start == '"');
@@ -189,6 +191,21 @@ static bool read_graph(Gml *gml, const Item *graph)
     return true;
 }
 
+/* In the standard, a backslash is an ordinary character, so a string can end with it.  Only a file that cannot be read
+ * in this way is read with escaped quotes. */
+static bool take_file(Gml *gml, Item *file)
+{
+    Text *text = gml->draft->text;
+    text->line = 1;
+    if (take_list(gml, file, 0)) return true;
+    if (!strstr(text->data, "\\\"")) return false;
+    g_clear_error(gml->draft->error);
+    gml->escapes = true;
+    gml->p = text->data;
+    text->line = 1;
+    return take_list(gml, file, 0);
+}
+
 bool format_gml(Draft *draft)
 {
     g_autoptr(GPtrArray) memory = g_ptr_array_new_with_free_func(g_free);
@@ -196,8 +213,7 @@ bool format_gml(Draft *draft)
     Item file = { .first = NULL };
     const Item *graph = NULL;
     unsigned graphs = 0;
-    draft->text->line = 1;
-    if (!take_list(&gml, &file, 0)) return false;
+    if (!take_file(&gml, &file)) return false;
     for (const Item *i = file.first; i; i = i->next)
         if (!i->value && strcmp(i->key, "graph") == 0 && !graphs++) graph = i;
     if (!graph) return draft_fault(draft, "no 'graph [ … ]' found");
