@@ -214,6 +214,10 @@ static void another_version_is_refused(Place *place, gconstpointer unused)
     g_autoptr(GError) error = NULL;
     g_assert_null(database_read(place->directory, &error));
     g_assert_nonnull(strstr(error->message, "written by another version of banyan (0.0.9, schema 2"));
+    sqlite3_open(place->file, &db);
+    sqlite3_exec(db, "UPDATE meta SET value = char(27) || '[2J' WHERE key = 'version'", NULL, NULL, NULL);
+    sqlite3_close(db);
+    refused(place, NULL, SIM_ERROR_RESULT, "written by another version of banyan (\\x1b[2J, schema 2");
 }
 
 static void a_file_that_is_not_a_database_is_refused(Place *place, gconstpointer unused)
