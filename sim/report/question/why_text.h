@@ -4,7 +4,7 @@
 #include <json-glib/json-glib.h>
 
 #include "scenario/plan.h"
-#include "world/why/why.h"
+#include "report/question/why.h"
 
 /* One run of a plan. */
 typedef struct {

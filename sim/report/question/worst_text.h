@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The answer of `worst`: as text, as JSON, and as a picture of the overlay. */
 #pragma once
-#include "experiment/search/worst.h"
+#include "report/question/worst.h"
 #include "scenario/plan.h"
 
 typedef struct {

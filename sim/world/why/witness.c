@@ -9,6 +9,17 @@
 #include "world/modules.h"
 #include "world/transport/access.h"
 
+const char *cause_name(int cause)
+{
+    static const char *const names[] = {
+        [DROP_LOSS] = "loss", [DROP_NODE_DOWN] = "node_down", [DROP_LINK_CUT] = "link_cut",
+        [DROP_NO_ROUTE] = "no_route", [DROP_PARTITION] = "partition", [DROP_WITHHELD] = "withheld",
+        [DROP_QUEUE_FULL] = "queue_full", [DROP_CARRIER] = "carrier", [CAUSE_NEVER_SENT] = "never_sent",
+        [CAUSE_TOO_LATE] = "too_late", [CAUSE_RUN_ENDED] = "run_ended",
+    };
+    return names[cause];
+}
+
 Witness *witness_new(const WhyQuestion *question, uint64_t memory)
 {
     Witness *witness = g_new(Witness, 1);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* A witness watches the payload messages of one run, and changes nothing.  why.c reads what it saw. */
+/* A witness watches the payload messages of one run, and changes nothing. */
 #pragma once
 #include "world/publications.h"
-#include "world/why/why.h"
+#include "world/why/watch.h"
 
 /* What one node has to do with one publication, or with one packet of a coded publication. */
 typedef struct {

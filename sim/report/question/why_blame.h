@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Applies the rule of why.h to what the witnesses of the two runs have seen. */
 #pragma once
+#include "report/question/why.h"
 #include "world/why/witness.h"
 
 /* Remembers, for one publication, where the path to each node broke. */

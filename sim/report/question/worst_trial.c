@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "experiment/search/trial.h"
+#include "report/question/worst_trial.h"
 
 #include <math.h>
 #include <string.h>

@@ -6,7 +6,7 @@
  * exchanging one failure at a time.  The result does not depend on the number of workers.
  */
 #pragma once
-#include "experiment/search/trial.h"
+#include "report/question/worst_trial.h"
 
 enum { WORST_RUNS_LEAST = 10 };
 

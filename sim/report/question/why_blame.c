@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/why/blame.h"
+#include "report/question/why_blame.h"
 
 #include "world/availability.h"
 

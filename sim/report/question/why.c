@@ -1,24 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Does the runs that a question needs, and puts the story of one node together. */
-#include "world/why/why.h"
+#include "report/question/why.h"
 
 #include <math.h>
 
 #include "core/error.h"
+#include "report/question/why_blame.h"
 #include "world/availability.h"
 #include "world/halt.h"
-#include "world/why/blame.h"
-
-const char *cause_name(int cause)
-{
-    static const char *const names[] = {
-        [DROP_LOSS] = "loss", [DROP_NODE_DOWN] = "node_down", [DROP_LINK_CUT] = "link_cut",
-        [DROP_NO_ROUTE] = "no_route", [DROP_PARTITION] = "partition", [DROP_WITHHELD] = "withheld",
-        [DROP_QUEUE_FULL] = "queue_full", [DROP_CARRIER] = "carrier", [CAUSE_NEVER_SENT] = "never_sent",
-        [CAUSE_TOO_LATE] = "too_late", [CAUSE_RUN_ENDED] = "run_ended",
-    };
-    return names[cause];
-}
 
 /* ---- the runs ---- */
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "experiment/search/worst.h"
+#include "report/question/worst.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -9,13 +9,7 @@
  *   down, and else to never_sent.  Without such a path, the cause is never_sent.
  */
 #pragma once
-#include "scenario/scenario.h"
-
-/* The values of DropReason come first. */
-enum { CAUSE_NEVER_SENT = DROP_REASONS, CAUSE_TOO_LATE, CAUSE_RUN_ENDED, CAUSES };
-
-/* Returns the name of a cause: "node_down", "never_sent", … */
-const char *cause_name(int cause);
+#include "world/why/watch.h"
 
 /* What a miss is charged to. */
 typedef struct {
@@ -32,20 +26,6 @@ typedef struct {
     uint64_t missed;
     uint32_t nodes;             /* number of different nodes that have these misses */
 } Culprit;
-
-typedef enum { COPY_ARRIVED = CAUSES, COPY_UNDER_WAY, COPY_LACKED } CopyEnd;
-
-/* A copy that was sent, or that is sent in the run without failures. */
-typedef struct {
-    NodeId from, to;
-    /* A DropReason or a CopyEnd.  If it was not sent: DROP_NODE_DOWN, COPY_LACKED (the sender never had the
-     * publication) or CAUSE_NEVER_SENT. */
-    int end;
-    NodeId down;                /* for DROP_NODE_DOWN: the node that was down */
-    SimTime sent, ended;        /* -1: not sent; not ended */
-    SimTime travelled;          /* time in the network */
-    SimTime sending;            /* time that its bytes need on the two access links */
-} Copy;
 
 typedef enum { STORY_MISSED, STORY_REACHED, STORY_SOURCE, STORY_DOWN, STORY_NO_MEMBER } StoryKind;
 
@@ -66,15 +46,6 @@ typedef struct {
     /* The parts of `latency`; only if the question names the node. */
     SimTime waiting, queueing, sending, travelling;
 } Story;
-
-typedef struct {
-    NodeId node;                /* whose story to tell; NODE_NONE: that of a node with a typical miss */
-    uint32_t publication;       /* look only at the publications with this number; PUBLICATION_NONE: at all */
-    const char *workload;       /* look only at the publications of this workload; NULL: at all */
-    bool each;                  /* fill Why.blames and Why.parents, for the first publication that is looked at */
-    void (*ran)(void *data);    /* (optional) called after each run */
-    void *data;
-} WhyQuestion;
 
 typedef struct {
     uint32_t nodes;
