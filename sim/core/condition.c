@@ -3,28 +3,15 @@
 
 #include <string.h>
 
-static GHashTable *conditions;          /* maps a const Param * to a GPtrArray of const char * */
+#include "core/declared.h"
 
 void key_conditions_add(const Param *params, const KeyCondition *rows)
 {
-    if (!conditions) conditions = g_hash_table_new(NULL, NULL);
-    for (const KeyCondition *row = rows; row->keys; row++) {
-        g_auto(GStrv) keys = g_strsplit(row->keys, " ", -1);
-        for (char **key = keys; *key; key++) {
-            const Param *param = params_find(params, *key);
-            if (!param) g_error("KEY_CONDITIONS: the table has no key '%s'", *key);
-            if (!g_hash_table_contains(conditions, param))
-                g_hash_table_insert(conditions, (gpointer)param, g_ptr_array_new());
-            g_ptr_array_add(g_hash_table_lookup(conditions, param), (gpointer)row->when);
-        }
-    }
+    for (const KeyCondition *row = rows; row->keys; row++)
+        declared_for_keys(DECLARED_CONDITION, params, row->keys, row->when ? row->when : "");
 }
 
-const char *key_condition(const Param *param, unsigned i)
-{
-    const GPtrArray *list = conditions ? g_hash_table_lookup(conditions, param) : NULL;
-    return list && i < list->len ? list->pdata[i] : NULL;
-}
+const char *key_condition(const Param *param, unsigned i) { return declared_row(DECLARED_CONDITION, param, i); }
 
 char *key_condition_text(const char *when)
 {

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/declared.h"
 #include "core/error.h"
 #include "protocol/fail.h"
 #include "registry.h"
@@ -15,6 +16,8 @@ typedef enum { OF_NETWORK, OF_OVERLAY, OF_PROTOCOL, OF_WORKLOAD, OF_FAILURE, OF_
 static const size_t sizes[][SHAPES] = {
     { UP_TO(Network, place_name), UP_TO(Overlay, notes), UP_TO(Protocol, value), UP_TO(Workload, plan),
       UP_TO(Failure, up), UP_TO(Metric, deliveries), UP_TO(LiveOverlay, release) },
+    { UP_TO(Network, weighted), UP_TO(Overlay, notes), offsetof(Protocol, restores) + sizeof(bool),
+      UP_TO(Workload, plan), UP_TO(Failure, up), UP_TO(Metric, deliveries), UP_TO(LiveOverlay, release) },
     { sizeof(Network), sizeof(Overlay), sizeof(Protocol), sizeof(Workload),
       sizeof(Failure), sizeof(Metric), sizeof(LiveOverlay) },
 };
@@ -185,6 +188,23 @@ static const char *lacks(const Adopted *draft, Shape shape)
     }
 }
 
+static void cases_keep(const MetricName *copy, const MetricName *given)
+{
+    for (size_t i = 0; given && given[i].name; i++) declared_copy(&copy[i], &given[i]);
+}
+
+/* Declarations belong to addresses, and keep() may have copied the kind and its tables. */
+static void declarations_keep(const Adopted *kept, const Adopted *draft, const Variant *given, Shape shape)
+{
+    declared_copy(&kept->copy.variant, given);
+    for (size_t i = 0; given->params && given->params[i].type; i++)
+        declared_copy(&kept->copy.variant.params[i], &given->params[i]);
+    if (shape == OF_METRIC) cases_keep(kept->copy.metric.names, draft->copy.metric.names);
+    if (shape != OF_PROTOCOL) return;
+    cases_keep(kept->copy.protocol.counters, draft->copy.protocol.counters);
+    cases_keep(kept->copy.protocol.values, draft->copy.protocol.values);
+}
+
 const Variant *descriptor_adopt(const char *section, const Variant *given, unsigned contract, GError **error)
 {
     Shape shape = (Shape)(category_of(section) - categories);       /* both have the same order */
@@ -203,6 +223,7 @@ const Variant *descriptor_adopt(const char *section, const Variant *given, unsig
     }
     G_LOCK(adopted);
     const Adopted *kept = keep(&draft, shape);
+    declarations_keep(kept, &draft, given, shape);
     G_UNLOCK(adopted);
     return &kept->copy.variant;
 }

@@ -4,6 +4,7 @@
 #include <dlfcn.h>
 #include <string.h>
 
+#include "core/declared.h"
 #include "core/error.h"
 #include "registry.h"
 #include "registry/descriptors.h"
@@ -126,7 +127,7 @@ bool registry_add_kind(void *library, const char *section, const Variant *given,
 bool registry_add_plugin(void *library, GError **error)
 {
     const unsigned *contract = dlsym(library, "banyan_contract");
-    if (!contract_check(contract, error)) return false;
+    if (!contract_check(contract, error) || !declared_names_check(error)) return false;
     unsigned count = 0;
     for (const Category *category = categories; category->name; category++) {
         g_autofree char *symbol = g_strconcat("banyan_", category->name, NULL);

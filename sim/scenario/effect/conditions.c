@@ -139,3 +139,13 @@ bool condition_holds(const Subject *subject, const char *when)
     }
     return any;
 }
+
+bool part_has_trait(const Scenario *scenario, const Part *part, Trait trait)
+{
+    Subject subject = { .scenario = scenario, .part = part };
+    if (part == &scenario->overlay) subject_unnamed(scenario, "overlay", &subject);
+    const KindTrait *row;
+    for (unsigned i = 0; (row = kind_trait(part->variant, i)); i++)
+        if (row->trait == trait && (!row->when || condition_holds(&subject, row->when))) return true;
+    return false;
+}

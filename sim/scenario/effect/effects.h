@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Finds the lines of a scenario that have no effect in any variant and at any point of the sweep. */
 #pragma once
+#include "core/declared.h"
 #include "scenario/ini.h"
 
 /* Adds a warning for each such line.  `settings` has the merged sections (Ini *) of each scenario of the plan, which
@@ -25,6 +26,9 @@ typedef struct {
 /* conditions.c */
 Setting subject_setting(const Subject *subject, const char *key);
 bool condition_holds(const Subject *subject, const char *when);
+
+/* True if the kind of a section has the trait (core/facts.h) with the values of this section. */
+bool part_has_trait(const Scenario *scenario, const Part *part, Trait trait);
 
 /* Describes a section of the type `section`, such as "network", that has no name.  False if there is no such type. */
 bool subject_unnamed(const Scenario *scenario, const char *section, Subject *subject);

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/declared.h"
+
+#include <string.h>
+
+#include "core/error.h"
+
+static GHashTable *rows_of[DECLARED_SORTS];     /* each maps an owner to a GPtrArray of rows */
+static GError *first_fault;
+
+static void add(DeclaredSort sort, const void *owner, const void *row)
+{
+    if (!rows_of[sort]) rows_of[sort] = g_hash_table_new(NULL, NULL);
+    if (!g_hash_table_contains(rows_of[sort], owner))
+        g_hash_table_insert(rows_of[sort], (gpointer)owner, g_ptr_array_new());
+    g_ptr_array_add(g_hash_table_lookup(rows_of[sort], owner), (gpointer)row);
+}
+
+const void *declared_row(DeclaredSort sort, const void *owner, unsigned i)
+{
+    const GPtrArray *rows = rows_of[sort] ? g_hash_table_lookup(rows_of[sort], owner) : NULL;
+    return rows && i < rows->len ? rows->pdata[i] : NULL;
+}
+
+void declared_copy(const void *copy, const void *original)
+{
+    const void *row;
+    for (DeclaredSort sort = 0; sort < DECLARED_SORTS && copy != original; sort++)
+        for (unsigned i = 0; (row = declared_row(sort, original, i)); i++) add(sort, copy, row);
+}
+
+static void unknown(const char *macro, const char *noun, const char *name)
+{
+    if (first_fault) return;
+    error_set(&first_fault, SIM_ERROR_UNKNOWN, "%s names the %s '%s', which is not in its table; correct the name",
+              macro, noun, name);
+}
+
+bool declared_names_check(GError **error)
+{
+    if (!first_fault) return true;
+    g_propagate_error(error, g_steal_pointer(&first_fault));
+    return false;
+}
+
+void declared_for_keys(DeclaredSort sort, const Param *params, const char *keys, const void *row)
+{
+    g_auto(GStrv) names = g_strsplit(keys && *keys ? keys : " ", " ", -1);
+    for (char **name = names; *name; name++) {
+        const Param *param = params_find(params, *name);
+        if (param) add(sort, param, row);
+        else unknown(sort == DECLARED_FACT ? "KEY_FACTS" : "KEY_CONDITIONS", "key", *name);
+    }
+}
+
+void key_facts_add(const Param *params, const KeyFact *rows, size_t count)
+{
+    for (size_t i = 0; i < count; i++) declared_for_keys(DECLARED_FACT, params, rows[i].keys, &rows[i]);
+}
+
+void metric_cases_add(const MetricName *names, const MetricCases *rows, size_t count)
+{
+    for (const MetricCases *row = rows; row < rows + count; row++) {
+        g_auto(GStrv) metrics = g_strsplit(row->metrics && *row->metrics ? row->metrics : " ", " ", -1);
+        for (char **name = metrics; *name; name++) {
+            const MetricName *metric = names;
+            while (metric->name && strcmp(metric->name, *name) != 0) metric++;
+            if (metric->name) add(DECLARED_CASES, metric, row);
+            else unknown("METRIC_CASES", "metric", *name);
+        }
+    }
+}
+
+void kind_traits_add(const Variant *kind, const KindTrait *rows, size_t count)
+{
+    for (size_t i = 0; i < count; i++) add(DECLARED_TRAIT, kind, &rows[i]);
+}
+
+const KeyFact *key_fact(const Param *param, unsigned i) { return declared_row(DECLARED_FACT, param, i); }
+const MetricCases *metric_cases(const MetricName *metric) { return declared_row(DECLARED_CASES, metric, 0); }
+const KindTrait *kind_trait(const Variant *kind, unsigned i) { return declared_row(DECLARED_TRAIT, kind, i); }
+
+static const KeyFact *fact_find(const Param *param, KeyFactKind fact)
+{
+    const KeyFact *row;
+    for (unsigned i = 0; (row = key_fact(param, i)); i++)
+        if (row->fact == fact) return row;
+    return NULL;
+}
+
+bool key_is(const Param *param, KeyFactKind fact) { return fact_find(param, fact) != NULL; }
+
+const char *key_fact_value(const Param *param, KeyFactKind fact)
+{
+    const KeyFact *row = fact_find(param, fact);
+    return row ? row->value : NULL;
+}

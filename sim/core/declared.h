@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Looks up what core/facts.h and core/condition.h declare.  Declarations are made before main(), or while a plug-in is
+ * loaded; afterwards any thread may read them. */
+#pragma once
+#include "core/facts.h"
+
+/* `param` is an element of the table that the declaration names. */
+bool key_is(const Param *param, KeyFactKind fact);
+
+/* Returns the value of a fact, such as the one that lifts a capacity; NULL if the key does not have the fact. */
+const char *key_fact_value(const Param *param, KeyFactKind fact);
+
+/* Returns fact number i of a key; NULL after the last. */
+const KeyFact *key_fact(const Param *param, unsigned i);
+
+/* Returns which cases a metric counts; NULL if it counts all. */
+const MetricCases *metric_cases(const MetricName *metric);
+
+/* Returns trait number i of a kind; NULL after the last.  part_has_trait() also tests its condition. */
+const KindTrait *kind_trait(const Variant *kind, unsigned i);
+
+/* ---- for condition.c and the loader of plug-ins ---- */
+
+typedef enum { DECLARED_CONDITION, DECLARED_FACT, DECLARED_CASES, DECLARED_TRAIT, DECLARED_SORTS } DeclaredSort;
+
+/* Gives `row` to each of `keys`, whose names are separated by blanks. */
+void declared_for_keys(DeclaredSort sort, const Param *params, const char *keys, const void *row);
+
+/* Returns row number i of a Param, MetricName or Variant; NULL after the last. */
+const void *declared_row(DeclaredSort sort, const void *owner, unsigned i);
+
+/* Gives a copy of a Param, MetricName or Variant the declarations of the original. */
+void declared_copy(const void *copy, const void *original);
+
+/* Fails if a declaration since the last call named a key or metric that its table does not have. */
+bool declared_names_check(GError **error);

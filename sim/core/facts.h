@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Facts about keys, metrics and kinds.  Each stands below the table or kind that it describes, in the same file:
+ *
+ *     KEY_FACTS(params,
+ *         { "heartbeat refresh", KEY_PERIOD, NULL },
+ *         { "queue", KEY_CAPACITY, "unlimited" })
+ *     METRIC_CASES(names, { "repair_ms", "repaired_share", 1, "Time to repair counts only the finished repairs." })
+ *     KIND_TRAITS(failure_flap, { TRAIT_KEEPS_STRIKING, "until is not set" })
+ *
+ * A plug-in with a wrong declaration is refused when it is loaded.  core/condition.h says when a key has an effect. */
+#pragma once
+#include "core/metric_name.h"
+#include "core/variant.h"
+
+/* Only the facts that mention `value` have one.  It is written as in a scenario.  New facts come at the end. */
+typedef enum {
+    KEY_PERIOD = 1,             /* the period of a timer that repeats; it counts in the estimate, and is at least 1 µs */
+    KEY_CAPACITY,               /* a limit that can cost deliveries; `value` lifts it */
+    KEY_ASSUMPTION,             /* an assumption of the model, which users seldom think about */
+    KEY_NEVER_VARIED,           /* `banyan sensitivity` leaves it alone */
+    KEY_VARIED_IF_WRITTEN,      /* `banyan sensitivity` changes it only if the scenario has it */
+    KEY_TRY,                    /* `value` is worth a try if the key is 0, off or unlimited */
+    KEY_MAY_DIFFER,             /* nodes may have different values */
+    KEY_MAY_NOT_DIFFER,         /* all nodes need the same value */
+} KeyFactKind;
+
+typedef struct {
+    const char *keys;           /* names of keys, separated by blanks */
+    KeyFactKind fact;
+    const char *value;
+} KeyFact;
+
+/* Metrics that count only some cases, such as the latency of the nodes that were reached. */
+typedef struct {
+    const char *metrics;        /* names of metrics, separated by blanks */
+    const char *share;          /* the metric that gives the share of the cases that count */
+    double enough;              /* with a smaller share, reports print the caveat */
+    const char *caveat;         /* one sentence, with a full stop */
+} MetricCases;
+
+/* New traits come at the end. */
+typedef enum {
+    /* overlays */
+    TRAIT_NOT_RANDOM = 1,       /* every seed gives the same links */
+    TRAIT_ONE_COMPONENT,        /* there is always a path between any two nodes */
+    TRAIT_NO_CHOICE_OF_TREE,    /* a protocol that needs a tree cannot choose among several */
+    TRAIT_SEVERAL_TREES,        /* it consists of several trees */
+    TRAIT_COORDINATES,          /* it gives the nodes positions */
+    /* failures */
+    TRAIT_DELAYS,               /* it delays messages */
+    TRAIT_KEEPS_STRIKING,       /* it hits again and again, so there is no single moment to recover from */
+} Trait;
+
+typedef struct {
+    Trait trait;
+    const char *when;           /* a condition as in core/condition.h; NULL: always */
+} KindTrait;
+
+/* A table or kind may have several of these declarations. */
+#define KEY_FACTS(params, ...) FACTS_DECLARE(KeyFact, key_facts_add, params, __VA_ARGS__)
+#define METRIC_CASES(names, ...) FACTS_DECLARE(MetricCases, metric_cases_add, names, __VA_ARGS__)
+#define KIND_TRAITS(kind, ...) FACTS_DECLARE(KindTrait, kind_traits_add, &(kind).variant, __VA_ARGS__)
+
+#define FACTS_DECLARE(Row, add, owner, ...) \
+    static __attribute__((constructor)) void G_PASTE(facts_of_line_, __LINE__)(void) \
+    { \
+        static const Row rows[] = { __VA_ARGS__ }; \
+        add(owner, rows, G_N_ELEMENTS(rows)); \
+    }
+
+/* Called by the macros. */
+void key_facts_add(const Param *params, const KeyFact *rows, size_t count);
+void metric_cases_add(const MetricName *names, const MetricCases *rows, size_t count);
+void kind_traits_add(const Variant *kind, const KindTrait *rows, size_t count);
