@@ -19,9 +19,11 @@ typedef enum {
     KEY_ASSUMPTION,             /* an assumption of the model, which users seldom think about */
     KEY_NEVER_VARIED,           /* `banyan sensitivity` leaves it alone */
     KEY_VARIED_IF_WRITTEN,      /* `banyan sensitivity` changes it only if the scenario has it */
-    KEY_TRY,                    /* `value` is worth a try if the key is 0, off or unlimited */
+    KEY_TRY,                    /* `value` is worth a try if the key is 0, off or unlimited; of a choice, only the
+                                 * values of these facts are tried */
     KEY_MAY_DIFFER,             /* nodes may have different values */
     KEY_MAY_NOT_DIFFER,         /* all nodes need the same value */
+    KEY_ONLY_RAISED,            /* `banyan sensitivity` doubles it, and does not halve it */
 } KeyFactKind;
 
 typedef struct {

@@ -6,6 +6,7 @@
  * times the mean session time, for any distribution of the session time (M/G/infinity).  If all nodes are up, an
  * arriving node is rejected and counted. */
 #include "core/condition.h"
+#include "core/facts.h"
 #include "core/residual.h"
 #include "failure/failure.h"
 
@@ -40,6 +41,8 @@ static const Param params[] = {
 };
 
 KEY_CONDITIONS(params, { "graceful", "the overlay is live or overlay.detector != connection" })
+
+KEY_FACTS(params, { "pattern begin", KEY_ASSUMPTION, NULL })
 
 static void check(void *data, const Keys *keys)
 {

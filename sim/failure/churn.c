@@ -6,6 +6,7 @@
  * In steady state, a node is up at the start with probability E[session] / (E[session] + E[downtime]).  Its first
  * session or downtime began before the start, so only the rest of it is planned (core/residual.h). */
 #include "core/condition.h"
+#include "core/facts.h"
 #include "core/parallel.h"
 #include "core/residual.h"
 #include "dataset/trace.h"
@@ -55,6 +56,8 @@ static const Param params[] = {
 };
 
 KEY_CONDITIONS(params, { "graceful", "the overlay is live or overlay.detector != connection" })
+
+KEY_FACTS(params, { "format origin", KEY_NEVER_VARIED, NULL }, { "begin mapping", KEY_ASSUMPTION, NULL })
 
 static const char *const distribution_keys[] = { "session", "downtime", "begin", NULL };
 static const char *const trace_keys[] = { "format", "origin", "window", "speed", "mapping", NULL };

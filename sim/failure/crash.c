@@ -2,6 +2,7 @@
 /* Nodes crash: they stop without notifying their neighbors, and can restart later.
  * world/availability.c simulates the crash itself. */
 #include "core/condition.h"
+#include "core/facts.h"
 #include "failure/weights.h"
 
 typedef struct {
@@ -32,6 +33,8 @@ static const Param params[] = {
 };
 
 KEY_CONDITIONS(params, { "pick", "weight is set and overlay.weights is set" })
+
+KEY_FACTS(params, { "spare", KEY_NEVER_VARIED, NULL }, { "pick", KEY_ASSUMPTION, NULL })
 
 static void check(void *config, const Keys *keys)
 {

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/condition.h"
+#include "core/facts.h"
 #include "failure/live.h"
 
 typedef enum { EFFECT_CRASH, EFFECT_ISOLATE } Effect;
@@ -41,6 +42,8 @@ static const Param params[] = {
 KEY_CONDITIONS(params,
     { "x", "the nodes have coordinates" },
     { "place", "the places of the nodes have names" })
+
+KEY_FACTS(params, { "x y below effect", KEY_NEVER_VARIED, NULL })
 
 static void check(void *data, const Keys *keys)
 {

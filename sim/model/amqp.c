@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/condition.h"
+#include "core/facts.h"
 #include "ipc/amqp/amqp_topology.h"
 #include "ipc/amqp/broker.h"
 #include "model/model.h"
@@ -37,6 +38,8 @@ static const Param broker_params[] = {
 
 KEY_CONDITIONS(broker_params, { "port", "socket-client.address is set" })
 
+KEY_FACTS(broker_params, { "node port protocol", KEY_NEVER_VARIED, NULL })
+
 typedef struct { int type; bool durable, auto_delete; char *alternate; } ExchangeConfig;
 
 static const Param exchange_params[] = {
@@ -50,6 +53,8 @@ static const Param exchange_params[] = {
       "BROKER.EXCHANGE for messages without a matching binding", NULL },
     PARAM_END
 };
+
+KEY_FACTS(exchange_params, { "type", KEY_NEVER_VARIED, NULL })
 
 typedef struct {
     AmqpQueueSettings settings;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/condition.h"
+#include "core/facts.h"
 #include "ipc/queue/mq.h"
 #include "ipc/queue/queue_port.h"
 #include "model/model.h"
@@ -38,6 +39,8 @@ static const Param manager_params[] = {
     PARAM_END
 };
 
+KEY_FACTS(manager_params, { "node", KEY_NEVER_VARIED, NULL })
+
 static const Param queue_params[] = {
     { "usage", PARAM_CHOICE, offsetof(MqQueueConfig, set.transmission), "normal", 0, 0,
       "xmit: a transmission queue, which stores messages for another manager", "normal|xmit" },
@@ -66,6 +69,8 @@ static const Param queue_params[] = {
 
 KEY_CONDITIONS(queue_params,
     { "maxdepth order backout-threshold backout-queue", "remote is not set and alias is not set" })
+
+KEY_FACTS(queue_params, { "usage", KEY_NEVER_VARIED, NULL })
 
 static const Param channel_params[] = {
     { "from", PARAM_TEXT, offsetof(MqChannelConfig, from), NULL, 0, 0, "sending [qmgr]", NULL },

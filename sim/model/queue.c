@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* [queue NAME]: message queues on nodes. */
+#include "core/facts.h"
 #include "ipc/queue/queue_port.h"
 
 #include <string.h>
@@ -31,6 +32,8 @@ static const Param params[] = {
     MODEL_ROUTE(Config, route),
     PARAM_END
 };
+
+KEY_FACTS(params, { "node", KEY_NEVER_VARIED, NULL })
 
 static void check_config(void *data, const Keys *keys)
 {

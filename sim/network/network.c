@@ -2,6 +2,7 @@
 #include "network/network.h"
 
 #include "core/condition.h"
+#include "core/facts.h"
 
 #define KEY(field) offsetof(NetworkSettings, field)
 
@@ -73,6 +74,14 @@ KEY_CONDITIONS(network_params,
       "a section has route = overlay and the overlay is static and overlay.kind != complete" },
     { "convergence", "heal = yes" },
     { "seed", "the network is random" })
+
+KEY_FACTS(network_params,
+    { "seed", KEY_NEVER_VARIED, NULL },
+    { "placement asymmetric connection-timeout reorder sharing", KEY_ASSUMPTION, NULL },
+    { "loss", KEY_TRY, "1 %" },
+    { "jitter", KEY_TRY, "uniform(0 ms, 10 ms)" },
+    { "upload download", KEY_TRY, "100 Mbit/s" },
+    { "processing", KEY_TRY, "100 us" })
 
 /* Places each node at random.  Each node has its own random numbers, so additional nodes do not move the others. */
 static void place_random(const Network *network, const void *config, const NetworkScope *scope, uint32_t *out)

@@ -5,6 +5,7 @@
 
 #include "core/compare.h"
 #include "core/condition.h"
+#include "core/facts.h"
 #include "core/table/sheet.h"
 #include "network/network.h"
 
@@ -89,6 +90,8 @@ const Param link_params[] = {
 };
 
 KEY_CONDITIONS(link_params, { "mtu", "loss is set or bandwidth is set and network.header is set" })
+
+KEY_FACTS(link_params, { "latency loss bandwidth mtu", KEY_VARIED_IF_WRITTEN, NULL })
 
 /* Sets the latency of one direction.  Changes its entry in `network`, or appends a new entry to `more`. */
 static void override(const NetworkSettings *network, GArray *more, NodeId from, NodeId to, SimTime ns)

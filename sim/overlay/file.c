@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <string.h>
 
+#include "core/facts.h"
 #include "graph/analyse.h"
 #include "graph/format/load.h"
 #include "overlay/overlay.h"
@@ -20,6 +21,8 @@ static const Param params[] = {
       "format of the file; auto: detect it from the name and the first lines", TOPOLOGY_FORMATS },
     PARAM_END
 };
+
+KEY_FACTS(params, { "format", KEY_NEVER_VARIED, NULL })
 
 /* Reports an error if the graph has several components, unless the scenario allows this.  Without this check,
  * every run would report the error. */

@@ -19,6 +19,7 @@
  *
  * Source: J. Leitao, J. Pereira, L. Rodrigues, "HyParView: a membership protocol for reliable gossip-based broadcast",
  * DSN 2007. */
+#include "core/facts.h"
 #include "core/memory.h"
 #include "overlay/overlay.h"
 
@@ -59,6 +60,8 @@ static const Param params[] = {
       "which mends a split overlay; off: no beacons", NULL },
     PARAM_END
 };
+
+KEY_FACTS(params, { "contact", KEY_NEVER_VARIED, NULL })
 
 typedef struct {
     NodeId *passive;            /* passive view; this list and the next two are directly after this struct in memory */

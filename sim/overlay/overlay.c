@@ -4,6 +4,7 @@
 #include <stdarg.h>
 
 #include "core/condition.h"
+#include "core/facts.h"
 #include "graph/tree.h"
 
 #define DETECTOR(field) offsetof(OverlaySettings, detector) + offsetof(DetectorSettings, field)
@@ -57,6 +58,8 @@ KEY_CONDITIONS(overlay_params,
     { "detector-missed", "detector = heartbeat" },
     { "detector-timeout detector-indirect detector-probe detector-suspicion detector-gossip detector-piggyback",
       "detector = swim" })
+
+KEY_FACTS(overlay_params, { "disconnected seed", KEY_NEVER_VARIED, NULL }, { "detector", KEY_ASSUMPTION, NULL })
 
 Topology *overlay_new(const Overlay *overlay, const void *config, const OverlayScope *scope, GError **error)
 {

@@ -13,6 +13,7 @@
 #include <math.h>
 
 #include "core/condition.h"
+#include "core/facts.h"
 #include "core/memory.h"
 #include "protocol/window.h"
 
@@ -53,6 +54,8 @@ static const Param params[] = {
 KEY_CONDITIONS(params,
     { "interval clock keep", "mode != push or infect = forever" },
     { "infect rounds", "mode != pull" })
+
+KEY_FACTS(params, { "clock distinct", KEY_ASSUMPTION, NULL })
 
 typedef struct {
     Window window;              /* stored publications */

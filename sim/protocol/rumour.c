@@ -12,6 +12,7 @@
  * one of them needed it.
  *
  * Source: A. Demers et al., "Epidemic algorithms for replicated database maintenance", PODC 1987, section 1.4. */
+#include "core/facts.h"
 #include "core/memory.h"
 #include "protocol/protocol.h"
 
@@ -46,6 +47,8 @@ static const Param params[] = {
       "yes: the rounds of all nodes begin at the same times; no: each node begins at a random time", NULL },
     PARAM_END
 };
+
+KEY_FACTS(params, { "synchronous", KEY_ASSUMPTION, NULL })
 
 /* A publication that this node still spreads. */
 typedef struct {

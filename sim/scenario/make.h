@@ -6,6 +6,9 @@
 
 Parts *parts_new(Faults *faults);       /* `faults` must stay valid until the last call of part_fill() */
 
+/* Sends later errors to `faults`.  A section with an error is then checked again, and reports it again. */
+void parts_report_to(Parts *parts, Faults *faults);
+
 /* The place where part_fill() finds the values.  Usually these are all keys of a section, and `call` is NULL.  But the
  * values can also be the arguments of one key: for latency = matrix(FILE, ms), `call` is "latency" and `inner` is
  * "FILE, ms". */

@@ -40,6 +40,14 @@ void parts_free(Parts *parts)
     g_free(parts);
 }
 
+static gboolean has_failed(gpointer id, gpointer made, gpointer unused) { return !((const Part *)made)->config; }
+
+void parts_report_to(Parts *parts, Faults *faults)
+{
+    g_hash_table_foreach_remove(parts->made, has_failed, NULL);
+    parts->faults = faults;
+}
+
 static void identify_keys(GString *id, const Param *params, const Keys *keys)
 {
     for (const Param *p = params; p && p->type; p++) {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/condition.h"
+#include "core/facts.h"
 #include "core/suggest.h"
 
 #define LONGEST_TIME 0x1p63         /* limit of SimTime, ns */
@@ -57,6 +58,12 @@ KEY_CONDITIONS(settings_params,
     { "transport agents", "run-on = sockets" },
     { "strict-rfc", "the scenario has a [zmq] section" })
 
+KEY_FACTS(settings_params,
+    { "seed replications first-replication precision replications-max duration warmup run-on transport agents",
+      KEY_NEVER_VARIED, NULL },
+    { "drain", KEY_ONLY_RAISED, NULL },
+    { "drain strict-rfc", KEY_ASSUMPTION, NULL })
+
 bool settings_are_common(const char *key)
 {
     static const char *const common[] = {
@@ -97,6 +104,8 @@ KEY_CONDITIONS(record_params,
     { "stress", "the network has routers" },
     { "deliveries stretch", "the scenario has publications" })
 
+KEY_FACTS(record_params, { "deliveries stretch stress series sequence", KEY_NEVER_VARIED, NULL })
+
 const Param protocol_params[] = {
     { "over", PARAM_CHOICE, offsetof(ProtocolSettings, over), "datagram", 0, 0,
       "what carries the messages; connection: like TCP or QUIC, with a queue for each neighbor, equal shares of the "
@@ -131,6 +140,11 @@ KEY_CONDITIONS(protocol_params,
     { "over-retry", "over = rpc|queue" },
     { "over-persistent", "over = queue" })
 
+KEY_FACTS(protocol_params,
+    { "over over-start over-idle over-congestion", KEY_ASSUMPTION, NULL },
+    { "over", KEY_TRY, "datagram" },
+    { "over", KEY_TRY, "connection" })
+
 const Param group_params[] = {
     { "members", PARAM_MEMBERS, offsetof(Group, members), NULL, 0, 0,
       "nodes that receive publications to the group", NULL },
@@ -146,6 +160,8 @@ const Param group_params[] = {
 };
 
 KEY_CONDITIONS(group_params, { "overlay", "the overlay is static and overlay.kind != complete" })
+
+KEY_FACTS(group_params, { "overlay", KEY_VARIED_IF_WRITTEN, NULL })
 
 const Param expect_params[] = {
     { "metric", PARAM_TEXT, offsetof(Expect, metric), NULL, 0, 0, "metric to check", NULL },

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes publish messages to a group or to all nodes. */
 #include "core/condition.h"
+#include "core/facts.h"
 #include "workload/packets.h"
 #include "workload/topics.h"
 
@@ -42,6 +43,11 @@ static const Param params[] = {
 };
 
 KEY_CONDITIONS(params, { "to-topics", "the group has topics" })
+
+KEY_FACTS(params,
+    { "publications", KEY_NEVER_VARIED, NULL },
+    { "packets packet-groups needed to-topics", KEY_VARIED_IF_WRITTEN, NULL },
+    { "source size interval", KEY_ASSUMPTION, NULL })
 
 static void check(void *data, const Keys *keys)
 {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The keys of GossipSub, and its presets. */
 #include "core/condition.h"
+#include "core/facts.h"
 #include "core/preset.h"
 #include "core/warning.h"
 #include "protocol/gossipsub/config.h"
@@ -168,6 +169,15 @@ KEY_CONDITIONS(gossipsub_params,
     { "p6-weight p6-threshold", "same-address is set" },
     { "same-address p6-threshold", "p6-weight is set" },
     { "p7-decay p7-threshold iwant-followup", "p7-weight is set" })
+
+KEY_FACTS(gossipsub_params,
+    { "real-sizes", KEY_ASSUMPTION, NULL },
+    { "validation", KEY_TRY, "20 ms" },
+    { "d-score gossip-threshold publish-threshold graylist-threshold opportunistic-threshold "
+      "opportunistic-heartbeats opportunistic-peers score-interval score-zero score-retain topic-weight topic-cap "
+      "score-many-topics p1-weight p1-quantum p1-cap p2-weight p2-decay p2-cap p3-weight p3-decay p3-cap "
+      "p3-threshold p3-window p3-activation p3b-weight p3b-decay p4-weight p4-decay p6-weight p6-threshold "
+      "p7-weight p7-decay p7-threshold iwant-followup", KEY_VARIED_IF_WRITTEN, NULL })
 
 #define WIRE "subscribe = 0 s, real-sizes = yes, d-out = 2, idontwant = yes"
 #define LIMITS "ihave-messages = 10, ihave-ids = 5000, iwant-answers = 3"

@@ -6,6 +6,7 @@
 #include <math.h>
 
 #include "core/condition.h"
+#include "core/facts.h"
 #include "graph/tree.h"
 #include "protocol/measured.h"
 #include "protocol/tree/tree.h"
@@ -52,6 +53,8 @@ KEY_CONDITIONS(params,
     { "retry", "repair != none or recover = yes" },
     { "improve", "join = latency" },
     { "buffer", "recover = yes" })
+
+KEY_FACTS(params, { "clock", KEY_ASSUMPTION, NULL })
 
 static void check(void *data, const Keys *keys)
 {
