@@ -3,9 +3,11 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/metric_since.h"
 #include "core/units.h"
 #include "report/export.h"
 #include "report/sweep.h"
+#include "scenario/metrics.h"
 
 /* True if a spreadsheet would calculate the text as a formula.  A number such as "-1" is not a formula. */
 static bool is_formula(const char *text)
@@ -134,30 +136,46 @@ char *export_quantiles(const Samples *samples)
 
 /* ---- runs ---- */
 
-/* The values of a metric that are not written yet. */
-typedef struct { const Sample *next; guint count; bool shown; } MetricRest;
+/* The column of a metric, with its values that are not written yet. */
+typedef struct { guint metric; const char *since; const Sample *next; guint count; } MetricColumn;
+
+static int by_release(const void *a, const void *b)
+{
+    const MetricColumn *x = a, *y = b;
+    int order = strverscmp(x->since, y->since);
+    return order ? order : (x->metric > y->metric) - (x->metric < y->metric);
+}
+
+/* Returns an array of MetricColumn.  What a release has added comes after all that earlier releases had. */
+static GArray *columns_of(const Samples *samples)
+{
+    GArray *columns = g_array_new(FALSE, FALSE, sizeof(MetricColumn));
+    for (guint m = 0; m < samples->metrics->len; m++) {
+        MetricColumn column = { .metric = m, .since = metric_since(metric_find(samples_metric(samples, m))) };
+        if (!samples_measures_machine(samples_metric(samples, m))) g_array_append_val(columns, column);
+    }
+    g_array_sort(columns, by_release);
+    return columns;
+}
 
 /* Writes one line for each replication of a variant at a sweep point.  Skips replications without results. */
-static void write_runs(const Samples *samples, guint variant, guint point, GString *out)
+static void write_runs(const Samples *samples, guint variant, guint point, GArray *columns, GString *out)
 {
-    guint columns = samples->metrics->len;
-    g_autofree MetricRest *rest = g_new(MetricRest, columns + 1);
-    for (guint m = 0; m < columns; m++) {
-        rest[m].next = samples_of(samples, variant, point, m, &rest[m].count);
-        rest[m].shown = !samples_measures_machine(samples_metric(samples, m));
-    }
+    MetricColumn *all = (MetricColumn *)(void *)columns->data;
+    for (guint i = 0; i < columns->len; i++)
+        all[i].next = samples_of(samples, variant, point, all[i].metric, &all[i].count);
     for (;;) {
         uint64_t replication = UINT64_MAX;
-        for (guint m = 0; m < columns; m++)
-            if (rest[m].count) replication = MIN(replication, rest[m].next->replication);
+        for (guint i = 0; i < columns->len; i++)
+            if (all[i].count) replication = MIN(replication, all[i].next->replication);
         if (replication == UINT64_MAX) return;
         add_text(out, samples_variant(samples, variant));
         for (guint i = 0; i < samples->keys->len; i++) add_text(out, sweep_value(samples, point, i)->raw);
         g_string_append_printf(out, ",%u", (uint32_t)replication);
-        for (MetricRest *r = rest; r < rest + columns; r++) {
+        for (MetricColumn *c = all; c < all + columns->len; c++) {
             double value = NAN;
-            for (; r->count && r->next->replication == replication; r->count--) value = (r->next++)->value;
-            if (r->shown) add_value(out, value);
+            for (; c->count && c->next->replication == replication; c->count--) value = (c->next++)->value;
+            add_value(out, value);
         }
         g_string_append_c(out, '\n');
     }
@@ -165,13 +183,14 @@ static void write_runs(const Samples *samples, guint variant, guint point, GStri
 
 char *export_runs(const Samples *samples)
 {
+    g_autoptr(GArray) columns = columns_of(samples);
     GString *out = g_string_new("variant");
     for (guint i = 0; i < samples->keys->len; i++) add_text(out, sweep_key(samples, i)->key);
     g_string_append(out, ",replication");
-    for (guint m = 0; m < samples->metrics->len; m++)
-        if (!samples_measures_machine(samples_metric(samples, m))) add_text(out, samples_metric(samples, m));
+    for (guint i = 0; i < columns->len; i++)
+        add_text(out, samples_metric(samples, g_array_index(columns, MetricColumn, i).metric));
     g_string_append_c(out, '\n');
     for (guint v = 0; v < samples->variants->len; v++)
-        for (guint p = 0; p < samples->points->len; p++) write_runs(samples, v, p, out);
+        for (guint p = 0; p < samples->points->len; p++) write_runs(samples, v, p, columns, out);
     return g_string_free(out, FALSE);
 }

@@ -7,6 +7,7 @@
 
 #include "cli/cli.h"
 #include "cli/words.h"
+#include "core/metric_since.h"
 #include "registry.h"
 #include "scenario/metrics.h"
 #include "scenario/sections.h"
@@ -146,6 +147,23 @@ static void names_of_a_release_still_exist(gconstpointer file)
     }
 }
 
+/* Without METRICS_SINCE, the column of a new metric would move the columns of a release. */
+static void new_metrics_name_their_release(gconstpointer version)
+{
+    g_autofree char *file = g_build_filename("tests/released", version, "names.tsv", NULL), *released = NULL;
+    g_assert_true(g_file_get_contents(file, &released, NULL, NULL));
+    g_autoptr(GPtrArray) declared = metrics_declared(true);
+    for (guint i = 0; i < declared->len; i++) {
+        const MetricName *metric = declared->pdata[i];
+        g_autofree char *line = g_strdup_printf("\nmetric\t%s\t", metric->name);
+        bool had = strstr(released, line) != NULL, later = strverscmp(metric_since(metric), version) > 0;
+        if (had != later) continue;
+        g_test_message("%s %s %s, but METRICS_SINCE says '%s'", (const char *)version, had ? "has" : "lacks",
+                       metric->name, metric_since(metric));
+        g_test_fail();
+    }
+}
+
 int main(int argc, char **argv)
 {
     if (argc == 2 && strcmp(argv[1], "--print") == 0) {
@@ -160,6 +178,9 @@ int main(int argc, char **argv)
         if (g_ascii_isdigit(*version))
             g_test_add_data_func_full(test, g_build_filename("tests/released", version, "names.tsv", NULL),
                                       names_of_a_release_still_exist, g_free);
+        g_autofree char *since = g_strconcat("/released/new-metrics/", version, NULL);
+        if (g_ascii_isdigit(*version) && strverscmp(version, "0.3.0") >= 0)
+            g_test_add_data_func_full(since, g_strdup(version), new_metrics_name_their_release, g_free);
     }
     return g_test_run();
 }
