@@ -48,7 +48,7 @@ shows 0 '^complete$' "the installed headers include only installed headers" alon
 
 notices 'a member in the middle' 'Protocol.shared_size has moved' protocol/protocol.h 's/size_t state_size;/& long x;/'
 notices 'a member in padding' 'Protocol has a new member' protocol/protocol.h 's/bool fixed_overlay;/& bool x;/'
-notices 'a member in an inner struct' 'rounds.latency has moved' metric/metric.h 's/Histogram latency; }/long x; &/'
+notices 'a member in an inner struct' 'weights.reached has moved' metric/metric.h 's/uint64_t reached; *\/. those/long x[2]; &/'
 notices 'a frozen struct that grows' 'Variant is frozen' core/variant.h 's/^} Variant;/long x; &/'
 notices 'a new reason for drops' 'DROP_REASONS has changed' metric/metric.h 's/DROP_CARRIER,/& DROP_X,/'
 notices 'a changed function' 'conflicting types' core/node.h 's/^SimTime node_now/double node_now/'
