@@ -58,17 +58,25 @@ void key_facts_add(const Param *params, const KeyFact *rows, size_t count)
     for (size_t i = 0; i < count; i++) declared_for_keys(DECLARED_FACT, params, rows[i].keys, &rows[i]);
 }
 
+static void add_for_metrics(DeclaredSort sort, const MetricName *table, const char *metrics, const void *row)
+{
+    g_auto(GStrv) names = g_strsplit(metrics && *metrics ? metrics : " ", " ", -1);
+    for (char **name = names; *name; name++) {
+        const MetricName *metric = table;
+        while (metric->name && strcmp(metric->name, *name) != 0) metric++;
+        if (metric->name) add(sort, metric, row);
+        else unknown(sort == DECLARED_CASES ? "METRIC_CASES" : "METRIC_FACTS", "metric", *name);
+    }
+}
+
 void metric_cases_add(const MetricName *names, const MetricCases *rows, size_t count)
 {
-    for (const MetricCases *row = rows; row < rows + count; row++) {
-        g_auto(GStrv) metrics = g_strsplit(row->metrics && *row->metrics ? row->metrics : " ", " ", -1);
-        for (char **name = metrics; *name; name++) {
-            const MetricName *metric = names;
-            while (metric->name && strcmp(metric->name, *name) != 0) metric++;
-            if (metric->name) add(DECLARED_CASES, metric, row);
-            else unknown("METRIC_CASES", "metric", *name);
-        }
-    }
+    for (size_t i = 0; i < count; i++) add_for_metrics(DECLARED_CASES, names, rows[i].metrics, &rows[i]);
+}
+
+void metric_facts_add(const MetricName *names, const MetricFact *rows, size_t count)
+{
+    for (size_t i = 0; i < count; i++) add_for_metrics(DECLARED_METRIC_FACT, names, rows[i].metrics, &rows[i]);
 }
 
 void kind_traits_add(const Variant *kind, const KindTrait *rows, size_t count)
@@ -94,4 +102,12 @@ const char *key_fact_value(const Param *param, KeyFactKind fact)
 {
     const KeyFact *row = fact_find(param, fact);
     return row ? row->value : NULL;
+}
+
+bool metric_is(const MetricName *metric, MetricFactKind fact)
+{
+    const MetricFact *row;
+    for (unsigned i = 0; (row = declared_row(DECLARED_METRIC_FACT, metric, i)); i++)
+        if (row->fact == fact) return true;
+    return false;
 }

@@ -16,12 +16,16 @@ const KeyFact *key_fact(const Param *param, unsigned i);
 /* Returns which cases a metric counts; NULL if it counts all. */
 const MetricCases *metric_cases(const MetricName *metric);
 
+bool metric_is(const MetricName *metric, MetricFactKind fact);
+
 /* Returns trait number i of a kind; NULL after the last.  part_has_trait() also tests its condition. */
 const KindTrait *kind_trait(const Variant *kind, unsigned i);
 
 /* ---- for condition.c and the loader of plug-ins ---- */
 
-typedef enum { DECLARED_CONDITION, DECLARED_FACT, DECLARED_CASES, DECLARED_TRAIT, DECLARED_SORTS } DeclaredSort;
+typedef enum {
+    DECLARED_CONDITION, DECLARED_FACT, DECLARED_CASES, DECLARED_METRIC_FACT, DECLARED_TRAIT, DECLARED_SORTS
+} DeclaredSort;
 
 /* Gives `row` to each of `keys`, whose names are separated by blanks. */
 void declared_for_keys(DeclaredSort sort, const Param *params, const char *keys, const void *row);

@@ -5,16 +5,18 @@
  *         { "heartbeat refresh", KEY_PERIOD, NULL },
  *         { "queue", KEY_CAPACITY, "unlimited" })
  *     METRIC_CASES(names, { "repair_ms", "repaired_share", 1, "Time to repair counts only the finished repairs." })
- *     KIND_TRAITS(failure_flap, { TRAIT_KEEPS_STRIKING, "until is not set" })
+ *     KIND_TRAITS(failure_spike, { TRAIT_DELAYS, NULL }, { TRAIT_KEEPS_STRIKING, "every is set" })
  *
  * A plug-in with a wrong declaration is refused when it is loaded.  core/condition.h says when a key has an effect. */
 #pragma once
 #include "core/metric_name.h"
 #include "core/variant.h"
 
-/* Only the facts that mention `value` have one.  It is written as in a scenario.  New facts come at the end. */
+/* Only the facts that mention `value` have one.  It is written as in a scenario.  New facts come at the end.
+ *
+ * The periods of a failure are the parts of one cycle, such as the time up and the time down.  One may be a rate. */
 typedef enum {
-    KEY_PERIOD = 1,             /* the period of a timer that repeats; it counts in the estimate, and is at least 1 µs */
+    KEY_PERIOD = 1,             /* the period of a timer; it counts in the estimate, and has a limit of 1 µs */
     KEY_CAPACITY,               /* a limit that can cost deliveries; `value` lifts it */
     KEY_ASSUMPTION,             /* an assumption of the model, which users seldom think about */
     KEY_NEVER_VARIED,           /* `banyan sensitivity` leaves it alone */
@@ -24,6 +26,9 @@ typedef enum {
     KEY_MAY_DIFFER,             /* nodes may have different values */
     KEY_MAY_NOT_DIFFER,         /* all nodes need the same value */
     KEY_ONLY_RAISED,            /* `banyan sensitivity` doubles it, and does not halve it */
+    KEY_AMOUNT,                 /* the count or share that a failure hits; in a model: how often its period repeats */
+    KEY_ROUGH_AMOUNT,           /* decides how much a failure hits, but the number differs from run to run */
+    KEY_HEADING,                /* reports call the swept key `value`, a plural such as "nodes crashed" */
 } KeyFactKind;
 
 typedef struct {
@@ -40,15 +45,29 @@ typedef struct {
     const char *caveat;         /* one sentence, with a full stop */
 } MetricCases;
 
+typedef enum {
+    METRIC_OF_TRIALS = 1,       /* a share of trials, from report_ratio(); without a miss, it still has a bound */
+} MetricFactKind;
+
+typedef struct {
+    const char *metrics;        /* names of metrics, separated by blanks */
+    MetricFactKind fact;
+} MetricFact;
+
 /* New traits come at the end. */
 typedef enum {
     /* overlays */
-    TRAIT_NOT_RANDOM = 1,       /* every seed gives the same links */
+    TRAIT_NOT_RANDOM = 1,       /* every seed gives the same links; a failure: if it hits nothing, this is no chance */
     TRAIT_ONE_COMPONENT,        /* there is always a path between any two nodes */
     TRAIT_NO_CHOICE_OF_TREE,    /* a protocol that needs a tree cannot choose among several */
     TRAIT_SEVERAL_TREES,        /* it consists of several trees */
     TRAIT_COORDINATES,          /* it gives the nodes positions */
+    TRAIT_ALL_LINKED,           /* all nodes are neighbors */
+    /* protocols */
+    TRAIT_SOURCE_SENDS_ALL,     /* no node forwards */
     /* failures */
+    TRAIT_HITS_LINKS,           /* it selects links, not nodes */
+    TRAIT_HITS_ALL_AT_ONCE,     /* it hits all its nodes in one step */
     TRAIT_DELAYS,               /* it delays messages */
     TRAIT_KEEPS_STRIKING,       /* it hits again and again, so there is no single moment to recover from */
 } Trait;
@@ -61,6 +80,7 @@ typedef struct {
 /* A table or kind may have several of these declarations. */
 #define KEY_FACTS(params, ...) FACTS_DECLARE(KeyFact, key_facts_add, params, __VA_ARGS__)
 #define METRIC_CASES(names, ...) FACTS_DECLARE(MetricCases, metric_cases_add, names, __VA_ARGS__)
+#define METRIC_FACTS(names, ...) FACTS_DECLARE(MetricFact, metric_facts_add, names, __VA_ARGS__)
 #define KIND_TRAITS(kind, ...) FACTS_DECLARE(KindTrait, kind_traits_add, &(kind).variant, __VA_ARGS__)
 
 #define FACTS_DECLARE(Row, add, owner, ...) \
@@ -73,4 +93,5 @@ typedef struct {
 /* Called by the macros. */
 void key_facts_add(const Param *params, const KeyFact *rows, size_t count);
 void metric_cases_add(const MetricName *names, const MetricCases *rows, size_t count);
+void metric_facts_add(const MetricName *names, const MetricFact *rows, size_t count);
 void kind_traits_add(const Variant *kind, const KindTrait *rows, size_t count);

@@ -44,6 +44,8 @@ KEY_CONDITIONS(params, { "graceful", "the overlay is live or overlay.detector !=
 
 KEY_FACTS(params, { "pattern begin", KEY_ASSUMPTION, NULL })
 
+KEY_FACTS(params, { "rate session", KEY_PERIOD, NULL })
+
 static void check(void *data, const Keys *keys)
 {
     const Config *config = data;
@@ -193,3 +195,5 @@ const Failure failure_arrivals = {
     },
     .plan = plan,
 };
+
+KIND_TRAITS(failure_arrivals, { TRAIT_KEEPS_STRIKING, NULL })

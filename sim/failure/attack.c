@@ -8,6 +8,7 @@
 #include <stdlib.h>
 
 #include "core/condition.h"
+#include "core/facts.h"
 #include "failure/live.h"
 #include "graph/betweenness.h"
 
@@ -42,6 +43,8 @@ static const Param params[] = {
 KEY_CONDITIONS(params,
     { "by adaptive", "overlay.kind != complete" },
     { "every", "count != 1" })
+
+KEY_FACTS(params, { "budget count", KEY_AMOUNT, NULL })
 
 static void check(void *data, const Keys *keys)
 {

@@ -59,6 +59,8 @@ KEY_CONDITIONS(params, { "graceful", "the overlay is live or overlay.detector !=
 
 KEY_FACTS(params, { "format origin", KEY_NEVER_VARIED, NULL }, { "begin mapping", KEY_ASSUMPTION, NULL })
 
+KEY_FACTS(params, { "session downtime", KEY_PERIOD, NULL })
+
 static const char *const distribution_keys[] = { "session", "downtime", "begin", NULL };
 static const char *const trace_keys[] = { "format", "origin", "window", "speed", "mapping", NULL };
 
@@ -270,3 +272,5 @@ const Failure failure_churn = {
     },
     .plan = plan, .up = up,
 };
+
+KIND_TRAITS(failure_churn, { TRAIT_KEEPS_STRIKING, NULL })

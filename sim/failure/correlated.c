@@ -7,6 +7,7 @@
  * Sources: A. Marshall, I. Olkin, "A multivariate exponential distribution", JASA 62, 1967; K. Fleming, 1975 (the beta
  * factor is `common`). */
 #include "core/condition.h"
+#include "core/facts.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -33,6 +34,8 @@ static const Param params[] = {
 };
 
 KEY_CONDITIONS(params, { "hit groups", "common is set" })
+
+KEY_FACTS(params, { "interval", KEY_PERIOD, NULL })
 
 static void check(void *data, const Keys *keys)
 {
@@ -108,3 +111,5 @@ const Failure failure_correlated = {
     },
     .plan = plan,
 };
+
+KIND_TRAITS(failure_correlated, { TRAIT_KEEPS_STRIKING, NULL })

@@ -36,6 +36,12 @@ KEY_CONDITIONS(params, { "pick", "weight is set and overlay.weights is set" })
 
 KEY_FACTS(params, { "spare", KEY_NEVER_VARIED, NULL }, { "pick", KEY_ASSUMPTION, NULL })
 
+KEY_FACTS(params,
+    { "fraction count", KEY_AMOUNT, NULL },
+    { "probability weight", KEY_ROUGH_AMOUNT, NULL },
+    { "fraction count", KEY_HEADING, "nodes crashed" },
+    { "nodes", KEY_HEADING, "crashed node" })
+
 static void check(void *config, const Keys *keys)
 {
     failure_check_one(keys, "fraction probability nodes count weight", "no nodes selected");

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes that delay publications of other nodes before they forward them. */
+#include "core/facts.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -12,6 +13,8 @@ static const Param params[] = {
     FAILURE_COMMON,
     PARAM_END
 };
+
+KEY_FACTS(params, { "fraction count", KEY_AMOUNT, NULL })
 
 static void plan(const void *data, FailureScope *scope)
 {
@@ -30,3 +33,5 @@ const Failure failure_delayer = {
     },
     .plan = plan,
 };
+
+KIND_TRAITS(failure_delayer, { TRAIT_DELAYS, NULL })

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Overlay links fail: messages in both directions are dropped. */
+#include "core/facts.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -18,6 +19,11 @@ static const Param params[] = {
     FAILURE_SPAN(Config),
     PARAM_END
 };
+
+KEY_FACTS(params,
+    { "fraction", KEY_AMOUNT, NULL },
+    { "probability", KEY_ROUGH_AMOUNT, NULL },
+    { "fraction", KEY_HEADING, "links cut" })
 
 static void check(void *data, const Keys *keys)
 {
@@ -79,3 +85,5 @@ const Failure failure_link_cut = {
     },
     .target = FAILURE_LINK, .plan = plan,
 };
+
+KIND_TRAITS(failure_link_cut, { TRAIT_HITS_LINKS, NULL })

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Messages are lost for some time, in addition to the loss of the network. */
+#include "core/facts.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -17,6 +18,8 @@ static const Param params[] = {
     FAILURE_COMMON,
     PARAM_END
 };
+
+KEY_FACTS(params, { "fraction count", KEY_AMOUNT, NULL })
 
 static void check(void *data, const Keys *keys)
 {

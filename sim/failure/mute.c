@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes that receive publications but never forward them. */
+#include "core/facts.h"
 #include "failure/failure.h"
 
 typedef enum { KEEPS_FORWARDED, KEEPS_ALL } Keeps;
@@ -16,6 +17,8 @@ static const Param params[] = {
     FAILURE_COMMON,
     PARAM_END
 };
+
+KEY_FACTS(params, { "fraction count", KEY_AMOUNT, NULL })
 
 static void plan(const void *data, FailureScope *scope)
 {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A network partition: nodes in different parts cannot exchange messages.  An OverSim trace can describe several
  * partitions at different times.  Such a trace calls the parts "node types". */
+#include "core/facts.h"
 #include "failure/failure.h"
 #include "dataset/trace.h"
 
@@ -33,6 +34,8 @@ static const Param params[] = {
     { "speed", PARAM_NUMBER, FIELD(speed), "1", 1e-9, 1e12, "seconds of the trace per second of the run", NULL },
     PARAM_END
 };
+
+KEY_FACTS(params, { "fraction", KEY_AMOUNT, NULL })
 
 static void check_trace(Config *config, const Keys *keys, bool two)
 {
@@ -129,3 +132,5 @@ const Failure failure_partition = {
     },
     .plan = plan,
 };
+
+KIND_TRAITS(failure_partition, { TRAIT_KEEPS_STRIKING, "trace is set" })

@@ -131,3 +131,5 @@ const Failure failure_region = {
     },
     .target = FAILURE_HOST, .plan = plan,
 };
+
+KIND_TRAITS(failure_region, { TRAIT_NOT_RANDOM, NULL })

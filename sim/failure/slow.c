@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes that work slowly: every message to or from them takes longer. */
+#include "core/facts.h"
 #include "failure/failure.h"
 #include "dataset/profile.h"
 
@@ -21,6 +22,8 @@ static const Param params[] = {
     FAILURE_COMMON,
     PARAM_END
 };
+
+KEY_FACTS(params, { "fraction count", KEY_AMOUNT, NULL })
 
 static void check(void *data, const Keys *keys)
 {
@@ -75,3 +78,5 @@ const Failure failure_slow = {
     },
     .plan = plan,
 };
+
+KIND_TRAITS(failure_slow, { TRAIT_DELAYS, NULL })

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes that send spam to their neighbors.  The neighbors count these messages and ignore them. */
+#include "core/facts.h"
 #include "failure/failure.h"
 
 typedef struct {
@@ -16,6 +17,8 @@ static const Param params[] = {
     FAILURE_COMMON,
     PARAM_END
 };
+
+KEY_FACTS(params, { "rate", KEY_PERIOD, NULL }, { "fraction count", KEY_AMOUNT, NULL })
 
 static void check(void *data, const Keys *keys)
 {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The latency of messages increases for some time, once or repeatedly. */
+#include "core/facts.h"
 #include "failure/failure.h"
 #include "dataset/profile.h"
 
@@ -26,6 +27,8 @@ static const Param params[] = {
     FAILURE_COMMON,
     PARAM_END
 };
+
+KEY_FACTS(params, { "every lasting", KEY_PERIOD, NULL }, { "fraction count", KEY_AMOUNT, NULL })
 
 static void load(Config *config, const Keys *keys)
 {
@@ -117,3 +120,8 @@ const Failure failure_spike = {
     },
     .plan = plan,
 };
+
+KIND_TRAITS(failure_spike,
+    { TRAIT_DELAYS, NULL },
+    { TRAIT_HITS_ALL_AT_ONCE, NULL },
+    { TRAIT_KEEPS_STRIKING, "every is set" })

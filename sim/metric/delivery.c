@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Delivery ratios: the share of the members that a publication reaches. */
+#include "core/facts.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -21,6 +22,8 @@ static const MetricName names[] = {
       "publications that were due after the end of the run" },
     METRIC_END
 };
+
+METRIC_FACTS(names, { "delivery_ratio delivery_ratio_stayed delivery_ratio_all atomic_ratio", METRIC_OF_TRIALS })
 
 static void deliveries(const Deliveries *part, Report *out)
 {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Detection: time until neighbors detect a crash, false suspicions, and repairs. */
+#include "core/facts.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -30,6 +31,12 @@ static const MetricName names[] = {
       "bytes that the failure detector sends per node per second" },
     METRIC_END
 };
+
+METRIC_CASES(names,
+    { "detection_ms detection_min_ms detection_max_ms detection_first_ms", "detected_share", 0.9,
+      "Time to detect counts only the crashes that were detected." })
+
+METRIC_FACTS(names, { "detected_share", METRIC_OF_TRIALS })
 
 static void report(const Observation *seen, Report *out)
 {

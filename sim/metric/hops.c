@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Hops: the number of overlay links on the path from the source to a receiver. */
+#include "core/facts.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -9,6 +10,9 @@ static const MetricName names[] = {
       "largest number of overlay hops that a delivery needed" },
     METRIC_END
 };
+
+METRIC_CASES(names,
+    { "hops_mean hops_max", "delivery_ratio", 0.9, "Hops count only the nodes that were reached." })
 
 static void deliveries(const Deliveries *part, Report *out)
 {

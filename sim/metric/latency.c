@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Latency: time from publication to delivery.  Members that were down in between are counted separately. */
+#include "core/facts.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -16,6 +17,10 @@ static const MetricName names[] = {
       "mean time from publication to delivery for members that were down in between" },
     METRIC_END
 };
+
+METRIC_CASES(names,
+    { "latency_mean_ms latency_p50_ms latency_p90_ms latency_p99_ms latency_max_ms", "delivery_ratio", 0.9,
+      "Latency counts only the nodes that were reached." })
 
 static void deliveries(const Deliveries *part, Report *out)
 {

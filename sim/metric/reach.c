@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Reach: time until a publication has reached 50, 90 or 99 % of the members that were up when it was published. */
+#include "core/facts.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -26,6 +27,13 @@ static const MetricName names[] = {
       "share of the publications that reached all members that were up when they were made" },
     METRIC_END
 };
+
+METRIC_CASES(names,
+    { "reach_50_ms", "reach_50_share", 1, "The time to reach 50 % counts only the publications that got so far." },
+    { "reach_90_ms", "reach_90_share", 1, "The time to reach 90 % counts only the publications that got so far." },
+    { "reach_99_ms", "reach_99_share", 1, "The time to reach 99 % counts only the publications that got so far." },
+    { "reach_all_p50_ms reach_all_max_ms", "reach_all_share", 1,
+      "The time to reach all nodes counts only the publications that got so far." })
 
 static void deliveries(const Deliveries *part, Report *out)
 {

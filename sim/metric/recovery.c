@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Measures the effect of failures: the time until new publications reach 99 % of their members again, and the share of
  * the nodes in the largest connected part of the overlay. */
+#include "core/facts.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -18,6 +19,9 @@ static const MetricName names[] = {
       "nodes in the largest connected part of the overlay, divided by the nodes that are up; minimum over time" },
     METRIC_END
 };
+
+METRIC_CASES(names,
+    { "recovery_ms", "recovered_share", 1, "Time to recover counts only the failures with a recovery." })
 
 static void report(const Observation *seen, Report *out)
 {

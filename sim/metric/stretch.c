@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Stretch: latency over the overlay, relative to the direct path (relative delay penalty). */
+#include "core/facts.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -11,6 +12,10 @@ static const MetricName names[] = {
       "time from publication to delivery divided by the direct latency from the source, largest value" },
     METRIC_END
 };
+
+METRIC_CASES(names,
+    { "stretch_mean stretch_p90 stretch_max", "delivery_ratio", 0.9,
+      "Stretch counts only the nodes that were reached." })
 
 static void deliveries(const Deliveries *part, Report *out)
 {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Publications to many topics at once: when does a node have those of all its topics? */
+#include "core/facts.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -12,6 +13,10 @@ static const MetricName names[] = {
       "time within which 99 % of such members have received the publication in their last topic" },
     METRIC_END
 };
+
+METRIC_CASES(names,
+    { "all_topics_p50_ms all_topics_p99_ms", "all_topics_ratio", 0.9,
+      "The time until a node has all its topics counts only the nodes that received all." })
 
 static void report(const Observation *seen, Report *out)
 {

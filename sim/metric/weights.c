@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Deliveries by the weights of the nodes, such as their stake. */
+#include "core/facts.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -12,6 +13,10 @@ static const MetricName names[] = {
       "share of the publications that reached members with two thirds of the weight of all members, up or down" },
     METRIC_END
 };
+
+METRIC_CASES(names,
+    { "weight_two_thirds_ms", "weight_two_thirds_share", 1,
+      "The time to reach two thirds of the weight counts only the publications that got so far." })
 
 static void report(const Observation *seen, Report *out)
 {

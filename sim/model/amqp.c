@@ -40,6 +40,8 @@ KEY_CONDITIONS(broker_params, { "port", "socket-client.address is set" })
 
 KEY_FACTS(broker_params, { "node port protocol", KEY_NEVER_VARIED, NULL })
 
+KEY_FACTS(broker_params, { "heartbeat", KEY_PERIOD, NULL })
+
 typedef struct { int type; bool durable, auto_delete; char *alternate; } ExchangeConfig;
 
 static const Param exchange_params[] = {

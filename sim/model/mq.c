@@ -41,6 +41,8 @@ static const Param manager_params[] = {
 
 KEY_FACTS(manager_params, { "node", KEY_NEVER_VARIED, NULL })
 
+KEY_FACTS(manager_params, { "heartbeat", KEY_PERIOD, NULL })
+
 static const Param queue_params[] = {
     { "usage", PARAM_CHOICE, offsetof(MqQueueConfig, set.transmission), "normal", 0, 0,
       "xmit: a transmission queue, which stores messages for another manager", "normal|xmit" },
@@ -110,6 +112,8 @@ static const Param channel_params[] = {
     MODEL_ROUTE(MqChannelConfig, settings.overlay),
     PARAM_END
 };
+
+KEY_FACTS(channel_params, { "hbint", KEY_PERIOD, NULL })
 
 static void queue_check(void *data, const Keys *keys)
 {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* [rpc NAME]: processes that serve remote procedure calls.  Also the metrics of [rpc NAME] and [rpc-client NAME]. */
 #include "core/condition.h"
+#include "core/facts.h"
 #include "model/rpc_sections.h"
 
 static const Param server_params[] = {
@@ -196,6 +197,12 @@ static const MetricName metrics[] = {
       "calls without a result at the end of the run, or whose caller crashed" },
     METRIC_END
 };
+
+METRIC_CASES(metrics,
+    { "rpc_latency_mean_ms rpc_latency_p50_ms rpc_latency_p95_ms rpc_latency_p99_ms", "rpc_success_ratio", 0.9,
+      "Call latency counts only the successful calls." })
+
+METRIC_FACTS(metrics, { "rpc_success_ratio", METRIC_OF_TRIALS })
 
 const Model model_rpc = {
     .variant = { .name = "rpc", .summary = "remote procedure calls", .source = "RFC 5531; gRPC" },

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/condition.h"
+#include "core/facts.h"
 #include "model/rpc_sections.h"
 
 typedef enum { REISSUE_NONE, REISSUE_ALWAYS, REISSUE_NEVER, REISSUE_ACKED, REISSUE_NOT_ACKED } Reissue;
@@ -76,6 +77,8 @@ KEY_CONDITIONS(client_params,
     { "wait-for-ready", "rpc.transport = stream and reissue = none" },
     { "congestion user-timeout keepalive", "rpc.transport = stream" },
     { "priority", "rpc.discipline != fifo" })
+
+KEY_FACTS(client_params, { "arrivals", KEY_PERIOD, NULL }, { "calls", KEY_AMOUNT, NULL })
 
 /* Returns the status with this name, or -1. */
 static int status_of(const char *name)

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/condition.h"
+#include "core/facts.h"
 #include "model/socket_sections.h"
 
 typedef struct {
@@ -51,6 +52,8 @@ KEY_CONDITIONS(client_params,
     { "syn-retries rto congestion linger user-timeout keepalive time-wait", "type = stream" },
     { "wait-for-end", "half-close = no" },
     { "receive-timeout", "socket-server.answer != none or half-close = yes or wait-for-end = yes" })
+
+KEY_FACTS(client_params, { "arrivals", KEY_PERIOD, NULL }, { "connections", KEY_AMOUNT, NULL })
 
 /* ---- checks ---- */
 

@@ -2,6 +2,7 @@
 /* [producer NAME] and [consumer NAME]: processes that send messages to the queues, sockets and exchanges
  * of other sections, or receive messages from them. */
 #include "core/condition.h"
+#include "core/facts.h"
 #include "model/keys.h"
 #include "core/hash.h"
 #include "model/zeromq_sections.h"
@@ -58,6 +59,8 @@ KEY_CONDITIONS(producer_params,
     { "headers", "it uses an AMQP broker or consumer.forward is set" },
     { "topics keys", "it uses an AMQP broker or it uses a ZeroMQ socket and zmq.type = PUB|XPUB|ROUTER" },
     { "mandatory confirm wait-for-confirm resend-unconfirmed", "it uses an AMQP broker" })
+
+KEY_FACTS(producer_params, { "arrivals", KEY_PERIOD, NULL }, { "count", KEY_AMOUNT, NULL })
 
 typedef struct {
     char *processes, *from, *forward;

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/facts.h"
 #include "core/memory.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
@@ -91,3 +92,5 @@ const Overlay overlay_barabasi_albert = {
     },
     .fits = fits, .degree = degree, .build = build,
 };
+
+KIND_TRAITS(overlay_barabasi_albert, { TRAIT_ONE_COMPONENT, NULL })

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <math.h>
 
+#include "core/facts.h"
 #include "overlay/overlay.h"
 
 typedef struct { uint32_t order; } Config;
@@ -30,3 +31,8 @@ const Overlay overlay_binomial_tree = {
     },
     .nodes = nodes, .depth = depth, .parent = parent,
 };
+
+KIND_TRAITS(overlay_binomial_tree,
+    { TRAIT_NOT_RANDOM, NULL },
+    { TRAIT_ONE_COMPONENT, NULL },
+    { TRAIT_NO_CHOICE_OF_TREE, NULL })

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/facts.h"
 #include "overlay/overlay.h"
 
 static Topology *build(const void *config, const OverlayScope *scope, GError **error)
@@ -16,3 +17,9 @@ const Overlay overlay_complete = {
     },
     .degree = degree, .build = build,
 };
+
+KIND_TRAITS(overlay_complete,
+    { TRAIT_NOT_RANDOM, NULL },
+    { TRAIT_ONE_COMPONENT, NULL },
+    { TRAIT_NO_CHOICE_OF_TREE, NULL },
+    { TRAIT_ALL_LINKED, NULL })

@@ -19,6 +19,7 @@
  *
  * Source: S. Voulgaris, D. Gavidia, M. van Steen, "CYCLON: inexpensive membership management for unstructured P2P
  * overlays", JNSM 13(2), 2005. */
+#include "core/facts.h"
 #include "core/memory.h"
 #include "overlay/overlay.h"
 
@@ -55,6 +56,8 @@ static const Param params[] = {
       "number", "join|chain" },
     PARAM_END
 };
+
+KEY_FACTS(params, { "period", KEY_PERIOD, NULL })
 
 typedef struct { NodeId node; uint32_t age; } Entry;    /* `age` is in periods */
 

@@ -95,3 +95,5 @@ const Overlay overlay_file = {
     },
     .from_file = true, .nodes = nodes, .names = names, .degree = degree, .build = build, .notes = notes,
 };
+
+KIND_TRAITS(overlay_file, { TRAIT_NOT_RANDOM, NULL })

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <math.h>
 
+#include "core/facts.h"
 #include "core/memory.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
@@ -136,3 +137,5 @@ const Overlay overlay_geometric = {
     },
     .fits = fits, .degree = degree, .build = build,
 };
+
+KIND_TRAITS(overlay_geometric, { TRAIT_COORDINATES, NULL })

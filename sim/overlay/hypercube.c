@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/facts.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -34,3 +35,5 @@ const Overlay overlay_hypercube = {
     },
     .nodes = nodes, .degree = degree, .build = build,
 };
+
+KIND_TRAITS(overlay_hypercube, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL })

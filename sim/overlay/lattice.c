@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Rows and columns of nodes: the overlays `grid` and `torus`. */
+#include "core/facts.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -72,3 +73,6 @@ const Overlay overlay_torus = {
     },
     .nodes = nodes, .degree = degree, .build = torus,
 };
+
+KIND_TRAITS(overlay_grid, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_COORDINATES, NULL })
+KIND_TRAITS(overlay_torus, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_COORDINATES, NULL })

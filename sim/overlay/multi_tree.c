@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <math.h>
 
+#include "core/facts.h"
 #include "graph/tree.h"
 #include "overlay/overlay.h"
 
@@ -77,3 +78,8 @@ const Overlay overlay_multi_tree = {
     },
     .fits = fits, .degree = degree, .depth = depth, .build = build,
 };
+
+KIND_TRAITS(overlay_multi_tree,
+    { TRAIT_ONE_COMPONENT, NULL },
+    { TRAIT_NO_CHOICE_OF_TREE, NULL },
+    { TRAIT_SEVERAL_TREES, "trees != 1" })

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <math.h>
 
+#include "core/facts.h"
 #include "overlay/overlay.h"
 
 static NodeId parent(const void *config, NodeId node, Random *random) { return (NodeId)random_below(random, node); }
@@ -16,3 +17,5 @@ const Overlay overlay_random_tree = {
     },
     .depth = depth, .parent = parent,
 };
+
+KIND_TRAITS(overlay_random_tree, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_NO_CHOICE_OF_TREE, NULL })

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <math.h>
 
+#include "core/facts.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -32,3 +33,5 @@ const Overlay overlay_ring = {
     },
     .fits = fits, .build = build,
 };
+
+KIND_TRAITS(overlay_ring, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_COORDINATES, NULL })

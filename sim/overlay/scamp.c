@@ -18,6 +18,7 @@
  * IEEE Transactions on Computers 52(2), 2003. */
 #include <math.h>
 
+#include "core/facts.h"
 #include "core/memory.h"
 #include "overlay/overlay.h"
 
@@ -38,6 +39,8 @@ static const Param params[] = {
       "time after which a subscription expires; nodes subscribe again shortly before; 0 s: never", NULL },
     PARAM_END
 };
+
+KEY_FACTS(params, { "heartbeat lease", KEY_PERIOD, NULL })
 
 /* In the view `out`, the entry expires at the time `until`.  In the view `in`, `until` is the latest time for the next
  * heartbeat of the node. */

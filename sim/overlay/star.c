@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/facts.h"
 #include "overlay/overlay.h"
 
 static NodeId parent(const void *config, NodeId node, Random *random) { return 0; }
@@ -13,3 +14,5 @@ const Overlay overlay_star = {
     },
     .depth = depth, .parent = parent,
 };
+
+KIND_TRAITS(overlay_star, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_NO_CHOICE_OF_TREE, NULL })

@@ -57,6 +57,8 @@ KEY_CONDITIONS(params,
 
 KEY_FACTS(params, { "clock distinct", KEY_ASSUMPTION, NULL })
 
+KEY_FACTS(params, { "interval", KEY_PERIOD, NULL })
+
 typedef struct {
     Window window;              /* stored publications */
     bool ticking;

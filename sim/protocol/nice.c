@@ -19,6 +19,7 @@
  * multicast using overlays", SIGMETRICS 2003.
  */
 #include "core/condition.h"
+#include "core/facts.h"
 #include "core/memory.h"
 #include "protocol/held.h"
 #include "protocol/measured.h"
@@ -57,6 +58,8 @@ KEY_CONDITIONS(params,
     { "random discover walk", "probability is set" },
     { "probability discover walk", "random is set" },
     { "wait keep", "nack = yes" })
+
+KEY_FACTS(params, { "discover", KEY_PERIOD, NULL })
 
 enum { REQUESTS };
 static const MetricName counters[] = { METRIC_REQUESTS, METRIC_END };

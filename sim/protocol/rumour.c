@@ -50,6 +50,8 @@ static const Param params[] = {
 
 KEY_FACTS(params, { "synchronous", KEY_ASSUMPTION, NULL })
 
+KEY_FACTS(params, { "interval", KEY_PERIOD, NULL })
+
 /* A publication that this node still spreads. */
 typedef struct {
     SimTime learned;

@@ -11,6 +11,7 @@
  * Source: M. Castro, P. Druschel, A.-M. Kermarrec, A. Rowstron, "Scribe: a large-scale and
  * decentralized application-level multicast infrastructure", IEEE JSAC 20(8), 2002.
  */
+#include "core/facts.h"
 #include "protocol/group_tree.h"
 
 static const Param params[] = {
@@ -19,6 +20,8 @@ static const Param params[] = {
       "interval at which a node replaces its parent by the next node on the route to the root; 0 s: never", NULL },
     PARAM_END
 };
+
+KEY_FACTS(params, { "heartbeat improve", KEY_PERIOD, NULL })
 
 static void check(void *data, const Keys *keys)
 {

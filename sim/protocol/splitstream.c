@@ -24,6 +24,7 @@
  * Source: M. Castro, P. Druschel, A.-M. Kermarrec, A. Nandi, A. Rowstron, A. Singh,
  * "SplitStream: high-bandwidth multicast in cooperative environments", SOSP 2003.
  */
+#include "core/facts.h"
 #include "protocol/group_tree.h"
 
 static const Param params[] = {
@@ -33,6 +34,8 @@ static const Param params[] = {
     GROUP_PARAMS,
     PARAM_END
 };
+
+KEY_FACTS(params, { "heartbeat", KEY_PERIOD, NULL })
 
 static void check(void *data, const Keys *keys)
 {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Unicast: the source sends one copy to each member directly.  This baseline shows how much multicast saves. */
+#include "core/facts.h"
 #include "protocol/protocol.h"
 
 static void publish(Node *self, const Message *publication)
@@ -24,3 +25,5 @@ const Protocol protocol_unicast = {
     },
     .copies = copies, .publish = publish, .receive = receive,
 };
+
+KIND_TRAITS(protocol_unicast, { TRAIT_SOURCE_SENDS_ALL, NULL })

@@ -23,6 +23,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/facts.h"
 #include "overlay/chord/chord_table.h"
 
 enum { FIND, FOUND, ASK, LIST, NOTIFY, HINT, PROBE };               /* kinds of message */
@@ -42,6 +43,8 @@ static const Param params[] = {
     IDENTIFIERS_PARAMS,
     PARAM_END
 };
+
+KEY_FACTS(params, { "stabilise fix-fingers", KEY_PERIOD, NULL })
 
 /* Content of a FIND message.  `tag` is the index of the finger that `origin` looks for, or TAG_JOIN. */
 typedef struct { uint64_t key; Spot origin; uint32_t tag; } Find;

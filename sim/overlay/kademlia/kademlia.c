@@ -22,6 +22,7 @@
  */
 #include <math.h>
 
+#include "core/facts.h"
 #include "core/memory.h"
 #include "overlay/kademlia/kademlia_table.h"
 
@@ -44,6 +45,8 @@ static const Param params[] = {
     IDENTIFIERS_PARAMS,
     PARAM_END
 };
+
+KEY_FACTS(params, { "refresh", KEY_PERIOD, NULL })
 
 typedef enum { NEW, ASKED, ANSWERED, SILENT } Status;
 

@@ -24,6 +24,7 @@
  *
  * Source: Y. Chu, S. Rao, S. Seshan, H. Zhang, "A case for end system multicast", IEEE JSAC 20(8), 2002 (SIGMETRICS
  * 2000). */
+#include "core/facts.h"
 #include "overlay/narada/narada_table.h"
 #include "overlay/overlay.h"
 
@@ -66,6 +67,8 @@ static const Param params[] = {
     TIME("forget", forget, "10 min", "time for which failed members are remembered"),
     PARAM_END
 };
+
+KEY_FACTS(params, { "refresh repair ping improve", KEY_PERIOD, NULL })
 
 typedef struct {
     NaradaTable table;

@@ -28,6 +28,7 @@
  *
  * Source: S. Banerjee, B. Bhattacharjee, C. Kommareddy, "Scalable application layer multicast", SIGCOMM 2002.
  */
+#include "core/facts.h"
 #include "core/memory.h"
 #include "overlay/nice/nice.h"
 
@@ -47,6 +48,8 @@ static const Param params[] = {
       NULL },
     PARAM_END
 };
+
+KEY_FACTS(params, { "heartbeat refine", KEY_PERIOD, NULL })
 
 static void check(void *data, const Keys *keys)
 {

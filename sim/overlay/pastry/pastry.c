@@ -29,6 +29,7 @@
  */
 #include <math.h>
 
+#include "core/facts.h"
 #include "core/memory.h"
 #include "overlay/pastry/pastry_table.h"
 
@@ -47,6 +48,8 @@ static const Param params[] = {
     IDENTIFIERS_PARAMS,
     PARAM_END
 };
+
+KEY_FACTS(params, { "keep-alive", KEY_PERIOD, NULL })
 
 typedef struct { NodeId origin; uint32_t row; } Join;      /* `row`: next table row that the joining node needs */
 

@@ -56,6 +56,8 @@ KEY_CONDITIONS(params,
 
 KEY_FACTS(params, { "clock", KEY_ASSUMPTION, NULL })
 
+KEY_FACTS(params, { "heartbeat improve", KEY_PERIOD, NULL })
+
 static void check(void *data, const Keys *keys)
 {
     TreeConfig *config = data;
