@@ -7,8 +7,10 @@
 #include "cli/plugin.h"
 #include "cli/print.h"
 #include "cli/warnings.h"
+#include "core/error.h"
 #include "core/suggest.h"
 #include "experiment/budget.h"
+#include "experiment/database.h"
 #include "report/comparison.h"
 #include "report/layout.h"
 
@@ -56,6 +58,16 @@ static void print(const Samples *samples, guint base, const GArray *chosen)
     if (text) fputs(text, stdout);
 }
 
+/* Prints Plan.unlike, which the results have stored. */
+static void print_unlike(const Samples *samples)
+{
+    g_autofree char *stored = database_meta(samples->db, "unlike");
+    if (!stored) return;
+    g_autofree char *text = error_text(stored);
+    (void)fflush(stdout);
+    g_printerr("note: %s\n", text);
+}
+
 static bool run(char **arguments, GError **error)
 {
     if (!print_check(&order, error)) return false;
@@ -73,6 +85,7 @@ static bool run(char **arguments, GError **error)
     g_autoptr(GArray) chosen = print_metrics(samples, &order, error);
     if (!chosen) return false;
     print(samples, (guint)base, chosen);
+    print_unlike(samples);
     warnings_of_results(samples, 0);
     return true;
 }

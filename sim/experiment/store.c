@@ -80,7 +80,7 @@ static bool put_all_meta(Store *store, const Plan *plan, const char *set, GError
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++)
         if (!exec(store, error, "REPLACE INTO meta VALUES(%Q, %Q)", rows[i][0], rows[i][1])) return false;
-    return true;
+    return !plan->unlike || exec(store, error, "REPLACE INTO meta VALUES('unlike', %Q)", plan->unlike);
 }
 
 /* True if new runs can be added to the stored ones, because the settings and input files are equal. */

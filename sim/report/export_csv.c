@@ -137,13 +137,13 @@ char *export_quantiles(const Samples *samples)
 /* ---- runs ---- */
 
 /* The column of a metric, with its values that are not written yet. */
-typedef struct { guint metric; const char *since; const Sample *next; guint count; } MetricColumn;
+typedef struct { guint metric, place; const char *since; const Sample *next; guint count; } MetricColumn;
 
 static int by_release(const void *a, const void *b)
 {
     const MetricColumn *x = a, *y = b;
     int order = strverscmp(x->since, y->since);
-    return order ? order : (x->metric > y->metric) - (x->metric < y->metric);
+    return order ? order : (x->place > y->place) - (x->place < y->place);
 }
 
 /* Returns an array of MetricColumn.  What a release has added comes after all that earlier releases had. */
@@ -151,7 +151,9 @@ static GArray *columns_of(const Samples *samples)
 {
     GArray *columns = g_array_new(FALSE, FALSE, sizeof(MetricColumn));
     for (guint m = 0; m < samples->metrics->len; m++) {
-        MetricColumn column = { .metric = m, .since = metric_since(metric_find(samples_metric(samples, m))) };
+        guint place = m < samples->places->len ? g_array_index(samples->places, guint, m) : 0;
+        MetricColumn column = { .metric = m, .place = place ? place : samples->placed + 1 + m,
+                                .since = metric_since(metric_find(samples_metric(samples, m))) };
         if (!samples_measures_machine(samples_metric(samples, m))) g_array_append_val(columns, column);
     }
     g_array_sort(columns, by_release);

@@ -149,6 +149,41 @@ static void take_settings(Plan *plan)
     plan->precision_metric = g_strdup(settings->precision_metric);
 }
 
+/* Names a scenario by its variant and its sweep point.  Free the text. */
+static char *scenario_text(const Plan *plan, uint32_t index)
+{
+    const char *variant = plan->variants[index / plan->point_count];
+    const char *point = plan->points[index % plan->point_count].label;
+    if (plan->point_count == 1) return g_strdup_printf("'%s'", variant);
+    return plan->variant_count == 1 ? g_strdup_printf("'%s'", point) : g_strdup_printf("'%s, %s'", variant, point);
+}
+
+/* A version that Protocol.work() chooses has a note of its own if its results differ from those of the protocol. */
+static const char *version_note(const Scenario *scenario)
+{
+    const Protocol *version = scenario_protocol(scenario);
+    const char *note = version ? version->variant.note : NULL;
+    return note && g_strcmp0(note, scenario->protocol.variant->note) != 0 ? note : NULL;
+}
+
+/* Says so if some scenarios use such a version, and others the protocol itself. */
+static void take_versions(Plan *plan)
+{
+    uint32_t own = 0, other = 0;
+    while (plan->scenarios[own] && !version_note(plan->scenarios[own])) own++;
+    if (!plan->scenarios[own]) return;
+    const Variant *kind = plan->scenarios[own]->protocol.variant;
+    while (plan->scenarios[other] &&
+           (plan->scenarios[other]->protocol.variant != kind || version_note(plan->scenarios[other]))) other++;
+    if (!plan->scenarios[other]) return;
+    g_autofree char *first = scenario_text(plan, MIN(own, other)), *second = scenario_text(plan, MAX(own, other));
+    g_autofree char *text = g_strdup_printf("%s and %s use different implementations of %s, so a difference may not "
+                                            "come from their keys alone.  %s", first, second, kind->name,
+                                            version_note(plan->scenarios[own]));
+    g_ptr_array_add(plan->notes, error_text(text));
+    plan->unlike = plan->notes->pdata[plan->notes->len - 1];
+}
+
 static void take_notes(Plan *plan)
 {
     for (uint32_t i = 0; plan->scenarios[i]; i++) {
@@ -220,6 +255,7 @@ Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *
     plan->warnings = g_strsplit(warnings, "\n", -1);
     take_settings(plan);
     take_notes(plan);
+    take_versions(plan);
     return g_steal_pointer(&plan);
 }
 

@@ -66,6 +66,7 @@ typedef struct {
     bool has_models;            /* true if the file has a section of a communication model */
     GPtrArray *expects;         /* array of Expect * */
     GPtrArray *notes;           /* array of char *: notes for the user about input files, such as ignored data */
+    const char *unlike;         /* the element of `notes` that says why the variants are hard to compare, or NULL */
     char **warnings;            /* warnings about the file (core/warning.h), by line; the last element is NULL */
 } Plan;
 

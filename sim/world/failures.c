@@ -152,10 +152,20 @@ void failure_link_down(FailureScope *scope, NodeId a, NodeId b, SimTime at, SimT
     span_add(scope, (Change){ .type = CHANGE_LINK, .node = a, .other = b, .kind = "cut" }, at, until, "mend");
 }
 
+/* Returns the name of a metric of the section.  Free it. */
+static char *note_name(const FailureScope *scope, const char *what)
+{
+    g_autofree char *section = g_strdelimit(g_strdup(scope->name), "-", '_');
+    return g_strdup_printf("failure_%s_%s", section, what);
+}
+
 void failure_flap_pairs(FailureScope *scope, const Flapping *flapping)
 {
+    uint64_t key = random_bits(&scope->random);
+    g_autofree char *name = note_name(scope, "links");
+    recorder_note_late(scope->world, name, flap_pairs(flapping, key, scope->world->nodes), 0);
     if (flapping->fraction == 0 || flapping->at > scope->world->end) return;
-    flap_add(scope->world, flapping, random_bits(&scope->random));
+    flap_add(scope->world, flapping, key);
     scope->hits++;
 }
 
@@ -202,8 +212,7 @@ void failure_control(FailureScope *scope, const char *kind, const char *target, 
 
 void failure_note(FailureScope *scope, const char *what, double realised, double asked)
 {
-    g_autofree char *section = g_strdelimit(g_strdup(scope->name), "-", '_');
-    g_autofree char *name = g_strdup_printf("failure_%s_%s", section, what);
+    g_autofree char *name = note_name(scope, what);
     recorder_note(scope->world, name, realised, 0);
     if (isnan(asked)) return;
     g_autofree char *specified = g_strconcat(name, "_asked", NULL);

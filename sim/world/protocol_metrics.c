@@ -3,9 +3,11 @@
 
 #include <string.h>
 
+#include "core/metric_since.h"
 #include "registry/plugins.h"
 #include "world/availability.h"
 #include "world/modules.h"
+#include "world/recorder.h"
 
 uint32_t protocol_metrics_count(const MetricName *names)
 {
@@ -49,14 +51,23 @@ void protocol_values_add(World *world)
                 world->protocol_values[i] += world->protocol->value(world_node(world, v), i);
 }
 
+/* Another protocol may have had a metric of this name for longer, so the name alone cannot place its column. */
+static void report_own(World *world, Report *report, const MetricName *metric, double value, double denominator)
+{
+    if (*metric_since(metric)) recorder_note_late(world, metric->name, value, denominator);
+    else if (denominator != 0) report_ratio(report, metric->name, value, denominator);
+    else report_value(report, metric->name, value);
+}
+
 void protocol_metrics_report(World *world, Report *report)
 {
     const Protocol *protocol = world->protocol;
     for (uint32_t i = 0; i < protocol_metrics_count(protocol->counters); i++)
-        report_value(report, protocol->counters[i].name, (double)world->protocol_counters[i]);
+        report_own(world, report, &protocol->counters[i], (double)world->protocol_counters[i], 0);
     protocol_values_add(world);
-    for (uint32_t i = 0; i < protocol_metrics_count(protocol->values); i++)
-        report_ratio(report, protocol->values[i].name, world->protocol_values[i], members_up(world, 0, world->up));
+    double up = protocol->values ? members_up(world, 0, world->up) : 0;
+    for (uint32_t i = 0; up > 0 && i < protocol_metrics_count(protocol->values); i++)
+        report_own(world, report, &protocol->values[i], world->protocol_values[i], up);
 }
 
 static bool declares(const MetricName *names, const char *name)

@@ -44,17 +44,27 @@ void report_ratio(Report *report, const char *name, double numerator, double den
         metric_add(report, name, (MetricRow){ NULL, numerator / denominator, numerator, denominator });
 }
 
-void recorder_note(World *world, const char *name, double value, double denominator)
+static void note_add(Report report, const char *name, double value, double denominator)
 {
-    Report report = { world->result, world->recorder->notes, NULL };
     if (denominator != 0) report_ratio(&report, name, value, denominator);
     else report_value(&report, name, value);
+}
+
+void recorder_note(World *world, const char *name, double value, double denominator)
+{
+    note_add((Report){ world->result, world->recorder->notes, NULL }, name, value, denominator);
+}
+
+void recorder_note_late(World *world, const char *name, double value, double denominator)
+{
+    note_add((Report){ world->result, world->recorder->late, NULL }, name, value, denominator);
 }
 
 static void recorder_prepare(World *world)
 {
     world->recorder = g_new0(Recorder, 1);
     world->recorder->notes = g_array_new(FALSE, FALSE, sizeof(MetricRow));
+    world->recorder->late = g_array_new(FALSE, FALSE, sizeof(MetricRow));
     for (int i = 1; world->recording.series && i <= SERIES_STEPS; i++) {
         SimTime at = (SimTime)((__int128)world->end * i / SERIES_STEPS);
         engine_at(world->engine, at, EVENT_SAMPLE, 0, 0, 0);
@@ -65,6 +75,7 @@ static void recorder_free(World *world)
 {
     if (!world->recorder) return;
     g_array_unref(world->recorder->notes);
+    g_array_unref(world->recorder->late);
     g_free(world->recorder);
 }
 
@@ -268,6 +279,8 @@ void recorder_end(World *world)
     deliveries_report(world);
     protocol_metrics_report(world, &report);
     g_array_append_vals(report.rows, world->recorder->notes->data, world->recorder->notes->len);
+    g_array_append_vals(report.rows, world->recorder->late->data, world->recorder->late->len);
+    world->result->late_metrics = world->recorder->late->len;
     world->result->event_count = seen->counters.reached + seen->counters.timers + seen->counters.publications +
                                  world->packets.arrived;
 }

@@ -95,7 +95,10 @@ static void subscriptions_take_time(void)
 static void a_network_that_grows_has_a_thinner_mesh(void)
 {
     const char *mesh = "kind = random-regular\nnodes = 300\ndegree = 25", *rest = PUBLISH "start = 30 s";
-    g_assert_cmpfloat_with_epsilon(measure("mesh_degree", NULL, mesh, "d-high = 25\nidontwant = no", rest), 10.56, 0.2);
+    g_assert_cmpfloat_with_epsilon(measure("mesh_degree", NULL, mesh, "d-high = 25", rest), 10.56, 0.2);
+    g_assert_cmpfloat_with_epsilon(measure("mesh_outbound", NULL, mesh, "d-high = 25", rest), 10.56 / 2, 0.1);
+    const char *deployed = "d-high = 25\nidontwant = yes";
+    g_assert_cmpfloat_with_epsilon(measure("mesh_degree", NULL, mesh, deployed, rest), 10.56, 0.2);
     g_assert_cmpfloat(measure("mesh_degree", NULL, mesh, "d-high = 25\nsubscribe = 0 s", rest), <, 9);
 }
 

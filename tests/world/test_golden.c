@@ -16,6 +16,14 @@ typedef struct { const char *name, *text; } Golden;
     "\n[protocol]\nkind = " protocol "\n[workload w]\nkind = publish\nstart = 40 s\npublications = 16\n" \
     "[failure churn]\nkind = churn\nsession = exponential(5 min)\ndowntime = exponential(20 s)\nspare = source\n"
 
+/* A scenario over connections with full queues, loss and churn.  The argument is the keys of its protocol. */
+#define CONNECTED(protocol) \
+    "[scenario]\nduration = 14 s\n[network]\nlatency = uniform(10 ms, 100 ms)\nloss = 1 %\nupload = 4 Mbit/s\n" \
+    "download = 8 Mbit/s\n[overlay]\nkind = random-regular\nnodes = 60\ndegree = 14\n[protocol]\nover = connection\n" \
+    "kind = " protocol "\n[workload w]\nkind = publish\nstart = 4 s\ninterval = 150 ms\npublications = 10\n" \
+    "source = random-up\nsize = uniform(500 B, 60 kB)\n[failure mute]\nkind = mute\nfraction = 15 %\n" \
+    "[failure churn]\nkind = churn\nsession = exponential(40 s)\ndowntime = exponential(2 s)\n"
+
 static const Golden goldens[] = {
     { "flood-crash",
       "[network]\nlatency = uniform(10 ms, 100 ms)\n[overlay]\nkind = random-regular\ndegree = 8\nnodes = 150\n"
@@ -99,6 +107,14 @@ static const Golden goldens[] = {
     { "tree-mesh", WITH_CHURN("kary-tree\narity = 3", "tree-mesh\nmesh-degree = 3\nwindow = 8\nbacklog = 5 s") },
     { "chord-virtual", WITH_CHURN("chord\nvirtual = 3\nsuccessors = 4", "lookup") },
     { "swim", WITH_CHURN("hyparview\ndetector = swim", "flood") },
+    { "connections-flood", CONNECTED("flood") },
+    { "connections-warm-plumtree", CONNECTED("plumtree\nover-start = warm\nover-idle = restart") },
+    { "connections-gossipsub", CONNECTED("gossipsub") },
+    { "connections-go", CONNECTED("gossipsub\npreset = go\nsend-queue = 3") },
+    { "connections-rust", CONNECTED("gossipsub\npreset = rust\nvalidation = uniform(1 ms, 20 ms)") },
+    { "connections-ethereum", CONNECTED("gossipsub\npreset = ethereum\np3-activation = 2 s\nscore-interval = 1 s") },
+    { "preset-spec", WITH_CHURN("hyparview", "gossipsub\npreset = spec") },
+    { "preset-js", WITH_CHURN("random-regular\ndegree = 16", "gossipsub\npreset = js\nsybils = 180..199") },
 };
 
 static void line_add(GPtrArray *lines, const char *format, ...) G_GNUC_PRINTF(2, 3);

@@ -9,6 +9,12 @@
 #define PUBLICATIONS "[workload w]\nkind = publish\nsource = random\ninterval = 20 ms\npublications = 40\n"
 #define CHURN "[failure churn]\nkind = churn\nsession = exponential(3 s)\ndowntime = exponential(1 s)\n"
 
+#define CONNECTED(protocol) \
+    "[scenario]\nduration = 5 s\n[network]\nlatency = uniform(20 ms, 60 ms)\nloss = 1 %\nupload = 4 Mbit/s\n" \
+    "[overlay]\nkind = random-regular\ndegree = 8\nnodes = 200\n[protocol]\nover = connection\nkind = " protocol \
+    "\n[workload w]\nkind = publish\nsource = random-up\nstart = 2 s\ninterval = 20 ms\npublications = 12\n" \
+    "size = 10 kB\n[failure churn]\nkind = churn\nsession = exponential(20 s)\ndowntime = exponential(1 s)\n"
+
 typedef struct { const char *name, *text; } Case;
 
 static const Case cases[] = {
@@ -37,6 +43,9 @@ static const Case cases[] = {
       "[failure slow]\nkind = slow\nfraction = 20 %\nfactor = 3\nat = 1 s\n"
       "[failure cut]\nkind = link-cut\nat = 1100 ms\nuntil = 2 s\nfraction = 10 %\n"
       "[failure spam]\nkind = spammer\nrate = 20 /s\nfraction = 10 %\nat = 1 s\n" },
+    { "connections", CONNECTED("flood") },
+    { "preset_rust", CONNECTED("gossipsub\npreset = rust\nvalidation = 2 ms") },
+    { "preset_ethereum", CONNECTED("gossipsub\npreset = ethereum") },
 };
 
 /* All rows of a run as text. */

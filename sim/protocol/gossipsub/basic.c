@@ -15,14 +15,11 @@
 #include "protocol/connection.h"
 #include "protocol/gossipsub/config.h"
 #include "protocol/held.h"
-#include "protocol/measured.h"
 
 enum { PUBLISH, GRAFT, PRUNE, IHAVE, IWANT };   /* kinds of message; in GRAFT, PRUNE and IHAVE, `word` is the group */
-enum { GRAFTS, PRUNES, REQUESTS };                      /* indices in counters[] */
+enum { GRAFTS, PRUNES, REQUESTS };                      /* indices of counters */
 enum { CONTROL_BYTES = 20, ENTRY_BYTES = 20 };
 typedef enum { TO_FILL, TO_TELL } Purpose;
-
-static const MetricName counters[] = { METRIC_GRAFTS, METRIC_PRUNES, METRIC_REQUESTS, METRIC_END };
 
 typedef struct { SimTime until; NodeId node; } Backoff;
 
@@ -323,6 +320,21 @@ static void neighbor_down(Node *self, NodeId other)
     for (uint32_t t = 0; t < state->count; t++) mesh_remove(&state->topics[t], other);
 }
 
+static double value(Node *self, uint32_t which)
+{
+    const State *state = node_state(self);
+    double sum = 0, count = 0;
+    for (uint32_t t = 0; t < state->count; t++) {
+        const Topic *topic = &state->topics[t];
+        if (!topic->member) continue;
+        count++;
+        if (which == MESH_DEGREE) sum += topic->count;
+        for (uint32_t i = 0; which == MESH_OUTBOUND && i < topic->count; i++)
+            sum += outbound(node_id(self), topic->mesh[i]);
+    }
+    return gossipsub_mean(sum, count);
+}
+
 /* Estimates the messages per node and publication: the copies that are sent over the mesh, and the announcements.  If
  * there are many publications per heartbeat, one message announces several of them. */
 double gossipsub_copies(const void *data, const RunSize *run)
@@ -348,9 +360,15 @@ double gossipsub_idle(const void *data, const RunSize *run)
     return fmin(((const Config *)data)->d, run->degree) / run->seconds;
 }
 
-const Protocol gossipsub_basic = {
-    .variant = { .name = "gossipsub", .params = gossipsub_params, .config_size = sizeof(Config) },
-    .copies = gossipsub_copies, .idle = gossipsub_idle, .heap = heap, .state_size = sizeof(State), .once = true,
-    .counters = counters, .start = start, .publish = publish, .receive = receive, .timer = timer,
-    .neighbor_down = neighbor_down, .stop = stop, .fetch = fetch,
-};
+#define BASIC \
+    .variant = { \
+        .name = "gossipsub", .params = gossipsub_params, .config_size = sizeof(Config), \
+        .note = "Without a preset or a rule of the deployed GossipSub, a simpler one runs, which draws other random " \
+                "numbers and cares for the mesh a little differently; give all variants a preset", \
+    }, \
+    .copies = gossipsub_copies, .idle = gossipsub_idle, .heap = heap, .state_size = sizeof(State), .once = true, \
+    .start = start, .publish = publish, .receive = receive, .timer = timer, .neighbor_down = neighbor_down, \
+    .stop = stop, .fetch = fetch, .value = value
+
+const Protocol gossipsub_basic = { BASIC, .counters = gossipsub_counters, .values = gossipsub_values };
+const Protocol gossipsub_plain = { BASIC, .counters = gossipsub_plain_counters, .values = gossipsub_plain_values };

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* GossipSub has two implementations of the same keys.  basic.c has only mesh and gossip, and keeps no state for each
- * neighbor.  The other files are GossipSub as deployed; they run as soon as a scenario has a preset or one of their
- * keys. */
+ * neighbor.  The other files are GossipSub as deployed; they run if a preset or the value of a key asks for one of their
+ * rules. */
 #pragma once
+#include <math.h>
+
 #include "protocol/gossipsub/score.h"
 #include "protocol/protocol.h"
 
@@ -15,7 +17,8 @@ typedef struct {
     SimTime heartbeat, fanout_ttl, prune_backoff;
     bool flood_publish;
 
-    bool deployed;              /* set by check() */
+    bool deployed;              /* set by check(): basic.c cannot do what the values ask for */
+    bool names_deployed;        /* set by check(): the section has a key after `preset`; this only orders the columns */
     int preset;
     uint32_t d_out, d_score;
     bool full_mesh_refuses, prune_at_d_high, graft_at_once, publish_to_d, real_sizes;
@@ -36,10 +39,20 @@ typedef struct {
     ScoreRules rules;
 } Config;
 
-extern const Protocol gossipsub_basic;
+enum { MESH_DEGREE, MESH_SYBILS, MESH_OUTBOUND, SCORE_MEAN };           /* indices of values */
+
+/* The two differ only in their tables of metrics; see metrics.c. */
+extern const Protocol gossipsub_basic, gossipsub_plain;
+extern const MetricName gossipsub_counters[], gossipsub_values[], gossipsub_plain_counters[], gossipsub_plain_values[];
 extern const Param gossipsub_params[];
 
 void gossipsub_check(void *data, const Keys *keys);
+
+/* Multiples of 2^-20 have the same sum in any order, and so with any number of threads. */
+static inline double gossipsub_mean(double sum, double count)
+{
+    return count > 0 ? ldexp(round(ldexp(sum / count, 20)), -20) : 0;
+}
 
 /* The estimates of basic.c; see Protocol. */
 double gossipsub_copies(const void *data, const RunSize *run);

@@ -168,7 +168,7 @@ KEY_CONDITIONS(gossipsub_params,
     { "p4-weight p4-decay", "invalid-sources is set" },
     { "p6-weight p6-threshold", "same-address is set" },
     { "same-address p6-threshold", "p6-weight is set" },
-    { "p7-decay p7-threshold iwant-followup", "p7-weight is set" })
+    { "p7-decay p7-threshold", "p7-weight is set" })
 
 KEY_FACTS(gossipsub_params,
     { "real-sizes", KEY_ASSUMPTION, NULL },
@@ -229,13 +229,36 @@ static void check_listed(const Keys *keys, const char *key, const Nodes *nodes)
         keys_fault(keys, key, "'%s' is not supported here; list the nodes, such as 100..199", keys_value(keys, key));
 }
 
+/* True if the values ask for a rule that basic.c lacks.  Each key that is missing here has an effect only together
+ * with one of these. */
+static bool needs_deployed(const Config *c, bool connections)
+{
+    bool mesh = c->subscribe.kind != LAW_ABSENT || !c->full_mesh_refuses || c->prune_at_d_high || c->d_out;
+    bool relay = (c->publish_to_d && !c->flood_publish) || c->validation.kind != LAW_ABSENT || c->idontwant;
+    bool limits = c->ihave_messages != PARAM_NO_COUNT || c->ihave_ids != PARAM_NO_COUNT ||
+                  c->iwant_answers != PARAM_NO_COUNT;
+    bool queues = c->send_queue != PARAM_NO_COUNT || c->control_first != FIRST_IDONTWANT || c->publish_expiry > 0 ||
+                  c->forward_expiry > 0;
+    bool attackers = c->sybils.kind != NODES_ABSENT || c->invalid_sources.kind != NODES_ABSENT;
+    return c->preset || c->scores || c->real_sizes || mesh || relay || limits || attackers || (queues && connections);
+}
+
+/* Restores the default of a key that decides nothing here, but would still change which random numbers are drawn. */
+static void ignore(Config *config, const char *key)
+{
+    const Param *param = params_find(gossipsub_params, key);
+    (void)param_read(param, param->fallback, NULL, config, NULL);
+}
+
 void gossipsub_check(void *data, const Keys *keys)
 {
     Config *config = data;
     preset_apply(gossipsub_params, keys, config);
-    config->deployed = config->preset != 0;
+    config->deployed = needs_deployed(config, g_strcmp0(keys_value(keys, "over"), "connection") == 0);
     for (const Param *p = params_find(gossipsub_params, "preset") + 1; p->type; p++)
-        config->deployed |= keys_given(keys, p->name);
+        config->names_deployed |= keys_given(keys, p->name);
+    if (!config->scores) ignore(config, "d-score");
+    if (config->opportunistic_threshold == 0) ignore(config, "opportunistic-heartbeats");
     check_order(keys, "d-low", config->d_low, "d", config->d);
     check_order(keys, "d", config->d, "d-high", config->d_high);
     check_order(keys, "mcache-gossip", config->mcache_gossip, "mcache-len", config->mcache_len);

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/transport/flap.h"
 
+#include <math.h>
+
 #include "core/residual.h"
 #include "world/modules.h"
 #include "world/transport/pair_table.h"
@@ -29,11 +31,29 @@ void flap_add(World *world, const Flapping *flapping, uint64_t key)
     g_array_append_vals(world->flaps, &(Flap){ flapping, key, pair_table_new() }, 1);
 }
 
+/* Sets *random to the stream of the pair, and draws from it whether the pair flaps. */
+static bool pair_flaps(const Flapping *flapping, uint64_t key, NodeId a, NodeId b, Random *random)
+{
+    *random = random_keyed(key, (uint64_t)a << 32 | b);
+    return random_unit(random) < flapping->fraction;
+}
+
+double flap_pairs(const Flapping *flapping, uint64_t key, uint32_t nodes)
+{
+    enum { COUNTED_NODES = 300 };
+    if (nodes > COUNTED_NODES) return round(flapping->fraction * nodes * (nodes - 1.0) / 2);
+    Random random;
+    uint32_t count = 0;
+    for (NodeId a = 0; a < nodes; a++)
+        for (NodeId b = a + 1; b < nodes; b++) count += pair_flaps(flapping, key, a, b, &random);
+    return count;
+}
+
 static bool pair_is_down(const Flap *flap, NodeId a, NodeId b, SimTime now)
 {
     const Flapping *flapping = flap->flapping;
-    Random random = random_keyed(flap->key, (uint64_t)a << 32 | b);
-    if (now < flapping->at || random_unit(&random) >= flapping->fraction) return false;
+    Random random;
+    if (now < flapping->at || !pair_flaps(flapping, flap->key, a, b, &random)) return false;
     Period *period = pair_table_get(flap->periods, a, b, sizeof *period);
     if (!period->end || now < period->begin) {
         /* At the start, the link is down with the same probability as at any later time. */

@@ -12,3 +12,6 @@ void flap_add(World *world, const Flapping *flapping, uint64_t key);
 
 /* True if the pair is down now.  Call it only if World.flaps is set. */
 bool flap_is_down(const World *world, NodeId a, NodeId b);
+
+/* Returns the number of pairs of nodes that flap; with more than 300 nodes, the expected number. */
+double flap_pairs(const Flapping *flapping, uint64_t key, uint32_t nodes);
