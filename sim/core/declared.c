@@ -111,3 +111,10 @@ bool metric_is(const MetricName *metric, MetricFactKind fact)
         if (row->fact == fact) return true;
     return false;
 }
+
+bool key_fact_suits(KeyFactKind fact, ParamType type)
+{
+    if (fact == KEY_PERIOD) return type == PARAM_DURATION || type == PARAM_DURATION_LAW || type == PARAM_RATE;
+    if (fact == KEY_AMOUNT || fact == KEY_ROUGH_AMOUNT) return type == PARAM_COUNT || type == PARAM_SHARE;
+    return fact >= KEY_PERIOD;
+}

@@ -27,6 +27,9 @@ typedef enum {
     DECLARED_CONDITION, DECLARED_FACT, DECLARED_CASES, DECLARED_METRIC_FACT, DECLARED_TRAIT, DECLARED_SORTS
 } DeclaredSort;
 
+/* True if a key of this type can have the fact. */
+bool key_fact_suits(KeyFactKind fact, ParamType type);
+
 /* Gives `row` to each of `keys`, whose names are separated by blanks. */
 void declared_for_keys(DeclaredSort sort, const Param *params, const char *keys, const void *row);
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Overlay links that fail and recover repeatedly. */
+#include "core/facts.h"
 #include "core/residual.h"
 #include "failure/live.h"
 
@@ -14,6 +15,11 @@ static const Param params[] = {
     FAILURE_SPAN(Config),
     PARAM_END
 };
+
+KEY_FACTS(params,
+    { "up down", KEY_PERIOD, NULL },
+    { "fraction", KEY_AMOUNT, NULL },
+    { "fraction", KEY_HEADING, "links affected" })
 
 static void check(void *data, const Keys *keys)
 {
@@ -71,3 +77,5 @@ const Failure failure_flap = {
     },
     .plan = plan,
 };
+
+KIND_TRAITS(failure_flap, { TRAIT_KEEPS_STRIKING, NULL }, { TRAIT_HITS_LINKS, NULL })

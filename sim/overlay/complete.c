@@ -21,5 +21,4 @@ const Overlay overlay_complete = {
 KIND_TRAITS(overlay_complete,
     { TRAIT_NOT_RANDOM, NULL },
     { TRAIT_ONE_COMPONENT, NULL },
-    { TRAIT_NO_CHOICE_OF_TREE, NULL },
-    { TRAIT_ALL_LINKED, NULL })
+    { TRAIT_NO_CHOICE_OF_TREE, NULL })

@@ -7,6 +7,7 @@
 #include "core/error.h"
 #include "protocol/fail.h"
 #include "registry.h"
+#include "registry/undeclared.h"
 
 typedef enum { OF_NETWORK, OF_OVERLAY, OF_PROTOCOL, OF_WORKLOAD, OF_FAILURE, OF_METRIC, OF_LIVE, SHAPES } Shape;
 
@@ -224,6 +225,7 @@ const Variant *descriptor_adopt(const char *section, const Variant *given, unsig
     G_LOCK(adopted);
     const Adopted *kept = keep(&draft, shape);
     declarations_keep(kept, &draft, given, shape);
+    undeclared_complete(section, &kept->copy.variant);
     G_UNLOCK(adopted);
     return &kept->copy.variant;
 }

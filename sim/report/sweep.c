@@ -5,24 +5,22 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/declared.h"
+#include "registry.h"
 #include "report/layout.h"
 #include "report/query.h"
 
-/* Words for a swept key.  An entry applies only to sections with `kind` (NULL: all sections).  `heading` is for tables;
- * only shares have a `phrase`, which follows the value in a sentence, as in "5 % of the messages lost". */
-typedef struct { const char *key, *kind, *heading, *phrase; } Words;
-static const Words words[] = {
-    { "fraction", "crash", "nodes crashed", "of the nodes crashed" },
-    { "fraction", "link-cut", "links cut", "of the links cut" },
-    { "fraction", "flap", "links affected", "of the links affected" },
-    { "fraction", NULL, "nodes affected", "of the nodes affected" },
-    { "count", "crash", "nodes crashed", NULL },
-    { "count", "link-cut", "links cut", NULL },
-    { "loss", NULL, "messages lost", "of the messages lost" },
-    { "nodes", "crash", "crashed node", NULL },
-    { "degree", NULL, "neighbors", NULL },
-    { "fanout", NULL, "neighbors contacted", NULL },
-    { "arity", NULL, "children", NULL },
+/* Words for a swept key.  `heading` is for tables.  If `of` is true, a share is followed by it in a sentence, as in
+ * "5 % of the messages lost".  `own` is true if the key declares the heading itself (KEY_HEADING). */
+typedef struct { const char *heading; bool of, own; } Words;
+
+/* Terms that mean the same in all kinds, also in those of plug-ins. */
+static const struct { const char *key; Words words; } terms[] = {
+    { "fraction", { "nodes affected", true, false } },
+    { "loss", { "messages lost", true, false } },
+    { "degree", { "neighbors", false, false } },
+    { "fanout", { "neighbors contacted", false, false } },
+    { "arity", { "children", false, false } },
 };
 
 /* Returns the last part of a key: "fraction" for "failure.crashes.fraction". */
@@ -44,25 +42,29 @@ static char *kind_of(GKeyFile *scenario, const char *key)
     return g_key_file_get_value(scenario, section, "kind", NULL);
 }
 
-static const Words *words_of(GKeyFile *scenario, const char *key)
+static Words words_of(GKeyFile *scenario, const char *key)
 {
-    g_autofree char *kind = kind_of(scenario, key);
-    for (guint i = 0; i < G_N_ELEMENTS(words); i++)
-        if (strcmp(words[i].key, short_key(key)) == 0 && (!words[i].kind || g_strcmp0(words[i].kind, kind) == 0))
-            return &words[i];
-    return NULL;
+    g_autofree char *name = kind_of(scenario, key), *section = g_strndup(key, strcspn(key, "."));
+    const Category *category = name ? category_of(section) : NULL;
+    const Variant *kind = category ? category_find(category, name, NULL) : NULL;
+    const Param *param = kind ? params_find(kind->params, short_key(key)) : NULL;
+    const char *heading = key_fact_value(param, KEY_HEADING);
+    if (heading) return (Words){ heading, param->type == PARAM_SHARE, true };
+    for (guint i = 0; i < G_N_ELEMENTS(terms); i++)
+        if (strcmp(terms[i].key, short_key(key)) == 0) return terms[i].words;
+    return (Words){ 0 };
 }
 
 char *sweep_phrase_of(const Samples *samples, guint point, guint key)
 {
     const SweepKey *swept = sweep_key(samples, key);
-    const Words *known = words_of(samples->scenario, swept->key);
+    Words known = words_of(samples->scenario, swept->key);
     const char *text = sweep_value(samples, point, key)->text;
     bool share = sweep_value(samples, point, key)->unit == UNIT_SHARE, unique = true;
-    if (known && known->phrase && share) return g_strdup_printf("%s %s", text, known->phrase);
+    if (known.of && share) return g_strdup_printf("%s of the %s", text, known.heading);
     for (guint other = 0; other < samples->keys->len; other++)
         unique &= other == key || strcmp(short_key(sweep_key(samples, other)->key), short_key(swept->key)) != 0;
-    const char *name = known && known->kind ? known->heading : unique ? short_key(swept->key) : swept->key;
+    const char *name = known.own ? known.heading : unique ? short_key(swept->key) : swept->key;
     return g_strdup_printf("%s" NO_BREAK "=" NO_BREAK "%s", name, text);
 }
 
@@ -266,13 +268,13 @@ static void key_free(void *data)
 static void add_key(Samples *samples, const char *name, const GPtrArray *objects)
 {
     SweepKey *key = g_new0(SweepKey, 1);
-    const Words *known = words_of(samples->scenario, name);
+    Words known = words_of(samples->scenario, name);
     key->key = g_strdup(name);
-    key->heading = known ? g_strdup(known->heading) : g_strdelimit(g_strdup(short_key(name)), "-", ' ');
+    key->heading = known.heading ? g_strdup(known.heading) : g_strdelimit(g_strdup(short_key(name)), "-", ' ');
     key->values = g_new(SweepValue, objects->len);
     key->places = g_new(guint, objects->len);
     for (guint p = 0; p < objects->len; p++) place_of(key, objects->pdata[p], p);
-    write_texts(key, in_percent(samples, name) || (known && known->phrase));
+    write_texts(key, in_percent(samples, name) || known.of);
     make_axis(samples, key);
     for (guint p = 0; p < objects->len; p++) key->places[p] = place_of(key, objects->pdata[p], p);
     g_ptr_array_add(samples->keys, key);

@@ -199,6 +199,28 @@ static void refuse_overlay(const Making *making, const char *needs, const char *
                   making->scenario->overlay.variant->name, fix);
 }
 
+char *fits_overlays_with(unsigned abilities, const char *last)
+{
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    for (guint i = 0; overlays[i]; i++) {
+        const LiveOverlay *live = overlays[i]->live;
+        if (live && ((abilities & ROUTES_BY_KEY && live->route) || (abilities & NEXT_HOPS && live->next_hop) ||
+                     (abilities & CLUSTERS && live->cluster)))
+            g_ptr_array_add(names, (gpointer)overlays[i]->variant.name);
+    }
+    if (last) g_ptr_array_add(names, (gpointer)last);
+    GString *text = g_string_new(NULL);
+    for (guint i = 0; i < names->len; i++)
+        g_string_append_printf(text, "%s%s", !i ? "" : i + 1 < names->len ? ", " : " or ", (char *)names->pdata[i]);
+    return g_string_free(text, FALSE);
+}
+
+static void refuse_live(const Making *making, const char *needs, unsigned ability, const char *other)
+{
+    g_autofree char *fix = fits_overlays_with(ability, other);
+    refuse_overlay(making, needs, fix);
+}
+
 void fits_live(Making *making)
 {
     const Overlay *overlay = scenario_overlay(making->scenario);
@@ -215,9 +237,10 @@ void fits_live(Making *making)
                       "detector-timeout must be shorter than detector-period");
     const LiveOverlay *live = overlay->live;
     if (protocol->routed && !(live && live->route))
-        refuse_overlay(making, "an overlay that routes by key", "chord, kademlia or pastry");
+        refuse_live(making, "an overlay that routes by key", ROUTES_BY_KEY, NULL);
     if (protocol->paths && live && !live->next_hop)
-        refuse_overlay(making, "an overlay with routes between its nodes", "narada or a static overlay");
-    if (protocol->clustered && !(live && live->cluster)) refuse_overlay(making, "an overlay with clusters", "nice");
+        refuse_live(making, "an overlay with routes between its nodes", NEXT_HOPS, "a static overlay");
+    if (protocol->clustered && !(live && live->cluster))
+        refuse_live(making, "an overlay with clusters", CLUSTERS, NULL);
     if (protocol->fixed_overlay && live) refuse_overlay(making, "a static overlay", "'plumtree' or a static overlay");
 }

@@ -61,6 +61,10 @@ void fits_models(Making *making);
 void fits_sockets(const Making *making);
 void fits_target(const Making *making, const Part *failure);    /* checks that the target of the failure exists */
 
+/* Names the live overlays that have one of the abilities, and then `last` unless it is NULL: "a, b or c".  Free it. */
+enum { ROUTES_BY_KEY = 1, NEXT_HOPS = 2, CLUSTERS = 4 };
+char *fits_overlays_with(unsigned abilities, const char *last);
+
 /* Reads a section [expect NAME], and checks that its variants and sweep points are in `plan`. */
 Expect *expect_read(const Section *section, const Plan *plan, Faults *faults);
 void expect_free(Expect *expect);

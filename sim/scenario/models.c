@@ -152,11 +152,10 @@ static void check_route(ModelCheck *check, const ModelSection *section, const Va
     const Param *route = params_find(variant->params, "route");
     const Overlay *overlay = scenario_overlay(check->making->scenario);
     if (!route || !overlay || !overlay->live || overlay->live->route || overlay->live->next_hop) return;
-    if (*(const int *)((const char *)section->config + route->offset))
-        model_fault(check, "route",
-                    "'overlay' needs routes, but '%s' has none; use a static overlay, chord, pastry, kademlia or "
-                    "narada",
-                    overlay->variant.name);
+    if (!*(const int *)((const char *)section->config + route->offset)) return;
+    g_autofree char *fix = fits_overlays_with(ROUTES_BY_KEY | NEXT_HOPS, NULL);
+    model_fault(check, "route", "'overlay' needs routes, but '%s' has none; use a static overlay, %s",
+                overlay->variant.name, fix);
 }
 
 void fits_models(Making *making)

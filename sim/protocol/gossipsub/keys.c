@@ -179,6 +179,8 @@ KEY_FACTS(gossipsub_params,
       "p3-threshold p3-window p3-activation p3b-weight p3b-decay p4-weight p4-decay p6-weight p6-threshold "
       "p7-weight p7-decay p7-threshold iwant-followup", KEY_VARIED_IF_WRITTEN, NULL })
 
+KEY_FACTS(gossipsub_params, { "heartbeat score-interval", KEY_PERIOD, NULL })
+
 #define WIRE "subscribe = 0 s, real-sizes = yes, d-out = 2, idontwant = yes"
 #define LIMITS "ihave-messages = 10, ihave-ids = 5000, iwant-answers = 3"
 #define THRESHOLDS "gossip-threshold = -10, publish-threshold = -50, graylist-threshold = -80, " \

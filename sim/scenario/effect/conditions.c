@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Tests the conditions of keys (core/condition.h) on a scenario. */
+/* Tests the conditions of keys (core/condition.h) on a scenario.  declarations.c has checked their form. */
 #include <math.h>
 #include <string.h>
 
@@ -93,7 +93,6 @@ static bool key_meets(const Subject *subject, const char *key, const char *test)
     if (strcmp(test, "is not set") == 0) return !setting.param || !is_set(setting);
     if (strcmp(test, "is random") == 0) return setting.param && is_random(setting);
     bool equal = g_str_has_prefix(test, "= "), is_kind = subject->part && strcmp(key, "kind") == 0;
-    if (!equal && !g_str_has_prefix(test, "!= ")) g_error("KEY_CONDITIONS: cannot read '%s %s'", key, test);
     g_autofree char *word = is_kind ? g_strdup(subject->part->variant->name) : setting.param ? word_of(setting) : NULL;
     g_auto(GStrv) words = g_strsplit(strchr(test, ' ') + 1, "|", -1);
     return equal == (word && g_strv_contains((const char *const *)words, word));
@@ -104,7 +103,6 @@ static bool any_section_meets(const Scenario *scenario, const char *section, con
     Subject subject = { .scenario = scenario };
     if (subject_unnamed(scenario, section, &subject)) return key_meets(&subject, key, test);
     const SectionKind *kind = section_kind(section);
-    if (!kind) g_error("KEY_CONDITIONS: unknown section '%s'", section);
     const GPtrArray *parts = kind->model ? scenario->models
                            : strcmp(section, "failure") == 0 ? scenario->failures : scenario->workloads;
     for (guint i = 0; i < parts->len; i++) {
@@ -120,10 +118,7 @@ static bool term_holds(const Subject *subject, const char *term)
     bool holds;
     if (fact_test(subject, term, &holds)) return holds;
     g_auto(GStrv) words = g_strsplit(term, " ", 2), path = g_strsplit(words[0], ".", 2);
-    if (!words[1]) g_error("KEY_CONDITIONS: cannot read '%s'", term);
     if (path[1]) return any_section_meets(subject->scenario, path[0], path[1], words[1]);
-    if (strcmp(words[0], "kind") != 0 && !subject_setting(subject, words[0]).param)
-        g_error("KEY_CONDITIONS: unknown key or phrase in '%s'", term);
     return key_meets(subject, words[0], words[1]);
 }
 
@@ -143,7 +138,9 @@ bool condition_holds(const Subject *subject, const char *when)
 bool part_has_trait(const Scenario *scenario, const Part *part, Trait trait)
 {
     Subject subject = { .scenario = scenario, .part = part };
-    if (part == &scenario->overlay) subject_unnamed(scenario, "overlay", &subject);
+    if (part == &scenario->protocol) subject_unnamed(scenario, "protocol", &subject);
+    if (part == &scenario->overlay || part == &scenario->mesh) subject_unnamed(scenario, "overlay", &subject);
+    subject.part = part;
     const KindTrait *row;
     for (unsigned i = 0; (row = kind_trait(part->variant, i)); i++)
         if (row->trait == trait && (!row->when || condition_holds(&subject, row->when))) return true;

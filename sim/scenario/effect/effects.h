@@ -35,3 +35,6 @@ bool subject_unnamed(const Scenario *scenario, const char *section, Subject *sub
 
 /* facts.c: sets *holds for a phrase such as "the overlay is live".  Returns false if the phrase is unknown. */
 bool fact_test(const Subject *subject, const char *phrase, bool *holds);
+
+/* facts.c: returns the phrases that a condition of a key in this table may use.  Free the array. */
+GPtrArray *fact_phrases(const Param *params);

@@ -45,63 +45,67 @@ static bool network_is_random(const Subject *subject)
                                     "random or network.rate is random or network.classes is set");
 }
 
+/* A kind from a plug-in that declares no traits may have any. */
+static bool is_undeclared(const Part *part)
+{
+    return registry_is_added(part->variant) && !kind_trait(part->variant, 0);
+}
+
+static bool may_have_trait(const Scenario *scenario, const Part *part, Trait trait)
+{
+    return is_undeclared(part) || part_has_trait(scenario, part, trait);
+}
+
 static bool failures_delay(const Subject *subject)
 {
     const GPtrArray *parts = subject->scenario->failures;
     for (guint i = 0; i < parts->len; i++)
-        if (registry_is_added(((const Part *)parts->pdata[i])->variant)) return true;
-    return condition_holds(subject, "failure.kind = slow|spike|delayer");
+        if (may_have_trait(subject->scenario, parts->pdata[i], TRAIT_DELAYS)) return true;
+    return false;
 }
 
-static bool overlay_is_one_of(const Subject *subject, const char *const *names)
+/* The overlay, or the mesh that it is made from. */
+static const Part *graph_of(const Scenario *scenario)
+{
+    return scenario->mesh.variant ? &scenario->mesh : &scenario->overlay;
+}
+
+static bool graph_has_trait(const Subject *subject, Trait trait)
 {
     const Scenario *scenario = subject->scenario;
-    const Variant *overlay = scenario->overlay.variant, *graph = scenario->mesh.variant;
-    if (!graph) graph = overlay;
-    return !registry_is_added(overlay) && !registry_is_added(graph) && g_strv_contains(names, graph->name);
+    return !is_undeclared(&scenario->overlay) && part_has_trait(scenario, graph_of(scenario), trait);
 }
 
-static bool overlay_is_random(const Subject *subject)
-{
-    static const char *const fixed[] = { "binomial-tree", "chain", "complete", "file", "grid", "hypercube",
-                                         "kary-tree", "ring", "star", "torus", NULL };
-    return !overlay_is_one_of(subject, fixed);
-}
+static bool overlay_is_random(const Subject *subject) { return !graph_has_trait(subject, TRAIT_NOT_RANDOM); }
 
 static bool may_be_disconnected(const Subject *subject)
 {
-    static const char *const connected[] = { "barabasi-albert", "binomial-tree", "chain", "complete", "grid",
-                                             "hypercube", "kary-tree", "multi-tree", "random-tree", "ring", "star",
-                                             "torus", NULL };
-    return !is_live(subject) && (subject->scenario->mesh.variant || !overlay_is_one_of(subject, connected));
+    return !is_live(subject) && (subject->scenario->mesh.variant || !graph_has_trait(subject, TRAIT_ONE_COMPONENT));
 }
 
 static bool is_mesh(const Subject *subject)
 {
-    static const char *const trees[] = { "binomial-tree", "chain", "kary-tree", "multi-tree", "random-tree", "star",
-                                         "complete", NULL };
-    if (subject->scenario->mesh.variant) return registry_is_added(subject->scenario->overlay.variant);
-    return !overlay_is_one_of(subject, trees);
+    const Scenario *scenario = subject->scenario;
+    if (scenario->mesh.variant && !registry_is_added(scenario->overlay.variant)) return false;
+    return !part_has_trait(scenario, &scenario->overlay, TRAIT_NO_CHOICE_OF_TREE);
 }
 
 static bool has_several_trees(const Subject *subject)
 {
-    return registry_is_added(subject->scenario->overlay.variant) ||
-           condition_holds(subject, "overlay.kind = multi-tree and overlay.trees != 1");
+    return may_have_trait(subject->scenario, &subject->scenario->overlay, TRAIT_SEVERAL_TREES);
 }
 
 /* Overlay files and plug-ins may give nodes positions and names; only a run can tell. */
 static bool overlay_may_describe_nodes(const Scenario *scenario)
 {
-    const Part *graph = scenario->mesh.variant ? &scenario->mesh : &scenario->overlay;
+    const Part *graph = graph_of(scenario);
     return ((const Overlay *)graph->variant)->from_file || registry_is_added(graph->variant);
 }
 
 static bool has_coordinates(const Subject *subject)
 {
-    static const char *const drawn[] = { "geometric", "grid", "ring", "torus", NULL };
     return scenario_network(subject->scenario)->position || overlay_may_describe_nodes(subject->scenario) ||
-           overlay_is_one_of(subject, drawn);
+           graph_has_trait(subject, TRAIT_COORDINATES);
 }
 
 static bool has_place_names(const Subject *subject)
@@ -129,6 +133,7 @@ static const char *partner_of(const Subject *subject)
     Setting key = subject_setting(subject, subject_setting(subject, "to").param ? "to" : "from");
     const char *name = *(char *const *)key.field;
     const GPtrArray *parts = subject->scenario->models;
+    if (!name) return "";
     if (strchr(name, '@')) return "queue";
     for (guint i = 0; i < parts->len; i++) {
         const Part *part = parts->pdata[i];
@@ -156,27 +161,28 @@ static bool has_topics(const Subject *subject)
 static const struct {
     const char *phrase, *opposite;      /* `opposite` may be NULL */
     bool (*holds)(const Subject *subject);
+    const char *needs[2];               /* the section must have one of these keys, a text; NULL: it needs none */
 } facts[] = {
-    { "the overlay is live", "the overlay is static", is_live },
-    { "the overlay is random", NULL, overlay_is_random },
-    { "the overlay can have several components", NULL, may_be_disconnected },
-    { "the overlay has several trees", NULL, has_several_trees },
-    { "the overlay has several spanning trees", NULL, is_mesh },
-    { "the scenario has publications", NULL, has_publications },
-    { "the scenario has a [zmq] section", NULL, has_zeromq },
-    { "the group has topics", NULL, has_topics },
-    { "the network is random", NULL, network_is_random },
-    { "the network limits bandwidth", NULL, has_bandwidth },
-    { "the network has places", NULL, has_places },
-    { "the network has routers", NULL, has_links },
-    { "the latency is a random distribution", NULL, latency_is_drawn },
-    { "the nodes have coordinates", NULL, has_coordinates },
-    { "the places of the nodes have names", NULL, has_place_names },
-    { "a failure delays messages", NULL, failures_delay },
-    { "a section has route = overlay", NULL, routes_over_overlay },
-    { "it uses a ZeroMQ socket", "it uses no ZeroMQ socket", uses_zeromq },
-    { "the socket is closed, which the processes of a scenario never do", NULL, never },
-    { "it uses an AMQP broker", NULL, uses_broker },
+    { "the overlay is live", "the overlay is static", is_live, { NULL } },
+    { "the overlay is random", NULL, overlay_is_random, { NULL } },
+    { "the overlay can have several components", NULL, may_be_disconnected, { NULL } },
+    { "the overlay has several trees", NULL, has_several_trees, { NULL } },
+    { "the overlay has several spanning trees", NULL, is_mesh, { NULL } },
+    { "the scenario has publications", NULL, has_publications, { NULL } },
+    { "the scenario has a [zmq] section", NULL, has_zeromq, { NULL } },
+    { "the group has topics", NULL, has_topics, { "group" } },
+    { "the network is random", NULL, network_is_random, { NULL } },
+    { "the network limits bandwidth", NULL, has_bandwidth, { NULL } },
+    { "the network has places", NULL, has_places, { NULL } },
+    { "the network has routers", NULL, has_links, { NULL } },
+    { "the latency is a random distribution", NULL, latency_is_drawn, { NULL } },
+    { "the nodes have coordinates", NULL, has_coordinates, { NULL } },
+    { "the places of the nodes have names", NULL, has_place_names, { NULL } },
+    { "a failure delays messages", NULL, failures_delay, { NULL } },
+    { "a section has route = overlay", NULL, routes_over_overlay, { NULL } },
+    { "it uses a ZeroMQ socket", "it uses no ZeroMQ socket", uses_zeromq, { "to", "from" } },
+    { "the socket is closed, which the processes of a scenario never do", NULL, never, { NULL } },
+    { "it uses an AMQP broker", NULL, uses_broker, { "to", "from" } },
 };
 
 bool fact_test(const Subject *subject, const char *phrase, bool *holds)
@@ -188,4 +194,20 @@ bool fact_test(const Subject *subject, const char *phrase, bool *holds)
         return true;
     }
     return false;
+}
+
+GPtrArray *fact_phrases(const Param *params)
+{
+    GPtrArray *phrases = g_ptr_array_new();
+    for (size_t i = 0; i < G_N_ELEMENTS(facts); i++) {
+        bool usable = !facts[i].needs[0];
+        for (size_t k = 0; k < G_N_ELEMENTS(facts[i].needs) && facts[i].needs[k] && !usable; k++) {
+            const Param *key = params_find(params, facts[i].needs[k]);
+            if (key && key->type != PARAM_TEXT) break;
+            usable = key != NULL;
+        }
+        if (usable) g_ptr_array_add(phrases, (gpointer)facts[i].phrase);
+        if (usable && facts[i].opposite) g_ptr_array_add(phrases, (gpointer)facts[i].opposite);
+    }
+    return phrases;
 }

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Counts the events that periods cause.  Keys are found by their names, so that new kinds are included. */
+/* Counts the events that periods cause.  Each kind declares its periods (core/facts.h). */
 #include "world/cost/burden.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "core/condition.h"
 #include "scenario/effect/effects.h"
@@ -18,7 +17,34 @@ typedef struct {
     double changes;             /* how many of the events are planned before the run, and so need memory */
 } Cycle;
 
-static bool has(const Part *part, const char *key) { return params_find(part->variant->params, key) != NULL; }
+static bool applies(const Scenario *scenario, const Part *part, const Param *param)
+{
+    Subject subject = { .scenario = scenario, .part = part };
+    if (part == &scenario->protocol) subject_unnamed(scenario, "protocol", &subject);
+    if (part == &scenario->overlay) subject_unnamed(scenario, "overlay", &subject);
+    const char *when;
+    for (unsigned i = 0; (when = key_condition(param, i)); i++)
+        if (!condition_holds(&subject, when)) return false;
+    return true;
+}
+
+/* Returns the period that a key sets, ns; 0 if it sets none. */
+static double period_of(const Scenario *scenario, const Part *part, const Param *param)
+{
+    double value = key_is(param, KEY_PERIOD) ? estimate_value(part, param->name) : 0;
+    if (value <= 0 || !applies(scenario, part, param)) return 0;
+    return param->type == PARAM_RATE ? SIM_S / value : value;
+}
+
+/* Returns how many of `all` the keys with KEY_AMOUNT ask for; NaN if the section has no such key. */
+static double amount_of(const Part *part, double all)
+{
+    double sum = NAN;
+    for (const Param *param = part->variant->params; param && param->type; param++)
+        if (key_is(param, KEY_AMOUNT))
+            sum = fmax(sum, 0) + estimate_value(part, param->name) * (param->type == PARAM_SHARE ? all : 1);
+    return sum;
+}
 
 /* ---- failures ---- */
 
@@ -33,45 +59,51 @@ static double set_size(const Nodes *set, double all)
 /* The number of nodes or links, out of `all`, that a failure selects. */
 static double selected(const Part *part, double all)
 {
-    const Param *nodes = params_find(part->variant->params, "nodes");
-    double fraction = estimate_value(part, "fraction"), count = estimate_value(part, "count");
-    if (fraction > 0 || count > 0) return fraction * all + count;
-    const Nodes *set = nodes && nodes->type == PARAM_NODES ? (const void *)((const char *)part->config + nodes->offset)
-                                                           : NULL;
-    return !set ? (has(part, "fraction") ? 0 : all) : set->kind == NODES_ABSENT ? 0 : set_size(set, all);
+    double amount = amount_of(part, all);
+    if (amount > 0) return amount;
+    for (const Param *param = part->variant->params; param && param->type; param++) {
+        if (param->type != PARAM_NODES) continue;
+        const Nodes *set = (const void *)((const char *)part->config + param->offset);
+        return set->kind == NODES_ABSENT ? 0 : set_size(set, all);
+    }
+    return isnan(amount) ? all : 0;
 }
 
-/* Each of `count` things alternates between two states. */
-static Cycle alternation(const Part *part, const char *one, const char *other, double count, double span)
+/* The number of things that go through the cycle of a failure one by one, in the plan of a run. */
+static double cycling(const Scenario *scenario, const Part *part, const RunSize *run)
 {
-    double first = estimate_value(part, one), second = estimate_value(part, other);
-    double events = first + second > 0 ? 2 * count * span / (first + second) : 0;
-    return (Cycle){ first >= second ? one : other, fmax(first, second), events, events };
+    if (part_has_trait(scenario, part, TRAIT_HITS_ALL_AT_ONCE)) return 1;
+    if (!part_has_trait(scenario, part, TRAIT_HITS_LINKS)) return selected(part, run->nodes);
+    bool planned = !scenario_overlay(scenario)->live && run->degree < run->nodes - 1;
+    return planned ? selected(part, run->nodes * run->degree / 2) : 0;
 }
 
+static bool is_off(const Part *part, const Param *param)
+{
+    const void *field = (const char *)part->config + param->offset;
+    if (param->type == PARAM_DURATION_LAW) return ((const Distribution *)field)->kind == LAW_ABSENT;
+    return param->type == PARAM_DURATION && *(const SimTime *)field == -1;
+}
+
+/* A cycle has two changes.  A rate alone is that of messages of each node; with a length, it starts the cycles. */
 static Cycle failure_cycle(const Scenario *scenario, const Part *part, const RunSize *run)
 {
+    Cycle longest = { 0 }, rate = { 0 };
+    double length = 0;
+    for (const Param *param = part->variant->params; param && param->type; param++) {
+        if (key_is(param, KEY_PERIOD) && is_off(part, param)) return (Cycle){ 0 };
+        Cycle one = { param->name, period_of(scenario, part, param), 0, 0 };
+        if (param->type != PARAM_RATE) length += one.period;
+        Cycle *kept = param->type == PARAM_RATE ? &rate : &longest;
+        if (one.period > kept->period) *kept = one;
+    }
     double until = estimate_value(part, "until"), end = run->seconds * SIM_S;
     double span = fmax(0, (until > 0 ? fmin(until, end) : end) - estimate_value(part, "at"));
-    double rate = estimate_value(part, "rate") / SIM_S, interval = estimate_value(part, "interval");
-    if (has(part, "session") && has(part, "downtime"))
-        return alternation(part, "session", "downtime", selected(part, run->nodes), span);
-    if (has(part, "up") && has(part, "down")) {
-        bool planned = !scenario_overlay(scenario)->live && run->degree < run->nodes - 1;
-        return alternation(part, "up", "down", planned ? selected(part, run->nodes * run->degree / 2) : 0, span);
-    }
-    if (has(part, "lasting") && estimate_value(part, "every") > 0)
-        return alternation(part, "every", "lasting", 1, span);
-    if (interval > 0 && has(part, "downtime")) {
-        double events = 2 * run->nodes * span / interval;
-        return (Cycle){ "interval", interval, events, events };
-    }
-    if (rate > 0 && has(part, "session")) {
-        double joins = fmin(rate, selected(part, run->nodes) / estimate_value(part, "session"));
-        return (Cycle){ "rate", 1 / rate, rate * span, 2 * joins * span };
-    }
-    if (rate > 0) return (Cycle){ "rate", 1 / rate, 2 * selected(part, run->nodes) * rate * span, 0 };
-    return (Cycle){ 0 };
+    double count = cycling(scenario, part, run), changes = length > 0 ? 2 * count * span / length : 0;
+    if (rate.key && longest.key)
+        return (Cycle){ rate.key, rate.period, span / rate.period, fmin(2 * span / rate.period, changes) };
+    if (rate.key) return (Cycle){ rate.key, rate.period, 2 * count * span / rate.period, 0 };
+    return (Cycle){ longest.key, longest.period, changes, changes };
 }
 
 double burden_changes(const Scenario *scenario, const RunSize *run, Burden *largest)
@@ -88,40 +120,23 @@ double burden_changes(const Scenario *scenario, const RunSize *run, Burden *larg
 
 /* ---- timers ---- */
 
-static bool applies(const Scenario *scenario, const Part *part, const Param *param)
+/* The shortest of the periodic timers of a section.  `span` is the time for which they run, summed over the nodes. */
+static Cycle timer_cycle(const Scenario *scenario, const Part *part, double span)
 {
-    Subject subject = { .scenario = scenario, .part = part };
-    if (part == &scenario->protocol) subject_unnamed(scenario, "protocol", &subject);
-    if (part == &scenario->overlay) subject_unnamed(scenario, "overlay", &subject);
-    const char *when;
-    for (unsigned i = 0; (when = key_condition(param, i)); i++)
-        if (!condition_holds(&subject, when)) return false;
-    return true;
-}
-
-/* The shortest of the periodic timers of a section, which each of `count` nodes has. */
-static Cycle timer_cycle(const Scenario *scenario, const Part *part, double count, const RunSize *run)
-{
-    static const char *const periodic[] = {
-        "heartbeat", "period", "interval", "refresh", "epoch", "discover", "improve", "stabilise", "fix-fingers",
-        "keep-alive", "shuffle-period", "refine", "ping", "repair", "lease", "hbint", NULL,
-    };
     Cycle shortest = { 0 };
-    for (const Param *param = part->variant->params; param && param->name; param++) {
-        if (param->type != PARAM_DURATION && param->type != PARAM_DURATION_LAW) continue;
-        double period = estimate_value(part, param->name), events = count * run->seconds * SIM_S / period;
-        if (period <= 0 || events <= shortest.events || !g_strv_contains(periodic, param->name)) continue;
-        if (applies(scenario, part, param)) shortest = (Cycle){ param->name, period, events, 0 };
+    for (const Param *param = part->variant->params; param && param->type; param++) {
+        double period = period_of(scenario, part, param);
+        if (period > 0 && span / period > shortest.events) shortest = (Cycle){ param->name, period, span / period, 0 };
     }
     return shortest;
 }
 
-/* A protocol that sends nothing while nothing is published has only timers that end, like the rounds of push gossip. */
+/* If idle() says that nothing is sent while nothing is published, the timers end, like the rounds of push gossip. */
 static Cycle protocol_cycle(const Scenario *scenario, const RunSize *run)
 {
     const Protocol *protocol = scenario_protocol(scenario);
-    bool idles = protocol->idle ? protocol->idle(scenario->protocol.config, run) > 0 : protocol->routed;
-    return idles ? timer_cycle(scenario, &scenario->protocol, run->nodes, run) : (Cycle){ 0 };
+    if (protocol->idle && !(protocol->idle(scenario->protocol.config, run) > 0)) return (Cycle){ 0 };
+    return timer_cycle(scenario, &scenario->protocol, run->nodes * run->seconds * SIM_S);
 }
 
 static Cycle detector_cycle(const Scenario *scenario, const RunSize *run)
@@ -133,11 +148,12 @@ static Cycle detector_cycle(const Scenario *scenario, const RunSize *run)
     return (Cycle){ "detector-period", period, run->nodes * run->seconds * each, 0 };
 }
 
-/* Messages or calls whose number is given by the key `count`. */
-static Cycle series_cycle(const Part *part, const char *key, const char *count, const RunSize *run)
+/* The timer of a section of a model, which may stop after a number of messages or calls. */
+static Cycle model_cycle(const Scenario *scenario, const Part *part, const RunSize *run)
 {
-    double period = estimate_value(part, key), span = fmax(0, run->seconds * SIM_S - estimate_value(part, "start"));
-    return period > 0 ? (Cycle){ key, period, fmin(estimate_value(part, count), span / period), 0 } : (Cycle){ 0 };
+    Cycle cycle = timer_cycle(scenario, part, fmax(0, run->seconds * SIM_S - estimate_value(part, "start")));
+    cycle.events = fmin(cycle.events, amount_of(part, 0));
+    return cycle;
 }
 
 /* Returns the events of all cycles, and keeps the short period with the most events in *shortest. */
@@ -153,16 +169,14 @@ static double cycles(const Scenario *scenario, const RunSize *run, Burden *short
     ADD("protocol", NULL, protocol_cycle(scenario, run));
     ADD("overlay", NULL, detector_cycle(scenario, run));
     if (scenario_overlay(scenario)->live)
-        ADD("overlay", NULL, timer_cycle(scenario, &scenario->overlay, run->nodes, run));
+        ADD("overlay", NULL, timer_cycle(scenario, &scenario->overlay, run->nodes * run->seconds * SIM_S));
     for (guint i = 0; i < scenario->failures->len; i++) {
         const Part *part = scenario->failures->pdata[i];
         ADD("failure", part->name, failure_cycle(scenario, part, run));
     }
     for (guint i = 0; i < scenario->models->len; i++) {
         const Part *part = scenario->models->pdata[i];
-        ADD(part->variant->name, part->name, timer_cycle(scenario, part, 1, run));
-        const char *count = has(part, "calls") ? "calls" : "count";
-        ADD(part->variant->name, part->name, series_cycle(part, "arrivals", count, run));
+        ADD(part->variant->name, part->name, model_cycle(scenario, part, run));
     }
 #undef ADD
     return sum;

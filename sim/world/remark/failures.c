@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Remarks about failures that hit nothing, or less than the scenario asks for. */
-#include <string.h>
-
 #include "failure/live.h"
+#include "scenario/effect/effects.h"
 #include "world/changes.h"
 #include "world/failure_scope.h"
 #include "world/publications.h"
@@ -22,15 +21,17 @@ static G_GNUC_PRINTF(4, 5) void remark(World *world, const char *name, bool chan
 
 void failure_remark(FailureScope *scope, const char *text) { remark(scope->world, scope->name, false, "%s", text); }
 
-/* Returns the value of a key that is a count or a share; NaN if the section does not have it. */
-static double amount(const Part *failure, const char *key)
+/* Returns the least value of the keys that have this fact and type; NaN if the section sets none. */
+static double amount(const Part *failure, KeyFactKind fact, ParamType type)
 {
-    const Param *param = params_find(failure->variant->params, key);
-    if (!param) return NAN;
-    const void *field = (const char *)failure->config + param->offset;
-    if (param->type == PARAM_SHARE) return *(const double *)field;
-    if (param->type != PARAM_COUNT || *(const uint32_t *)field == PARAM_NO_COUNT) return NAN;
-    return *(const uint32_t *)field;
+    double least = NAN;
+    for (const Param *param = failure->variant->params; param && param->type; param++) {
+        if (param->type != type || !key_is(param, fact)) continue;
+        const void *field = (const char *)failure->config + param->offset;
+        if (type == PARAM_SHARE) least = fmin(least, *(const double *)field);
+        else if (*(const uint32_t *)field != PARAM_NO_COUNT) least = fmin(least, *(const uint32_t *)field);
+    }
+    return least;
 }
 
 /* Returns the earliest time that the key `at` allows; 0 if the section does not have it. */
@@ -54,12 +55,12 @@ static bool spares_many(const FailureScope *scope, double count)
 void remarks_of_plan(const FailureScope *scope, const Part *failure)
 {
     World *world = scope->world;
-    double count = amount(failure, "count"), probability = amount(failure, "probability");
-    double share = fmin(amount(failure, "fraction"), amount(failure, "budget"));
-    if (count == 0 || share == 0 || probability == 0 || amount(failure, "weight") == 0) return;
+    double count = amount(failure, KEY_AMOUNT, PARAM_COUNT), share = amount(failure, KEY_AMOUNT, PARAM_SHARE);
+    double rough = fmin(amount(failure, KEY_ROUGH_AMOUNT, PARAM_COUNT), amount(failure, KEY_ROUGH_AMOUNT, PARAM_SHARE));
+    if (count == 0 || share == 0 || rough == 0) return;
     uint32_t left = scope->offered - scope->spared;
     bool exact = !isnan(count) || !isnan(share) || scope->listed;
-    bool chance = !exact && strcmp(failure->variant->name, "region") != 0;
+    bool chance = !exact && !part_has_trait(world->scenario, failure, TRAIT_NOT_RANDOM);
     g_autofree char *end = format_duration(world->end), *begin = format_duration(begin_of(failure));
     if (begin_of(failure) > world->end)
         remark(world, scope->name, false, "hit nothing: it begins at %s, after the run ends (%s).", begin, end);
@@ -73,7 +74,7 @@ void remarks_of_plan(const FailureScope *scope, const Part *failure)
         remark(world, scope->name, chance, "hit nothing: it begins after the run ends (%s).", end);
     else if (!scope->hits)
         remark(world, scope->name, chance, "hit nothing%s.", isnan(share) ? "" : ", because its share rounds to 0");
-    else if (exact && scope->late_crashes && !params_find(failure->variant->params, "session"))
+    else if (exact && scope->late_crashes && !part_has_trait(world->scenario, failure, TRAIT_KEEPS_STRIKING))
         remark(world, scope->name, false, "hit fewer nodes than asked: %" G_GUINT64_FORMAT " would fail after the run "
                "ends (%s).", scope->late_crashes, end);
 }

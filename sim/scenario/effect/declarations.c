@@ -1,0 +1,222 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/effect/declarations.h"
+
+#include <string.h>
+
+#include "core/condition.h"
+#include "core/error.h"
+#include "registry/plugins.h"
+#include "scenario/effect/effects.h"
+#include "scenario/metrics.h"
+
+#define REFUSE(...) error_set(error, SIM_ERROR_UNKNOWN, __VA_ARGS__)
+
+static const struct { const char *section; Trait trait; const char *text; } traits[] = {
+    { "overlay", TRAIT_NOT_RANDOM, "has the same links with every seed" },
+    { "overlay", TRAIT_ONE_COMPONENT, "is always connected" },
+    { "overlay", TRAIT_NO_CHOICE_OF_TREE, "leaves a protocol no choice of a tree" },
+    { "overlay", TRAIT_SEVERAL_TREES, "has several trees" },
+    { "overlay", TRAIT_COORDINATES, "gives the nodes positions" },
+    { "protocol", TRAIT_SOURCE_SENDS_ALL, "sends all copies from the source" },
+    { "failure", TRAIT_NOT_RANDOM, "does not miss by chance" },
+    { "failure", TRAIT_HITS_LINKS, "hits links" },
+    { "failure", TRAIT_HITS_ALL_AT_ONCE, "hits all its nodes at once" },
+    { "failure", TRAIT_DELAYS, "delays messages" },
+    { "failure", TRAIT_KEEPS_STRIKING, "strikes again and again" },
+};
+
+const char *trait_text(const char *section, Trait trait)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(traits); i++)
+        if (traits[i].trait == trait && strcmp(traits[i].section, section) == 0) return traits[i].text;
+    return NULL;
+}
+
+/* ---- conditions ---- */
+
+/* The keys that a condition can name without a section. */
+typedef struct {
+    const char *section;
+    const Param *own;
+    bool phrases;               /* false for traits, because phrases ask for traits */
+} Owner;
+
+static const Param *shared_key(const char *section, const char *key)
+{
+    const SectionKind *kind = section_kind(section);
+    return kind ? params_find(kind->params, key) : NULL;
+}
+
+static bool any_kind_has(const char *section, const char *key)
+{
+    const Category *category = strcmp(section, "network") == 0 ? NULL : category_of(section);
+    for (size_t i = 0; category && category->variants[i]; i++)
+        if (params_find(category->variants[i]->params, key)) return true;
+    return shared_key(section, key) != NULL;
+}
+
+static bool can_be_named(const char *section)
+{
+    const SectionKind *kind = section_kind(section);
+    return kind && (kind->model || kind->kind || subject_unnamed(&(Scenario){ 0 }, section, &(Subject){ 0 }));
+}
+
+static bool is_choice(const Param *param, const char *word)
+{
+    g_auto(GStrv) choices = g_strsplit(param->type == PARAM_BOOL ? "yes|no" : param->choices, "|", -1);
+    for (char **choice = choices; *choice; choice++)
+        if (strcspn(*choice, "(") == strlen(word) && g_str_has_prefix(*choice, word)) return true;
+    return false;
+}
+
+/* `param` is NULL if the type of the key depends on the scenario. */
+static bool values_check(const Param *param, const char *test, GError **error)
+{
+    if (!param || (param->type != PARAM_BOOL && param->type != PARAM_CHOICE) || g_str_has_prefix(test, "is "))
+        return true;
+    g_auto(GStrv) words = g_strsplit(strchr(test, ' ') + 1, "|", -1);
+    for (char **word = words; *word; word++) {
+        if (is_choice(param, *word)) continue;
+        g_autofree char *allowed = param_type_text(param);
+        return REFUSE("'%s' is never '%s'; use %s", param->name, *word, allowed);
+    }
+    return true;
+}
+
+static bool is_test(const char *test)
+{
+    return g_regex_match_simple("^(is (set|not set|random)|!?= \\S.*)$", test ? test : "", 0, 0);
+}
+
+static bool unknown_phrase(const char *term, const GPtrArray *phrases, GError **error)
+{
+    g_autoptr(GString) text = g_string_new("KEY = a|b, KEY != a|b, KEY is set, KEY is not set, KEY is random");
+    for (guint i = 0; phrases && i < phrases->len; i++)
+        g_string_append_printf(text, "%s'%s'", i ? ", " : ", or one of the phrases ", (char *)phrases->pdata[i]);
+    return REFUSE("cannot read '%s'; use %s", term, text->str);
+}
+
+static bool term_check(const Owner *owner, const char *term, GError **error)
+{
+    g_autoptr(GPtrArray) phrases = owner->phrases ? fact_phrases(owner->own) : NULL;
+    if (phrases && g_ptr_array_find_with_equal_func(phrases, term, g_str_equal, NULL)) return true;
+    g_auto(GStrv) words = g_strsplit(term, " ", 2);
+    if (!words[0] || !*words[0] || !is_test(words[1])) return unknown_phrase(term, phrases, error);
+    g_auto(GStrv) path = g_strsplit(words[0], ".", 2);
+    const char *section = path[1] ? path[0] : owner->section, *key = path[1] ? path[1] : path[0];
+    if (path[1] && !can_be_named(section))
+        return REFUSE("a condition cannot name the section '%s'; see core/condition.h", section);
+    if (strcmp(key, "kind") == 0) return true;
+    const Param *param = path[1] ? NULL : params_find(owner->own, key);
+    if (!param) param = shared_key(section, key);
+    if (!param && !(path[1] && any_kind_has(section, key)))
+        return REFUSE("[%s] has no key '%s'; correct the name", section, key);
+    return values_check(param, words[1], error);
+}
+
+static bool condition_check(const Owner *owner, const char *when, GError **error)
+{
+    g_auto(GStrv) terms = g_regex_split_simple(" or | and ", when, 0, 0);
+    if (!terms[0]) return term_check(owner, "", error);
+    for (char **term = terms; *term; term++)
+        if (!term_check(owner, *term, error)) return false;
+    return true;
+}
+
+/* ---- facts ---- */
+
+static bool is_readable(const Param *param, const char *value, GError **error)
+{
+    Param alone = *param;
+    union { Distribution law; Nodes nodes; Loss loss; uint64_t number; } field;
+    memset(&field, 0, sizeof field);
+    alone.offset = 0;
+    bool valid = param->type == PARAM_FILE || param_read(&alone, value, ".", &field, error);
+    params_clear((const Param[]){ alone, PARAM_END }, &field);
+    return valid;
+}
+
+static bool fact_check(const Param *param, const KeyFact *row, GError **error)
+{
+    bool is_setting = row->fact == KEY_CAPACITY || row->fact == KEY_TRY;
+    if (!key_fact_suits(row->fact, param->type))
+        return REFUSE("a key of this type cannot have the fact; see core/facts.h");
+    if ((is_setting || row->fact == KEY_HEADING) != (row->value != NULL))
+        return REFUSE(row->value ? "the fact takes no value; write NULL" : "the fact needs a value; see core/facts.h");
+    if (row->fact == KEY_MAY_DIFFER && key_is(param, KEY_MAY_NOT_DIFFER))
+        return REFUSE("KEY_MAY_DIFFER conflicts with KEY_MAY_NOT_DIFFER; remove one of them");
+    return !is_setting || is_readable(param, row->value, error);
+}
+
+static bool keys_check(const char *section, const Param *params, GError **error)
+{
+    const char *when;
+    const KeyFact *row;
+    for (const Param *param = params; param && param->type; param++) {
+        for (unsigned i = 0; (when = key_condition(param, i)); i++)
+            if (!condition_check(&(Owner){ section, params, true }, when, error))
+                return g_prefix_error(error, "KEY_CONDITIONS of '%s': ", param->name), false;
+        for (unsigned i = 0; (row = key_fact(param, i)); i++)
+            if (!fact_check(param, row, error)) return g_prefix_error(error, "KEY_FACTS of '%s': ", param->name), false;
+    }
+    return true;
+}
+
+static bool cases_check(const MetricCases *cases, GError **error)
+{
+    const MetricName *share = cases->share ? metric_find(cases->share) : NULL;
+    if (!share || strcmp(share->unit, "%") != 0)
+        return REFUSE("'%s' is not a metric with the unit %%; name the share of the cases that count",
+                      cases->share ? cases->share : "");
+    if (!(cases->enough > 0 && cases->enough <= 1)) return REFUSE("`enough` must be above 0 and at most 1");
+    if (!cases->caveat || !g_str_has_suffix(cases->caveat, "."))
+        return REFUSE("the caveat must be a sentence with a full stop");
+    return true;
+}
+
+static bool metrics_check(const MetricName *names, GError **error)
+{
+    for (const MetricName *metric = names; metric && metric->name; metric++) {
+        if (metric_cases(metric) && !cases_check(metric_cases(metric), error))
+            return g_prefix_error(error, "METRIC_CASES of '%s': ", metric->name), false;
+        if (metric_is(metric, METRIC_OF_TRIALS) && strcmp(metric->unit, "%") != 0)
+            return REFUSE("METRIC_FACTS of '%s': METRIC_OF_TRIALS needs the unit %%", metric->name);
+    }
+    return true;
+}
+
+static bool kind_check(const char *section, const Variant *kind, GError **error)
+{
+    const KindTrait *row;
+    for (unsigned i = 0; (row = kind_trait(kind, i)); i++) {
+        if (!trait_text(section, row->trait))
+            return REFUSE("KIND_TRAITS: trait number %u is not one of %ss; see core/facts.h", i + 1, section);
+        if (row->when && !condition_check(&(Owner){ section, kind->params, false }, row->when, error))
+            return g_prefix_error(error, "KIND_TRAITS: "), false;
+    }
+    if (!keys_check(section, kind->params, error)) return false;
+    if (strcmp(section, "metric") == 0) return metrics_check(((const Metric *)kind)->names, error);
+    const Protocol *protocol = strcmp(section, "protocol") == 0 ? (const Protocol *)kind : NULL;
+    return !protocol || (metrics_check(protocol->counters, error) && metrics_check(protocol->values, error));
+}
+
+static bool kinds_check(bool only_added, GError **error)
+{
+    for (const Category *category = categories; category->name; category++)
+        for (const Variant *const *kind = category->variants; *kind; kind++)
+            if ((!only_added || registry_is_added(*kind)) && !kind_check(category->section, *kind, error))
+                return g_prefix_error(error, "the %s '%s': ", category->section, (*kind)->name), false;
+    return true;
+}
+
+bool declarations_check_added(GError **error) { return kinds_check(true, error); }
+
+bool declarations_check_all(GError **error)
+{
+    if (!declared_names_check(error)) return false;
+    for (const SectionKind *section = section_kinds(); section->name; section++)
+        if (!keys_check(section->name, section->params, error) ||
+            (section->model && !metrics_check(section->model->metrics, error)))
+            return g_prefix_error(error, "[%s]: ", section->name), false;
+    return kinds_check(false, error);
+}
