@@ -59,6 +59,7 @@
     X(gossip) \
     X(gossipsub) \
     X(lookup) \
+    X(memberlist) \
     X(mesh_pull) \
     X(nice) \
     X(plumtree) \
@@ -111,6 +112,7 @@
     X(loss) \
     X(mute) \
     X(partition) \
+    X(pause) \
     X(process_crash) \
     X(process_restart) \
     X(qmgr_start) \

@@ -70,6 +70,8 @@ typedef enum {
     TRAIT_HITS_ALL_AT_ONCE,     /* it hits all its nodes in one step */
     TRAIT_DELAYS,               /* it delays messages */
     TRAIT_KEEPS_STRIKING,       /* it hits again and again, so there is no single moment to recover from */
+    /* protocols */
+    TRAIT_NEEDS_ALL_LINKED,     /* it runs only on an overlay in which all nodes are neighbors */
 } Trait;
 
 typedef struct {

@@ -18,7 +18,7 @@ const Overlay overlay_complete = {
     .degree = degree, .build = build,
 };
 
-KIND_TRAITS(overlay_complete,
+KIND_TRAITS(overlay_complete, { TRAIT_ALL_LINKED, NULL },
     { TRAIT_NOT_RANDOM, NULL },
     { TRAIT_ONE_COMPONENT, NULL },
     { TRAIT_NO_CHOICE_OF_TREE, NULL })

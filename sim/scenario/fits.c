@@ -6,6 +6,7 @@
 
 #include "core/suggest.h"
 #include "registry/plugins.h"
+#include "scenario/effect/effects.h"
 #include "scenario/make.h"
 
 static const Keys *overlay_keys(const Making *making) { return making_keys(making, "overlay", NULL); }
@@ -242,5 +243,8 @@ void fits_live(Making *making)
         refuse_live(making, "an overlay with routes between its nodes", NEXT_HOPS, "a static overlay");
     if (protocol->clustered && !(live && live->cluster))
         refuse_live(making, "an overlay with clusters", CLUSTERS, NULL);
+    if (part_has_trait(making->scenario, &making->scenario->protocol, TRAIT_NEEDS_ALL_LINKED) &&
+        !part_has_trait(making->scenario, &making->scenario->overlay, TRAIT_ALL_LINKED))
+        refuse_overlay(making, "an overlay in which all nodes are neighbors", "kind = complete");
     if (protocol->fixed_overlay && live) refuse_overlay(making, "a static overlay", "'plumtree' or a static overlay");
 }

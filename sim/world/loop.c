@@ -11,12 +11,14 @@
 #include "world/recorder.h"
 #include "world/recording.h"
 #include "world/shard.h"
+#include "world/transport/pause.h"
 #include "world/transport/resend.h"
 #include "world/transport/signal.h"
 
 void world_timer_fire(World *world, const Event *event)
 {
     uint32_t incarnation, tag;
+    if (pause_holds(world, event->to, WAITS_TIMER, event->to, event->word)) return;
     if (!engine_timer_take(world->engine, event->word, &incarnation, &tag)) return;
     if (world->incarnations && (world->incarnations[event->to] != incarnation || !bit_get(world->up, event->to)))
         return;

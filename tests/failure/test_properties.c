@@ -16,6 +16,7 @@ static const struct { const char *kind, *rest; } examples[] = {
     { "loss", "loss = gilbert-elliott(5 %, 20 %)\nat = 2 s\nuntil = 9 s" },
     { "mute", "fraction = 20 %\nkeeps = all\nat = 2 s\nuntil = 9 s" },
     { "partition", "groups = 3\nat = 2 s\nuntil = 9 s" },
+    { "pause", "fraction = 20 %\nat = 2 s\nuntil = 9 s" },
     { "region", "around = 3\nradius = 40 ms\nat = 2 s\nuntil = 9 s" },
     { "slow", "fraction = 20 %\nfactor = 7\ndelay = exponential(50 ms)\nat = 2 s\nuntil = 9 s" },
     { "spammer", "fraction = 20 %\nrate = 20 /s" },

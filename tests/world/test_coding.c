@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Forward error correction: some packets of a publication restore it. */
+#include "suitable.h"
 #include "core/error.h"
 #include "validation/judge.h"
 
@@ -89,7 +90,12 @@ static void more_needed_packets_than_packets(void)
 static void each_protocol_supports_codes(gconstpointer data)
 {
     const Protocol *protocol = data;
-    g_autofree char *overlay = g_strdup_printf("kind = random-regular\ndegree = 6\nnodes = 120\n[protocol]\nkind = %s", protocol->variant.name);
+    g_autofree char *overlay = g_strdup_printf("kind = %s\nnodes = 120\n[protocol]\nkind = %s",
+                                               overlay_suitable(protocol, "random-regular\ndegree = 6"), protocol->variant.name);
+    if (params_find(protocol->variant.params, "udp-buffer-size")) {         /* so that a packet of the code fits */
+        g_autofree char *usual = overlay;
+        overlay = g_strconcat(usual, "\nudp-buffer-size = 20 kB", NULL);
+    }
     g_autofree char *text = coded_text("loss = 5 %", overlay, "publications = 12\nsource = 0..2\npackets = 6\nneeded = 4",
         "[failure gone]\nkind = crash\nat = uniform(0 s, 4 s)\nfraction = 10 %\n"
         "[failure away]\nkind = crash\nat = uniform(2 s, 8 s)\nfraction = 30 %\nrecover-after = exponential(3 s)\n");

@@ -4,6 +4,7 @@
 
 #include "core/engine.h"
 #include "run_text.h"
+#include "suitable.h"
 #include "world/threads.h"
 
 static const char *const overlay_texts[] = {
@@ -170,6 +171,7 @@ static void properties(gconstpointer data)
         g_test_message("%s on %s", configuration->keys, overlay_texts[i]);
         const LiveOverlay *live = overlay_of(overlay_texts[i])->live;
         if (live && protocol->fixed_overlay) continue;
+        if (needs_complete_overlay(protocol) && !g_str_has_prefix(overlay_texts[i], "kind = complete")) continue;
         if (protocol->routed && !(live && live->route)) continue;
         if (protocol->paths && live && !live->next_hop) continue;
         if (protocol->clustered && !(live && live->cluster)) continue;
@@ -193,7 +195,7 @@ static void all_protocols_have_the_same_failures(void)
 {
     g_autoptr(RunResult) first = NULL;
     for (guint p = 0; protocols[p]; p++) {
-        if (protocols[p]->routed || protocols[p]->clustered) continue;
+        if (protocols[p]->routed || protocols[p]->clustered || needs_complete_overlay(protocols[p])) continue;
         g_autofree char *text = scenario_text(protocols[p]->variant.name, overlay_texts[0]);
         RunResult *result = run_text(text, 1);
         if (!first) {

@@ -2,6 +2,7 @@
 /* A run on several threads gives the same rows as on one, for every protocol and for each part of the network.
  * `make tsan` runs this test with the thread sanitizer. */
 #include "run_text.h"
+#include "suitable.h"
 #include "thread_sanitizer.h"
 #include "world/threads.h"
 
@@ -89,15 +90,15 @@ static void equal_rows(gconstpointer data) { compare(((const Case *)data)->text,
 static void equal_rows_of_protocol(gconstpointer data)
 {
     const Protocol *protocol = data;
-    const char *overlay = protocol->routed ? "pastry" : protocol->clustered ? "nice\nheartbeat = 500 ms" :
-                          "random-regular\ndegree = 6";
+    const char *overlay = overlay_suitable(protocol, "random-regular\ndegree = 6");
     g_autofree char *text = g_strdup_printf(
         "[scenario]\nduration = 7 s\n[network]\nlatency = uniform(40 ms, 60 ms)\nloss = 1 %%\n"
         "[overlay]\nkind = %s\nnodes = 800\n[protocol]\nkind = %s%s\n"
         "[workload w]\nkind = publish\nsource = 0..2\nstart = 3 s\ninterval = 2 ms\npublications = 16\n"
         "[failure away]\nkind = crash\nat = uniform(3 s, 4 s)\nfraction = 5 %%\nrecover-after = 1 s\nspare = source\n",
         overlay, protocol->variant.name, strcmp(protocol->variant.name, "rumour") == 0 ? "\ninterval = 100 ms" : "");
-    compare(text, threads_busy_from, 2);
+    bool few_events = needs_complete_overlay(protocol);         /* it sends only a few packets per round */
+    compare(text, few_events ? 50 : threads_busy_from, 2);
 }
 
 int main(int argc, char **argv)

@@ -4,6 +4,7 @@
 #include "experiment/pool.h"
 #include "experiment/statistics.h"
 #include "run_text.h"
+#include "suitable.h"
 
 enum { AT_ONCE = 16, SETTINGS = 4, PROTOCOLS_MOST = 64 };
 enum { MESSAGES, REACHED, COMPARED, DELAY = COMPARED, VALUES };
@@ -46,8 +47,7 @@ static const char *keys_of(const Protocol *protocol)
 
 static char *text_of(const Protocol *protocol, uint64_t setting, bool sockets)
 {
-    const char *overlay = protocol->routed ? "pastry" : protocol->clustered ? "nice\nheartbeat = 500 ms" :
-                          "random-regular\ndegree = 8";
+    const char *overlay = overlay_suitable(protocol, "random-regular\ndegree = 8");
     return g_strdup_printf(
         "[scenario]\ndrain = 4 s\nrun-on = %s\n"
         "[network]\nlatency = uniform(20 ms, 200 ms)\njitter = exponential(5 ms)\nloss = %s\n"

@@ -2,6 +2,7 @@
 /* The path of a message: upload, network, download, processing, and drops at each stage. */
 #include "core/error.h"
 #include "run_text.h"
+#include "suitable.h"
 
 /* Node 0 sends `count` publications of 1 kB to node 1; each takes 10 ms at 800 kbit/s. */
 static RunResult *pair(const char *network, uint32_t count, const char *interval, const char *rest)
@@ -302,11 +303,12 @@ static void messages_add_up(gconstpointer data)
             "[scenario]\nseed = 5\nduration = 20 s\n[network]\nlatency = uniform(10 ms, 100 ms)\njitter = exponential(5 ms)\n"
             "loss = 10 %%\nupload = uniform(100 kbit/s, 1 Mbit/s)\ndownload = lognormal(500 kbit/s, 1)\nsharing = %s\n"
             "queue = 2 kB\nprocessing = exponential(2 ms)\nrate = 200 kbit/s\nburst = 3 kB\nheader = 28 B\n"
-            "[overlay]\nkind = random-regular\ndegree = 6\nnodes = 120\n[protocol]\nkind = %s\n"
+            "[overlay]\nkind = %s\nnodes = 120\n[protocol]\nkind = %s\n"
             "[workload w]\nkind = publish\nsource = 0..2\npublications = 40\ninterval = 50 ms\n"
             "[failure gone]\nkind = crash\nat = uniform(0 s, 4 s)\nfraction = 20 %%\n"
             "[failure away]\nkind = crash\nat = uniform(0 s, 3 s)\nfraction = 60 %%\nrecover-after = exponential(1 s)\n"
-            "[failure cut]\nkind = link-cut\nat = 1 s\nuntil = 9 s\nprobability = 10 %%\n", sharings[i], protocol->variant.name);
+            "[failure cut]\nkind = link-cut\nat = 1 s\nuntil = 9 s\nprobability = 10 %%\n", sharings[i],
+            overlay_suitable(protocol, "random-regular\ndegree = 6"), protocol->variant.name);
         g_autoptr(RunResult) result = run_text(text, 3), again = run_text(text, 3);
         double dropped = 0;
         for (int r = 0; r < DROP_REASONS; r++) {

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Nodes stand still, as in a long garbage collection.  world/transport/pause.c simulates the pause itself. */
+#include "failure/pause.h"
+
+#include "core/facts.h"
+
+static const Param params[] = {
+    FAILURE_COMMON,
+    PARAM_END
+};
+
+KEY_FACTS(params, { "fraction count", KEY_AMOUNT, NULL })
+
+static void plan(const void *data, FailureScope *scope)
+{
+    const FailureCommon *config = data;
+    uint32_t count;
+    g_autofree NodeId *nodes = failure_select(scope, &config->selection, &count);
+    failure_pause_nodes(scope, nodes, count, config->at, failure_until(config->until));
+    failure_note(scope, "paused", count, NAN);
+}
+
+const Failure failure_pause = {
+    .variant = {
+        .name = "pause",
+        .summary = "nodes stand still and keep their state; their messages wait, and their timers come late",
+        .source = "timing failures; D. Powell, FTCS 1992",
+        .omits = "full receive buffers: any number of messages can wait; the processes of [rpc], [zmq] and the other "
+                 "communication models go on",
+        .params = params, .config_size = sizeof(FailureCommon), .check = failure_common_check,
+    },
+    .plan = plan,
+};
+
+KIND_TRAITS(failure_pause, { TRAIT_DELAYS, NULL })
