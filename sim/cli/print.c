@@ -13,6 +13,7 @@
 #include "report/answer/answer.h"
 #include "report/caution.h"
 #include "report/export.h"
+#include "scenario/metrics.h"
 
 char **overrides_new(const char *first, char *const *sets, const char *seed, const char *replications)
 {
@@ -53,7 +54,28 @@ Samples *run_to_samples(const Experiment *experiment, GError **error)
     return samples_read(experiment->directory, (SampleRange){ .first = outcome.first, .last = outcome.last }, error);
 }
 
-GArray *print_metrics(const Samples *samples, const PrintOrder *order, GError **error)
+/* True if the scenario has the [failure] section that a metric such as failure_NAME_links is about. */
+static bool has_failure_of(const Samples *samples, const char *metric)
+{
+    g_auto(GStrv) sections = g_key_file_get_groups(samples->scenario, NULL);
+    for (char **section = sections; *section; section++) {
+        g_autofree char *prefix = g_strconcat(*section, "_", NULL);
+        if (g_str_has_prefix(metric, g_strdelimit(prefix, " -", '_'))) return true;
+    }
+    return false;
+}
+
+/* True if the name is that of a metric, and the results have the group or other part that it is about. */
+static bool could_have(const Samples *samples, const char *name)
+{
+    const char *part = strchr(name, '[');
+    bool known = !part;
+    for (guint m = 0; !known && m < samples->metrics->len; m++)
+        known = g_str_has_suffix(samples_metric(samples, m), part);
+    return known && metric_find(name) && (!g_str_has_prefix(name, "failure_") || has_failure_of(samples, name));
+}
+
+GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error)
 {
     bool all = order->all || (order->metrics && g_strv_contains((const char *const *)order->metrics, "all"));
     if (!all && !order->metrics) return choice_key_metrics(samples);
@@ -65,6 +87,13 @@ GArray *print_metrics(const Samples *samples, const PrintOrder *order, GError **
     }
     for (char *const *name = order->metrics; !all && *name; name++) {
         if (choice_add_named(samples, *name, chosen)) continue;
+        if (could_have(samples, *name)) {
+            guint empty = samples_add_empty(samples, *name);
+            g_array_append_val(chosen, empty);
+            g_autofree char *shown = error_text(*name);
+            g_printerr("note: --metric: no run has a value of '%s'\n", shown);
+            continue;
+        }
         g_autofree char *hint = suggest_from(*name, samples->metrics);
         return error_set(error, SIM_ERROR_UNKNOWN, "--metric: the results have no metric '%s'%s", *name, hint), NULL;
     }

@@ -46,7 +46,7 @@ Samples *run_to_samples(const Experiment *experiment, GError **error);
 
 /* Returns the indices of the chosen metrics in `samples`, as a GArray of guint.  If a metric is unknown, returns
  * NULL and sets *error (SIM_ERROR_UNKNOWN). */
-GArray *print_metrics(const Samples *samples, const PrintOrder *order, GError **error);
+GArray *print_metrics(Samples *samples, const PrintOrder *order, GError **error);
 
 /* Prints the results.  This can add metrics to `samples`.  `verdicts` are the checked expectations, or NULL.  If a
  * metric is unknown, returns false and sets *error (SIM_ERROR_UNKNOWN). */

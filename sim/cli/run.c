@@ -98,11 +98,13 @@ static bool report(const Plan *plan, const char *place, const Outcome *outcome, 
     return false;
 }
 
-/* Prints the results.  If both runs and expectations have failed, *error describes the failed runs. */
+/* Prints the results.  Failed runs come first in *error: a failed expectation or a missing metric may follow from
+ * them. */
 static bool conclude(const Plan *plan, const char *place, Outcome *outcome, GError **error)
 {
     bool done = report(plan, place, outcome, error);
-    if (!done && !g_error_matches(*error, SIM_ERROR, SIM_ERROR_EXPECTATION)) return false;
+    bool may_follow = !done && outcome->problem && g_error_matches(*error, SIM_ERROR, SIM_ERROR_UNKNOWN);
+    if (!done && !may_follow && !g_error_matches(*error, SIM_ERROR, SIM_ERROR_EXPECTATION)) return false;
     print_effort(outcome, place);
     if (outcome->one_thread) g_printerr("note: --threads: one thread was used, because %s\n", outcome->one_thread);
     if (outcome->capped)

@@ -71,7 +71,8 @@ char *export_csv_of(const Samples *samples, const GArray *chosen)
                 Estimate mean = samples_mean(samples, v, p, m);
                 double values[] = { mean.value, mean.low, mean.high, (double)mean.count, mean.least, mean.most,
                                     samples_pooled(samples, v, p, m).value };
-                if (mean.count) add_line(out, samples, v, p, m, values, G_N_ELEMENTS(values));
+                if (mean.count || samples_is_empty(samples, m))
+                    add_line(out, samples, v, p, m, values, G_N_ELEMENTS(values));
             }
     return g_string_free(out, FALSE);
 }

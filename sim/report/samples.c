@@ -122,6 +122,14 @@ bool samples_add(Samples *samples, const char *sql)
     return !samples->error;
 }
 
+guint samples_add_empty(Samples *samples, const char *name)
+{
+    samples->empty++;
+    return place_of(samples->metrics, name, G_MAXUINT);
+}
+
+bool samples_is_empty(const Samples *samples, guint metric) { return metric + samples->empty >= samples->metrics->len; }
+
 static void add_metrics(Samples *samples, guint variant, guint point, uint32_t replication, const GArray *rows)
 {
     bool late = false;

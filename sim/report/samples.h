@@ -37,6 +37,7 @@ typedef struct {
     GPtrArray *variants, *points, *metrics;     /* names (char *); the name of a sweep point is a JSON object */
     GArray *places;                     /* for each metric of a run (guint): its rank by first appearance before wall_s;
                                          * 0 if it appears only after wall_s (RunResult.late_metrics) */
+    guint empty;                        /* the last so many metrics are from samples_add_empty() */
     guint placed;                       /* the highest of these ranks */
     GPtrArray *labels;                  /* for each variant, its name for readers (char *) */
     GHashTable *cells;                  /* a GArray of Sample for each combination of variant, point and metric */
@@ -59,6 +60,10 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Samples, samples_free)
  * name, value, numerator and denominator, sorted by run.  Its parameters say which runs to use: ?1 is the first
  * replication, ?2 the last one, and ?3 the id of a single run (0: all runs).  Returns false if the query fails. */
 bool samples_add(Samples *samples, const char *sql);
+
+/* Adds a metric that no run has, and returns its index.  Exports show it with empty values. */
+guint samples_add_empty(Samples *samples, const char *name);
+bool samples_is_empty(const Samples *samples, guint metric);
 
 static inline const char *samples_variant(const Samples *s, guint v) { return s->variants->pdata[v]; }
 static inline const char *samples_point(const Samples *s, guint p) { return s->points->pdata[p]; }
