@@ -63,7 +63,7 @@ FUZZ_BUILD     := BUILD=build/fuzz CC=clang CFLAGS="-O1 -g -fsanitize=fuzzer-no-
 PGO_BUILD      := BUILD=build/pgo PROGRAM=build/pgo/banyan
 VALIDATE_BUILD := BUILD=build/validate PROGRAM=build/validate/banyan CFLAGS="-O3 -g"
 
-.PHONY: all deps demo test test-real lint asan tsan fuzz validate verify bench bench-ratios bench-peers run-tests run-tsan run-real run-verify layers pgo install uninstall deb help clean compile_commands.json FORCE
+.PHONY: all deps demo test test-real lint asan tsan fuzz validate verify bench bench-ratios bench-peers run-tests run-tsan run-real run-verify layers reference pgo install uninstall deb help clean compile_commands.json FORCE
 .SECONDARY:
 
 all:                            ## build the optimised program ./banyan (the default)
@@ -147,6 +147,10 @@ pgo: deps                       ## build build/pgo/banyan with profile-guided op
 	@find build/pgo -name '*.gcda' -delete
 	build/pgo/banyan bench flood gossip tree timers storm rough -n 10000 -n 100000 -r 1 --format none
 	@$(MAKE) $(ALL_CORES) $(PGO_BUILD) CFLAGS="$(CFLAGS) -fprofile-use -fprofile-partial-training -Wno-coverage-mismatch" build/pgo/banyan
+
+reference: $(PROGRAM)           ## make the pages in sim/docs/reference again from the tables in the source
+	$(RM) sim/docs/reference/*.md
+	$(abspath $(PROGRAM)) help --reference sim/docs/reference
 
 install: $(PROGRAM)             ## install to PREFIX (/usr/local) below DESTDIR
 	.ci/install "$(PROGRAM)" "$(DESTDIR)" "$(PREFIX)"

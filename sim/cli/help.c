@@ -1,14 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* `help`: describes commands; prints the man page and the shell completion. */
+/* `help`: describes commands; makes the man page, the shell completion and the reference. */
 #include <string.h>
 
+#include "cli/plugin.h"
+#include "cli/reference/reference.h"
 #include "cli/words.h"
 
 static gboolean man, completion;
+static char *reference;
 
 static const GOptionEntry options[] = {
     { "man", 0, 0, G_OPTION_ARG_NONE, &man, "print the man page (roff)", NULL },
     { "completion", 0, 0, G_OPTION_ARG_NONE, &completion, "print the shell completion for bash", NULL },
+    { "reference", 0, 0, G_OPTION_ARG_FILENAME, &reference,
+      "write a page in Markdown for each section, and one for the metrics", "DIRECTORY" },
+    PLUGIN_OPTION,
     { 0 }
 };
 
@@ -49,6 +55,8 @@ static void print_command(const Command *command)
 
 static bool run(char **arguments, GError **error)
 {
+    if (!plugins_load(error)) return false;
+    if (reference) return reference_write(reference, error);
     if (man || completion) {
         g_autofree char *page = man ? help_man() : help_completion();
         g_print("%s", page);
