@@ -153,11 +153,16 @@ void shards_finish(World *world, uint32_t index)
     if (whole->evaluated) return;
     for (uint32_t i = 0; i < division->count; i++)
         if (division->shards[i]->publications[index].in_use) return;
+    for (uint32_t i = 0; i < division->count; i++)
+        publication_update_seen(division->shards[i], &division->shards[i]->publications[index]);
     publication_collect(world, index);
     if (!whole->in_use) publication_use(world, index);      /* a node has sent it again after `in_use` reached 0 */
     publication_release(world, index);
     if (!whole->evaluated) return;
-    for (uint32_t i = 0; i < division->count; i++) publication_forget_own(&division->shards[i]->publications[index]);
+    for (uint32_t i = 0; i < division->count; i++) {
+        publication_forget_own(&division->shards[i]->publications[index]);
+        division->shards[i]->publications[index].receivers = whole->receivers;
+    }
 }
 
 void shards_add_counters(World *whole)

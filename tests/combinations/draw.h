@@ -239,6 +239,9 @@ static inline void draw_surroundings(Draft *draft)
     draw_step(draft, 0.1, "link.0-1.loss=40 %|link.0-1.bandwidth=50 kbit/s|link.0-2.latency=300 ms");
     draw_step(draft, 0.25, "group.g.members=50 %;workload.w.group=g|group.g.members=0..5;workload.w.group=g|"
                            "group.g.members=0..7;group.g.overlay=members;workload.w.group=g");
+    draw_step(draft, 0.15, "group.g.members=all;group.g.topics=6;group.g.topics-per-node=1;workload.w.group=g|"
+                           "group.g.members=all;group.g.topics=3;group.g.topics-per-node=2;workload.w.group=g");
+    draw_step(draft, 0.15, "scenario.warmup=3001 ms");
     draw_step(draft, 0.2, "workload.w.packets=2|workload.w.packets=4;workload.w.needed=2");
     draw_step(draft, 0.4, "workload.w.source=0..2|workload.w.source=random|workload.w.source=random-up");
     draw_step(draft, 0.1, "scenario.deadline=300 ms");

@@ -120,7 +120,7 @@ static void laws_hold(gconstpointer data)
     const Focus *focus = data;
     uint32_t ran = 0;
     for (uint32_t i = 0; ran < scenarios_per_kind; i++) {
-        bool large = i % 3 == 1;                /* threads get blocks of 64 nodes */
+        bool large = i % 3 == 1;                /* with up to 64 nodes, one thread does all the windows of time */
         g_assert_cmpuint(i, <, 10 + 2 * scenarios_per_kind);
         g_auto(Draft) draft = draft_new(g_test_get_path(), i, large ? 70 : 10 + 2 * (i % 8), 0.25);
         Cut cut = draw_scenario(&draft, focus);
@@ -130,11 +130,33 @@ static void laws_hold(gconstpointer data)
         if (!result) continue;                  /* a refusal, such as that of a disconnected overlay */
         ran++;
         shares_are_shares(result);
-        messages_add_up(result);
+        if (!plan->scenarios[0]->settings.warmup) messages_add_up(result);     /* `arrived` includes the warm-up */
         only_reachable_nodes_are_reached(result, cut);
-        if (!large) continue;
         g_autoptr(RunResult) threaded = run_with(plan, 2);
         assert_same_rows(result, threaded);
+    }
+}
+
+/* All nodes that have a publication crash, while others still ask for it: each topic has few members, requests are lost
+ * and repeated, and the last crash comes before the end.  Small scenarios have the most such moments. */
+static void lost_publications(gconstpointer protocol)
+{
+    for (uint32_t i = 0; i < 20 * scenarios_per_kind; i++) {
+        g_auto(Draft) draft = draft_new(g_test_get_path(), i, 0, 0);
+        draft_set_all(&draft, "network.latency=5 ms;network.upload=1 Mbit/s;network.loss=30 %;overlay.kind=complete;"
+                              "overlay.nodes=8;group.g.members=all;group.g.topics=6;group.g.topics-per-node=1;"
+                              "workload.w.kind=publish;workload.w.group=g;workload.w.publications=4;"
+                              "workload.w.start=3 s;workload.w.interval=100 ms;workload.w.size=100 B;"
+                              "scenario.warmup=3001 ms;scenario.drain=4 s;failure.f.kind=churn;failure.f.at=3007 ms;"
+                              "failure.f.session=exponential(2 s);failure.f.downtime=exponential(1 s)");
+        draft_set(&draft, "protocol.kind=%s", (const char *)protocol);
+        draft_set(&draft, "scenario.seed=%u", i);
+        draw_step(&draft, 0.6, "protocol.timeout=12 ms|protocol.heartbeat=4 ms");
+        draw_step(&draft, 0.5, "scenario.deadline=2 ms|failure.f.until=3500 ms");
+        culprit_set(&draft);
+        g_autoptr(Plan) plan = draft_plan(&draft);
+        g_autoptr(RunResult) one = run_with(plan, 1), several = run_with(plan, 2);
+        assert_same_rows(one, several);
     }
 }
 
@@ -169,6 +191,9 @@ int main(int argc, char **argv)
         g_autofree char *path = g_strconcat("/random/model/", strrchr(outlines[i].types, ' ') + 1, NULL);
         g_test_add_data_func(path, &outlines[i], models_run);
     }
+    g_test_add_data_func("/random/lost-publications/mesh-pull", "mesh-pull", lost_publications);
+    g_test_add_data_func("/random/lost-publications/plumtree", "plumtree", lost_publications);
+    g_test_add_data_func("/random/lost-publications/gossipsub", "gossipsub", lost_publications);
     const char *asked = g_getenv("SCENARIOS");
     scenarios_per_kind = g_test_slow() ? 3000 / MAX(kinds, 1) + 1 : 3;
     if (asked) scenarios_per_kind = (uint32_t)g_ascii_strtoull(asked, NULL, 10);
