@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* [producer NAME] and [consumer NAME]: processes that send messages to the queues, sockets and exchanges
  * of other sections, or receive messages from them. */
+#include "core/bursts.h"
 #include "core/condition.h"
 #include "core/facts.h"
 #include "model/keys.h"
@@ -16,6 +17,7 @@ typedef struct {
     Distribution arrivals, size;
     uint32_t count, priority;
     SimTime ttl, start;
+    Bursts bursts;
     bool persistent;
     OutletOptions options;
     GArray *choice;                     /* names and weights, read from the key `topics` or `keys`; NULL: none */
@@ -34,6 +36,7 @@ static const Param producer_params[] = {
       "headers of each message: KEY:VALUE, …", NULL },
     { "arrivals", PARAM_DURATION_LAW, offsetof(ProducerConfig, arrivals), "1 s", 0, 0, "time between messages", NULL },
     { "count", PARAM_COUNT, offsetof(ProducerConfig, count), "10", 0, 4e9, "messages per process", NULL },
+    BURSTS_PARAMS(ProducerConfig, bursts),
     { "size", PARAM_SIZE_LAW, offsetof(ProducerConfig, size), "100 B", 0, 0, "message size", NULL },
     { "persistent", PARAM_BOOL, offsetof(ProducerConfig, persistent), "no", 0, 0,
       "store messages on disk, so that they survive a restart", NULL },
@@ -125,6 +128,7 @@ static void producer_check(void *data, const Keys *keys)
     g_autofree char *wrong = text ? key_choice_read(text, &config->choice) : NULL;
     if (wrong) keys_fault(keys, key, "%s", wrong);
     headers_check(keys, config->headers);
+    bursts_check(&config->bursts, &config->arrivals, "arrivals", keys);
 }
 
 static void producer_clear(void *data) { g_clear_pointer(&((ProducerConfig *)data)->choice, g_array_unref); }
@@ -181,7 +185,7 @@ static void produce(Process *self, void *argument)
     Traffic *traffic = worker->traffic;
     const ProducerConfig *config = traffic->config;
     process_sleep(self, config->start);
-    SimTime due = process_now(self);
+    SimTime first = process_now(self), due = first;
     void *handle = outlet_wait(&traffic->outlet, self, &config->options);
     while (worker->made < config->count) {
         if (due > process_now(self)) process_sleep(self, due - process_now(self));
@@ -192,7 +196,8 @@ static void produce(Process *self, void *argument)
         traffic->sent += result >= 0;
         traffic->failed += result < 0;
         traffic->last = process_now(self);
-        due += distribution_time(&config->arrivals, &worker->random);
+        SimTime gap = distribution_time(&config->arrivals, &worker->random);
+        due = first + bursts_next(&config->bursts, worker->made, due - first, gap);
     }
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes publish messages to a group or to all nodes. */
+#include "core/bursts.h"
 #include "core/condition.h"
 #include "core/facts.h"
 #include "workload/packets.h"
@@ -15,6 +16,7 @@ typedef struct {
     char *group;
     uint32_t packets, needed, packet_groups;
     int to_topics;              /* a value of TopicChoice */
+    Bursts bursts;
 } Config;
 
 static const Param params[] = {
@@ -23,6 +25,7 @@ static const Param params[] = {
       "random-up: a random node that is up", NULL },
     { "publications", PARAM_COUNT, FIELD(publications), "10", 0, 4e9, "total number of publications", NULL },
     { "interval", PARAM_DURATION_LAW, FIELD(interval), "1 s", 0, 0, "time between two publications", NULL },
+    BURSTS_PARAMS(Config, bursts),
     { "start", PARAM_DURATION, FIELD(start), "0 s", 0, 0, "time of the first publication", NULL },
     { "size", PARAM_SIZE_LAW, FIELD(size), "1 kB", 0, 0, "size of each publication", NULL },
     { "group", PARAM_TEXT, FIELD(group), "", 0, 0,
@@ -52,6 +55,7 @@ KEY_FACTS(params,
 static void check(void *data, const Keys *keys)
 {
     const Config *config = data;
+    bursts_check(&config->bursts, &config->interval, "interval", keys);
     if ((uint64_t)config->packets * config->packet_groups > 65535)
         keys_fault(keys, "packet-groups", "%u groups of %u packets are too many; use at most 65535 packets in all",
                    config->packet_groups, config->packets);
@@ -65,7 +69,9 @@ static SimTime last(const void *data)
     const Config *config = data;
     if (!config->publications) return config->start;
     if (config->interval.kind != LAW_CONSTANT) return -1;
-    double end = (double)config->start + config->interval.a * (config->publications - 1.0);
+    uint32_t before = config->publications - 1, bursts = before / config->bursts.length;
+    double end = (double)config->start + config->interval.a * (before % config->bursts.length);
+    if (bursts) end += (double)config->bursts.every * bursts;
     return end < (double)LATEST ? (SimTime)end : LATEST;
 }
 
@@ -74,7 +80,7 @@ static void plan(const void *data, WorkloadScope *scope)
     const Config *config = data;
     uint32_t count;
     g_autofree NodeId *sources = workload_nodes(scope, &config->source, &count);
-    SimTime at = config->start;
+    SimTime at = config->start, since = 0;
     Code code = { config->packets, config->needed == PARAM_NO_COUNT ? config->packets : config->needed };
     if (code.packets == 1 && config->packet_groups == 1) code = (Code){ 0 };
     workload_choose_packet_groups(scope, config->packet_groups);
@@ -86,8 +92,8 @@ static void plan(const void *data, WorkloadScope *scope)
         else if (config->source.kind == NODES_EACH) source = sources[random_below(random, count)];
         double size = distribution_draw(&config->size, random);
         workload_publication(scope, at, source, (uint64_t)(size + 0.5), config->group, code);
-        SimTime interval = distribution_time(&config->interval, random);
-        at = interval < LATEST - at ? at + interval : LATEST;
+        since = bursts_next(&config->bursts, i + 1, since, distribution_time(&config->interval, random));
+        at = since < LATEST - config->start ? config->start + since : LATEST;
     }
 }
 
