@@ -15,6 +15,7 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/memory.h"
+#include "protocol/batch.h"
 #include "protocol/window.h"
 
 typedef enum { MODE_PUSH, MODE_PULL, MODE_PUSH_PULL } Mode;
@@ -29,6 +30,7 @@ typedef struct {
     int mode, infect, clock;
     Distribution interval;
     uint32_t rounds, keep;
+    uint64_t round_bytes;
 } Config;
 
 static const Param params[] = {
@@ -48,16 +50,19 @@ static const Param params[] = {
       "if `infect` is forever: number of rounds in which a node pushes a publication", NULL },
     { "keep", PARAM_COUNT, FIELD(keep), "1000", 1, 1e9,
       "number of newest publications that a node stores to send them in later rounds", NULL },
+    { "round-bytes", PARAM_SIZE, FIELD(round_bytes), "unlimited", 1, 1e9,
+      "bytes that a node sends to one neighbor in a round, as one message with at least one publication; those that "
+      "it has sent least often come first, and each is sent `rounds` * `fanout` times", NULL },
     PARAM_END
 };
 
 KEY_CONDITIONS(params,
-    { "interval clock keep", "mode != push or infect = forever" },
+    { "interval clock keep round-bytes", "mode != push or infect = forever" },
     { "infect rounds", "mode != pull" })
 
 KEY_FACTS(params, { "clock distinct", KEY_ASSUMPTION, NULL })
 
-KEY_FACTS(params, { "interval", KEY_PERIOD, NULL })
+KEY_FACTS(params, { "interval", KEY_PERIOD, NULL }, { "round-bytes", KEY_CAPACITY, "unlimited" })
 
 typedef struct {
     Window window;              /* stored publications */
@@ -66,6 +71,8 @@ typedef struct {
 } State;
 
 static bool has_rounds(const Config *config) { return config->mode != MODE_PUSH || config->infect == INFECT_FOREVER; }
+
+static bool is_limited(const Config *config) { return has_rounds(config) && config->round_bytes != UINT64_MAX; }
 
 static void check(void *data, const Keys *keys)
 {
@@ -169,6 +176,58 @@ static void learn(Node *self, const Message *message)
     tick_first(self);
 }
 
+/* A message of limited size that is being filled. */
+typedef struct { GArray *items; uint64_t bytes; } Load;
+
+/* Adds a publication if it fits, or if it is the first. */
+static bool load_add(Node *self, Load *load, const Piece *piece)
+{
+    const Config *config = node_config(self);
+    uint32_t size = node_publication(self, piece->publication)->size;
+    if (load->items->len && load->bytes + size > config->round_bytes) return false;
+    g_array_append_vals(load->items, &(BatchItem){ piece->publication, piece->hops }, 1);
+    load->bytes += size;
+    return true;
+}
+
+static void load_send(Node *self, NodeId to, Load *load)
+{
+    Message message = { .kind = RUMOUR, .size = (uint32_t)load->bytes };
+    if (load->items->len) node_send_batch(self, to, &message, (const void *)load->items->data, load->items->len);
+    g_array_set_size(load->items, 0);
+    load->bytes = 0;
+}
+
+/* Least often sent first, then the newest. */
+static gint by_urgency(gconstpointer a, gconstpointer b)
+{
+    const Piece *x = *(Piece *const *)a, *y = *(Piece *const *)b;
+    return x->rounds != y->rounds ? (x->rounds < y->rounds ? -1 : 1) : (x < y) - (x > y);
+}
+
+/* With `round-bytes`, Piece.rounds counts the copies that the node has sent. */
+static void push_round_limited(Node *self)
+{
+    const Config *config = node_config(self);
+    const Window *window = &((const State *)node_state(self))->window;
+    double most = config->rounds * config->fanout;
+    g_autoptr(GPtrArray) due = g_ptr_array_new();
+    for (Piece *piece = window->pieces; piece && piece < window->pieces + window->count; piece++)
+        if (piece->rounds < most && in_this_round(self, piece)) g_ptr_array_add(due, piece);
+    if (!due->len) return;
+    g_autofree uint32_t *targets = g_new(uint32_t, (size_t)config->fanout + 1);
+    g_autoptr(GArray) items = g_array_new(FALSE, FALSE, sizeof(BatchItem));
+    Load load = { items, 0 };
+    for (uint32_t t = 0, count = draw_targets(self, targets); t < count; t++) {
+        g_ptr_array_sort(due, by_urgency);
+        for (guint i = 0; i < due->len; i++) {
+            Piece *piece = due->pdata[i];
+            if (piece->rounds < most) piece->rounds += load_add(self, &load, piece);
+        }
+        load_send(self, node_neighbor(self, targets[t]), &load);
+    }
+}
+
 static void push_round(Node *self)
 {
     const Config *config = node_config(self);
@@ -195,7 +254,8 @@ static void pull_round(Node *self)
 static void timer(Node *self, uint32_t tag)
 {
     const Config *config = node_config(self);
-    if (config->mode != MODE_PULL && config->infect == INFECT_FOREVER) push_round(self);
+    if (config->mode != MODE_PULL && config->infect == INFECT_FOREVER)
+        (is_limited(config) ? push_round_limited : push_round)(self);
     if (config->mode != MODE_PUSH) pull_round(self);
     node_after(self, until_next(self), 0);
 }
@@ -207,21 +267,36 @@ static void answer(Node *self, NodeId from, const Message *request)
     const Config *config = node_config(self);
     const Window *window = &((const State *)node_state(self))->window;
     const uint32_t *list = request->data, listed = request->data_size / (uint32_t)sizeof *list;
+    g_autoptr(GArray) items = is_limited(config) ? g_array_new(FALSE, FALSE, sizeof(BatchItem)) : NULL;
+    Load load = { items, 0 };
     for (uint32_t i = 0, j = 0; i < window->count; i++) {
         const Piece *piece = &window->pieces[i];
         while (j < listed && list[j] != piece->publication && window_before(self, list[j], piece->publication)) j++;
         if (j < listed && list[j] == piece->publication) j++;
         else if (in_this_round(self, piece) && (j || listed < config->keep)) {
             Message message = node_message(self, piece->publication, piece->hops, RUMOUR);
-            node_send(self, from, &message);
+            if (items) (void)load_add(self, &load, piece);
+            else node_send(self, from, &message);
         }
     }
+    if (items) load_send(self, from, &load);
 }
 
 static void receive(Node *self, NodeId from, const Message *message)
 {
     if (message->kind == REQUEST) answer(self, from, message);
     else if (node_deliver(self, message)) learn(self, message);
+}
+
+/* For messages with several publications. */
+static void receive_limited(Node *self, NodeId from, const Message *message)
+{
+    uint32_t count = batch_length(message);
+    if (!count) receive(self, from, message);
+    for (uint32_t i = 0; i < count; i++) {
+        Message one = batch_item(self, message, i);
+        receive(self, from, &one);
+    }
 }
 
 static unsigned fetch(const Upcoming *event)
@@ -257,6 +332,15 @@ static double idle(const void *data, const RunSize *run)
     return config->mode == MODE_PUSH ? 0 : config->fanout * SIM_S / distribution_mean(&config->interval);
 }
 
+#define GOSSIP .copies = copies, .idle = idle, .state_size = sizeof(State), .start = start, .publish = learn, \
+               .timer = timer, .stop = stop, .fetch = fetch
+
+static const Protocol *work(const void *config)
+{
+    static const Protocol limited = { GOSSIP, .receive = receive_limited };
+    return is_limited(config) ? &limited : NULL;
+}
+
 const Protocol protocol_gossip = {
     .variant = {
         .name = "gossip",
@@ -264,6 +348,5 @@ const Protocol protocol_gossip = {
         .source = "Demers et al., PODC 1987; Karp et al., FOCS 2000",
         .params = params, .config_size = sizeof(Config), .check = check,
     },
-    .copies = copies, .idle = idle, .state_size = sizeof(State), .once = true,
-    .start = start, .publish = learn, .receive = receive, .timer = timer, .stop = stop, .fetch = fetch,
+    GOSSIP, .work = work, .once = true, .receive = receive,
 };
