@@ -194,18 +194,29 @@ static void fill(const Param *param, const char *text, const Keys *keys, const c
         g_error("invalid default of '%s': %s", param->name, error->message);
 }
 
+/* A key for a whole number can name, in `choices`, the key that takes its value if that is a duration. */
+static bool is_duration_for(const Param *params, const Param *count, const char *text)
+{
+    double ns;
+    return count->type == PARAM_COUNT && count->choices && params_find(params, count->choices) && text && *text &&
+           g_ascii_isalpha(text[strlen(text) - 1]) && parse_quantity(text, UNIT_TIME, &ns, NULL);
+}
+
 void params_fill(const Param *params, const Keys *keys, void *config)
 {
     for (const Param *p = params; p && p->type; p++) {
         const char *key = p->name;
         g_autofree char *argument = NULL;
         for (const Param *c = params; c->type && !argument; c++) {
-            argument = choice_argument(c, p->name, keys_value(keys, c->name));
+            const char *text = keys_value(keys, c->name);
+            bool passed_on = is_duration_for(params, c, text) && strcmp(c->choices, p->name) == 0;
+            argument = passed_on ? g_strdup(text) : choice_argument(c, p->name, text);
             if (argument) key = c->name;
         }
         if (argument && keys_given(keys, p->name))
             keys_fault(keys, p->name, "conflicts with '%s'; remove one of them", key);
-        fill(p, argument ? argument : keys_value(keys, p->name), keys, key, config);
+        const char *own = keys_value(keys, p->name);
+        fill(p, argument ? argument : is_duration_for(params, p, own) ? NULL : own, keys, key, config);
     }
 }
 
@@ -264,6 +275,7 @@ const Param *params_find(const Param *params, const char *name)
 char *param_type_text(const Param *param)
 {
     if (param->type == PARAM_SIZE && param->choices) return g_strconcat("size or ", param->choices, NULL);
+    if (param->type == PARAM_COUNT && param->choices) return g_strdup("whole number or duration");
     static const char *const words[] = {
         [PARAM_COUNT] = "whole number", [PARAM_WHOLE] = "whole number", [PARAM_NUMBER] = "number",
         [PARAM_SHARE] = "share", [PARAM_RATE] = "rate", [PARAM_BOOL] = "yes or no",

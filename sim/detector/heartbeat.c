@@ -4,11 +4,10 @@
  * A node sends a heartbeat to each neighbor in every period.  Neighbor relations can be one-sided.  Therefore a node
  * also answers heartbeats from nodes that are not its neighbors. */
 #include "core/memory.h"
-#include "detector/detector.h"
+#include "detector/settings.h"
 
 enum { BEAT, ANSWER };                      /* kinds of messages */
 enum { TICK_BEAT, TICK_CHECK };             /* tags of timers */
-enum { BEAT_BYTES = 8 };
 
 typedef struct { SimTime heard; NodeId node; bool down; } Watch;
 
@@ -62,7 +61,8 @@ static void lose(Node *self, NodeId other)
 
 static void send(Node *self, NodeId to, uint8_t kind)
 {
-    detector_send(self, to, &(Message){ .publication = PUBLICATION_NONE, .size = BEAT_BYTES, .kind = kind });
+    Message beat = message_list(kind, 0, detector_heartbeat_size(self), NULL, 0);
+    detector_send(self, to, &beat);
 }
 
 static void start(Node *self)

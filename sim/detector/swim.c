@@ -18,10 +18,10 @@
 #include <math.h>
 
 #include "core/memory.h"
-#include "detector/detector.h"
+#include "detector/settings.h"
 
 enum { PING, ASK, ACK };                            /* kinds of messages */
-enum { TICK_PERIOD, TICK_TIMEOUT };                 /* tags of timers */
+enum { TICK_PERIOD, TICK_TIMEOUT, TICK_EXPIRE };    /* tags of timers */
 enum { MESSAGE_BYTES = 12, NEWS_BYTES = 9, NEWS_MOST = 64 + 2, ASKED_MOST = 64 };
 typedef enum { ALIVE, SUSPECT, DOWN } Status;
 
@@ -134,8 +134,10 @@ static void learn(Node *self, News news)
     if (!overrides(news, known ? known->news : (News){ news.node, 0, ALIVE })) return;
     uint32_t at = list_place(state->records, state->record_count, news.node, news.node);
     if (!known) list_insert(state->records, state->record_count, state->record_capacity, at);
-    SimTime until = node_now(self) + (SimTime)times_log(self, settings->suspicion) * settings->period;
-    state->records[at] = (Record){ news, until };
+    SimTime length = detector_suspicion_time(self);
+    if (length < 0) length = (SimTime)times_log(self, settings->suspicion) * settings->period;
+    else if (news.status == SUSPECT) detector_after(self, length, TICK_EXPIRE);
+    state->records[at] = (Record){ news, node_now(self) + length };
     rumour_add(self, news);
     if (news.status == DOWN) detector_down(self, news.node);
 }
@@ -217,7 +219,8 @@ static void period(Node *self)
     State *state = detector_state(self);
     if (state->target != NODE_NONE && !state->answered) {
         const Record *record = record_of(state, state->target);
-        Status status = settings->suspicion ? SUSPECT : DOWN;
+        SimTime length = detector_suspicion_time(self);
+        Status status = (length < 0 ? settings->suspicion : length) ? SUSPECT : DOWN;
         learn(self, (News){ state->target, record ? record->news.incarnation : 0, status });
     }
     state->period++;
@@ -234,6 +237,7 @@ static void timer(Node *self, uint32_t tag)
 {
     const State *state = detector_state(self);
     if (tag == TICK_PERIOD) period(self);
+    else if (tag == TICK_EXPIRE) expire(self);
     else if (state->target != NODE_NONE && !state->answered) ask_others(self);
 }
 

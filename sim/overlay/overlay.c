@@ -34,6 +34,8 @@ const Param overlay_params[] = {
     { "detector-missed", PARAM_COUNT, DETECTOR(missed), "3", 1, 1000,
       "heartbeat: a neighbor is declared failed if no heartbeat arrives for this number of periods plus half a "
       "period", NULL },
+    { "detector-size", PARAM_SIZE, offsetof(OverlaySettings, heartbeat_size), "8 B", 1, 1e9,
+      "heartbeat: size of a heartbeat", NULL },
     { "detector-timeout", PARAM_DURATION, DETECTOR(timeout), "300 ms", 1, 1e18,
       "swim: time until other nodes probe a node that has not answered; less than detector-period", NULL },
     { "detector-indirect", PARAM_COUNT, DETECTOR(indirect), "3", 0, 64,
@@ -43,7 +45,10 @@ const Param overlay_params[] = {
       "pass; random: a random neighbor each time", "round-robin|random" },
     { "detector-suspicion", PARAM_COUNT, DETECTOR(suspicion), "3", 0, 1000,
       "swim: number of periods in which a suspected node must show that it is alive, multiplied by "
-      "ceil(ln(neighbors + 2)); 0: declare it failed immediately", NULL },
+      "ceil(ln(neighbors + 2)); 0: declare it failed immediately; a duration sets detector-suspicion-time",
+      "detector-suspicion-time" },
+    { "detector-suspicion-time", PARAM_DURATION, offsetof(OverlaySettings, suspicion_time), "off", 0, 1e18,
+      "swim: time in which a suspected node must show that it is alive; off: detector-suspicion decides", NULL },
     { "detector-gossip", PARAM_COUNT, DETECTOR(gossip), "3", 0, 1000,
       "swim: how often a node sends each membership update, multiplied by ceil(ln(neighbors + 2)); 0: never", NULL },
     { "detector-piggyback", PARAM_COUNT, DETECTOR(piggyback), "6", 1, 64,
@@ -55,7 +60,8 @@ KEY_CONDITIONS(overlay_params,
     { "disconnected", "the overlay can have several components" },
     { "seed", "the overlay is random or weights is set" },
     { "detector-period", "detector = heartbeat|swim" },
-    { "detector-missed", "detector = heartbeat" },
+    { "detector-missed detector-size", "detector = heartbeat" },
+    { "detector-suspicion-time", "detector = swim" },
     { "detector-timeout detector-indirect detector-probe detector-suspicion detector-gossip detector-piggyback",
       "detector = swim" })
 

@@ -19,6 +19,8 @@ typedef struct {
     uint64_t seed;              /* seed of the overlay; UINT64_MAX: each replication has its own seed */
     DetectorSettings detector;
     char *weights;              /* text of the key `weights`: a file or a distribution; NULL: not set */
+    uint64_t heartbeat_size;    /* bytes */
+    SimTime suspicion_time;     /* -1: detector.suspicion decides */
 } OverlaySettings;
 
 extern const Param overlay_params[];

@@ -237,7 +237,9 @@ static void fill(Making *making)
         for (guint i = 0; i < sections->len; i++)
             if (((const Section *)sections->pdata[i])->type == type) fill_section(making, sections->pdata[i]);
     if (making_keys(making, "protocol", NULL)) return;
-    if (!scenario->models->len || scenario->workloads->len) {
+    const Overlay *kind = scenario_overlay(scenario);
+    bool busy = scenario->models->len || (kind && kind->live) || scenario->overlay_settings.detector.kind;
+    if (!busy || scenario->workloads->len) {
         demand(making, "protocol", "a kind");
         return;
     }

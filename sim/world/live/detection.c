@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/memory.h"
+#include "detector/settings.h"
 #include "world/availability.h"
 #include "world/live/live_overlay.h"
 #include "world/modules.h"
@@ -162,6 +163,13 @@ const DetectorSettings *detector_settings(const Node *self)
 {
     return &self->world->scenario->overlay_settings.detector;
 }
+
+uint32_t detector_heartbeat_size(const Node *self)
+{
+    return (uint32_t)self->world->scenario->overlay_settings.heartbeat_size;
+}
+
+SimTime detector_suspicion_time(const Node *self) { return self->world->scenario->overlay_settings.suspicion_time; }
 
 uint32_t detector_degree(const Node *self) { return node_degree(self); }
 NodeId detector_neighbor(const Node *self, uint32_t i) { return node_neighbor(self, i); }
