@@ -156,6 +156,7 @@
     X(plot) \
     X(report) \
     X(run) \
+    X(sensitivity) \
     X(topology) \
     X(tune) \
     X(verify) \

@@ -1,0 +1,175 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* `sensitivity`: finds the keys, written or not, that decide the answer of a scenario. */
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/question.h"
+#include "experiment/store.h"
+#include "report/answer/answer.h"
+#include "report/figure/plot_gnuplot.h"
+#include "report/layout.h"
+#include "report/question/sensitivity.h"
+#include "report/question/sensitivity_picture.h"
+
+/* The most replications of the scenario itself: to choose the metric, and also the sweep point. */
+enum { OWN_FOR_METRIC = 3, OWN_FOR_POINT = 20 };
+
+#define REACHED "delivery_ratio"
+#define LATENCY "latency_p50_ms"
+
+static char *metric, *point, *directory;
+static gboolean fresh;
+
+static const GOptionEntry options[] = {
+    { "metric", 0, 0, G_OPTION_ARG_STRING, &metric, "the metric to watch (default: the first of the answer)", "NAME" },
+    { "point", 0, 0, G_OPTION_ARG_STRING, &point, "number of the sweep point, from 0 (default: that of the answer)",
+      "N" },
+    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
+      "directory for the results (default: results/<scenario>-sensitivity)", "DIR" },
+    { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results of this directory first", NULL },
+    QUESTION_OPTIONS,
+    { 0 }
+};
+
+/* ---- the question: which metric, at which sweep point ---- */
+
+static bool can_ask(const Plan *plan, GError **error)
+{
+    for (uint32_t i = 0; plan->scenarios[i]; i++)
+        if (plan->scenarios[i]->settings.run_on == RUN_ON_SOCKETS)
+            return question_can_repeat(plan, plan->scenarios[i], error);
+    return !metric || !samples_measures_machine(metric) ||
+           error_set(error, SIM_ERROR_RANGE, "--metric: '%s' depends on the machine; use another metric", metric);
+}
+
+/* Returns how many replications of each variant and point are run to find the question, and limits the plan to them. */
+static uint32_t *own_runs(Plan *plan, uint32_t given)
+{
+    uint32_t count = plan->variant_count * plan->point_count, *wanted = g_new(uint32_t, count);
+    plan->precision = NAN;
+    plan->replications = MIN(plan->replications, point || plan->point_count == 1 ? OWN_FOR_METRIC : OWN_FOR_POINT);
+    for (uint32_t i = 0; i < count; i++) wanted[i] = !point || i % plan->point_count == given ? plan->replications : 0;
+    return wanted;
+}
+
+/* Without `answer`, the question is about the nodes reached if these differ or none is reached, else about latency. */
+static int usual_metric(const Samples *samples, int reached, int at)
+{
+    int latency = samples_find(samples->metrics, LATENCY);
+    bool differs = at < 0 ? choice_varies(samples, (guint)reached) && choice_differs(samples, (guint)reached)
+                          : samples_spread(samples, (guint)at, (guint)reached) >= 0.02;
+    bool timed = latency >= 0 && samples_mean(samples, 0, (guint)MAX(at, 0), (guint)latency).count;
+    return differs || !timed ? reached : latency;
+}
+
+static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError **error)
+{
+    const Plan *plan = sensitivity->plan;
+    for (char **set = question_options.sets; set && *set; set++)
+        if (g_str_has_prefix(*set, "scenario.answer="))
+            g_key_file_set_value(samples->scenario, "scenario", "answer", strchr(*set, '=') + 1);
+    char *given[] = { metric, NULL };
+    g_autoptr(GArray) chosen = print_metrics(samples, &(PrintOrder){ .metrics = metric ? given : NULL }, error);
+    if (!chosen) return false;
+    if (!chosen->len)
+        return error_set(error, SIM_ERROR_RESULT, "%s: the scenario has no answer; name one with --metric", plan->path);
+    int reached = samples_find(samples->metrics, REACHED);
+    int at = point ? samples_find(samples->points, plan->points[sensitivity->point].json) : -1;
+    bool named = metric || g_key_file_has_key(samples->scenario, "scenario", "answer", NULL);
+    guint first = named ? g_array_index(chosen, guint, 0)
+                : reached < 0 ? answer_subject(samples, chosen) : (guint)usual_metric(samples, reached, at);
+    guint subject = choice_varies(samples, first) ? first
+                  : reached >= 0 && choice_varies(samples, (guint)reached) ? (guint)reached
+                  : answer_subject(samples, chosen);
+    const char *json = samples_point(samples, choice_point(samples, subject));
+    for (uint32_t p = 0; !point && p < plan->point_count; p++)
+        if (strcmp(plan->points[p].json, json) == 0) sensitivity->point = p;
+    sensitivity->metrics = g_strdupv((char *[]){ (char *)samples_metric(samples, first),
+                                                 reached < 0 || (guint)reached == first ? NULL : REACHED, NULL });
+    return true;
+}
+
+/* ---- the command ---- */
+
+static bool announce(const Experiment *experiment, const Sensitivity *sensitivity, GError **error)
+{
+    unsigned workers;
+    if (!experiment_workers(experiment, &workers, error)) return false;
+    SensitivityCost cost = sensitivity_cost(sensitivity);
+    double runs = 0, seconds = 0;
+    for (uint32_t i = 0; experiment->plan->scenarios[i]; i++) {
+        runs += experiment->wanted[i];
+        if (experiment->wanted[i]) seconds += experiment->wanted[i] * world_seconds(experiment->plan->scenarios[i]);
+    }
+    g_autofree char *least = budget_time_text((seconds + cost.seconds[0]) / workers);
+    g_autofree char *most = budget_time_text((seconds + cost.seconds[1]) / workers);
+    g_printerr("note: %u keys need about %.0f to %.0f runs, which take %s%s%s on %u core%s.  After Ctrl-C, the same "
+               "command continues.\n", cost.keys, runs + cost.runs[0], runs + cost.runs[1], least,
+               strcmp(least, most) != 0 ? " to " : "", strcmp(least, most) != 0 ? most + strlen("about ") : "", workers,
+               workers == 1 ? "" : "s");
+    return true;
+}
+
+/* Runs the scenario itself, and chooses the metrics and the sweep point. */
+static bool prepare(const Experiment *experiment, Sensitivity *sensitivity, GError **error)
+{
+    uint32_t guess = sensitivity->point;
+    sensitivity->variations = variations_new(sensitivity->plan, guess, error);
+    if (!sensitivity->variations || !announce(experiment, sensitivity, error)) return false;
+    g_autoptr(Samples) samples = run_to_samples(experiment, error);
+    if (!samples || !choose_question(samples, sensitivity, error)) return false;
+    if (sensitivity->point == guess) return true;
+    variations_free(sensitivity->variations);
+    sensitivity->variations = variations_new(sensitivity->plan, sensitivity->point, error);
+    return sensitivity->variations != NULL;
+}
+
+static bool draw(const char *place, GError **error)
+{
+    g_autoptr(Samples) samples = samples_read(place, SAMPLES_ALL, error);
+    if (!samples) return false;
+    g_autoptr(PlotSheet) sheet = plot_sensitivity(samples, &(PlotAsk){ .name = "sensitivity" });
+    if (samples->error) return g_propagate_error(error, g_steal_pointer(&samples->error)), false;
+    g_autofree char *file = g_build_filename(place, "sensitivity.svg", NULL), *quoted = layout_shell(file);
+    if (!plot_gnuplot_save(sheet, file, error)) return false;
+    if (!question_wants_json()) printf("Figure: %s\n", quoted);
+    return true;
+}
+
+static bool run(char **arguments, GError **error)
+{
+    Experiment experiment;
+    g_auto(GStrv) overrides = NULL;
+    if (!question_begin(&experiment, &overrides, error)) return false;
+    g_autoptr(Plan) plan = question_plan(&experiment, arguments[0], error);
+    g_auto(Sensitivity) sensitivity = { .plan = plan };
+    if (!plan || !can_ask(plan, error) ||
+        !option_count("--point", point, 0, plan->point_count - 1, &sensitivity.point, error)) return false;
+    g_autofree char *place = directory ? g_strdup(directory)
+                                       : g_strconcat("results/", plan->stem, "-sensitivity", NULL);
+    g_autofree uint32_t *wanted = own_runs(plan, sensitivity.point);
+    experiment.directory = place;
+    experiment.fresh = fresh;
+    experiment.wanted = wanted;
+    if (!prepare(&experiment, &sensitivity, error) || !sensitivity_search(&experiment, &sensitivity, error))
+        return false;
+    g_autofree char *json = sensitivity_json(&sensitivity);
+    question_print(question_wants_json() ? g_strdup(json) : sensitivity_text(&sensitivity, print_width()));
+    (void)fflush(stdout);
+    return store_set_meta(place, SENSITIVITY_META, json, error) && draw(place, error);
+}
+
+const Command command_sensitivity = {
+    .name = "sensitivity",
+    .usage = "SCENARIO [--metric NAME] [--point N] [options]",
+    .summary = "find the assumptions that decide the answer",
+    .details = "Changes each key that applies, one at a time, also those that the scenario does not write: halved, "
+               "doubled, flipped, or to its other choices.  Names the few keys that reverse the order of the variants, "
+               "erase a difference, or move the answer or the share of nodes reached by at least 10 % (a share: by 2 "
+               "points).  A written quantity that acts at most in proportion is only counted.\n\n"
+               "One run screens each change; the best eight are tested with new seeds, and only these are reported.  "
+               "The cost is printed first.  The runs are stored, so the same command continues after Ctrl-C.  Draws "
+               "sensitivity.svg; `banyan plot` draws it in other formats.",
+    .options = options, .least = 1, .most = 1, .run = run,
+};

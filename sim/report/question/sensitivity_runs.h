@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The runs of `banyan sensitivity`.  They are stored in results.db, next to the scenario's own runs, in the tables
+ * `changed_run` and `changed_metric`. */
+#pragma once
+#include "experiment/experiment.h"
+#include "scenario/effect/variation.h"
+
+enum {
+    WATCHED_MOST = 2,           /* metrics */
+    NEW_SEEDS_FEW = 5, NEW_SEEDS_MOST = 20,
+    NEW_SEEDS_FROM = 1000,      /* the first replication that confirms, counted from first-replication */
+};
+
+/* The runs of one variant with one variation, or as written. */
+typedef struct {
+    double screened[WATCHED_MOST];                      /* in the first replication */
+    double confirmed[WATCHED_MOST][NEW_SEEDS_MOST];     /* with the new seeds */
+    char *problem;              /* why one of the runs failed; else NULL */
+} ChangedRuns;
+
+typedef struct Laboratory Laboratory;
+
+/* Opens the results of the experiment, which must exist.  `watched` names metrics, and ends with NULL. */
+Laboratory *laboratory_open(const Experiment *experiment, uint32_t point, const char *const *watched, GError **error);
+void laboratory_close(Laboratory *lab);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Laboratory, laboratory_close)
+
+/* Returns the runs of a variant: the first replication, and `seeds` new ones.  If `variation` is NULL or does not apply
+ * to the variant, these are the runs as written.  If some are missing, orders them and returns NULL. */
+const ChangedRuns *laboratory_ask(Laboratory *lab, const Variation *variation, uint32_t variant, uint32_t seeds);
+
+/* Does the ordered runs on all workers, and stores them, also after Ctrl-C. */
+bool laboratory_work(Laboratory *lab, GError **error);
+
+uint64_t laboratory_count(const Laboratory *lab);       /* the number of runs that were asked for, stored or not */

@@ -1,0 +1,362 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/effect/variation.h"
+
+#include <string.h>
+
+#include "core/declared.h"
+#include "core/error.h"
+#include "core/warning.h"
+#include "registry/plugins.h"
+#include "scenario/effect/effects.h"
+#include "scenario/make.h"
+
+/* What a factor applies to, if the scenario does not write the numbers. */
+typedef enum { FILED_NOT, FILED_LATENCIES, FILED_CLASSES, FILED_SAMPLES } Filed;
+
+/* One key of one variant. */
+typedef struct {
+    uint32_t variant;
+    Section *section;
+    const Param *param;
+    const char *name;           /* within the section */
+    Filed filed;
+} Key;
+
+/* A variation of a key whose scenario is still to be made. */
+typedef struct { Key key; Variation *variation; } Proposal;
+
+typedef struct {
+    Variations *all;
+    uint32_t point;
+    GPtrArray *settings;        /* array of Ini *: the merged sections of each variant */
+    GHashTable *known;          /* maps "KEY HOW" to its Variation */
+    GArray *proposals;          /* array of Proposal */
+    int line;                   /* of the last changed key; each gets its own, and so its own configuration */
+} Search;
+
+static const Scenario *scenario_of(const Search *search, uint32_t variant)
+{
+    return search->all->plan->scenarios[variant * search->all->plan->point_count + search->point];
+}
+
+/* Returns the value of a key in a scenario; NULL for the keys of sections that have no kind, such as [link]. */
+static const void *field_of(const Scenario *scenario, const Key *key)
+{
+    const Section *section = key->section;
+    Subject subject = { .scenario = scenario };
+    if (subject_unnamed(scenario, section->kind, &subject)) return subject_setting(&subject, key->name).field;
+    const GPtrArray *parts = section->type->model ? scenario->models
+                           : strcmp(section->kind, "failure") == 0 ? scenario->failures : scenario->workloads;
+    for (guint i = 0; i < parts->len; i++) {
+        subject.part = parts->pdata[i];
+        if (strcmp(subject.part->name, section->name) != 0) continue;
+        Setting setting = subject_setting(&subject, key->name);
+        if (setting.param == key->param) return setting.field;
+    }
+    return NULL;
+}
+
+static char *path_of(const Key *key)
+{
+    const Section *section = key->section;
+    return section->name ? g_strjoin(".", section->kind, section->name, key->name, NULL)
+                         : g_strjoin(".", section->kind, key->name, NULL);
+}
+
+/* ---- the keys that apply ---- */
+
+static void add_keys(GArray *keys, Key key, const Param *params)
+{
+    Vocabulary words = section_vocabulary(key.section);
+    for (const Param *p = params; p && p->type; p++) {
+        bool own = words.variant && registry_key_wins(words.variant, p->name);
+        if (own ? params != words.variant->params : vocabulary_find(&words, p->name) != p) continue;
+        key.param = p, key.name = p->name;
+        if (key_is(p, KEY_NEVER_VARIED)) continue;
+        if (!key_is(p, KEY_VARIED_IF_WRITTEN) || section_entry(key.section, p->name)) g_array_append_val(keys, key);
+    }
+}
+
+/* Returns an array of Key: those of all sections of a variant that may be varied. */
+static GArray *keys_of(const Ini *setting, uint32_t variant)
+{
+    GArray *keys = g_array_new(FALSE, FALSE, sizeof(Key));
+    for (guint i = 0; i < setting->sections->len; i++) {
+        Key key = { .variant = variant, .section = setting->sections->pdata[i] };
+        Vocabulary words = section_vocabulary(key.section);
+        add_keys(keys, key, words.kind->params);
+        if (words.variant) add_keys(keys, key, words.variant->params);
+        if (words.mesh && words.mesh != words.variant) add_keys(keys, key, words.mesh->params);
+    }
+    return keys;
+}
+
+/* Returns the set of the keys that have no effect in a variant, each as "[section] key".  These are the keys about
+ * which `check` would warn if the scenario wrote them all. */
+static GHashTable *idle_keys(const Search *search, uint32_t variant, const GArray *keys)
+{
+    GHashTable *idle = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    g_autoptr(GPtrArray) extended = g_ptr_array_new(), settings = g_ptr_array_new();
+    for (guint i = 0; i < keys->len; i++) {
+        const Key *key = &g_array_index(keys, Key, i);
+        if (section_entry(key->section, key->name)) continue;
+        g_array_append_val(key->section->entries, ((Entry){ key->name, "", 1, LAYER_SET }));
+        g_ptr_array_add(extended, key->section->entries);
+    }
+    Faults *faults = faults_new("");
+    g_ptr_array_add(settings, search->settings->pdata[variant]);
+    effects_check(&(Plan){ .scenarios = (Scenario *[]){ (Scenario *)scenario_of(search, variant), NULL } }, settings,
+                  faults);
+    g_autofree char *text = faults_text(faults_warnings(faults));
+    faults_free(faults);
+    for (guint i = 0; i < extended->len; i++)
+        g_array_set_size(extended->pdata[i], ((GArray *)extended->pdata[i])->len - 1);
+    g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
+    for (char **line = lines; *line; line++) {
+        const char *start = strchr(*line, '[');
+        if (start) g_hash_table_add(idle, g_strndup(start, strcspn(start, ":")));
+    }
+    return idle;
+}
+
+/* ---- their other values ---- */
+
+static Variation *variation_of(Search *search, const Key *key, const char *how)
+{
+    g_autofree char *path = path_of(key), *id = g_strjoin(" ", path, how, NULL);
+    Variation *variation = g_hash_table_lookup(search->known, id);
+    if (variation) return variation;
+    variation = g_new0(Variation, 1);
+    *variation = (Variation){ .key = g_steal_pointer(&path), .how = g_strdup(how),
+                              .of = g_new0(Varied, search->all->plan->variant_count) };
+    g_hash_table_insert(search->known, g_steal_pointer(&id), variation);
+    g_ptr_array_add(search->all->list, variation);
+    return variation;
+}
+
+static Variation *propose(Search *search, const Key *key, const char *how, const char *from, const char *to)
+{
+    Variation *variation = variation_of(search, key, how);
+    if (variation->of[key->variant].to) return variation;
+    variation->assumption |= key_is(key->param, KEY_ASSUMPTION);
+    variation->of[key->variant] = (Varied){ .from = g_strdup(from), .to = g_strdup(to),
+                                            .written = section_entry(key->section, key->name) != NULL };
+    g_array_append_val(search->proposals, ((Proposal){ *key, variation }));
+    return variation;
+}
+
+static Filed filed_of(const Scenario *scenario, const Key *key, const void *field, const char *value)
+{
+    const NetworkSettings *network = &scenario->network;
+    if (field == &network->classes) return network->class_count ? FILED_CLASSES : FILED_NOT;
+    if (field == &network->latency) {
+        bool written = condition_holds(&(Subject){ .scenario = scenario }, "the latency is a random distribution") ||
+                       g_ascii_isdigit(*value);
+        g_autofree char *scaled = variation_scaled(key->param, value, 2, false);
+        return network->override_count || !written || (!scaled && strchr(value, '(')) ? FILED_LATENCIES : FILED_NOT;
+    }
+    bool is_law = field && key->param->type >= PARAM_DURATION_LAW;
+    return is_law && ((const Distribution *)field)->kind == LAW_EMPIRICAL ? FILED_SAMPLES : FILED_NOT;
+}
+
+static bool propose_scaled(Search *search, const Key *key, const char *from)
+{
+    static const struct { const char *how; double factor; } steps[] = { { "doubled", 2 }, { "halved", 0.5 } };
+    bool any = false;
+    for (size_t i = 0; i < (key_is(key->param, KEY_ONLY_RAISED) ? 1 : G_N_ELEMENTS(steps)); i++) {
+        g_autofree char *to = key->filed ? g_strdup(steps[i].how)
+                                         : variation_scaled(key->param, from, steps[i].factor, false);
+        if (to) propose(search, key, steps[i].how, from, to)->factor = steps[i].factor;
+        any |= to != NULL;
+    }
+    return any;
+}
+
+static bool propose_declared(Search *search, const Key *key, const char *from)
+{
+    const KeyFact *fact;
+    for (unsigned i = 0; (fact = key_fact(key->param, i)); i++)
+        if (fact->fact == KEY_TRY && strcmp(fact->value, from) != 0)
+            propose(search, key, fact->value, from, fact->value)->ideal = key->param->type != PARAM_CHOICE;
+    return key_is(key->param, KEY_TRY);
+}
+
+static void propose_choices(Search *search, const Key *key, const char *from)
+{
+    g_auto(GStrv) choices = g_strsplit(key->param->type == PARAM_BOOL ? "yes|no" : key->param->choices, "|", -1);
+    for (char **choice = choices; *choice; choice++)
+        if (strcmp(*choice, from) != 0 && !strchr(*choice, '(')) propose(search, key, *choice, from, *choice);
+}
+
+/* Replaces a single node by the last one, or the last one by the first. */
+static void propose_node(Search *search, const Key *key, const char *from)
+{
+    uint64_t node;
+    uint32_t last = scenario_of(search, key->variant)->nodes - 1;
+    if (!key_is(key->param, KEY_ASSUMPTION) || !parse_count(from, &node, NULL) || !last) return;
+    g_autofree char *to = g_strdup_printf("%u", node == last ? 0 : last);
+    propose(search, key, "another node", from, to);
+}
+
+static void propose_values(Search *search, Key key)
+{
+    const Scenario *scenario = scenario_of(search, key.variant);
+    const void *field = field_of(scenario, &key);
+    g_autofree char *from = variation_present(key.section, key.param, field);
+    ParamType type = key.param->type;
+    key.filed = filed_of(scenario, &key, field, from);
+    if (type == PARAM_NODES) {
+        propose_node(search, &key, from);
+    } else if (type == PARAM_BOOL || type == PARAM_CHOICE) {
+        if (!propose_declared(search, &key, from)) propose_choices(search, &key, from);
+        propose_scaled(search, &key, strchr(from, '(') ? from : "");
+    } else if ((type == PARAM_TEXT || type == PARAM_FILE) && !key.filed && field != &scenario->network.latency) {
+        propose_declared(search, &key, from);
+    } else if (!propose_scaled(search, &key, from) && !propose_declared(search, &key, from)) {
+        Variation *variation = variation_of(search, &key, "");
+        if (!variation->obstacle) variation->obstacle = g_strdup_printf("'%s' cannot be halved or doubled", from);
+    }
+}
+
+static void propose_all(Search *search, uint32_t variant)
+{
+    g_autoptr(GArray) keys = keys_of(search->settings->pdata[variant], variant);
+    g_autoptr(GHashTable) idle = idle_keys(search, variant, keys);
+    for (guint i = 0; i < keys->len && search->proposals->len <= VARIATIONS_MOST; i++) {
+        const Key *key = &g_array_index(keys, Key, i);
+        const Entry *entry = section_entry(key->section, key->name);
+        g_autofree char *id = g_strdup_printf("[%s] %s", key->section->title, key->name);
+        if (!g_hash_table_contains(idle, id) && !(entry && entry->layer == LAYER_SWEEP)) propose_values(search, *key);
+    }
+}
+
+/* ---- their scenarios ---- */
+
+/* True if `b` has all entries of `a`, apart from `key`. */
+static bool is_within(const Ini *a, const Ini *b, const Key *key)
+{
+    for (guint i = 0; i < a->sections->len; i++) {
+        const Section *section = a->sections->pdata[i], *other = ini_section(b, section->type, section->name);
+        for (guint k = 0; k < section->entries->len; k++) {
+            const Entry *entry = &g_array_index(section->entries, Entry, k);
+            const Entry *same = other ? section_entry(other, entry->key) : NULL;
+            bool is_key = strcmp(entry->key, key->name) == 0 && strcmp(section->title, key->section->title) == 0;
+            if (!is_key && (!same || strcmp(same->value, entry->value) != 0)) return false;
+        }
+    }
+    return true;
+}
+
+/* True if the change only turns one variant into another, which the user has compared already. */
+static bool gives_other_variant(const Search *search, const Proposal *proposal)
+{
+    const Key *key = &proposal->key;
+    const Ini *own = search->settings->pdata[key->variant];
+    for (uint32_t v = 0; !proposal->variation->factor && v < search->settings->len; v++) {
+        const Ini *other = search->settings->pdata[v];
+        const Section *section = ini_section(other, key->section->type, key->section->name);
+        g_autofree char *value = section ? variation_present(section, key->param, NULL) : NULL;
+        if (g_strcmp0(value, proposal->variation->of[key->variant].to) == 0 && is_within(own, other, key) &&
+            is_within(other, own, key)) return true;
+    }
+    return false;
+}
+
+/* Returns the scenario in which the key has this value.  If it has errors, returns NULL and sets *problem. */
+static Scenario *scenario_with(Search *search, const Key *key, const char *value, char **problem)
+{
+    GArray *entries = key->section->entries;
+    g_autoptr(GArray) changed = key->section->entries = g_array_copy(entries);
+    Entry *entry = section_entry(key->section, key->name), set = { key->name, value, search->line--, LAYER_SET };
+    if (entry) *entry = set;
+    else g_array_append_val(changed, set);
+    Faults *faults = faults_new("");
+    g_autofree char *directory = g_path_get_dirname(search->all->plan->path);
+    parts_report_to(search->all->parts, faults);
+    Scenario *scenario = scenario_make(search->settings->pdata[key->variant], search->all->parts, faults, directory);
+    key->section->entries = entries;
+    if (faults_count(faults)) {
+        g_autofree char *text = faults_text(faults);
+        const char *start = strchr(text, '[') ? strchr(text, '[') : text;
+        if (!*problem) *problem = g_strndup(start, strcspn(start, ";\n"));
+        g_clear_pointer(&scenario, scenario_free);
+    }
+    faults_free(faults);
+    return scenario;
+}
+
+static void scale_filed(Varied *varied, const Key *key, double factor)
+{
+    if (key->filed == FILED_LATENCIES) variation_stretch(varied, factor);
+    if (key->filed == FILED_CLASSES) variation_scale_classes(&varied->scenario->network, factor);
+    const Distribution *law = key->filed == FILED_SAMPLES ? field_of(varied->scenario, key) : NULL;
+    for (uint32_t i = 0; law && i < law->count; i++) law->values[i] *= factor;
+}
+
+static void make(Search *search, const Proposal *proposal)
+{
+    const Key *key = &proposal->key;
+    Variation *variation = proposal->variation;
+    Varied *varied = &variation->of[key->variant];
+    if (gives_other_variant(search, proposal)) return;
+    g_autofree char *problem = NULL;
+    varied->scenario = scenario_with(search, key, key->filed ? varied->from : varied->to, &problem);
+    if (!varied->scenario && key->param->type == PARAM_NUMBER && variation->factor) {      /* it may have to be whole */
+        g_autofree char *whole = variation_scaled(key->param, varied->from, variation->factor, true);
+        varied->scenario = whole ? scenario_with(search, key, whole, &problem) : NULL;
+        if (varied->scenario) g_free(varied->to), varied->to = g_steal_pointer(&whole);
+    }
+    if (varied->scenario) scale_filed(varied, key, variation->factor);
+    else if (!variation->obstacle) variation->obstacle = g_steal_pointer(&problem);
+}
+
+/* Returns the merged sections of a variant, with those that are absent but whose defaults apply. */
+static Ini *setting_of(const Plan *plan, uint32_t variant, uint32_t point)
+{
+    Faults *faults = faults_new("");
+    Ini *setting = layers_merge(plan->layers, variant, plan->points[point].values, faults);
+    faults_free(faults);
+    Section absent = ini_describe(setting, "scenario", NULL, 1);
+    if (!ini_section(setting, absent.type, NULL)) ini_add(setting, &absent);
+    return setting;
+}
+
+Variations *variations_new(const Plan *plan, uint32_t point, GError **error)
+{
+    g_autoptr(Variations) all = g_new(Variations, 1);
+    *all = (Variations){ plan, g_ptr_array_new(), parts_new(NULL) };
+    g_autoptr(GPtrArray) settings = g_ptr_array_new_with_free_func((GDestroyNotify)ini_free);
+    g_autoptr(GHashTable) known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    g_autoptr(GArray) proposals = g_array_new(FALSE, FALSE, sizeof(Proposal));
+    Search search = { all, point, settings, known, proposals, G_MAXINT };
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        g_ptr_array_add(settings, setting_of(plan, v, point));
+        propose_all(&search, v);
+        if (proposals->len > VARIATIONS_MOST)
+            return error_set(error, SIM_ERROR_SCENARIO, "%s: the keys of all variants have more than %d other values; "
+                             "use fewer variants or sections", plan->path, VARIATIONS_MOST), NULL;
+    }
+    for (guint i = 0; i < proposals->len; i++) make(&search, &g_array_index(proposals, Proposal, i));
+    return g_steal_pointer(&all);
+}
+
+void variations_free(Variations *variations)
+{
+    for (guint i = 0; i < variations->list->len; i++) {
+        Variation *variation = variations->list->pdata[i];
+        for (Varied *varied = variation->of; varied < variation->of + variations->plan->variant_count; varied++) {
+            g_clear_pointer(&varied->scenario, scenario_free);
+            g_free(varied->stretched);
+            g_free(varied->from);
+            g_free(varied->to);
+        }
+        g_free(variation->of);
+        g_free(variation->key);
+        g_free(variation->how);
+        g_free(variation->obstacle);
+        g_free(variation);
+    }
+    g_ptr_array_unref(variations->list);
+    parts_free(variations->parts);
+    g_free(variations);
+}

@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Reads and scales the values of keys. */
+#include <math.h>
+#include <string.h>
+
+#include "core/preset.h"
+#include "scenario/effect/variation.h"
+
+/* ---- values that the scenario writes ---- */
+
+static bool is_unit(const char *text) { return !strpbrk(text, "0123456789,."); }
+
+static char *number_scaled(const char *text, double factor, bool whole)
+{
+    char *unit, digits[G_ASCII_DTOSTR_BUF_SIZE];
+    double old = g_ascii_strtod(text, &unit), value = old * factor;
+    if (whole || strcmp(unit, " B") == 0 || strcmp(unit, " ns") == 0) value = ceil(value);
+    if (unit == text || !is_unit(unit) || !isfinite(value) || value == old) return NULL;
+    return g_strconcat(g_ascii_formatd(digits, sizeof digits, "%.15g", value), unit, NULL);
+}
+
+/* Of loss in bursts, scales the probability that a burst begins. */
+static char *call_scaled(const Param *param, const char *name, const char *inner, double factor)
+{
+    g_auto(GStrv) arguments = parse_list(inner);
+    bool changed = false;
+    for (char **argument = arguments; *argument; argument++) {
+        bool has_unit = **argument && !g_ascii_isdigit((*argument)[strlen(*argument) - 1]);
+        bool scales = param->type == PARAM_LOSS ? argument == arguments : has_unit;
+        char *scaled = scales ? number_scaled(*argument, factor, false) : NULL;
+        if (!scaled) continue;
+        g_free(*argument);
+        *argument = scaled;
+        changed = true;
+    }
+    g_autofree char *joined = g_strjoinv(", ", arguments);
+    return changed ? g_strdup_printf("%s(%s)", name, joined) : NULL;
+}
+
+char *variation_scaled(const Param *param, const char *text, double factor, bool whole)
+{
+    g_autofree char *inner = NULL, *name = parse_call(text, &inner);
+    if (name) return call_scaled(param, name, inner, factor);
+    whole |= param->type == PARAM_COUNT || param->type == PARAM_WHOLE ||
+             (param->type == PARAM_MEMBERS && !strpbrk(text, "%."));
+    return number_scaled(text, factor, whole);
+}
+
+static char *preset_value(const Section *section, const char *key)
+{
+    const Variant *kind = section_vocabulary(section).variant;
+    const Entry *chosen = section_entry(section, "preset");
+    const Param *preset = kind ? params_find(kind->params, "preset") : NULL;
+    const char *name = chosen ? chosen->value : preset ? preset->fallback : NULL;
+    char *found = NULL;
+    for (const Preset *row = preset ? presets_of(kind->params) : NULL; row && row->name; row++) {
+        g_auto(GStrv) values = g_strsplit(g_strcmp0(row->name, name) == 0 ? row->values : "", ", ", -1);
+        for (char **value = values; *value; value++) {
+            g_auto(GStrv) sides = g_strsplit(*value, " = ", 2);
+            if (strcmp(sides[0], key) != 0) continue;
+            g_free(found);
+            found = g_strdup(sides[1]);
+        }
+    }
+    return found;
+}
+
+char *variation_present(const Section *section, const Param *param, const void *field)
+{
+    const Entry *entry = section_entry(section, param->name);
+    char *value = entry ? g_strdup(entry->value) : preset_value(section, param->name);
+    if (value) return value;
+    if (param->fallback && *param->fallback) return g_strdup(param->fallback);
+    if (field && param->type == PARAM_DURATION && *(const SimTime *)field > 0)
+        return format_duration(*(const SimTime *)field);
+    return g_strdup("off");
+}
+
+/* ---- values that come from files ---- */
+
+typedef struct {
+    Network network;            /* must be the first member */
+    const Network *inner;
+    double factor;
+} Stretched;
+
+/* The functions of a network get only the state that its build() made, so they find the factor here. */
+static const Stretched *entered;
+
+static SimTime stretched_latency(const void *network, uint32_t a, uint32_t b)
+{
+    return (SimTime)fmin(entered->factor * (double)entered->inner->latency(network, a, b), 0x1p62);
+}
+
+static SimTime stretched_least(const void *network)
+{
+    return (SimTime)fmin(entered->factor * (double)entered->inner->least(network), 0x1p62);
+}
+
+void varied_enter(const Varied *varied) { entered = (const Stretched *)varied->stretched; }
+
+void variation_stretch(Varied *varied, double factor)
+{
+    NetworkSettings *settings = &varied->scenario->network;
+    const Network *inner = scenario_network(varied->scenario);
+    Stretched *stretched = g_new(Stretched, 1);
+    *stretched = (Stretched){ *inner, inner, factor };
+    stretched->network.latency = stretched_latency;
+    if (inner->least) stretched->network.least = stretched_least;
+    varied->stretched = &stretched->network;
+    varied->scenario->latency.variant = &stretched->network.variant;
+    for (uint32_t i = 0; i < settings->override_count; i++)
+        settings->override_list[i].ns = (SimTime)fmin(factor * (double)settings->override_list[i].ns, 0x1p62);
+}
+
+void variation_scale_classes(NetworkSettings *network, double factor)
+{
+    for (uint32_t i = 0; i < network->class_count; i++) {
+        network->class_list[i].upload *= factor;
+        network->class_list[i].download *= factor;
+    }
+}
