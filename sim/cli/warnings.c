@@ -28,8 +28,9 @@ static void print_from(const GPtrArray *cautions, guint first)
 
 void warnings_of_results(const Samples *samples, guint shown)
 {
-    g_autoptr(GPtrArray) cautions = caution_list(samples);
+    g_autoptr(GPtrArray) cautions = caution_list(samples), notes = caution_notes(samples);
     print_from(cautions, shown);
+    for (guint i = 0; i < notes->len; i++) g_printerr("note: %s\n", (char *)notes->pdata[i]);
 }
 
 void warnings_of_expectations(const Plan *plan, const Samples *samples)

@@ -12,7 +12,8 @@ extern gboolean warnings_strict;
 /* Prints the warnings about a scenario.  With --strict, returns false and sets *error (SIM_ERROR_SCENARIO) instead. */
 bool warnings_of_plan(const Plan *plan, GError **error);
 
-/* Prints the warnings about results (report/caution.h), except the first `shown`, which the user has seen. */
+/* Prints the warnings about results (report/caution.h), except the first `shown`, which the user has seen.  Then
+ * prints the notes of the runs. */
 void warnings_of_results(const Samples *samples, guint shown);
 
 /* Prints the warnings about the [expect] sections. */

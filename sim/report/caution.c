@@ -7,6 +7,7 @@
 #include "report/expectation.h"
 #include "report/query.h"
 #include "report/sweep.h"
+#include "world/remark/note.h"
 #include "world/result.h"
 
 enum { TOPICS_MOST = 20 };
@@ -46,20 +47,22 @@ bool caution_has_topic(const Samples *samples, const char *topic)
 }
 
 /* One row per topic: the text, variant and point of its first run, the number of its runs, of its settings, and of all
- * runs.  SQLite takes the bare columns from the row with the minimum. */
+ * runs; the topic.  SQLite takes the bare columns from the row with the minimum. */
 static const char topics[] =
     "WITH setting AS (SELECT variant, point, count(*) AS runs FROM run WHERE " SELECTED " GROUP BY variant, point), "
     "found AS (SELECT topic, text, variant, point, count(*) AS runs, min(run.id) AS first "
     "  FROM remark JOIN run ON run.id = remark.run WHERE " SELECTED " GROUP BY topic, variant, point) "
-    "SELECT text, variant, point, sum(found.runs), count(*), (SELECT sum(runs) FROM setting), min(first) "
+    "SELECT text, variant, point, sum(found.runs), count(*), (SELECT sum(runs) FROM setting), min(first), topic "
     "FROM found JOIN setting USING (variant, point) WHERE found.runs = setting.runs OR instr(topic, ?4) <> 1 "
     "GROUP BY topic ORDER BY sum(found.runs) DESC, min(first), topic";
 
-static void add_remarks(const Samples *samples, GPtrArray *cautions)
+/* Adds the remarks that are notes, or the others. */
+static void add_remarks(const Samples *samples, bool notes, GPtrArray *cautions)
 {
     if (!caution_has_topic(samples, NULL)) return;
     g_autoptr(sqlite3_stmt) row = remarks_query(samples, topics, REMARK_CHANCE);
     while (row && cautions->len < TOPICS_MOST && sqlite3_step(row) == SQLITE_ROW) {
+        if (!g_str_has_prefix(query_text(row, 7), REMARK_NOTE) == notes) continue;
         g_autofree char *valid = g_utf8_make_valid(query_text(row, 0), -1), *text = error_text(valid);
         int variant = samples_find(samples->variants, query_text(row, 1));
         int point = samples_find(samples->points, query_text(row, 2));
@@ -116,9 +119,16 @@ static void add_rare_crashes(const Samples *samples, GPtrArray *cautions)
 GPtrArray *caution_list(const Samples *samples)
 {
     GPtrArray *cautions = g_ptr_array_new_with_free_func(g_free);
-    add_remarks(samples, cautions);
+    add_remarks(samples, false, cautions);
     add_rare_crashes(samples, cautions);
     return cautions;
+}
+
+GPtrArray *caution_notes(const Samples *samples)
+{
+    GPtrArray *notes = g_ptr_array_new_with_free_func(g_free);
+    add_remarks(samples, true, notes);
+    return notes;
 }
 
 /* ---- expectations ---- */

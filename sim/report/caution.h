@@ -9,6 +9,9 @@ enum { CAUTIONS_SHOWN = 2 };            /* number of warnings that the overview 
 /* Returns the warnings as sentences (char *).  Free the array with g_ptr_array_unref(). */
 GPtrArray *caution_list(const Samples *samples);
 
+/* Likewise the notes of the runs (world/remark/note.h), which are no warnings. */
+GPtrArray *caution_notes(const Samples *samples);
+
 /* True if a run has a remark with this topic; NULL: with any topic. */
 bool caution_has_topic(const Samples *samples, const char *topic);
 

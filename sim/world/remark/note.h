@@ -1,0 +1,6 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#pragma once
+
+/* A remark whose topic begins like this is a note, not a warning: it is printed to standard error in every format, and
+ * --strict ignores it. */
+#define REMARK_NOTE "note: "
