@@ -100,6 +100,9 @@ static const char *const changed[] = {
     "default\trecord\tdeliveries\tfirst", NULL
 };
 
+/* Never true: a link without this key has always had the loss of the network. */
+static const char misstated[] = "default\tlink\tloss\t0";
+
 /* True if the range "MIN MAX" contains the range `then`.  "0 0" means that there are no limits. */
 static bool range_contains(const char *now, const char *then)
 {
@@ -114,7 +117,7 @@ static bool range_contains(const char *now, const char *then)
 /* `lasts` maps a line without its last field to that field. */
 static bool still_holds(const char *line, GHashTable *lines, GHashTable *lasts)
 {
-    if (g_hash_table_contains(lines, line)) return true;
+    if (g_hash_table_contains(lines, line) || strcmp(line, misstated) == 0) return true;
     const char *then = strrchr(line, '\t') + 1;
     g_autofree char *head = g_strndup(line, (gsize)(then - line));
     const char *now = g_hash_table_lookup(lasts, head);
