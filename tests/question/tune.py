@@ -38,6 +38,13 @@ check(done.returncode == 3 and '"best":null' in done.stdout, "no setting meets t
 says(2, "there is no goal", "a scenario without a goal", "tune", write("none.ini", GOSSIP))
 says(2, "did you mean 'messages'", "an unknown metric", "tune", gossip, "--minimize", "mesages")
 
+# Four equal settings have overlapping costs, so none may lose for lack of runs.  Twice the fanout is no rival.
+rivals = write("rivals.ini", GOSSIP.split("[sweep]")[0].replace("1000", "200") +
+               "".join(f"[variant {name}]\nprotocol.fanout = 3\n" for name in "abcd") +
+               "[variant wide]\nprotocol.fanout = 6\n[expect goal]\nmetric = messages\nop = le\nvalue = 100000\n")
+runs = {s["variant"]: s["runs"] for s in ask("tune", rivals)["settings"]}
+check(min(runs[name] for name in "abcd") >= 6 and runs["wide"] == 3, "a rival gets as many runs as the winner", runs)
+
 # A crash of node 1 cuts the chain, but not the ring; the complete overlay sends more.
 shapes = write("shapes.ini", NETWORK +
                "[overlay]\nnodes = 8\n[protocol]\nkind = flood\n[workload news]\nkind = publish\n"
