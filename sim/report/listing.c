@@ -128,8 +128,9 @@ char *listing_text(const Samples *samples, const GArray *chosen, const GArray *v
 {
     Sheet sheet = { samples, false, style };
     GString *out = g_string_new("");
-    g_autofree char *runs = g_strdup_printf("Mean of %u runs, ± 95 %% confidence interval; seed %" G_GUINT64_FORMAT ".",
-                                            samples->replications, samples->seed);
+    g_autofree char *mean = g_strdup_printf("Mean of %u runs, ± 95 %% confidence interval", samples->replications);
+    g_autofree char *runs = g_strdup_printf("%s; seed %" G_GUINT64_FORMAT ".", samples->replications > 1 ? mean :
+                                            "One run, so there is no confidence interval", samples->seed);
     listing_begin(samples->title, style, out);
     write_sheet(&sheet, chosen, out);
     if (samples->variants->len > 1) {

@@ -187,8 +187,10 @@ char *verification_text(const Samples *samples, const GArray *pairs, const GArra
     }
     g_auto(GStrv) caveats = caveat_list(samples, shown);
     for (char **caveat = caveats; *caveat; caveat++) write_paragraph(*caveat, style, width, out);
-    g_autofree char *foot = g_strdup_printf("Mean of %u runs each.  Difference: mean over pairs with the same seed, "
-                                            "± 95" NO_BREAK "%% confidence interval.", samples->replications);
+    g_autofree char *foot = samples->replications > 1 ?
+        g_strdup_printf("Mean of %u runs each.  Difference: mean over pairs with the same seed, "
+                        "± 95" NO_BREAK "%% confidence interval.", samples->replications) :
+        g_strdup("One run each, so there is no confidence interval.");
     if (style == TABLE_PLAIN) layout_paragraph(out, foot, width);
     else listing_paragraph(foot, style, out);
     listing_end(style, out);

@@ -50,6 +50,13 @@ for page in sim/docs/*.md; do
     outcome $? "$page is in the table of the README"
 done
 
+find sim -mindepth 1 -type d ! -name __pycache__ | while read -r directory; do
+    grep -qE "[\`/]${directory##*/}/" sim/README.md || echo "# sim/README.md does not name $directory/"
+done > "$scratch/missing"
+cat "$scratch/missing"
+[ ! -s "$scratch/missing" ]
+outcome $? "the map of the source names every directory"
+
 .ci/install "${BANYAN:-./banyan}" "$scratch" /usr
 find "$scratch/usr/share/banyan" -name '*.md' | while read -r document; do dead_links "$document"; done > "$scratch/missing"
 cat "$scratch/missing"
