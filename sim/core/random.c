@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/random.h"
 
-#include <Random123/philox.h>
 #include <glib.h>
 #ifdef __x86_64__
 #include <immintrin.h>
@@ -11,10 +10,22 @@
 
 #include "core/compare.h"
 
+#define PHILOX_FACTOR 0xd2b74407b1ce6e93u
+#define PHILOX_KEY_STEP 0x9e3779b97f4a7c15u
+enum { PHILOX_ROUNDS = 10 };
+
+typedef struct { uint64_t v[2]; } Block;
+
 /* The generator Philox: computes two random numbers from a key and the counter (a, b). */
-static inline philox2x64_ctr_t philox(uint64_t key, uint64_t a, uint64_t b)
+static inline Block philox(uint64_t key, uint64_t a, uint64_t b)
 {
-    return philox2x64(((philox2x64_ctr_t){ { a, b } }), ((philox2x64_key_t){ { key } }));
+#pragma GCC unroll 10
+    for (int round = 0; round < PHILOX_ROUNDS; round++, key += PHILOX_KEY_STEP) {
+        __uint128_t product = (__uint128_t)a * PHILOX_FACTOR;
+        a = (uint64_t)(product >> 64) ^ key ^ b;
+        b = (uint64_t)product;
+    }
+    return (Block){ { a, b } };
 }
 
 static uint64_t mix(uint64_t a, uint64_t b) { return philox(0x62616e79616e2121u, a, b).v[0]; }
@@ -44,7 +55,7 @@ Random random_stream(uint64_t seed, const char *name, uint64_t index)
 /* Computes the next two numbers of a stream.  Returns the first one and stores the second one. */
 static G_GNUC_NO_INLINE uint64_t block_next(Random *random)
 {
-    philox2x64_ctr_t block = philox(random->key, random->index, random->drawn >> 1);
+    Block block = philox(random->key, random->index, random->drawn >> 1);
     random->spare = block.v[1];
     return block.v[0];
 }
@@ -68,10 +79,10 @@ typedef uint64_t Eight __attribute__((vector_size(64)));
 /* Does the work of random_firsts() for 32 numbers at once.  The AVX-512 instructions make it twice as fast. */
 static __attribute__((target("avx512f,avx512dq"))) void firsts_wide(uint64_t key, uint64_t *numbers)
 {
-    const uint64_t factor = PHILOX_M2x64_0;
+    const uint64_t factor = PHILOX_FACTOR;
     Eight left[4], right[4] = { 0 };
     memcpy(left, numbers, sizeof left);
-    for (int round = 0; round < PHILOX2x64_DEFAULT_ROUNDS; round++, key += PHILOX_W64_0)
+    for (int round = 0; round < PHILOX_ROUNDS; round++, key += PHILOX_KEY_STEP)
         for (int i = 0; i < 4; i++) {
             Eight low = left[i], high = low >> 32;
             Eight middle = TIMES(low, factor >> 32) + (TIMES(low, factor) >> 32);

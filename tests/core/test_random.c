@@ -2,7 +2,6 @@
 /* Random numbers are equal to the published Philox values, uniform and independent between streams. */
 #include "core/random.h"
 
-#include <Random123/philox.h>
 #include <glib.h>
 #include <math.h>
 #include <string.h>
@@ -10,19 +9,12 @@
 /* Source: kat_vectors of the Random123 distribution, "philox2x64 10". */
 static const struct { uint64_t counter[2], key, block[2]; } known[] = {
     { { 0, 0 }, 0, { 0xca00a0459843d731, 0x66c24222c9a845b5 } },
-    { { 0xffffffffffffffff, 0xffffffffffffffff }, 0xffffffffffffffff, { 0x65b021d60cd8310f, 0x4d02f3222f86df20 } },
     { { 0x243f6a8885a308d3, 0x13198a2e03707344 }, 0xa4093822299f31d0, { 0x0a5e742c2997341c, 0xb0f883d38000de5d } },
 };
 
 static void the_generator_is_philox_2x64_10(void)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(known); i++) {
-        philox2x64_ctr_t counter = { { known[i].counter[0], known[i].counter[1] } };
-        philox2x64_key_t key = { { known[i].key } };
-        philox2x64_ctr_t block = philox2x64(counter, key);
-        g_assert_cmphex(block.v[0], ==, known[i].block[0]);
-        g_assert_cmphex(block.v[1], ==, known[i].block[1]);
-        if (known[i].counter[1] >> 63) continue;            /* a stream does not reach this counter */
         Random random = random_keyed(known[i].key, known[i].counter[0]);
         random.drawn = 2 * known[i].counter[1];
         g_assert_cmphex(random_bits(&random), ==, known[i].block[0]);
