@@ -29,6 +29,10 @@ void big_free(void *memory, size_t count, size_t size)
     else (void)munmap(memory, count * size);
 }
 
+#if !__GLIBC_PREREQ(2, 33)
+#define mallinfo2 mallinfo
+#endif
+
 static gboolean is_limited(int resource)
 {
     struct rlimit limit;

@@ -21,3 +21,14 @@ bool door_fail(GError **error, const char *what);
 /* Converts a graph for igraph; the caller must destroy the result.  The edges keep the order of graph->links, but each
  * edge appears only once.  Returns false and sets *error if memory runs out. */
 bool door_to_igraph(const Graph *graph, igraph_t *out, GError **error);
+
+/* A vector that uses the memory of `values`; do not destroy it.  The function of igraph has changed in version 1.0. */
+static inline igraph_vector_t door_view(const igraph_real_t *values, igraph_integer_t count)
+{
+#if IGRAPH_VERSION_MAJOR >= 1
+    return igraph_vector_view(values, count);
+#else
+    igraph_vector_t view;
+    return *igraph_vector_view(&view, values, count);
+#endif
+}

@@ -194,9 +194,8 @@ static bool cuts_find(Finder *finder, const igraph_t *network, igraph_real_t *ca
     double never = search->size + 1.0;
     for (NodeId v = 0; v < n; v++) capacities[v] = search->links || search->spared[v] ? never : 1;
     for (uint32_t i = 0; i < links; i++) capacities[2 * (size_t)n + i] = search->links ? 1 : never;
-    igraph_vector_t view;
+    igraph_vector_t view = door_view(capacities, igraph_ecount(network));
     igraph_vector_int_t arcs;
-    igraph_vector_view(&view, capacities, igraph_ecount(network));
     if (igraph_vector_int_init(&arcs, 0) != IGRAPH_SUCCESS) return false;
     Random random = random_stream(search->seed, "graph/weak-spots", 0);
     uint32_t draws = (uint32_t)CLAMP(CUT_WORK / ((double)n + links), CUTS_LEAST, CUTS_MOST);

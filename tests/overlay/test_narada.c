@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Narada: membership, routes, repair and optimisation of the mesh. */
-#include <igraph/igraph.h>
+#include <igraph.h>
 
 #include "../run_text.h"
 #include "fixture.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include <dirent.h>
 #include <errno.h>
 #include <signal.h>
 #include <stdio.h>
@@ -33,6 +34,18 @@ bool control_read(int connection, void *data, size_t size)
     return true;
 }
 
+/* Closes the file `first` and all higher ones.  close_range() would need glibc 2.34 and Linux 5.9. */
+static void close_from(int first)
+{
+    DIR *files = opendir("/proc/self/fd");
+    if (!files) return;
+    for (const struct dirent *entry; (entry = readdir(files));) {
+        int file = (int)g_ascii_strtoll(entry->d_name, NULL, 10);
+        if (file >= first && file != dirfd(files)) close(file);
+    }
+    closedir(files);
+}
+
 pid_t control_fork(int *connection)
 {
     int ends[2];
@@ -42,7 +55,7 @@ pid_t control_fork(int *connection)
     if (process == 0) {
         (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
         if (getppid() != parent || dup2(ends[1], CONTROL_PARENT) < 0) _exit(1);
-        close_range(CONTROL_PARENT + 1, ~0U, 0);
+        close_from(CONTROL_PARENT + 1);
         return 0;
     }
     close(ends[1]);
