@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/figure/plot_gnuplot.h"
 
+#include <dlfcn.h>
 #include <errno.h>
 #include <glib/gstdio.h>
 #include <string.h>
@@ -14,12 +15,25 @@ const char *plot_script_text(const char *name)
     g_assert_not_reached();
 }
 
+#define HOW_TO_INSTALL "Debian, Ubuntu: apt install gnuplot-nox; Fedora: dnf install gnuplot; without root: " \
+                       "conda install -c conda-forge gnuplot"
+
+/* Returns the gnuplot in PATH, or else the one that was installed together with GLib: a wheel and an environment of
+ * conda have both, and need not be in PATH.  Returns NULL if there is none; free the result. */
+static char *find_gnuplot(void)
+{
+    char *program = g_find_program_in_path("gnuplot");
+    Dl_info glib;
+    if (program || !dladdr(glib_check_version(0, 0, 0), &glib)) return program;     /* a text that lies in GLib */
+    g_autofree char *libraries = g_path_get_dirname(glib.dli_fname);
+    g_autofree char *beside = g_build_filename(libraries, "..", "bin", "gnuplot", NULL);
+    return g_find_program_in_path(beside);
+}
+
 bool plot_gnuplot_ready(GError **error)
 {
-    g_autofree char *program = g_find_program_in_path("gnuplot");
-    if (program) return true;
-    return error_set(error, SIM_ERROR_MACHINE, "gnuplot not found; install it (Debian, Ubuntu: apt install "
-                     "gnuplot-nox; Fedora: dnf install gnuplot; macOS: brew install gnuplot)");
+    g_autofree char *program = find_gnuplot();
+    return program || error_set(error, SIM_ERROR_MACHINE, "gnuplot not found; install it (" HOW_TO_INSTALL ")");
 }
 
 /* Writes the file `name` in `directory`.  If `name` is a symbolic link, replaces the link, not its target. */
@@ -53,14 +67,17 @@ static bool save_input(const PlotSheet *sheet, const char *style, const char *di
  * because gnuplot 6 otherwise warns that it cannot write a degree sign. */
 static bool run(const PlotSheet *sheet, const char *directory, const char *image, GError **error)
 {
-    g_autofree char *output = NULL;
+    g_autofree char *output = NULL, *program = find_gnuplot();
     char *columns = sheet->width > 100 ? "2" : "1";
-    char *command[] = { "gnuplot", "-d", "-c", (char *)sheet->script, "drawing.tsv", (char *)image, columns, NULL };
+    char *command[] = { program, "-d", "-c", (char *)sheet->script, "drawing.tsv", (char *)image, columns, NULL };
     g_auto(GStrv) environment = g_environ_setenv(g_get_environ(), "LC_ALL", "C.UTF-8", TRUE);
     g_autoptr(GError) why = NULL;
     int status = 0;
     if (!g_spawn_sync(directory, command, environment, G_SPAWN_SEARCH_PATH | G_SPAWN_STDOUT_TO_DEV_NULL, NULL, NULL,
                       NULL, &output, &status, &why) || !g_spawn_check_wait_status(status, &why)) {
+        if (output && strstr(output, "unknown or ambiguous terminal type"))
+            return error_set(error, SIM_ERROR_MACHINE, "%s: this format needs a complete gnuplot; use --format svg, or "
+                             "install one (" HOW_TO_INSTALL ")", image);
         return error_set(error, SIM_ERROR_MACHINE, "gnuplot could not draw %s: %s%s%s", image, why->message,
                          output && *output ? "\n" : "", output ? g_strchomp(output) : "");
     }
