@@ -2,28 +2,36 @@
 # Source files and tests are found by wildcard: a new file needs no line here.
 MAKEFLAGS += --no-print-directory
 Q       := $(if $(V),,@)                       # make V=1 shows every command
+PKG_CONFIG ?= pkg-config
+# The compiler and the libraries of an environment of conda, if .ci/deps had to make one.
+-include $(if $(filter deb,$(MAKECMDGOALS)),,.conda-env/use.mk)
+# The compilers of conda set BUILD to the name of the system.
+ifneq ($(findstring -conda-linux-,$(BUILD)),)
+undefine BUILD
+endif
 CLANG   := $(findstring clang,$(CC))
 CFLAGS  ?= -O3 -g $(if $(CLANG),,-flto=auto)    # may be overridden; the flags below are always used
 BUILD   ?= build/release
 PROGRAM ?= banyan
 PREFIX  ?= /usr/local
-PKGS    := glib-2.0 gio-2.0 igraph gsl json-glib-1.0 sqlite3
+LIBDIR  ?= $(PREFIX)/lib
+PKGS    := glib-2.0 gio-2.0 igraph gsl json-glib-1.0 sqlite3 yaml-0.1
 WERROR  ?=                                      # WERROR=-Werror, as in .ci/run: a warning is an error
 STRICT  := -std=c11 -Wall -Wextra -Wshadow -Wmissing-prototypes -Wstrict-prototypes $(WERROR) \
            -ffp-contract=off            # the last: equal rounding on every machine
 STRICT  += -Wno-unused-parameter        # a callback does not need every parameter of its contract
 STRICT  += $(if $(CLANG),-Wno-unused-variable)  # clang does not see that g_auto variables are used
-FLAGS   := -Isim -Itests -D_GNU_SOURCE -DGLIB_VERSION_MIN_REQUIRED=GLIB_VERSION_2_68 $(CPPFLAGS) -MMD -MP $(shell pkg-config --cflags $(PKGS) 2>/dev/null)
-LDLIBS  := $(shell pkg-config --libs $(PKGS) 2>/dev/null) -lm
+FLAGS   := -Isim -Itests -D_GNU_SOURCE -DGLIB_VERSION_MIN_REQUIRED=GLIB_VERSION_2_68 $(CPPFLAGS) -MMD -MP $(shell $(PKG_CONFIG) --cflags $(PKGS) 2>/dev/null)
+LDLIBS  := $(shell $(PKG_CONFIG) --libs $(PKGS) 2>/dev/null) -lm -ldl -pthread
 # Runs on several machines if mpicc is installed; `make MPI=` builds without it.
-MPI     := $(wordlist 2,99,$(shell mpicc -show 2>/dev/null))
+MPI     := $(if $(OWN_CONDA),,$(wordlist 2,99,$(shell mpicc -show 2>/dev/null)))
 LDLIBS  += $(filter -L% -l% -Wl%,$(MPI))
 # The live page, if libsoup 3 is installed; `make SOUP=` builds without it.
-SOUP    := $(shell pkg-config --exists libsoup-3.0 2>/dev/null && echo libsoup-3.0)
-LDLIBS  += $(if $(SOUP),$(shell pkg-config --libs $(SOUP)))
+SOUP    := $(shell $(PKG_CONFIG) --exists libsoup-3.0 2>/dev/null && echo libsoup-3.0)
+LDLIBS  += $(if $(SOUP),$(shell $(PKG_CONFIG) --libs $(SOUP)))
 # Some libraries ask for this option.  It would let plug-ins call every function of the program.
 LDLIBS  := $(filter-out %--export-dynamic,$(LDLIBS))
-AR      := $(if $(CLANG),ar,gcc-ar)
+AR      := $(if $(CLANG),ar,$(or $(GCC_AR),gcc-ar))
 ifeq ($(NATIVE),1)
 STRICT  += -march=native
 endif
@@ -47,7 +55,7 @@ SERIAL  := $(patsubst %,sim/%,main.c cli/% report/% experiment/% scenario/% data
 # For clang-tidy.  Libraries are system headers, so that their macros are not checked.
 LINT_FLAGS = -std=c11 -Isim -Itests -D_GNU_SOURCE $(if $(MPI),-DHAVE_MPI) $(if $(SOUP),-DHAVE_SOUP) \
              $(patsubst -I%,-isystem %,$(filter -I% -D%,$(MPI) \
-                 $(shell for p in $(PKGS) $(SOUP) python3-embed libtirpc; do pkg-config --cflags $$p 2>/dev/null; done)))
+                 $(shell for p in $(PKGS) $(SOUP) python3-embed libtirpc; do $(PKG_CONFIG) --cflags $$p 2>/dev/null; done)))
 
 # Uses all cores unless make has a -j option.
 ALL_CORES = $(if $(findstring -j,$(MAKEFLAGS)),,-j$(shell nproc 2>/dev/null || echo 2))
@@ -63,7 +71,7 @@ FUZZ_BUILD     := BUILD=build/fuzz CC=clang CFLAGS="-O1 -g -fsanitize=fuzzer-no-
 PGO_BUILD      := BUILD=build/pgo PROGRAM=build/pgo/banyan
 VALIDATE_BUILD := BUILD=build/validate PROGRAM=build/validate/banyan CFLAGS="-O3 -g"
 
-.PHONY: all deps demo test test-real lint asan tsan fuzz validate verify bench bench-ratios bench-peers run-tests run-tsan run-real run-verify layers reference pgo install uninstall deb help clean compile_commands.json FORCE
+.PHONY: all deps demo test test-real lint asan tsan fuzz validate verify bench bench-ratios bench-peers run-tests run-tsan run-real run-verify layers reference pgo install uninstall deb wheel conda missing help clean compile_commands.json FORCE
 .SECONDARY:
 
 all:                            ## build the optimised program ./banyan (the default)
@@ -71,6 +79,9 @@ all:                            ## build the optimised program ./banyan (the def
 
 deps:                           ## install the compiler, libraries and programs that are missing
 	@CC="$(CC)" TOOLS="$(TOOLS)" .ci/deps $(PKGS) $(if $(filter deps deb test asan validate,$(MAKECMDGOALS)),python3-embed)
+
+missing:
+	@CC="$(CC)" .ci/deps --missing $(PKGS)
 
 demo: deps                      ## build, compare a tree with a mesh, show answer and figures
 	@$(MAKE) $(ALL_CORES) $(PROGRAM)
@@ -152,15 +163,21 @@ reference: $(PROGRAM)           ## make the pages in sim/docs/reference again fr
 	$(RM) sim/docs/reference/*.md
 	$(abspath $(PROGRAM)) help --reference sim/docs/reference
 
-install: $(PROGRAM)             ## install to PREFIX (/usr/local) below DESTDIR
-	.ci/install "$(PROGRAM)" "$(DESTDIR)" "$(PREFIX)"
+install: $(PROGRAM)             ## install to PREFIX (/usr/local) and LIBDIR (PREFIX/lib) below DESTDIR
+	LIBDIR="$(LIBDIR)" BRIDGE="$(if $(PYTHON),$(BRIDGE))" .ci/install "$(PROGRAM)" "$(DESTDIR)" "$(PREFIX)"
 
 uninstall:                      ## remove the installed files
-	.ci/install --remove "$(DESTDIR)" "$(PREFIX)"
+	LIBDIR="$(LIBDIR)" .ci/install --remove "$(DESTDIR)" "$(PREFIX)"
 
 deb: TOOLS = dh:debhelper dpkg-buildpackage:dpkg-dev
 deb: deps                       ## build Debian packages in build/deb
 	@.ci/deb
+
+wheel:                          ## build a wheel for pip in build/wheel (needs conda, mamba or micromamba)
+	@.ci/wheel/build
+
+conda:                          ## build a package for conda in build/conda (needs one of them too)
+	@.ci/conda/build
 
 compile_commands.json:          ## write build/compile_commands.json for editors
 	@mkdir -p build
@@ -210,7 +227,7 @@ $(BUILD)/tests/fuzz/fuzz: LDFLAGS += -fsanitize=fuzzer
 $(BUILD)/sim/experiment/ranks.o: FLAGS += $(if $(MPI),-DHAVE_MPI $(patsubst -I%,-isystem %,$(filter -I% -D%,$(MPI))))
 $(BUILD)/sim/experiment/ranks.o: $(BUILD)/mpi
 
-$(BUILD)/sim/report/live/live_server.o: FLAGS += $(if $(SOUP),-DHAVE_SOUP $(shell pkg-config --cflags $(SOUP)))
+$(BUILD)/sim/report/live/live_server.o: FLAGS += $(if $(SOUP),-DHAVE_SOUP $(shell $(PKG_CONFIG) --cflags $(SOUP)))
 $(BUILD)/sim/report/live/live_server.o: $(BUILD)/soup
 
 # Optional libraries: another choice rebuilds the files that use them.
@@ -220,10 +237,10 @@ $(BUILD)/mpi $(BUILD)/soup: FORCE
 
 # A change of compiler or flags rebuilds everything.
 $(BUILD)/flags: FORCE
-	@pkg-config --exists $(PKGS) || { echo "libraries are missing; 'make deps' installs them" >&2; exit 1; }
+	@$(PKG_CONFIG) --exists $(PKGS) || { echo "libraries are missing; 'make deps' installs them" >&2; exit 1; }
 	@mkdir -p $(@D)
 	@echo '$(CC) $(STRICT) $(CPPFLAGS) $(CFLAGS)' | cmp -s - $@ || echo '$(CC) $(STRICT) $(CPPFLAGS) $(CFLAGS)' > $@
 
-include sim/python/bridge.mk
+include sim/python/bridge.mk sim/python/library.mk
 
 -include $(OBJ:.o=.d) $(TESTS:=.d) $(BENCHES:=.d) $(BUILD)/tests/fuzz/fuzz.d

@@ -3,6 +3,7 @@
 
 #include <dlfcn.h>
 
+#include "cli/home.h"
 #include "cli/plugin_python.h"
 #include "registry/plugins.h"
 #include "scenario/effect/declarations.h"
@@ -25,6 +26,7 @@ static bool load(const char *path, GError **error)
     /* Use the whole path, because dlopen() searches a name without a directory only in the system directories. */
     g_autofree char *absolute = g_canonicalize_filename(path, NULL);
     if (g_str_has_suffix(path, ".py")) return plugin_python_load(absolute, error);
+    home_share_functions();
     void *plugin = dlopen(absolute, RTLD_NOW | RTLD_LOCAL | OWN_FIRST);
     return plugin ? registry_add_plugin(plugin, error) : error_set(error, SIM_ERROR_FILE, "%s", dlerror());
 }

@@ -3,6 +3,7 @@
 
 #include <dlfcn.h>
 
+#include "cli/home.h"
 #include "registry.h"
 #include "registry/plugins.h"
 #include "scenario/inputs.h"
@@ -10,27 +11,11 @@
 /* See python/load.c. */
 typedef const Protocol *const *PythonLoad(const char *path, char ***files, char **problem);
 
-/* Returns the path of the bridge, or NULL; free it.  .ci/install searches in the same places. */
-static char *bridge_find(void)
-{
-    static const char *const places[] = { ".", "build/release", "../lib/banyan" };     /* from the program */
-    g_autofree char *program = g_file_read_link("/proc/self/exe", NULL);
-    g_autofree char *directory = program ? g_path_get_dirname(program) : NULL;
-    for (size_t i = 0; directory && i < G_N_ELEMENTS(places); i++) {
-        g_autofree char *path = g_build_filename(directory, places[i], "python-bridge.so", NULL);
-        if (g_file_test(path, G_FILE_TEST_EXISTS)) return g_steal_pointer(&path);
-    }
-    return NULL;
-}
-
 static void *bridge_open(GError **error)
 {
-    g_autofree char *path = bridge_find();
+    g_autofree char *path = home_bridge(error);
     void *bridge = path ? dlopen(path, RTLD_NOW | RTLD_LOCAL) : NULL;
-    if (!path)
-        error_set(error, SIM_ERROR_FILE, "this banyan was built without Python; install libpython3-dev (`make deps` "
-                  "does it), then run `make` again, and `make install` if you use it");
-    else if (!bridge)
+    if (path && !bridge)
         error_set(error, SIM_ERROR_FILE, "cannot load Python: %s; install libpython3-dev, and build banyan again",
                   dlerror());
     return bridge;

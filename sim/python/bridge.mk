@@ -1,13 +1,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The bridge for protocols in Python, if libpython3-dev is installed; `make PYTHON=` builds without it.
-PYTHON       := $(shell pkg-config --atleast-version=3.9 python3-embed 2>/dev/null && echo python3-embed)
+PYTHON       := $(shell $(PKG_CONFIG) --atleast-version=3.9 python3-embed 2>/dev/null && echo python3-embed)
 BRIDGE       := $(BUILD)/python-bridge.so
 BRIDGE_OBJ   := $(patsubst %.c,$(BUILD)/%.o,$(sort $(wildcard sim/python/*.c))) $(BUILD)/python-sources.o
 BRIDGE_TEXTS := $(filter-out %/_core.py,$(sort $(wildcard sim/python/banyan/*.py)))
 
+$(BUILD)/python-sources.c: $(BRIDGE_TEXTS) sim/python/bridge.mk
+	@mkdir -p $(@D)
+	@{ echo '#include "python/bridge.h"'; echo 'const PythonSource python_sources[] = {'; \
+	for f in $(BRIDGE_TEXTS); do echo "{ \"$${f##*/}\","; sed 's/[\\"?]/\\&/g; s/.*/"&\\n"/' $$f; echo '},'; done; \
+	echo '{ NULL, NULL } };'; } > $@
+
 ifneq ($(PYTHON),)
-PYTHON_FLAGS := $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(PYTHON))) -DPYTHON_PROGRAM=\"$(shell \
-                pkg-config --variable=exec_prefix $(PYTHON))/bin/python$(shell pkg-config --modversion $(PYTHON))\"
+PYTHON_FLAGS := $(patsubst -I%,-isystem %,$(shell $(PKG_CONFIG) --cflags $(PYTHON))) -DPYTHON_PROGRAM=\"$(shell \
+                $(PKG_CONFIG) --variable=exec_prefix $(PYTHON))/bin/python$(shell $(PKG_CONFIG) --modversion $(PYTHON))\"
 
 $(PROGRAM): | $(BRIDGE)
 
@@ -15,13 +21,7 @@ $(BRIDGE_OBJ): FLAGS += -fPIC -fvisibility=hidden $(PYTHON_FLAGS)
 
 $(BRIDGE): $(BRIDGE_OBJ)
 	$(if $(V),,@echo "  LINK  $@")
-	$(Q)$(CC) $(LINK) $(CFLAGS) $(LDFLAGS) -shared -fPIC -o $@ $^ $(shell pkg-config --libs $(PYTHON) glib-2.0) -lm
-
-$(BUILD)/python-sources.c: $(BRIDGE_TEXTS) sim/python/bridge.mk
-	@mkdir -p $(@D)
-	@{ echo '#include "python/bridge.h"'; echo 'const PythonSource python_sources[] = {'; \
-	for f in $(BRIDGE_TEXTS); do echo "{ \"$${f##*/}\","; sed 's/[\\"?]/\\&/g; s/.*/"&\\n"/' $$f; echo '},'; done; \
-	echo '{ NULL, NULL } };'; } > $@
+	$(Q)$(CC) $(LINK) $(CFLAGS) $(LDFLAGS) -shared -fPIC -o $@ $^ $(shell $(PKG_CONFIG) --libs $(PYTHON) glib-2.0) -lm
 
 $(BUILD)/python-sources.o: $(BUILD)/python-sources.c $(BUILD)/flags
 	$(if $(V),,@echo "  CC    $<")

@@ -55,6 +55,13 @@ static bool package_import(void)
 static Py_hash_t hash_of_none(PyObject *none) { return 0xfca86420; }
 #endif
 
+static void fix_hash_of_none(void)
+{
+#if PY_VERSION_HEX < 0x030c0000
+    Py_TYPE(Py_None)->tp_hash = hash_of_none;
+#endif
+}
+
 static PyStatus initialize(void)
 {
     PyPreConfig before;
@@ -63,9 +70,7 @@ static PyStatus initialize(void)
     before.utf8_mode = 1;
     PyStatus status = Py_PreInitialize(&before);
     if (PyStatus_Exception(status)) return status;
-#if PY_VERSION_HEX < 0x030c0000
-    Py_TYPE(Py_None)->tp_hash = hash_of_none;
-#endif
+    fix_hash_of_none();
     PyConfig config;
     PyConfig_InitPythonConfig(&config);
     config.use_hash_seed = 1;
@@ -80,9 +85,21 @@ static PyStatus initialize(void)
     return status;
 }
 
+/* Uses the Python that has started the simulator.  launcher.py gives it the settings of initialize(). */
+static char *join(void)
+{
+    PyGILState_STATE lock = PyGILState_Ensure();
+    fix_hash_of_none();
+    bool imported = package_import();
+    if (!imported) PyErr_Print();
+    PyGILState_Release(lock);
+    return imported ? NULL : g_strdup("Python cannot import its standard library; check PYTHONHOME and PYTHONPATH");
+}
+
 char *interpreter_start(void)
 {
     if (loader) return NULL;
+    if (Py_IsInitialized()) return join();
     /* Compiled modules such as numpy expect the functions of libpython to be visible to all libraries. */
     Dl_info library;
     if (dladdr(&PyBaseObject_Type, &library)) (void)dlopen(library.dli_fname, RTLD_NOW | RTLD_NOLOAD | RTLD_GLOBAL);

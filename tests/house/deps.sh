@@ -56,8 +56,33 @@ for tool in sh cat id env; do ln -s "$(command -v $tool)" "$scratch/bare/"; done
 output=$(PATH=$scratch/bare .ci/deps glib-2.0 2>&1)
 [ $? = 1 ]
 outcome $? "without apt-get it fails"
-grep -q 'missing: cc pkg-config perl prove gnuplot glib-2.0 >= 2.68 Random123' <<<"$output"
+grep -q 'missing: cc pkg-config perl prove gnuplot glib-2.0 >= 2.68' <<<"$output"
 outcome $? "naming each thing that is missing"
 grep -q 'Please install' <<<"$output"
 outcome $? "and what to install"
+
+# The same user with a conda, in a copy of the source.  Its stand-in makes an environment of programs that succeed.
+mkdir "$scratch/copy"
+cp -r .ci Makefile "$scratch/copy"
+mkdir "$scratch/copy/sim"; cp -r sim/python "$scratch/copy/sim"
+for tool in grep sed rm realpath mkdir ln make; do ln -s "$(command -v $tool)" "$scratch/user/"; done
+stand_in conda 'mkdir -p "$5/bin" "$5/conda-meta"
+for tool in gcc pkg-config perl prove gnuplot; do ln -s /bin/true "$5/bin/$tool"; done'
+stand_in sudo 'exit 1'
+cp "$scratch/sudo" "$scratch/user/"
+as_user() { (cd "$scratch/copy" && env -i PATH="$scratch/user" "$@" 2>&1); }
+as_user make deps | grep -q 'Or install conda, mamba or micromamba'
+outcome $? "without a conda, the user is told that one would help"
+: > "$scratch/calls"
+as_user CONDA_EXE="$scratch/conda" make deps > /dev/null
+outcome $? "with a conda, make deps succeeds"
+grep -q "^conda create .*--prefix $scratch/copy/.conda-env .* igraph>=0.10 .* yaml" "$scratch/calls"
+outcome $? "the environment has the packages of the checked-in file"
+! grep -v '^sudo -n true' "$scratch/calls" | grep -qE '^(sudo|apt-get)'
+outcome $? "sudo has not asked for a password"
+as_user make -n build/release/flags | grep -q "$scratch/copy/.conda-env/bin/gcc"
+outcome $? "from then on make uses its compiler"
+: > "$scratch/calls"
+[ -z "$(as_user CONDA_EXE="$scratch/conda" make deps)$(cat "$scratch/calls")" ]
+outcome $? "and nothing is installed again"
 echo "1..$n"

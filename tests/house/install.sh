@@ -48,4 +48,24 @@ rm -f "$root/echo.c" "$root/echo.so"
 .ci/install --remove "$root" /opt/here
 [ -z "$(find "$root" -type f)" ]
 outcome $? "nothing is left after it was removed"
+
+said=$(BRIDGE=no-such-bridge.so .ci/install "$program" "$root" /opt/here 2>&1)
+[ $? = 1 ] && grep -q 'bridge to Python was not found' <<< "$said" && [ -z "$(find "$root" -type f)" ]
+outcome $? "if the bridge was built and is gone, it fails and installs nothing"
+said=$(BRIDGE= .ci/install "$program" "$root" /opt/here 2>&1) && grep -q 'note: .* without Python' <<< "$said" &&
+    [ -x "$at/bin/banyan" ]
+outcome $? "without Python it installs the rest, and says so"
+
+python_works() { "$1" list protocols --plugin tests/python/classics.py > /dev/null 2>&1; }
+if python_works "$program"; then
+    said=$(BRIDGE=README.md .ci/install "$program" "$root" /opt/here 2>&1)
+    [ $? = 1 ] && grep -q 'cannot use its bridge' <<< "$said"
+    outcome $? "it fails if the installed program cannot load the bridge"
+    LIBDIR=/usr/lib64 .ci/install "$program" "$root" /opt/here
+    [ "$(find "$root" -name python-bridge.so)" = "$root/usr/lib64/banyan/python-bridge.so" ] && python_works "$at/bin/banyan"
+    outcome $? "the bridge goes to LIBDIR, and the program finds it there"
+fi
+LIBDIR=/usr/lib64 .ci/install --remove "$root" /opt/here
+[ -z "$(find "$root" ! -type d)" ]
+outcome $? "nothing is left of that either"
 echo "1..$n"

@@ -18,8 +18,15 @@ if ! "$python" -c 'import pandas, pip, venv' 2> /dev/null; then
     exit 0
 fi
 "$python" -m venv --without-pip --system-site-packages environment
-shows 0 'Successfully installed banyan-' "pip installs the package from the checkout, without a network" \
-    env PYTHONDONTWRITEBYTECODE=1 environment/bin/python -m pip install --no-index "$tree/sim/python"
+# .ci/systems tests the case in which pip also builds the program.
+pip() { PYTHONDONTWRITEBYTECODE=1 environment/bin/python -m pip install -v --no-index "$@"; }
+shows 0 'only the module.*source is not in this directory' "pip installs the module alone from an installation" \
+    pip usr/share/banyan/python
+MAKEFLAGS=PKGS=no-such-library \
+    shows 0 'only the module.*are missing:.* no-such-library' "and from the checkout if libraries are missing, which it names" \
+    pip "$tree/sim/python"
+grep -q 'Successfully installed banyan.sim-' <<< "${output:?}" && [ ! -e environment/bin/banyan ]
+outcome $? "the package is called banyan-sim, and hides no installed program"
 packages=$(echo environment/lib/python*/site-packages)
 [ -e "$packages/banyan/py.typed" ] && [ -e "$packages/banyan/_core.py" ]
 outcome $? "with its type hints"

@@ -33,7 +33,7 @@ def _checkout() -> str:
     source = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
     if not os.path.exists(f"{source}/pyproject.toml"):
         try:
-            origin = importlib.metadata.distribution("banyan").read_text("direct_url.json")
+            origin = importlib.metadata.distribution("banyan-sim").read_text("direct_url.json")
         except importlib.metadata.PackageNotFoundError:
             origin = None
         if not origin:
@@ -42,15 +42,22 @@ def _checkout() -> str:
     return os.path.normpath(f"{source}/../..")
 
 
-def _program() -> str:
+def _program() -> list[str]:
+    """Return the words that start the program.  The one that was installed with this package need not be in PATH."""
+    import importlib.util
     import shutil
-    found = os.environ.get("BANYAN") or shutil.which("banyan")
+    import sysconfig
+    found = os.environ.get("BANYAN")
+    launcher = None if found else importlib.util.find_spec("banyan_sim")
+    if launcher and launcher.origin:
+        return [sys.executable, launcher.origin]
+    found = found or shutil.which("banyan", path=sysconfig.get_path("scripts")) or shutil.which("banyan")
     checkout = "" if found else _checkout()
     found = found or (checkout and shutil.which(f"{checkout}/banyan"))
     if not found:
-        raise Error("the program banyan was not found; build it with make, install it, or set the variable BANYAN "
-                    "to its path")
-    return found
+        raise Error("the program banyan was not found, only its Python module is installed; install the wheel, build "
+                    "the program with make, or set the variable BANYAN to its path")
+    return [found]
 
 
 def _text(value: object) -> str:
@@ -84,7 +91,7 @@ def run(scenario: str | os.PathLike[str], plugins: Iterable[str | os.PathLike[st
         environment["VIRTUAL_ENV"] = sys.prefix
     with tempfile.TemporaryDirectory(prefix="banyan-") as scratch:
         directory = os.fspath(output) if output is not None else scratch
-        command = [_program(), "run", "--format=none", f"--output={directory}", *options, "--", os.fspath(scenario)]
+        command = [*_program(), "run", "--format=none", f"--output={directory}", *options, "--", os.fspath(scenario)]
         done = subprocess.run(command, env=environment, stdin=subprocess.DEVNULL, capture_output=True,
                               encoding="utf-8", errors="replace", check=False)
         sys.stdout.write(done.stdout)
