@@ -3,9 +3,8 @@
 # data:   a header, then a block per curve, two blank lines between: curve, x, mean, low, high, panel.  One blank line
 #         interrupts a curve.
 # labels: marked = 1 marks the points; bands = 1 fills from low to high; steps = 1 draws a histogram, 2 a curve in steps
-# before: `others`: draw the curves of the other panels in grey; `thin`: draw thin lines
+# before: `others`: draw the curves of the other panels in grey
 if (!exists("others")) { others = 0 }
-if (!exists("thin")) { thin = 0 }
 steps = number("steps", 1); marked = number("marked", 1) == 1; bands = number("bands", 1) == 1
 line_ = "with ".(steps > 0 ? "steps" : "lines")
 # A hollow block has no point.  Block number b of the others is block at_[b] of the data.
@@ -23,18 +22,18 @@ do for [p = 1:panels] {
     each = "for [b = lowest:highest] data index at_[b] using "
     pale = last_[p] > first_[p] + 2 ? 3.0/(last_[p] - first_[p] + 1) : 1       # many bands must not hide the curves
     command = "plot NaN"
-    if (others && full) { command = command.", for [b = 1:full] data index at_[b] using 2:3 ".line_.\
+    if (others && full) { command = command.", for [b = 1:full] data index at_[b] using 2:(lifted($3)) ".line_.\
         " linecolor rgb faint linewidth 0.6" }
     empty = command
-    if (bands) { command = command.", ".each."2:4:5 with filledcurves linecolor rgb tint[pen(b)] ".\
-        "fillstyle transparent solid band*pale noborder" }
-    if (steps == 1) { command = command.", ".each."2:3 with fillsteps linecolor rgb tint[pen(b)] ".\
+    if (bands) { command = command.", ".each."2:(lifted($4)):(lifted($5)) with filledcurves ".\
+        "linecolor rgb tint[pen(b)] fillstyle transparent solid band*pale noborder" }
+    if (steps == 1) { command = command.", ".each."2:(lifted($3)) with fillsteps linecolor rgb tint[pen(b)] ".\
         "fillstyle solid 0.35 noborder" }
-    command = command.", ".each."2:3 ".line_.(steps == 1 ? " linewidth 1" : thin ? " linewidth 0.6" : \
+    command = command.", ".each."2:(lifted($3)) ".line_.(steps == 1 ? " linewidth 1" : \
         " linestyle dash_[pen(b)]")." linecolor rgb tint[pen(b)]"
-    if (marked) { command = command.", ".each."2:3 with points pointtype 7 linecolor rgb '#ffffff' ".\
-        "pointsize shrink(b, p)*dot_size[pen(b)] + 0.15, ".each."2:3 with points pointtype dot[pen(b)] ".\
-        "pointsize shrink(b, p)*dot_size[pen(b)] linecolor rgb tint[pen(b)]" }
+    if (marked) { command = command.", ".each."2:(lifted($3)) with points pointtype 7 linecolor rgb '#ffffff' ".\
+        "pointsize shrink(b, p)*dot_size[pen(b)] + 0.15, ".each."2:(lifted($3)) with points ".\
+        "pointtype dot[pen(b)] pointsize shrink(b, p)*dot_size[pen(b)] linecolor rgb tint[pen(b)]" }
     eval lowest <= highest ? command : empty
     if (p == 1) { unset label; do for [i = 1:arrows] { unset arrow 5000 + i } }
 }

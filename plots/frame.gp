@@ -11,6 +11,7 @@
 #   xtick, ytick   a value with a line of the grid
 #        A colour is a look, or 0 black, -1 grey, -2 red, -3 white, -4 light grey, -5 black and dashed.
 # sets:  labels and arrows for all texts, marks and lines; panels; place(p): the command that puts the plot at panel p;
+#        lifted(v): where the value v is drawn; the label `zero` is the place of 0 on a logarithmic axis;
 #        first_[p], last_[p]; look_of[block], hollow_[block]; tint[look], dash_[look], dot[look], dot_size[look]
 layout = data[1:strlen(data)-4].".layout.tsv"
 unset logscale                                 # stats would skip values of 0
@@ -28,6 +29,8 @@ stats [*:*][*:*] layout using (take(ending eq "tex" ? 9 : 8)) nooutput
 paper = 1.0*number("width", 1); depth = 1.0*number("height", 1)
 across(x) = x/paper
 upwards(y) = (under + depth - y)/height
+zero_at = 1.0001*or(number("zero", 1), 0)
+lifted(v) = zero_at > 0 && v < zero_at ? zero_at : v
 array more_shapes[4] = [8, 12, 10, 14]
 array greys[6] = [ink, soft, down_ink, "#ffffff", faint, ink]
 text_tint(c) = c > 0 ? name_tint[int(c)] : greys[int(1 - c)]

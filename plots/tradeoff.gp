@@ -6,5 +6,4 @@ data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1
 here = ARG0[1:strlen(ARG0)-strlen("tradeoff.gp")]
 load here."style.gp"
 load here."frame.gp"
-thin = 1
 load here."curves.gp"

@@ -117,6 +117,12 @@ Scale measure_scale(const char *metric, double largest)
     return scale;
 }
 
+double measure_typical(const char *metric, double least, double largest)
+{
+    enum { WIDEST = 5000 };             /* limits the greatest value to about seven digits */
+    return least * measure_scale(metric, largest).factor < 1 ? fmax(least, largest / WIDEST) : largest;
+}
+
 char *measure_heading(const char *metric, Scale scale)
 {
     g_autofree char *noun = measure_noun(metric);
@@ -151,8 +157,17 @@ static double limit_crossed(double value, int places)
 /* Formats a percentage.  Never rounds to 0, or up to a round share: 98.96 becomes "98.9", and 99.97 ">99.9". */
 static char *percent(double value, int places)
 {
-    if (value > 99.9 + 1e-9 && value < 100) return g_strdup(">99.9");
+    double step = pow(10, -places);
+    if (places > 1 && value > 0 && value < 100 - 1e-9) {
+        if (value < step / 2 || value > 100 - step / 2) {
+            g_autofree char *limit = fixed(value < 50 ? step : 100 - step, places);
+            return g_strconcat(value < 50 ? "<" : ">", limit, NULL);
+        }
+        return fixed(limit_crossed(value, places) ? limit_crossed(value, places) - step : value, places);
+    }
+    if (value > 99.9 + 1e-9 && value < 100 - 1e-9) return g_strdup(">99.9");
     if (value > 0 && value < 0.1) return g_strdup("<0.1");
+    if (fabs(value - 100) <= 1e-9) value = 100;
     bool extreme = value != 0 && value != 100 && (value > 99 + 1e-9 || value < 1);
     if (extreme || limit_crossed(value, 0)) places = 1;
     return fixed(places && limit_crossed(value, 1) ? limit_crossed(value, 1) - 0.1 : value, places);
@@ -202,6 +217,7 @@ char *measure_aligned(const Estimate *estimate, Scale scale, int places, char **
     double half = estimate_half_width(estimate) * scale.factor, value = estimate->value * scale.factor;
     double small = (places ? 0.95 : 9.5) * pow(10, -places);
     bool own = places < 0 || isnan(value) || (fabs(value) < small && value != round(value));
+    own = own && !(places > 1 && !isnan(value) && strcmp(scale.unit, "%") == 0);
     char *number = own ? mean_text(value, half, scale) :
                    strcmp(scale.unit, "%") == 0 ? percent(value, places) : fixed(value, places);
     places = places_in(number);
@@ -215,6 +231,18 @@ char *measure_estimate(const Estimate *estimate, Scale scale, char **half)
     return measure_aligned(estimate, scale, -1, half);
 }
 
+/* Returns the decimal places that tell shares near 100 % apart, such as 2 for 99.5 and 99.98; 0 for other shares. */
+static int places_of_nines(const Estimate *estimates, guint count)
+{
+    double nearest = NAN, farthest = NAN;           /* distances from 100 % */
+    for (guint i = 0; i < count; i++) {
+        double missed = 100 * (1 - estimates[i].value);
+        if (missed > 1e-9) nearest = fmin(nearest, missed), farthest = fmax(farthest, missed);
+    }
+    if (!(farthest <= 5 && farthest > nearest)) return 0;
+    return farthest > 2 ? 1 : (int)CLAMP(ceil(-log10(nearest) - 1e-6), 1, 4);
+}
+
 int measure_places(const Estimate *estimates, guint count, Scale scale)
 {
     int places = 0, digits = strcmp(scale.unit, "%") == 0 ? 4 : 3;
@@ -225,7 +253,8 @@ int measure_places(const Estimate *estimates, guint count, Scale scale)
         places = MAX(places, places_in(number));
         if (isfinite(value)) largest = fmax(largest, fabs(value));
     }
-    return CLAMP(digits - 1 - (int)log10(largest), 0, places);
+    places = CLAMP(digits - 1 - (int)log10(largest), 0, places);
+    return strcmp(scale.unit, "%") == 0 ? MAX(places, places_of_nines(estimates, count)) : places;
 }
 
 char *measure_duration(double seconds)
@@ -242,19 +271,72 @@ char *measure_duration(double seconds)
     return g_strconcat(number, small ? NO_BREAK "ms" : NO_BREAK "s", NULL);
 }
 
-char *measure_text(const char *metric, const Estimate *estimate)
+/* Selects the unit for a sentence. */
+static Scale text_scale(const char *metric, double size)
 {
-    Scale scale = measure_scale(metric, fabs(estimate->value));
-    if (strcmp(scale.unit, "thousand") == 0 && fabs(estimate->value) >= 1e6) scale = (Scale){ 1e-6, "million", false };
-    g_autofree char *half = NULL, *number = measure_estimate(estimate, scale, &half);
+    Scale scale = measure_scale(metric, size);
+    return strcmp(scale.unit, "thousand") == 0 && size >= 1e6 ? (Scale){ 1e-6, "million", false } : scale;
+}
+
+/* The length of the unit of a metric in seconds; 0 if the metric is no time. */
+static double seconds_of(const char *metric)
+{
     const char *unit = unit_of(metric);
-    bool time = strcmp(unit, "ms") == 0 || strcmp(unit, "s") == 0;
-    if (time && !*half) return measure_duration(estimate->value / (strcmp(unit, "ms") == 0 ? 1e3 : 1));
+    return strcmp(unit, "ms") == 0 ? 1e-3 : strcmp(unit, "s") == 0;
+}
+
+static char *with_unit(const char *number, const char *half, Scale scale)
+{
     const char *suffix = strcmp(scale.unit, "thousand") == 0 ? "k" : scale.unit;
     const char *limit = *number == '>' ? "more than " : *number == '<' ? "less than " : "";
     const char *space = *suffix ? NO_BREAK : "";
     if (*half == '(') return g_strconcat(limit, number + (*limit != 0), space, suffix, NO_BREAK, half, NULL);
     return g_strconcat(limit, number + (*limit != 0), *half ? NO_BREAK : "", half, space, suffix, NULL);
+}
+
+char *measure_text(const char *metric, const Estimate *estimate)
+{
+    Scale scale = text_scale(metric, fabs(estimate->value));
+    g_autofree char *half = NULL, *number = measure_estimate(estimate, scale, &half);
+    if (seconds_of(metric) && !*half) return measure_duration(estimate->value * seconds_of(metric));
+    return with_unit(number, half, scale);
+}
+
+/* Returns the decimal places for values in a sentence.  Times have three digits, without zeros at the end. */
+static int text_places(const char *metric, const Estimate *estimates, guint count, Scale scale, double largest)
+{
+    g_autoptr(GArray) exact = g_array_new(FALSE, FALSE, sizeof(Estimate));
+    int needed = 0, most = MAX(2 - (int)floor(log10(fmax(largest * scale.factor, 1e-3))), 0);
+    for (guint i = 0; i < count; i++) {
+        g_autofree char *text = measure_number(estimates[i].value, scale);
+        if (*text != '<' && *text != '>') g_array_append_vals(exact, &estimates[i], 1);
+        double value = estimates[i].value * scale.factor;
+        while (needed < most && fabs(remainder(value, pow(10, -needed))) >= 0.5 * pow(10, -most)) needed++;
+    }
+    if (seconds_of(metric)) return needed;
+    int places = measure_places((const Estimate *)(void *)exact->data, exact->len, scale);
+    return measure_is_share(metric) ? MAX(places, places_of_nines(estimates, count)) : places;
+}
+
+char **measure_texts(const char *metric, const Estimate *estimates, guint count)
+{
+    enum { MINUTES = 120, FAR_APART = 1000 };
+    double least = NAN, largest = 0;
+    for (guint i = 0; i < count; i++) {
+        if (estimates[i].value != 0) least = fmin(least, fabs(estimates[i].value));
+        largest = fmax(largest, fabs(estimates[i].value));
+    }
+    bool alone = count < 2 || largest * seconds_of(metric) >= MINUTES ||
+                 (largest > FAR_APART * least && !measure_is_share(metric));
+    Scale scale = text_scale(metric, measure_typical(metric, least, largest));
+    if (least * seconds_of(metric) >= 1) scale = (Scale){ seconds_of(metric), "s", false };
+    int places = text_places(metric, estimates, count, scale, largest);
+    char **texts = g_new0(char *, count + 1);
+    for (guint i = 0; i < count; i++) {
+        g_autofree char *half = NULL, *number = measure_aligned(&estimates[i], scale, places, &half);
+        texts[i] = alone ? measure_text(metric, &estimates[i]) : with_unit(number, half, scale);
+    }
+    return texts;
 }
 
 char *measure_value(const char *metric, double value)

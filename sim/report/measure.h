@@ -39,6 +39,9 @@ bool measure_is_share(const char *metric);
 /* Selects a unit that suits values up to `largest`, such as ms, s or min for durations. */
 Scale measure_scale(const char *metric, double largest);
 
+/* Returns the value whose unit suits a column with values from `least`, which is above 0, to `largest`. */
+double measure_typical(const char *metric, double least, double largest);
+
 /* Returns the heading of a column or axis: "nodes reached (%)".  Free the result. */
 char *measure_heading(const char *metric, Scale scale);
 
@@ -62,6 +65,10 @@ char *measure_aligned(const Estimate *estimate, Scale scale, int places, char **
 
 /* Formats a value with its unit for a sentence: "45 ± 6 %", "212 ms", "10 min 13 s".  Free the result. */
 char *measure_text(const char *metric, const Estimate *estimate);
+
+/* Like measure_text(), for `count` values that a sentence compares: they get the same unit and decimal places.  Free
+ * the result with g_strfreev(). */
+char **measure_texts(const char *metric, const Estimate *estimates, guint count);
 
 /* Like measure_text(), for a value without a confidence interval.  Free the result. */
 char *measure_value(const char *metric, double value);

@@ -5,6 +5,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "report/comparison.h"
 #include "report/layout.h"
 #include "report/table.h"
 
@@ -114,6 +115,16 @@ static void add_facts(Answer *answer, const GArray *facts)
     }
 }
 
+/* With several variants and sizes: describes the first fact at the smallest size, then all facts at the largest. */
+static void add_growth(Answer *answer, const GArray *facts)
+{
+    g_autoptr(GArray) sizes = choice_sizes(answer->samples, answer->point);
+    if (!sizes->len || !facts->len || answer->other != NO_POINT) return;
+    answer->point = at(sizes, 0);
+    add_sentence(answer, sentence_of(answer, &g_array_index(facts, guint, 0), 1));
+    answer->point = at(sizes, sizes->len - 1);
+}
+
 static void add_once(GArray *facts, int metric)
 {
     if (metric >= 0 && !answer_contains(facts, (guint)metric)) g_array_append_val(facts, metric);
@@ -200,12 +211,44 @@ static void choose_settings(Answer *answer, guint metric)
     answer->other = samples->order[ends ? count - 1 : MAX(low, high)];
 }
 
-/* Warns if the differences that the answer describes are not significant. */
-static void add_doubt(Answer *answer, guint metric)
+/* Says so if the best variant seems ahead of the second, but the runs do not show it. */
+static void add_tie(Answer *answer, guint metric)
+{
+    const Samples *samples = answer->samples;
+    const char *name = samples_metric(samples, metric);
+    const MetricName *declared = measure_find(name);
+    guint count = samples->variants->len, top[2] = { G_MAXUINT, G_MAXUINT };
+    if (count < 2 || !declared || declared->better == BETTER_NEITHER || strchr(name, '[')) return;
+    double sign = declared->better == BETTER_HIGHER ? 1 : -1, best[2] = { -INFINITY, -INFINITY };
+    g_autofree Estimate *means = g_new(Estimate, count);
+    for (guint v = 0; v < count; v++) {
+        means[v] = samples_mean(samples, v, answer->point, metric);
+        double merit = sign * means[v].value;
+        if (merit > best[0]) best[1] = best[0], top[1] = top[0], best[0] = merit, top[0] = v;
+        else if (merit > best[1]) best[1] = merit, top[1] = v;
+    }
+    if (top[1] == G_MAXUINT) return;
+    g_auto(GStrv) texts = measure_texts(name, means, count);
+    if (strcmp(texts[top[0]], texts[top[1]]) == 0) return;
+    g_autofree Finding *findings = comparison_findings(samples, MIN(top[0], top[1]), metric);
+    if (finding_kind(&findings[MAX(top[0], top[1]) * samples->points->len + answer->point]) != FINDING_UNCLEAR) return;
+    g_autofree char *label = measure_noun(name), *first = layout_variant(samples_label(samples, top[0]), top[0]);
+    g_autofree char *second = layout_variant(samples_label(samples, top[1]), top[1]);
+    add_sentence(answer, g_strdup_printf("The difference in %s between %s and %s is not significant with %u "
+                                         "replications.", label, first, second, samples->replications));
+}
+
+/* Warns if the differences that the answer describes are not significant.  `compared`: a sentence has
+ * compared the variants in this metric. */
+static void add_doubt(Answer *answer, guint metric, bool compared)
 {
     const Samples *samples = answer->samples;
     guint variants = samples->variants->len;
-    if (samples->replications < 2 || !choice_varies(samples, metric) || choice_differs(samples, metric)) return;
+    if (samples->replications < 2) return;
+    if (!choice_varies(samples, metric) || choice_differs(samples, metric)) {
+        if (compared) add_tie(answer, metric);
+        return;
+    }
     g_autofree char *label = measure_noun(samples_metric(samples, metric));
     if (g_str_has_prefix(samples_metric(samples, metric), "delivery_ratio[")) label[strcspn(label, ",")] = '\0';
     g_autofree char *what = variants == 2 ? g_strdup_printf("The difference in %s is not significant", label) :
@@ -252,7 +295,8 @@ char *answer_text(const Samples *samples, const GArray *chosen)
         add_sentence(&answer, first);
         g_array_remove_index(facts, 0);
     }
+    add_growth(&answer, facts);
     add_facts(&answer, facts);
-    add_doubt(&answer, subject);
+    add_doubt(&answer, subject, facts->len && at(facts, 0) == subject);
     return g_string_free(answer.out, FALSE);
 }

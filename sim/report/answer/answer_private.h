@@ -28,6 +28,13 @@ GArray *choice_answer(const Samples *samples);
 /* True if the metric is not 0 in at least one run. */
 bool choice_any_value(const Samples *samples, guint metric);
 
+/* The index of the swept key that sets a size: the number of nodes, or else a number of bytes; -1 if there is none. */
+int choice_size_key(const Samples *samples);
+
+/* Returns the sweep points that differ from `point` only in the size, the smallest first (a GArray of guint).  It is
+ * empty if no size is swept.  Free it. */
+GArray *choice_sizes(const Samples *samples, guint point);
+
 bool answer_contains(const GArray *indices, guint index);       /* `indices`: array of guint */
 
 /* ---- the table below the answer ---- */

@@ -8,6 +8,7 @@
 #include "report/table.h"
 
 enum { MOST_ACROSS = 3 };       /* maximum number of variants as columns; more variants become rows */
+enum { LONGEST_NAMES = 110 };   /* characters for the names of the variants that have no room */
 
 typedef struct {
     const Samples *samples;
@@ -17,6 +18,7 @@ typedef struct {
     Scale *scales;              /* for each chosen metric: its unit, and its decimal places */
     int *places;
     guint *variants, *points;   /* the variants and the sweep points, in the order of the rows */
+    guint point_count;          /* length of `points` */
 } Sheet;
 
 static guint metric_at(const Sheet *sheet, guint i) { return g_array_index(sheet->chosen, guint, i); }
@@ -122,7 +124,7 @@ static char *setting_name(const Samples *samples, int point)
 /* Fills the table for a sweep.  Each row is a sweep point; each metric has one column per variant. */
 static void setting_rows(const Sheet *sheet, Table *table, guint rows)
 {
-    guint variants = sheet->samples->variants->len, points = sheet->samples->points->len;
+    guint variants = sheet->samples->variants->len, points = sheet->point_count;
     g_autofree char *keys = setting_name(sheet->samples, -1);
     table_column(table, 'l', keys, "");
     for (guint m = 0; m < sheet->chosen->len; m++) {
@@ -138,6 +140,26 @@ static void setting_rows(const Sheet *sheet, Table *table, guint rows)
         table_take(table, setting_name(sheet->samples, (int)point));
         for (guint m = 0; m < sheet->chosen->len; m++)
             for (guint v = 0; v < variants; v++) add_value(sheet, table, v, point, m);
+    }
+}
+
+/* Like setting_rows(), but each row is a variant, and each metric has one column per sweep point. */
+static void setting_columns(const Sheet *sheet, Table *table, guint rows)
+{
+    g_autofree char *keys = setting_name(sheet->samples, -1);
+    table_column(table, 'l', "", keys);
+    for (guint m = 0; m < sheet->chosen->len; m++) {
+        g_autofree char *heading = heading_of(sheet, m);
+        for (guint p = 0; p < sheet->point_count; p++) {
+            g_autofree char *name = setting_name(sheet->samples, (int)sheet->points[p]);
+            table_column(table, 'r', heading, name);
+        }
+    }
+    for (guint i = 0; i < rows; i++) {
+        guint v = sheet->variants[i];
+        table_take(table, layout_variant(samples_label(sheet->samples, v), v));
+        for (guint m = 0; m < sheet->chosen->len; m++)
+            for (guint p = 0; p < sheet->point_count; p++) add_value(sheet, table, v, sheet->points[p], m);
     }
 }
 
@@ -186,6 +208,19 @@ static bool shows_two_metrics(const Sheet *sheet, const char *text)
     return sheet->chosen->len < 2 || (second && strstr(second + strlen(name), name));
 }
 
+/* Names the variants after the first `shown` rows. */
+static char *hidden_names(const Sheet *sheet, guint shown)
+{
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    guint count = sheet->samples->variants->len, i = shown;
+    for (guint width = 0; i < count && (width < LONGEST_NAMES || i + 1 == count); i++) {
+        g_ptr_array_add(names, table_clean(samples_label(sheet->samples, sheet->variants[i])));
+        width += layout_width(names->pdata[names->len - 1]) + 2;
+    }
+    if (i < count) g_ptr_array_add(names, g_strdup_printf("%u more", count - i));
+    return layout_list(names);
+}
+
 /* Returns a note on what the table leaves out, such as "3 more settings: add --all."; "" if it is complete. */
 static char *omission(const Sheet *sheet, guint variants, guint points)
 {
@@ -197,8 +232,10 @@ static char *omission(const Sheet *sheet, guint variants, guint points)
     }
     guint more = samples->points->len - points, others = samples->variants->len - variants;
     if (more) g_string_append_printf(out, "%s%u more setting%s", out->len ? "; " : "", more, more == 1 ? "" : "s");
+    g_autofree char *names = others ? hidden_names(sheet, variants) : NULL;
     if (others)
-        g_string_append_printf(out, "%s%u more variant%s", out->len ? "; " : "", others, others == 1 ? "" : "s");
+        g_string_append_printf(out, "%s%u more variant%s (%s)", out->len ? "; " : "", others, others == 1 ? "" : "s",
+                               names);
     if (out->len) g_string_append(out, ": add --all.");
     return g_string_free(out, FALSE);
 }
@@ -241,7 +278,40 @@ static void measure_columns(Sheet *sheet)
     }
 }
 
-static char *sheet_text(const Sheet *sheet, char **omitted, Form **form)
+static guint widest_line(const char *text)
+{
+    g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
+    guint widest = 0;
+    for (guint i = 0; lines[i]; i++) widest = MAX(widest, layout_width(lines[i]));
+    return widest;
+}
+
+/* Makes a table with all variants at all sizes, or returns NULL if no size is swept or the screen is too narrow.  The
+ * other swept keys keep the values that the answer describes, unless all their values have room. */
+static char *sizes_text(Sheet *sheet, char **omitted, Form **form)
+{
+    const Samples *samples = sheet->samples;
+    g_autoptr(GArray) sizes = choice_sizes(samples, sheet->point);
+    guint variants = samples->variants->len, rows = sheet->point_count;
+    if (!sizes->len) return NULL;
+    g_autofree char *text = fit(sheet, *form = setting_rows, &rows);
+    if (rows < sheet->point_count || widest_line(text) > sheet->room.width) {
+        memcpy(sheet->points, sizes->data, sizes->len * sizeof(guint));
+        rows = sheet->point_count = sizes->len;
+        g_free(text);
+        text = fit(sheet, setting_rows, &rows);
+    }
+    if (widest_line(text) > sheet->room.width) {
+        rows = sheet->point_count;
+        g_free(text);
+        text = fit(sheet, *form = setting_columns, &variants);
+    }
+    if (widest_line(text) > sheet->room.width) return NULL;
+    *omitted = omission(sheet, variants, rows);
+    return g_steal_pointer(&text);
+}
+
+static char *sheet_text(Sheet *sheet, char **omitted, Form **form)
 {
     guint variants = sheet->samples->variants->len, points = sheet->samples->points->len, rows = points;
     char *text = NULL;
@@ -253,7 +323,8 @@ static char *sheet_text(const Sheet *sheet, char **omitted, Form **form)
         *omitted = omission(sheet, 1, single ? 1 : crossed ? points * MIN(rows, longer) / longer : rows);
         return text;
     }
-    if (points > 1 && variants <= MOST_ACROSS) {
+    if ((text = sizes_text(sheet, omitted, form))) return text;
+    if (points > 1 && variants <= MOST_ACROSS && choice_size_key(sheet->samples) < 0) {
         text = fit(sheet, *form = setting_rows, &rows);
         *omitted = omission(sheet, variants, rows);
         if (shows_two_metrics(sheet, text)) return text;
@@ -276,7 +347,7 @@ static guint metrics_shown(Sheet sheet, Form *form, const char *text)
     sheet.chosen = first;
     while (first->len < chosen->len) {
         g_array_append_val(first, g_array_index(chosen, guint, first->len));
-        guint rows = form == variant_rows ? sheet.samples->variants->len : sheet.samples->points->len;
+        guint rows = form == setting_rows ? sheet.point_count : sheet.samples->variants->len;
         g_autofree char *part = fit(&sheet, form, &rows);
         if (strcmp(part, text) == 0) break;
     }
@@ -291,7 +362,7 @@ char *answer_table(const Samples *samples, const GArray *chosen, TableRoom room,
     g_autofree Scale *scales = g_new(Scale, chosen->len);
     g_autofree int *places = g_new(int, chosen->len);
     g_autofree guint *rows = g_new(guint, variants), *settings = g_memdup2(samples->order, points * sizeof(guint));
-    Sheet sheet = { samples, chosen, room, 0, choice_point(samples, subject), scales, places, rows, settings };
+    Sheet sheet = { samples, chosen, room, 0, choice_point(samples, subject), scales, places, rows, settings, points };
     while (metric_at(&sheet, sheet.subject) != subject) sheet.subject++;
     measure_columns(&sheet);
     for (guint v = 0; v < variants; v++) rows[v] = v;

@@ -107,9 +107,12 @@ static Estimate mean_of(const Part *part, const char *metric, guint section)
 
 static Scale scale_of(const Part *part, const char *metric)
 {
-    double most = 0;
-    for (guint i = 0; i < part->names->len; i++) most = fmax(most, mean_of(part, metric, i).value);
-    return measure_scale(metric, most);
+    double least = NAN, most = 0;
+    for (guint i = 0; i < part->names->len; i++) {
+        double value = mean_of(part, metric, i).value;
+        if (value > 0) least = fmin(least, value), most = fmax(most, value);
+    }
+    return measure_scale(metric, measure_typical(metric, least, most));
 }
 
 static Losses losses_of(const Part *part, guint section)

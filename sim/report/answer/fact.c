@@ -33,8 +33,13 @@ static GArray *groups_of(const Fact *fact)
 {
     GArray *groups = g_array_new(FALSE, FALSE, sizeof(Group));
     g_array_set_clear_func(groups, group_clear);
-    for (guint i = 0; i < fact->values->len && value_at(fact, i)->mean.count; i++) {
-        g_autofree char *text = measure_text(fact->metric, &value_at(fact, i)->mean);
+    g_autofree Estimate *means = g_new(Estimate, fact->values->len + 1);
+    guint count = 0;
+    for (; count < fact->values->len && value_at(fact, count)->mean.count; count++)
+        means[count] = value_at(fact, count)->mean;
+    g_autofree char **texts = measure_texts(fact->metric, means, count);
+    for (guint i = 0; i < count; i++) {
+        g_autofree char *text = texts[i];
         Group *last = i ? &g_array_index(groups, Group, groups->len - 1) : NULL;
         if (last && strcmp(last->text, text) == 0) last->count++;
         else g_array_append_vals(groups, &(Group){ g_steal_pointer(&text), i, 1 }, 1);

@@ -97,6 +97,26 @@ static void shorten(GString *out)
     }
 }
 
+/* Returns the whole text with a table that has a row or column for each variant, or NULL if there is no room.  To make
+ * room, gives up suggested commands, and then metrics, whose headings need lines. */
+static char *with_all_variants(const Samples *samples, const GArray *verdicts, const OverviewScreen *screen,
+                               const GArray *chosen, const char *head)
+{
+    g_autoptr(GArray) fewer = g_array_copy((GArray *)chosen);
+    guint subject = answer_subject(samples, chosen), shown;
+    for (; samples->variants->len < MOST_LINES && answer_contains(fewer, subject); g_array_set_size(fewer, shown - 1)) {
+        g_autofree char *omitted = NULL;
+        g_autofree char *table = answer_table(samples, fewer, (TableRoom){ screen->width, MOST_LINES }, &omitted, &shown);
+        g_autofree char *remarks = remarks_text(samples, chosen, shown, screen->width);
+        g_autofree char *foot = foot_text(samples, verdicts, screen, table, omitted, remarks);
+        g_autoptr(GString) all = g_string_new(head);
+        g_string_append_printf(all, "%s\n%s", table, foot);
+        shorten(all);
+        if (layout_lines(all->str) <= MOST_LINES) return layout_print(all->str, screen->colored);
+    }
+    return NULL;
+}
+
 char *overview_text(const Samples *samples, const GArray *verdicts, const OverviewScreen *screen)
 {
     g_autoptr(GArray) chosen = choice_key_metrics(samples);
@@ -126,7 +146,9 @@ char *overview_text(const Samples *samples, const GArray *verdicts, const Overvi
         g_autoptr(GString) all = g_string_new(out->str);
         g_string_append_printf(all, "%s\n%s", table, foot);
         shorten(all);
-        if (lines <= SMALLEST_TABLE || layout_lines(all->str) <= MOST_LINES)
-            return layout_print(all->str, screen->colored);
+        if (lines > SMALLEST_TABLE && layout_lines(all->str) > MOST_LINES) continue;
+        bool lacks = strstr(omitted, " more variant") || (*omitted && choice_size_key(samples) >= 0);
+        char *complete = lacks ? with_all_variants(samples, verdicts, screen, chosen, out->str) : NULL;
+        return complete ? complete : layout_print(all->str, screen->colored);
     }
 }

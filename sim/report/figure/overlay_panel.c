@@ -28,56 +28,66 @@ static void cross(Canvas *canvas, double x, double y, double r)
     canvas_line(canvas, x - r, y + r, x + r, y - r);
 }
 
-/* Draws one item of the legend at `x`: the mark of a state, and a text.  Returns the position of the next item. */
-static double add_count(const OverlayPanel *panel, double x, PictureState state, const char *colour, const char *words)
-{
-    CanvasLook outline = { .stroke = colour, .fill = state == PICTURE_CUT_OFF ? "#ffffff" : NULL, .width = 1.7 };
-    bool filled = state != PICTURE_DOWN && state != PICTURE_CUT_OFF;
-    canvas_layer(panel->canvas, filled ? &(CanvasLook){ .fill = colour } : &outline);
-    double radius = filled ? 3.4 : 0.8 * 3.4;
-    if (state == PICTURE_DOWN) cross(panel->canvas, x + 3.5, panel->top - 16.2, radius);
-    else canvas_disc(panel->canvas, x + 3.5, panel->top - 16.2, radius);
-    canvas_text(panel->canvas, x + 10, panel->top - 12.7, &(CanvasFont){ .size = SMALL, .colour = INK }, words);
-    return x + 10 + font_width(words, SMALL, false) + 9;
-}
-
 static void add_source(const OverlayPanel *panel, double x, double y, double r)
 {
     canvas_layer(panel->canvas, &(CanvasLook){ .fill = INK, .stroke = "#ffffff", .width = 1 });
     canvas_shape(panel->canvas, (double[]){ x, y - r, x + r, y, x, y + r, x - r, y }, 4);
 }
 
-/* Draws the legend: for each state of a node, its symbol and the number of nodes in this state. */
-static void add_counts(const OverlayPanel *panel)
+/* Where the next item of a legend stands, px from its start. */
+typedef struct { double x, y; } Pen;
+
+/* Draws one item of the legend: the mark of a state, and a text.  Without a canvas, only moves the pen. */
+static void add_count(const OverlayPanel *panel, Pen *pen, PictureState state, const char *colour, const char *words)
 {
-    static const struct { PictureState state; const char *words; const char *colour; } rows[] = {
-        { PICTURE_REACHED, "reached", NULL }, { PICTURE_CUT_OFF, "cut off", CUT_OFF }, { PICTURE_DOWN, "down", DOWN },
-        { PICTURE_ASIDE, "not taking part", FAINT },
-    };
-    guint count[PICTURE_ASIDE + 1] = { 0 };
-    for (guint i = 0; i < panel->picture->nodes; i++) count[panel->picture->node[i].state]++;
-    double x = panel->left;
-    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
-        if (!count[rows[i].state] && (i || panel->picture->source == NODE_NONE)) continue;
-        g_autofree char *words = g_strdup_printf("%u %s", count[rows[i].state], rows[i].words);
-        bool fits = x + 12 + font_width(words, SMALL, false) <= panel->left + panel->side;
-        if (rows[i].state == PICTURE_ASIDE && !fits) continue;
-        x = add_count(panel, x, rows[i].state, rows[i].colour ? rows[i].colour : panel->colour, words);
-    }
-    bool fits = x + 12 + font_width("source", SMALL, false) <= panel->left + panel->side;
-    if (panel->picture->source == NODE_NONE || !fits) return;
-    add_source(panel, x + 3.5, panel->top - 16.2, 4.5);
-    canvas_text(panel->canvas, x + 11, panel->top - 12.7, &(CanvasFont){ .size = SMALL, .colour = INK }, "source");
+    double width = 10 + font_width(words, SMALL, false);
+    if (pen->x > 0 && pen->x + width > panel->side + 8) *pen = (Pen){ 0, pen->y + OVERLAY_LINE };
+    double x = panel->left + pen->x, y = panel->top - panel->legend - 16.2 + pen->y;
+    pen->x += width + 9;
+    if (!panel->canvas) return;
+    CanvasLook outline = { .stroke = colour, .fill = state == PICTURE_CUT_OFF ? "#ffffff" : NULL, .width = 1.7 };
+    bool filled = state != PICTURE_DOWN && state != PICTURE_CUT_OFF;
+    double radius = filled ? 3.4 : 0.8 * 3.4;
+    canvas_layer(panel->canvas, filled ? &(CanvasLook){ .fill = colour } : &outline);
+    if (state == PICTURE_SOURCE) add_source(panel, x + 3.5, y, 4.5);
+    else if (state == PICTURE_DOWN) cross(panel->canvas, x + 3.5, y, radius);
+    else canvas_disc(panel->canvas, x + 3.5, y, radius);
+    canvas_text(panel->canvas, x + 10, y + 3.5, &(CanvasFont){ .size = SMALL, .colour = INK }, words);
 }
+
+/* Draws the legend: for each state of a node, its symbol and the number of nodes in this state.  Returns the height of
+ * its lines after the first. */
+static double add_counts(const OverlayPanel *panel)
+{
+    static const struct { PictureState state; bool later; const char *words, *colour; } rows[] = {
+        { PICTURE_REACHED, false, "reached", NULL }, { PICTURE_CUT_OFF, false, "cut off", CUT_OFF },
+        { PICTURE_DOWN, false, "down", DOWN }, { PICTURE_DOWN, true, "crashed meanwhile", CUT_OFF },
+        { PICTURE_ASIDE, false, "not taking part", FAINT },
+    };
+    const Picture *picture = panel->picture;
+    guint count[PICTURE_ASIDE + 1][2] = { { 0 } };
+    for (guint i = 0; i < picture->nodes; i++) count[picture->node[i].state][picture->node[i].crashed_later]++;
+    Pen pen = { 0, 0 };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows) && *panel->shaded_by; i++) {
+        guint nodes = count[rows[i].state][rows[i].later];
+        g_autofree char *words = g_strdup_printf("%u %s", nodes, i || picture->number >= 0 ? rows[i].words : "up");
+        if (nodes || !i) add_count(panel, &pen, rows[i].state, rows[i].colour ? rows[i].colour : panel->colour, words);
+    }
+    if (picture->source != NODE_NONE && pen.x + 12 + font_width("source", SMALL, false) <= panel->side)
+        add_count(panel, &pen, PICTURE_SOURCE, INK, "source");
+    return pen.y;
+}
+
+double overlay_legend_height(const OverlayPanel *panel) { return add_counts(panel); }
 
 /* Draws a legend that shows the range of values for each shade of colour. */
 static void add_shades(const OverlayPanel *panel)
 {
-    double x = panel->left;
+    Pen pen = { 0, 0 };
     for (int i = 0; i < SHADES; i++) {
         g_autofree char *words = g_strdup_printf("%s%.3g%s", i ? "" : "up to ", panel->bounds[i],
                                                  i + 1 < SHADES ? "" : panel->unit);
-        x = add_count(panel, x, PICTURE_REACHED, shades[i], words);
+        add_count(panel, &pen, PICTURE_REACHED, shades[i], words);
     }
 }
 
@@ -167,12 +177,16 @@ static void add_crosses(const OverlayPanel *panel)
 {
     const Picture *picture = panel->picture;
     g_autofree bool *is_neighbor = neighbors_of_reached(picture);
-    for (int strong = 0; strong < 2; strong++) {
+    for (int layer = 0; layer < 4; layer++) {
+        bool strong = layer % 2, later = layer / 2;
         double width = strong ? fmax(0.9, 0.75 * panel->dot) : fmax(0.6, 0.42 * panel->dot);
-        canvas_layer(panel->canvas, &(CanvasLook){ .stroke = DOWN, .width = width, .opacity = strong ? 0 : 0.6 });
-        for (guint i = 0; i < picture->nodes; i++)
-            if (picture->node[i].state == PICTURE_DOWN && is_neighbor[i] == strong)
+        canvas_layer(panel->canvas,
+                     &(CanvasLook){ .stroke = later ? CUT_OFF : DOWN, .width = width, .opacity = strong ? 0 : 0.6 });
+        for (guint i = 0; i < picture->nodes; i++) {
+            const PictureNode *node = &picture->node[i];
+            if (node->state == PICTURE_DOWN && node->crashed_later == later && is_neighbor[i] == strong)
                 cross(panel->canvas, panel->x[i], panel->y[i], panel->dot * (strong ? 1.12 : 0.8));
+        }
     }
 }
 
@@ -223,7 +237,7 @@ void overlay_panel(Canvas *canvas, const OverlayPanel *wanted)
     OverlayPanel panel = *wanted;
     panel.canvas = canvas;
     panel.colour = g_intern_string(paint.line);
-    panel.top += OVERLAY_HEAD;
+    panel.top += OVERLAY_HEAD + panel.legend;
     panel.x = x, panel.y = y;
     double widest = picture->nodes <= MOST_NAMED ? overlay_names_widest(picture) : 0;
     scale_places(&panel, widest);
@@ -232,7 +246,8 @@ void overlay_panel(Canvas *canvas, const OverlayPanel *wanted)
     g_auto(GStrv) heading = font_wrap(name, panel.side, BIG, true);
     CanvasFont font = { .size = BIG, .colour = g_intern_string(paint.name), .bold = true };
     for (guint i = 0, lines = g_strv_length(heading); i < lines; i++)
-        canvas_text(canvas, panel.left, panel.top - 28.7 - OVERLAY_LINE * (lines - 1 - i), &font, heading[i]);
+        canvas_text(canvas, panel.left, panel.top - panel.legend - 28.7 - OVERLAY_LINE * (lines - 1 - i), &font,
+                    heading[i]);
     if (panel.values) add_shades(&panel);
     else add_counts(&panel);
     add_links(&panel);

@@ -16,8 +16,9 @@ typedef struct {
     Samples *samples;
     gint64 run;
     Picture *picture;
-    double published;           /* time of the publication, s */
+    double published;           /* time of the publication, s; infinite if there is none */
     double last;                /* time of its last delivery, s */
+    double slowest;             /* greatest latency of a link, s */
 } Reader;
 
 /* Makes the picture, and reads the names of its nodes.  The nodes of a run have the numbers 0 to count - 1.  Any other
@@ -39,13 +40,14 @@ static bool read_nodes(Reader *reader)
     return reader->picture != NULL;
 }
 
-static void read_links(const Reader *reader)
+static void read_links(Reader *reader)
 {
     g_autoptr(sqlite3_stmt) rows = query_new(
-        reader->samples, "SELECT a, b FROM link WHERE run = ? ORDER BY a, b", "i", reader->run);
+        reader->samples, "SELECT a, b, latency_ms FROM link WHERE run = ? ORDER BY a, b", "i", reader->run);
     guint nodes = reader->picture->nodes;
     while (query_next(reader->samples, rows)) {
         PictureLink link = { 0 };
+        reader->slowest = fmax(reader->slowest, sqlite3_column_double(rows, 2) / 1000);
         if (query_index(rows, 0, nodes, &link.a) && query_index(rows, 1, nodes, &link.b))
             g_array_append_val(reader->picture->links, link);
     }
@@ -68,13 +70,15 @@ static const char typical[] =
     "SELECT workload, publication, published_s, source FROM chosen ORDER BY reached, published_s, publication "
     "LIMIT 1 OFFSET (SELECT count(*) / 2 FROM chosen)";
 
-/* Chooses the publication that the picture shows.  Uses the publication of the picture `like` if this run has it. */
+/* Chooses the publication that the picture shows.  Uses the publication of the picture `like` if this run has
+ * recorded it. */
 static void choose_publication(Reader *reader, const Picture *like)
 {
     Samples *samples = reader->samples;
     g_autoptr(sqlite3_stmt) same = query_new(
         samples, "SELECT workload, publication, published_s, source FROM publication WHERE run = ? AND workload IS ? "
-        "AND publication = ?", "isi", reader->run, like ? like->workload : NULL, like ? like->number : -1);
+        "AND publication = ? AND (delivered = 0 OR EXISTS (SELECT 1 FROM delivery WHERE run = ?1 AND workload IS ?2 "
+        "AND publication = ?3))", "isi", reader->run, like ? like->workload : NULL, like ? like->number : -1);
     bool has_same = query_next(samples, same);
     g_autoptr(sqlite3_stmt) any = has_same ? NULL : query_new(samples, typical, "i", reader->run);
     sqlite3_stmt *row = has_same ? same : query_next(samples, any) ? any : NULL;
@@ -85,7 +89,7 @@ static void choose_publication(Reader *reader, const Picture *like)
     if (!row) return;
     reader->picture->workload = query_copy(row, 0);
     reader->picture->number = sqlite3_column_int64(row, 1);
-    reader->published = reader->last = sqlite3_column_double(row, 2);
+    reader->picture->published = reader->published = reader->last = sqlite3_column_double(row, 2);
     (void)query_index(row, 3, reader->picture->nodes, &reader->picture->source);
 }
 
@@ -131,8 +135,10 @@ static void apply_event(Picture *picture, sqlite3_stmt *row)
     }
 }
 
-/* Sets the states of nodes and links at the time of the publication.  A node that the publication did not reach also
- * counts as down if it crashed before the last delivery. */
+static bool is_departure(const char *kind) { return strcmp(kind, "down") == 0 || strcmp(kind, "leave") == 0; }
+
+/* Sets the states of nodes and links at the time of the publication, or without one at the end of the run.  A node that
+ * the publication did not reach is not cut off if it crashed while copies were under way. */
 static void read_failures(const Reader *reader)
 {
     Picture *picture = reader->picture;
@@ -142,16 +148,18 @@ static void read_failures(const Reader *reader)
     while (query_next(reader->samples, rows)) {
         double time = sqlite3_column_double(rows, 3);
         guint node = 0;
-        bool later = time > reader->published;
-        bool arrived = later && query_index(rows, 1, picture->nodes, &node) && !isnan(picture->node[node].latency);
-        if (time > reader->last) break;
-        if (!arrived) apply_event(picture, rows);
+        if (time > reader->last + reader->slowest) break;
+        if (time <= reader->published) apply_event(picture, rows);
+        else if (is_departure(query_text(rows, 0)) && query_index(rows, 1, picture->nodes, &node))
+            picture->node[node].crashed_later = isnan(picture->node[node].latency) && !picture->node[node].failures;
+        else if (time <= reader->last && strcmp(query_text(rows, 0), "cut") == 0) apply_event(picture, rows);
     }
     for (guint i = 0; i < picture->nodes; i++) {
         PictureNode *node = &picture->node[i];
-        if (node->failures) node->state = node->absent ? PICTURE_ASIDE : PICTURE_DOWN;
+        node->crashed_later = node->crashed_later && i != picture->source;
+        if (node->failures || node->crashed_later) node->state = node->absent ? PICTURE_ASIDE : PICTURE_DOWN;
         else if (i == picture->source) node->state = PICTURE_SOURCE;
-        else node->state = isnan(node->latency) ? PICTURE_CUT_OFF : PICTURE_REACHED;
+        else node->state = isnan(node->latency) && picture->number >= 0 ? PICTURE_CUT_OFF : PICTURE_REACHED;
     }
 }
 
@@ -191,7 +199,7 @@ static void set_members(const Reader *reader)
 
 Picture *plot_picture_read(Samples *samples, gint64 run, const Picture *like)
 {
-    Reader reader = { .samples = samples, .run = run };
+    Reader reader = { .samples = samples, .run = run, .published = INFINITY, .last = INFINITY };
     if (!read_nodes(&reader)) {
         g_clear_pointer(&reader.picture, plot_picture_free);
         return NULL;
@@ -208,6 +216,21 @@ char *plot_picture_name(const PlotRoles *roles, const PlotCell *cell)
 {
     const char *title = roles->titles->pdata[cell->panel], *name = roles->names->pdata[cell->curve];
     return g_strconcat(name, *name && *title ? ", " : "", title, NULL);
+}
+
+/* A run may have recorded only a later publication than the first panel shows.  Then tries that one in all panels. */
+static void align(Samples *samples, const PlotRoles *roles, GPtrArray *pictures)
+{
+    Picture *latest = NULL;
+    for (guint i = 0; i < pictures->len; i++)
+        if (!latest || ((Picture *)pictures->pdata[i])->published > latest->published) latest = pictures->pdata[i];
+    for (guint i = 0; i < pictures->len; i++) {
+        Picture *picture = pictures->pdata[i];
+        if (picture->number == latest->number || picture->number < 0) continue;
+        gint64 run = plot_recorded_run(samples, plot_cell(roles, i)->variant, plot_cell(roles, i)->point, "node");
+        Picture *again = plot_picture_read(samples, run, latest);
+        if (again) pictures->pdata[i] = again, plot_picture_free(picture);
+    }
 }
 
 GPtrArray *plot_pictures(Samples *samples, const PlotAsk *ask, PlotRoles **roles)
@@ -227,12 +250,21 @@ GPtrArray *plot_pictures(Samples *samples, const PlotAsk *ask, PlotRoles **roles
             g_array_remove_index((*roles)->cells, i);
             continue;
         }
-        picture->all = picture->nodes;
-        plot_picture_sample(picture, MOST_NODES);
-        plot_picture_place(picture);
         g_ptr_array_add(pictures, picture);
         i++;
     }
+    align(samples, *roles, pictures);
+    bool published = false;
+    for (guint i = 0; i < pictures->len; i++) {
+        Picture *picture = pictures->pdata[i];
+        picture->all = picture->nodes;
+        plot_picture_sample(picture, MOST_NODES);
+        plot_picture_place(picture);
+        published = published || picture->number >= 0;
+    }
+    if (pictures->len && !published && (ask->make == plot_film || strcmp(ask->y, "latency") == 0))
+        return query_fail(samples, SIM_ERROR_RESULT, "this figure shows a publication, and no recorded run has one; "
+                          "add a [workload] whose source is up"), NULL;
     if (pictures->len) return g_steal_pointer(&pictures);
     query_fail(samples, SIM_ERROR_RESULT, "no run recorded its overlay; set deliveries = first in [record]");
     return NULL;

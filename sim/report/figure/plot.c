@@ -63,6 +63,7 @@ static bool write_caption(const char *directory, const char *name, const char *c
 
 static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArray *drawn, GError **error)
 {
+    if (ask->fault) return error_set(error, ask->fault_code, "%s", ask->fault);
     g_auto(GStrv) formats = formats_of(order, ask, error);
     g_autofree char *directory = formats ? directory_of(order, error) : NULL;
     if (!directory) return false;
@@ -90,6 +91,15 @@ bool plot_results(const PlotOrder *order, GPtrArray *drawn, GError **error)
     return samples && plot_samples(order, samples, drawn, error);
 }
 
+/* Adds a line to the message of *all, unless it has this line already. */
+static void add_failure(GError **all, const GError *one)
+{
+    if (!*all) *all = g_error_copy(one);
+    if (strstr((*all)->message, one->message)) return;
+    g_autofree char *before = (*all)->message;
+    (*all)->message = g_strconcat(before, "\n", one->message, NULL);
+}
+
 bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GError **error)
 {
     if (!samples->variants->len)
@@ -101,10 +111,13 @@ bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GE
     if (!order->animate) plot_choice_tune(requests, samples);
     if (!requests->len && !samples->error) plot_choice_default(requests, samples);
     if (samples->error) return g_propagate_error(error, g_steal_pointer(&samples->error)), false;
+    GError *failures = NULL;
     for (guint i = 0; i < requests->len; i++) {
         PlotAsk *ask = requests->pdata[i];
+        g_autoptr(GError) why = NULL;
         if (order->for_page && (ask->make == plot_overlay || ask->make == plot_sequence)) continue;
-        if (!draw(order, samples, ask, drawn, error)) return false;
+        if (!draw(order, samples, ask, drawn, &why)) add_failure(&failures, why);
     }
-    return true;
+    if (failures) g_propagate_error(error, failures);
+    return !failures;
 }

@@ -184,7 +184,11 @@ static void add_asked(GPtrArray *requests, Samples *samples, const char *section
 void plot_choice_asked(GPtrArray *requests, Samples *samples)
 {
     g_auto(GStrv) sections = g_key_file_get_groups(samples->scenario, NULL);
-    for (guint i = 0; sections[i] && !samples->error; i++)
-        if (g_str_has_prefix(sections[i], "plot ") || strcmp(sections[i], "plot") == 0)
-            add_asked(requests, samples, sections[i]);
+    for (guint i = 0; sections[i] && !samples->error; i++) {
+        if (!g_str_has_prefix(sections[i], "plot ") && strcmp(sections[i], "plot") != 0) continue;
+        add_asked(requests, samples, sections[i]);
+        g_autoptr(GError) why = g_steal_pointer(&samples->error);
+        PlotAsk *ask = requests->pdata[requests->len - 1];
+        if (why) ask->make = NULL, ask->fault = g_intern_string(why->message), ask->fault_code = (SimError)why->code;
+    }
 }

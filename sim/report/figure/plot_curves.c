@@ -36,12 +36,13 @@ PlotCurve *plot_curves_of(GPtrArray *curves, const PlotCell *cell)
     return curve;
 }
 
-void plot_curve_point(PlotCurve *curve, double x, const Estimate *mean)
+PlotCurvePoint *plot_curve_point(PlotCurve *curve, double x, const Estimate *mean)
 {
     PlotCurvePoint point = { x, mean->value, isfinite(mean->low) ? mean->low : mean->value,
-                             isfinite(mean->high) ? mean->high : mean->value };
+                             isfinite(mean->high) ? mean->high : mean->value, NULL };
     if (point.value >= 0) point.low = fmax(point.low, 0);       /* no metric with a positive mean can be negative */
     g_array_append_val(curve->points, point);
+    return &g_array_index(curve->points, PlotCurvePoint, curve->points->len - 1);
 }
 
 static const PlotCurvePoint *point_at(const PlotCurve *curve, guint i)
@@ -67,17 +68,18 @@ Extent plot_curves_extent(const GPtrArray *curves, ExtentOf what, double factor)
 /* ---- one panel or many ---- */
 
 /* True if the two curves look the same at every point. */
-static bool covers(const PlotCurve *a, const PlotCurve *b, double range)
+static bool covers(const PlotCurve *a, const PlotCurve *b, const PlotAxis *y)
 {
     if (!a->points->len || a->points->len != b->points->len) return false;
-    for (guint i = 0; i < a->points->len; i++)
-        if (point_at(a, i)->x != point_at(b, i)->x ||
-            !(fabs(point_at(a, i)->value - point_at(b, i)->value) <= 0.01 * range))
-            return false;
+    for (guint i = 0; i < a->points->len; i++) {
+        double apart = axis_share(y, point_at(a, i)->value * y->scale.factor) -
+                       axis_share(y, point_at(b, i)->value * y->scale.factor);
+        if (point_at(a, i)->x != point_at(b, i)->x || !(fabs(apart) <= 0.01)) return false;
+    }
     return true;
 }
 
-/* True if each curve needs a panel of its own, because the curves would hide each other. */
+/* True if each curve needs a panel of its own, because the curves would hide each other on the y axis. */
 static bool needs_split(const PlotCurves *chart)
 {
     const GPtrArray *curves = chart->curves;
@@ -85,11 +87,9 @@ static bool needs_split(const PlotCurves *chart)
     if (chart->roles->titles->len > 1 || chart->ask->curves || chart->kind == CURVES_TRADEOFF) return false;
     if (chart->kind == CURVES_SPREAD) return curves->len > PAINTS;
     if (curves->len > MOST_TOGETHER) return true;
-    Extent extent = plot_curves_extent(curves, EXTENT_MEANS, 1);
-    double range = chart->y.is_share ? 1 : extent.most - fmin(extent.least, 0);
     for (guint a = 0; a < curves->len && curves->len > 2 && !chart->ask->at; a++)
         for (guint b = a + 1; b < curves->len; b++)
-            if (covers(curves->pdata[a], curves->pdata[b], range)) return true;
+            if (covers(curves->pdata[a], curves->pdata[b], &chart->y)) return true;
     return false;
 }
 
@@ -103,10 +103,46 @@ PlotSheet *plot_curves_sheet(PlotCurves *chart)
 {
     static const char *const scripts[] = { "sweep.gp", "time.gp", "spread.gp", "panels.gp", "tradeoff.gp" };
     chart->split = needs_split(chart);
-    bool wide = chart->split ? chart->curves->len > 9 : chart->roles->titles->len > 1;
+    bool wide = chart->split ? chart->curves->len == 3 || chart->curves->len > 4 : chart->roles->titles->len > 1;
     double width = chart->ask->width > 0 ? chart->ask->width : wide ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN;
     return plot_sheet_new(chart->split ? "panels.gp" : scripts[chart->kind], width, chart->ask->height,
                           "curve\tx\tmean\tlow\thigh\tpanel");
+}
+
+/* If the shares differ only in their nines, replaces them by the shares missed. */
+static void show_missed(PlotCurves *chart, const char *metric)
+{
+    g_autoptr(GArray) shares = g_array_new(FALSE, FALSE, sizeof(double));
+    for (guint c = 0; c < chart->curves->len; c++) {
+        const PlotCurve *curve = chart->curves->pdata[c];
+        for (guint i = 0; i < curve->points->len; i++) g_array_append_vals(shares, &point_at(curve, i)->value, 1);
+    }
+    if (!axis_show_missed(&chart->y, metric, shares)) return;
+    for (guint c = 0; c < chart->curves->len; c++) {
+        const PlotCurve *curve = chart->curves->pdata[c];
+        for (guint i = 0; i < curve->points->len; i++) {
+            PlotCurvePoint *at = &g_array_index(curve->points, PlotCurvePoint, i);
+            Estimate mean = axis_estimate(&chart->y, (Estimate){ .value = at->value, .low = at->low, .high = at->high });
+            *at = (PlotCurvePoint){ at->x, mean.value, mean.low, mean.high, at->name };
+        }
+    }
+}
+
+/* Sets the ends of the y axis.  `sheet` may be NULL. */
+static void fit_y(PlotCurves *chart, PlotSheet *sheet)
+{
+    double factor = chart->y.scale.factor;
+    Extent means = plot_curves_extent(chart->curves, EXTENT_MEANS, factor);
+    Extent all = plot_curves_extent(chart->curves, has_bands(chart) ? EXTENT_BANDS : EXTENT_MEANS, factor);
+    for (int i = 0; chart->ask->guides && chart->y.is_share && i < 2; i++)
+        extent_add(&all, chart->ask->guides->y[i] * factor);
+    if (chart->y.is_share && means.most <= 100) all.most = fmin(all.most, 100);
+    bool wide = means.least > 0 && means.most > WIDE_RANGE * means.least;
+    if (means.least > 0 && all.least <= 0 && chart->ask->y_axis.scale == AXIS_LOG) {
+        if (sheet) plot_sheet_explain(sheet, "A band that reaches the lower edge goes down to 0.");
+        all.least = all.least_positive;
+    }
+    axis_fit_marks(&chart->y, &means, &all, wide, sheet, chart->samples);
 }
 
 PlotSheet *plot_curves_of_metric(PlotCurves *chart, const char *metric, const char *title)
@@ -114,18 +150,12 @@ PlotSheet *plot_curves_of_metric(PlotCurves *chart, const char *metric, const ch
     Extent raw = plot_curves_extent(chart->curves, EXTENT_MEANS, 1);
     chart->y = axis_of_metric(metric, fmax(fabs(raw.least), fabs(raw.most)), &chart->ask->y_axis);
     if (title && !chart->ask->y_axis.label) chart->y.title = title;
+    if (chart->kind != CURVES_TIME && !chart->ask->guides) show_missed(chart, metric);
+    fit_y(chart, NULL);         /* the axis decides whether the curves stay together, and this whether they have bands */
     PlotSheet *sheet = plot_curves_sheet(chart);
     plot_explain(sheet, chart->samples, metric, chart->kind == CURVES_TIME ? "Line" : "Point",
                  has_bands(chart) ? "band" : NULL);
-    double factor = chart->y.scale.factor;
-    Extent extent = plot_curves_extent(chart->curves, has_bands(chart) ? EXTENT_BANDS : EXTENT_MEANS, factor);
-    if (chart->y.is_share && raw.most <= 1) extent.most = fmin(extent.most, 100);
-    bool wide = raw.least > 0 && raw.most > WIDE_RANGE * raw.least, bottomless = raw.least > 0 && extent.least <= 0;
-    if (bottomless && chart->ask->y_axis.scale == AXIS_LOG) {
-        plot_sheet_explain(sheet, "A band that reaches the lower edge goes down to 0.");
-        extent.least = extent.least_positive;
-    }
-    axis_fit(&chart->y, &extent, wide, sheet, chart->samples);
+    fit_y(chart, sheet);
     return sheet;
 }
 
@@ -133,8 +163,8 @@ PlotSheet *plot_curves_of_metric(PlotCurves *chart, const char *metric, const ch
 
 static bool is_drawn(const PlotCurves *chart, const PlotCurvePoint *point)
 {
-    return isfinite(point->x) && isfinite(point->value) && !(chart->y.log && point->value <= 0) &&
-           !(chart->x.log && point->x <= 0);
+    return isfinite(point->x) && isfinite(point->value) && !(chart->x.log && point->x <= 0) &&
+           !(chart->y.log && !chart->y.zero && point->value <= 0);
 }
 
 static bool has_points(const PlotCurves *chart, const PlotCurve *curve)
@@ -145,11 +175,12 @@ static bool has_points(const PlotCurves *chart, const PlotCurve *curve)
 }
 
 /* Writes the points of a curve, and returns the last value; NaN if it has none.  Sets *gaps if values are missing. */
-static double write_points(PlotSheet *sheet, const PlotCurves *chart, const PlotCurve *curve, bool *gaps)
+static double write_points(PlotSheet *sheet, const PlotCurves *chart, guint c, Grid *grid, bool *gaps)
 {
+    const PlotCurve *curve = chart->curves->pdata[c];
     const char *name = chart->roles->names->pdata[curve->cell->curve];
     const char *title = chart->roles->titles->pdata[curve->cell->panel];
-    double f = chart->y.scale.factor, last = NAN, lowest = chart->y.log ? chart->y.low : -INFINITY;
+    double f = chart->y.scale.factor, last = NAN, lowest = chart->y.log && !chart->y.zero ? chart->y.low : -INFINITY;
     bool joined = false;
     for (guint i = 0; i < curve->points->len; i++) {
         const PlotCurvePoint *point = point_at(curve, i);
@@ -162,6 +193,8 @@ static double write_points(PlotSheet *sheet, const PlotCurves *chart, const Plot
         if (!joined && !sheet->block_empty) g_string_append_c(sheet->data, '\n');       /* interrupts the line */
         double high = chart->y.is_share && y <= 100 ? fmin(point->high * f, 100) : point->high * f;
         plot_sheet_row(sheet, "snnnns", *name ? name : "-", x, y, fmax(point->low * f, fmin(lowest, y)), high, title);
+        if (point->name) g_array_append_vals(grid->points, &(GridPoint){ x, y, point->name, c + 1, joined }, 1);
+        grid->lines = grid->lines || joined;
         joined = true;
         if (x <= chart->x.high * (1 + 1e-9)) last = y;
     }
@@ -198,15 +231,23 @@ static void add_panel(Grid *grid, GPtrArray *texts, const PlotCurves *chart, gui
     g_array_append_val(grid->panels, panel);
 }
 
+static char *heading_of(const PlotCurves *chart)
+{
+    g_autofree char *roles = plot_roles_heading(chart->roles);
+    if (!chart->points_by) return g_steal_pointer(&roles);
+    return g_strconcat("at the points: ", chart->points_by, *roles ? "; " : "", roles, NULL);
+}
+
 void plot_curves_finish(PlotCurves *chart, PlotSheet *sheet)
 {
     const PlotRoles *roles = chart->roles;
     g_autoptr(GArray) panels = g_array_new(FALSE, FALSE, sizeof(GridPanel));
     g_autoptr(GArray) names = g_array_new(FALSE, TRUE, sizeof(FrameName));
     g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func(g_free);
-    g_autofree char *heading = plot_roles_heading(roles);
+    g_autoptr(GArray) points = g_array_new(FALSE, FALSE, sizeof(GridPoint));
+    g_autofree char *heading = heading_of(chart);
     Grid grid = { .x = &chart->x, .y = &chart->y, .where = heading, .panels = panels, .names = names,
-                  .failures = chart->failures };
+                  .failures = chart->failures, .points = points };
     g_array_set_size(names, roles->names->len);
     bool gaps = false, few = true;
     for (guint c = 0; c < chart->curves->len; c++) {
@@ -214,7 +255,7 @@ void plot_curves_finish(PlotCurves *chart, PlotSheet *sheet)
         Paint paint = plot_cell_paint(chart->samples, roles, curve->cell);
         int look = frame_look(sheet, &paint);
         frame_block(sheet, look, !has_points(chart, curve));
-        double last = write_points(sheet, chart, curve, &gaps);
+        double last = write_points(sheet, chart, c, &grid, &gaps);
         bool ends = curve->cell->panel + 1 == roles->titles->len && chart->kind != CURVES_TRADEOFF;
         g_array_index(names, FrameName, curve->cell->curve) =
             (FrameName){ roles->names->pdata[curve->cell->curve], look, ends ? last : NAN };

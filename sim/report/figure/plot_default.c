@@ -63,8 +63,11 @@ static void add(GPtrArray *requests, const Samples *samples, const char *metric,
     bool as_cost = strcmp(metric, "messages_per_delivery") == 0 &&
                    samples_find(samples->metrics, "all_messages_per_delivery") < 0;
     g_autofree char *label = measure_label(as_cost ? "all_messages_per_delivery" : metric);
-    g_autofree char *name = g_strconcat(label, suffix, NULL);
-    plot_choice_add(requests, name, make, metric, x);
+    g_autofree char *words = g_strconcat(label, suffix, NULL);
+    g_strcanon(words, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_", ' ');
+    g_autoptr(GString) name = g_string_new(g_strstrip(words));
+    while (g_string_replace(name, "  ", " ", 0)) continue;
+    plot_choice_add(requests, name->str, make, metric, x);
 }
 
 static void add_metrics(GPtrArray *requests, Samples *samples, const GPtrArray *chosen)
@@ -85,10 +88,11 @@ static void add_metrics(GPtrArray *requests, Samples *samples, const GPtrArray *
     if (pair && chosen->len > 1) add(requests, samples, chosen->pdata[1], "-difference", plot_differences, "difference");
 }
 
-/* True if some run recorded an overlay that is small enough to be drawn. */
+/* True if some run recorded a publication, and an overlay that is small enough to be drawn. */
 static bool has_overlay(Samples *samples)
 {
-    g_autoptr(sqlite3_stmt) rows = query_new(samples, "SELECT count(*) FROM node GROUP BY run LIMIT 1", "");
+    g_autoptr(sqlite3_stmt) rows = query_new(
+        samples, "SELECT count(*) FROM node WHERE run IN (SELECT run FROM publication) GROUP BY run LIMIT 1", "");
     return query_next(samples, rows) && sqlite3_column_int64(rows, 0) <= MOST_DRAWN_NODES;
 }
 

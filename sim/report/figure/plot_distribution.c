@@ -145,6 +145,14 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const GPtrArray *histogra
                        chart->x.scale.unit);
 }
 
+static void explain_degree(PlotSheet *sheet, const Samples *samples)
+{
+    g_autofree char *version = database_meta(samples->db, "version");
+    plot_sheet_explain(sheet, version && strverscmp(version, "0.4") < 0
+                       ? "These results of an earlier version also count the nodes that are down."
+                       : "Only the nodes that are up at the end of a run count.");
+}
+
 PlotSheet *plot_distribution(Samples *samples, const PlotAsk *ask)
 {
     bool bins = ask->form == PLOT_HISTOGRAM, found = false;
@@ -168,6 +176,7 @@ PlotSheet *plot_distribution(Samples *samples, const PlotAsk *ask)
     if (ask->form == PLOT_CDF && strcmp(ask->x, "latency") == 0)
         plot_sheet_explain(
             sheet, "Each curve shows which share of the nodes that are up has received the message by a given time.");
+    if (strcmp(ask->x, "degree") == 0) explain_degree(sheet, samples);
     if (samples->replications > 1) plot_sheet_explain(sheet, "All %u runs together.", samples->replications);
     set_x(&chart, sheet, histograms);
     double start = chart.x.low / chart.x.scale.factor, end = chart.x.high / chart.x.scale.factor;

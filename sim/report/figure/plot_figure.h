@@ -2,6 +2,7 @@
 /* The kinds of figures.  For each kind, a function makes the sheet: the data and labels from which gnuplot draws the
  * figure. */
 #pragma once
+#include "core/error.h"
 #include "core/units.h"
 #include "report/figure/plot_setting.h"
 #include "report/frame/axis.h"
@@ -18,6 +19,8 @@ typedef struct { double x, y[2]; const char *note; } PlotGuides;
 struct PlotAsk {
     const char *name;           /* name of the image files, without extension: letters, digits, - and _ */
     PlotMaker *make;
+    const char *fault;          /* why the [plot] section cannot be drawn; NULL: no reason is known */
+    SimError fault_code;
     const char *format;         /* image formats, such as "svg, pdf"; NULL: the default */
     const char *y;              /* a metric, a series over time, or the value that colours the nodes of an overlay */
     const char *x;              /* a key of [sweep] (or two), a metric, or a histogram */

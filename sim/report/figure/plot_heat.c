@@ -13,6 +13,7 @@ typedef struct {
     const SweepKey *x, *y;
     guint metric;
     PlotAxis value;             /* the colours */
+    int places;                 /* decimal places of shares that are close to each other; 0: as few as possible */
     double text;                /* width of the widest text in a cell or below it, mm */
     guint x_stride, y_stride;   /* texts stand only in every so many columns and rows */
 } Heat;
@@ -26,6 +27,10 @@ static double mean_of(const Heat *heat, const PlotCell *cell)
 static char *text_of(const Heat *heat, double mean)
 {
     double shown = mean * heat->value.scale.factor;
+    g_autofree char *interval = NULL;
+    if (heat->places)
+        return measure_aligned(&(Estimate){ .value = mean, .low = NAN, .high = NAN }, heat->value.scale, heat->places,
+                               &interval);
     bool nearly = heat->value.is_share && ((shown > 99 && shown < 100) || (shown > 0 && shown < 1));
     return nearly ? g_strdup(shown > 50 ? ">99" : "<1") : measure_number(mean, heat->value.scale);
 }
@@ -129,8 +134,10 @@ PlotSheet *plot_heat(Samples *samples, const PlotAsk *ask)
     PlotSheet *sheet = plot_sheet_new("heat.gp", ask->width > 0 ? ask->width : PLOT_ONE_COLUMN, ask->height,
                                       "x\ty\tvalue\twords");
     double f = heat.value.scale.factor;
-    axis_span(&heat.value, heat.value.is_share ? 0 : raw.least * f, heat.value.is_share ? 100 : raw.most * f, false,
-              &EXTENT_EMPTY, sheet, samples);
+    Extent shown = { raw.least * f, raw.most * f, raw.least_positive * f };
+    if (heat.value.is_share) axis_fit_marks(&heat.value, &shown, &shown, false, NULL, samples);
+    else axis_span(&heat.value, shown.least, shown.most, false, &shown, NULL, samples);
+    heat.places = axis_places(&heat.value);
     heat.text = widest_tick(heat.x);
     for (guint i = 0; i < roles->cells->len; i++) {
         g_autofree char *text = text_of(&heat, mean_of(&heat, plot_cell(roles, i)));

@@ -39,17 +39,24 @@ static char *key_of(const PlotAsk *ask, const GPtrArray *pictures)
 {
     if (strcmp(ask->y, "degree") == 0 || strcmp(ask->y, "latency") == 0)
         return g_strdup("Each dot is a node, each line a link.");
-    bool cut = false, seen[PICTURE_ASIDE + 1] = { false };
+    bool cut = false, published = false, later = false, seen[PICTURE_ASIDE + 1] = { false };
     for (guint i = 0; i < pictures->len; i++) {
         const Picture *picture = pictures->pdata[i];
         for (guint k = 0; k < picture->links->len; k++) cut |= g_array_index(picture->links, PictureLink, k).cut;
         for (guint k = 0; k < picture->nodes; k++) seen[picture->node[k].state] = true;
+        for (guint k = 0; k < picture->nodes; k++) later |= picture->node[k].crashed_later;
+        published |= picture->number >= 0;
     }
+    if (!published)
+        return g_strconcat("Each dot is a node that is up at the end of the run, each cross one that is down, each "
+                           "line a link", cut ? "; dashed red lines: failed links." : ".", NULL);
     GString *key = g_string_new("One message spreads from the source in the centre.  Coloured lines: path of the "
                                 "message; grey lines: unused links");
     g_string_append(key, cut ? "; dashed red lines: failed links." : ".");
     if (seen[PICTURE_CUT_OFF]) g_string_append(key, "  \"Cut off\" means that a node is up, but was not reached.");
     if (seen[PICTURE_DOWN]) g_string_append(key, "  A bold cross marks a crashed node next to a reached node.");
+    if (later) g_string_append(key, "  \"Down\" counts the nodes at the moment when the message was sent; \"crashed "
+                                    "meanwhile\" those that crashed after it, without the message.");
     return g_string_free(key, FALSE);
 }
 
@@ -57,14 +64,21 @@ static char *key_of(const PlotAsk *ask, const GPtrArray *pictures)
 static char *remarks_of(const GPtrArray *pictures, const PlotRoles *roles)
 {
     bool source_down = false;
+    Extent sent = EXTENT_EMPTY;
     guint shown = 0;
     for (guint i = 0; i < pictures->len; i++) {
         const Picture *picture = pictures->pdata[i];
         source_down |= picture->unpublished;
+        if (picture->number >= 0) extent_add(&sent, picture->published);
         if (picture->all > picture->nodes) shown = picture->nodes;
     }
     GString *text = g_string_new(roles->omitted->str);
     if (source_down) g_string_append(text, " The source is down in this run, so nothing is published.");
+    if (sent.most > sent.least) {
+        g_autofree char *first = measure_duration(sent.least), *last = measure_duration(sent.most);
+        g_string_append_printf(text, " The panels show different moments, from %s to %s, because their runs did not "
+                               "record the same one.", first, last);
+    }
     if (shown) g_string_append_printf(text, " Only the %u nodes nearest to the source are shown and counted.", shown);
     return g_strchug(g_string_free(text, FALSE));
 }
@@ -95,13 +109,17 @@ PlotSheet *plot_overlay(Samples *samples, const PlotAsk *ask)
     g_autoptr(Canvas) canvas = canvas_new(width);
     canvas_paper(canvas, paper, 0);
     g_autofree char *where = plot_roles_heading(roles), *remarks = remarks_of(pictures, roles);
-    double top = add_title(canvas, ask, where, width), step = names + OVERLAY_HEAD + side;
+    double legend = 0;
+    for (guint i = 0; i < pictures->len; i++)
+        legend = fmax(legend, overlay_legend_height(&(OverlayPanel){ .picture = pictures->pdata[i], .side = side,
+                                                                     .shaded_by = ask->y }));
+    double top = add_title(canvas, ask, where, width), step = names + OVERLAY_HEAD + legend + side;
     for (guint i = 0; i < pictures->len; i++) {
         g_autofree char *name = plot_picture_name(roles, plot_cell(roles, i));
         guint row = i / across;
         OverlayPanel panel = { .picture = pictures->pdata[i], .name = name, .shaded_by = ask->y, .side = side,
                                .paint = paint_of_variant(samples, plot_cell(roles, i)->variant),
-                               .left = i % across * (side + GAP), .top = top + names + row * step };
+                               .left = i % across * (side + GAP), .top = top + names + row * step, .legend = legend };
         overlay_panel(canvas, &panel);
     }
     guint rows = (pictures->len + across - 1) / across;

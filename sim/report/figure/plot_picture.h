@@ -5,7 +5,7 @@
 #include "report/figure/plot_setting.h"
 
 typedef enum {
-    PICTURE_REACHED,
+    PICTURE_REACHED,            /* without a publication: is up at the end of the run */
     PICTURE_CUT_OFF,            /* was up, but the publication did not reach it */
     PICTURE_DOWN,               /* was down when the publication was made, or went down before it arrived */
     PICTURE_SOURCE,
@@ -19,6 +19,7 @@ typedef struct {
     char *name;                 /* NULL if the node has only a number */
     PictureState state;
     int failures;               /* number of failures that keep the node down */
+    bool crashed_later;         /* is PICTURE_DOWN, but was still up when the publication was made */
     bool absent;                /* has not joined the overlay yet */
     double latency;             /* ms from the publication to its first delivery; NaN if not reached */
     NodeId sender;              /* sender of the first delivery; NODE_NONE if not reached */
@@ -34,6 +35,7 @@ typedef struct {
     PictureNode *node;
     char *workload;             /* name of the workload that made the publication */
     gint64 number;              /* number of the publication in its workload; -1: no publication was made */
+    double published;           /* time of the publication, s */
     bool unpublished;           /* the scenario has a workload, but its source was down for every publication */
     NodeId source;              /* node that published; NODE_NONE: no publication was made */
     GArray *links;              /* array of PictureLink */

@@ -15,8 +15,8 @@ bool plot_has(char **names, const char *name);
 /* Adds a figure to `requests`, an array of PlotAsk *.  Turns `name` into a valid file name. */
 PlotAsk *plot_choice_add(GPtrArray *requests, const char *name, PlotMaker *make, const char *y, const char *x);
 
-/* Adds a figure for each [plot] section of the scenario, in the order of the file.  Sets samples->error
- * (SIM_ERROR_UNKNOWN) if a section names something that the results do not have. */
+/* Adds a figure for each [plot] section of the scenario, in the order of the file.  If a section names something
+ * that the results do not have, its figure gets a `fault` and no `make`. */
 void plot_choice_asked(GPtrArray *requests, Samples *samples);
 
 /* Adds the default figures, which depend on what the scenario varies; the most important figure is first. */
@@ -53,7 +53,7 @@ void plot_explain(PlotSheet *sheet, Samples *samples, const char *metric, const 
 enum { PLOT_MOST_CURVES = 24, PLOT_MOST_PANELS = 24, PLOT_MOST_PARTS = 288, PLOT_MOST_SETTINGS = 12 };
 
 /* The values have the unit of the database.  If `value` is NaN, the curve has a gap. */
-typedef struct { double x, value, low, high; } PlotCurvePoint;
+typedef struct { double x, value, low, high; const char *name; } PlotCurvePoint;      /* `name` may be NULL */
 
 typedef struct {
     const PlotCell *cell;       /* the first of its cells */
@@ -68,6 +68,7 @@ typedef struct {
     GPtrArray *curves;          /* array of PlotCurve * */
     PlotAxis x, y;
     GArray *failures;           /* array of GridFailure, or NULL */
+    const char *points_by;      /* the swept key whose values name the points, in words; NULL: they have no names */
     bool split;                 /* each curve has a panel of its own; set by plot_curves_sheet() */
 } PlotCurves;
 
@@ -76,7 +77,7 @@ GPtrArray *plot_curves_new(void);       /* an array of PlotCurve * */
 /* Returns the curve that shows this cell.  The cells must come in the order of PlotRoles. */
 PlotCurve *plot_curves_of(GPtrArray *curves, const PlotCell *cell);
 
-void plot_curve_point(PlotCurve *curve, double x, const Estimate *mean);
+PlotCurvePoint *plot_curve_point(PlotCurve *curve, double x, const Estimate *mean);
 
 /* Sets the y axis to show `metric`, and makes the sheet.  Adds the values and their intervals to the axis. */
 PlotSheet *plot_curves_of_metric(PlotCurves *chart, const char *metric, const char *title);
@@ -90,6 +91,12 @@ Extent plot_curves_extent(const GPtrArray *curves, ExtentOf what, double factor)
 
 /* Writes the data and the layout. */
 void plot_curves_finish(PlotCurves *chart, PlotSheet *sheet);
+
+/* Sets the ends of an axis that covers the `times` that have data. */
+void plot_time_ends(const Extent *times, double *first, double *last);
+
+/* The name of a swept value next to a point or below an axis: "10 s" for "exponential(10 s)". */
+const char *plot_value_name(const SweepKey *key, const SweepValue *value);
 
 /* Draws y in a row for each value of the swept key number `key`. */
 PlotSheet *plot_names_of_key(Samples *samples, const PlotAsk *ask, guint key);
@@ -130,11 +137,13 @@ typedef struct {
     const Picture *picture;     /* must already contain the positions of the nodes */
     const char *name;
     Paint paint;                /* colour of the variant; all zero: that of the first variant */
-    /* "latency" or "degree": nodes are shaded by this value.  Otherwise they have the colour of the variant. */
+    /* "latency" or "degree": nodes are shaded by this value.  Otherwise they have the colour of the variant.
+     * "": the panel has no legend. */
     const char *shaded_by;
     double left, top;           /* position of the panel, px */
-    /* Side of the square in which the nodes are drawn, px.  The square begins OVERLAY_HEAD px below `top`. */
+    /* Side of the square in which the nodes are drawn, px.  It begins OVERLAY_HEAD + `legend` below `top`. */
     double side;
+    double legend;              /* room for further lines of the legend, px */
 
     /* overlay_panel() sets these members. */
     Canvas *canvas;
@@ -147,6 +156,9 @@ typedef struct {
 } OverlayPanel;
 
 void overlay_panel(Canvas *canvas, const OverlayPanel *panel);
+
+/* The room that the legend of the panel needs after its first line, px.  panel->canvas must be NULL. */
+double overlay_legend_height(const OverlayPanel *panel);
 
 /* Draws the name of each node so that it hides as little as possible.  All names stay inside the square that contains
  * the nodes; panel->top must be the top of this square. */

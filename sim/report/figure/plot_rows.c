@@ -56,14 +56,23 @@ static void set_axis(Rows *rows, const char *name, double most, bool by_x)
     rows->frame.where = rows->roles->where;
 }
 
-static void set_metric_axis(Rows *rows, guint metric)
+/* Returns the mean of the metric for each cell (an array of Estimate). */
+static GArray *means_of(const Rows *rows, guint metric)
 {
-    double most = 0;
+    GArray *means = g_array_new(FALSE, FALSE, sizeof(Estimate));
     for (guint i = 0; i < rows->roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(rows->roles, i);
-        most = fmax(most, fabs(samples_mean(rows->samples, cell->variant, cell->point, metric).value));
+        Estimate mean = samples_mean(rows->samples, cell->variant, cell->point, metric);
+        g_array_append_val(means, mean);
     }
-    set_axis(rows, samples_metric(rows->samples, metric), most, false);
+    return means;
+}
+
+static void set_metric_axis(Rows *rows, const char *metric, const GArray *means)
+{
+    Extent sizes = EXTENT_EMPTY;
+    for (guint i = 0; i < means->len; i++) extent_add(&sizes, fabs(g_array_index(means, Estimate, i).value));
+    set_axis(rows, metric, measure_typical(metric, sizes.least_positive, sizes.most), false);
 }
 
 static void add_title(Rows *rows, const char *title)
@@ -101,9 +110,10 @@ static PlotSheet *rows_end(Rows *rows)
 /* ---- means ---- */
 
 /* Formats a mean as "45 ± 6".  Free the text. */
-static char *estimate_text(const PlotAxis *axis, const Estimate *mean, bool is_difference)
+static char *estimate_text(const PlotAxis *axis, const Estimate *mean, int places, bool is_difference)
 {
-    g_autofree char *half = NULL, *number = measure_estimate(mean, axis->scale, &half);
+    Scale scale = axis->missed ? (Scale){ axis->scale.factor, "", false } : axis->scale;    /* "0.02", not "<0.1" */
+    g_autofree char *half = NULL, *number = measure_aligned(mean, scale, axis->missed ? -1 : places, &half);
     const char *digits = *number == '-' ? number + 1 : number;
     const char *sign = *number == '-' ? "−" : is_difference && mean->value > 0 ? "+" : "";
     return g_strdup_printf("%s%s%s%s", sign, digits, *half ? " " : "", half);
@@ -118,8 +128,24 @@ static void add_mean(Rows *rows, FrameRow row, const Estimate *mean)
     row.low = mean->low < 0 && mean->value >= 0 ? 0 : mean->low * f;
     row.high = rows->frame.axis.is_share && mean->value <= 1 && mean->high > 1 ? 100 : mean->high * f;
     if (row.low == row.high) row.low = row.high = NAN;
-    row.words = keep(rows, estimate_text(&rows->frame.axis, mean, false));
+    row.words = "";
     add_row(rows, row);
+}
+
+/* Sets the ends of the axis, and writes the `means` of the rows with the same decimal places. */
+static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
+{
+    PlotAxis *axis = &rows->frame.axis;
+    const Estimate *mean = (const Estimate *)(void *)means->data;
+    Extent values = EXTENT_EMPTY;
+    for (guint i = 0; i < means->len; i++) extent_add(&values, mean[i].value * axis->scale.factor);
+    plot_explain(rows->sheet, rows->samples, rows->ask->y, "Mark", rows->interval ? "line" : NULL);
+    axis_fit_marks(axis, &values, &rows->extent, prefers_log, rows->sheet, rows->samples);
+    int places = MAX(measure_places(mean, means->len, axis->scale), values.most > values.least ? axis_places(axis) : 0);
+    for (guint i = 0; i < rows->frame.rows->len; i++) {
+        FrameRow *row = &g_array_index(rows->frame.rows, FrameRow, i);
+        if (row->words) row->words = keep(rows, estimate_text(axis, mean++, places, false));
+    }
 }
 
 /* In a figure of received messages, draws a line at the number of sent messages.  Draws no line if this number differs
@@ -144,15 +170,17 @@ static void add_sent(Rows *rows)
 
 static PlotSheet *draw_means(Rows *rows, guint metric)
 {
-    set_metric_axis(rows, metric);
-    for (guint i = 0; i < rows->roles->cells->len; i++) {
-        const PlotCell *cell = plot_cell(rows->roles, i);
-        Estimate mean = samples_mean(rows->samples, cell->variant, cell->point, metric);
-        add_mean(rows, row_of(rows, i), &mean);
+    g_autoptr(GArray) means = means_of(rows, metric), shares = g_array_new(FALSE, FALSE, sizeof(double));
+    set_metric_axis(rows, rows->ask->y, means);
+    for (guint i = 0; i < means->len; i++) g_array_append_val(shares, g_array_index(means, Estimate, i).value);
+    axis_show_missed(&rows->frame.axis, rows->ask->y, shares);
+    for (guint i = 0; i < means->len; i++) {
+        Estimate *mean = &g_array_index(means, Estimate, i);
+        *mean = axis_estimate(&rows->frame.axis, *mean);
+        add_mean(rows, row_of(rows, i), mean);
     }
     if (strcmp(rows->ask->y, "consumer_taken") == 0) add_sent(rows);
-    plot_explain(rows->sheet, rows->samples, rows->ask->y, "Mark", rows->interval ? "line" : NULL);
-    axis_fit(&rows->frame.axis, &rows->extent, rows->extent.most > 20 * rows->extent.least, rows->sheet, rows->samples);
+    finish_means(rows, means, rows->extent.most > 20 * rows->extent.least);
     return rows_end(rows);
 }
 
@@ -200,23 +228,22 @@ PlotSheet *plot_sections(Samples *samples, const PlotAsk *ask)
     g_auto(Rows) rows = { 0 };
     if (!rows_begin(&rows, samples, ask, (RoleRules){ 0 })) return NULL;
     guint all = rows.roles->cells->len * found->len, shown = MIN(all, MOST_ROWS);
-    g_autofree Estimate *means = g_new(Estimate, shown);
-    double most = 0;
+    g_autoptr(GArray) means = g_array_new(FALSE, FALSE, sizeof(Estimate));
     for (guint i = 0; i < shown; i++) {
         const PlotCell *cell = plot_cell(rows.roles, i / found->len);
-        means[i] = samples_named(samples, cell->variant, cell->point, found->pdata[i % found->len]);
-        most = fmax(most, means[i].value);
+        Estimate mean = samples_named(samples, cell->variant, cell->point, found->pdata[i % found->len]);
+        g_array_append_val(means, mean);
     }
-    set_axis(&rows, ask->y, most, false);
+    set_metric_axis(&rows, ask->y, means);
     for (guint i = 0; i < shown; i++) {
         const PlotCell *cell = plot_cell(rows.roles, i / found->len);
         if (i % found->len == 0) add_title(&rows, keep(&rows, plot_picture_name(rows.roles, cell)));
         add_mean(&rows, (FrameRow){ .name = keep(&rows, measure_object(found->pdata[i % found->len])), .inner_low = NAN,
-                                    .inner_high = NAN, .paint = paint_of_variant(samples, cell->variant) }, &means[i]);
+                                    .inner_high = NAN, .paint = paint_of_variant(samples, cell->variant) },
+                 &g_array_index(means, Estimate, i));
     }
     if (shown < all) g_string_printf(rows.roles->omitted, "Only the first %u of %u rows are shown.", shown, all);
-    plot_explain(rows.sheet, samples, ask->y, "Mark", rows.interval ? "line" : NULL);
-    axis_fit(&rows.frame.axis, &rows.extent, false, rows.sheet, samples);
+    finish_means(&rows, means, false);
     return rows_end(&rows);
 }
 
@@ -251,7 +278,8 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
     RoleRules rules = { .without_first = true, .all = tests <= FEW_ROWS };
     g_auto(Rows) rows = { 0 };
     if (metric < 0 || !rows_begin(&rows, samples, ask, rules)) return NULL;
-    set_metric_axis(&rows, (guint)metric);
+    g_autoptr(GArray) means = means_of(&rows, (guint)metric);
+    set_metric_axis(&rows, ask->y, means);
     g_autofree Finding *findings = comparison_findings(samples, rows.roles->first, (guint)metric);
     bool corrected = false;             /* an interval without 0 is not significant, which needs a word */
     for (guint i = 0; i < rows.roles->cells->len; i++) {
@@ -262,7 +290,7 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
         row.value = mean.value, row.low = mean.low, row.high = mean.high;
         row.hollow = finding_kind(finding) != FINDING_DIFFERENT;
         row.words = finding_kind(finding) == FINDING_UNCLEAR ? "not significant"
-                    : keep(&rows, estimate_text(&rows.frame.axis, &finding->paired.difference, true));
+                    : keep(&rows, estimate_text(&rows.frame.axis, &finding->paired.difference, -1, true));
         corrected = corrected || (finding_kind(finding) == FINDING_UNCLEAR && mean.low * mean.high > 0);
         add_row(&rows, row);
     }

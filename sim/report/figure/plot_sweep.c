@@ -48,6 +48,12 @@ PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
     return sheet;
 }
 
+const char *plot_value_name(const SweepKey *key, const SweepValue *value)
+{
+    g_autofree char *inner = NULL, *function = key->numeric ? parse_call(value->mark, &inner) : NULL;
+    return g_intern_string(function ? inner : value->mark);
+}
+
 PlotSheet *plot_tradeoff(Samples *samples, const PlotAsk *ask)
 {
     int x = plot_metric(samples, ask->x), y = plot_metric(samples, ask->y), along = plot_default_x(samples, ask);
@@ -61,17 +67,18 @@ PlotSheet *plot_tradeoff(Samples *samples, const PlotAsk *ask)
     for (guint i = 0; i < roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(roles, i);
         Estimate mean = samples_mean(samples, cell->variant, cell->point, (guint)y);
-        plot_curve_point(plot_curves_of(curves, cell),
-                         samples_mean(samples, cell->variant, cell->point, (guint)x).value, &mean);
+        PlotCurvePoint *point = plot_curve_point(
+            plot_curves_of(curves, cell), samples_mean(samples, cell->variant, cell->point, (guint)x).value, &mean);
+        if (along >= 0) point->name = plot_value_name(sweep_key(samples, (guint)along),
+                                                      sweep_value(samples, cell->point, (guint)along));
     }
-    PlotCurves chart = { .samples = samples, .ask = ask, .roles = roles, .kind = CURVES_TRADEOFF, .curves = curves };
+    PlotCurves chart = { .samples = samples, .ask = ask, .roles = roles, .kind = CURVES_TRADEOFF, .curves = curves,
+                         .points_by = along >= 0 ? sweep_key(samples, (guint)along)->heading : NULL };
     PlotSheet *sheet = plot_curves_of_metric(&chart, ask->y, NULL);
     chart.x = axis_of_metric(ask->x, plot_curves_extent(curves, EXTENT_X, 1).most, &ask->x_axis);
     Extent extent = plot_curves_extent(curves, EXTENT_X, chart.x.scale.factor);
-    axis_fit(&chart.x, &extent, extent.most > 20 * extent.least, sheet, samples);
-    if (along >= 0)
-        plot_sheet_explain(sheet, "Lines join the points in the order of %s.",
-                           sweep_key(samples, (guint)along)->heading);
+    axis_fit_marks(&chart.x, &extent, &extent, extent.most > 20 * extent.least, sheet, samples);
+    if (along >= 0) plot_sheet_explain(sheet, "Lines join the points in the order of %s.", chart.points_by);
     plot_curves_finish(&chart, sheet);
     return sheet;
 }

@@ -5,6 +5,8 @@
 
 #include "report/figure/plot_private.h"
 
+#define ROUNDING 0.08           /* the axis grows by at most this share to end at a round time */
+
 enum {
     /* The figure marks a [failure] section only if its failures have at most this many start times. */
     MOST_BEGINNINGS = 12,
@@ -115,6 +117,8 @@ static void add_failures(PlotCurves *chart, PlotSheet *sheet, double last)
         g_autofree char *text = words_of(span->kind, span->count);
         double f = chart->x.scale.factor;
         GridFailure failure = { span->from * f, span->until * f, g_intern_string(text) };
+        g_autofree char *when = measure_duration(span->from);
+        if (failure.until < chart->x.low) plot_sheet_explain(sheet, "Before the time shown, at %s: %s.", when, text);
         if (failure.from > chart->x.high || failure.until < chart->x.low) continue;
         plot_sheet_number(sheet, "from", failure.from = fmax(failure.from, chart->x.low));
         plot_sheet_number(sheet, "until", failure.until = fmin(failure.until, chart->x.high));
@@ -123,6 +127,14 @@ static void add_failures(PlotCurves *chart, PlotSheet *sheet, double last)
     if (chart->failures->len) plot_sheet_explain(sheet, "Red: failures in one run%s.",
                                                  differ ? "; they are not the same for all curves" : "");
     if (many) plot_sheet_explain(sheet, "Failures that begin at many times are not marked.");
+}
+
+void plot_time_ends(const Extent *times, double *first, double *last)
+{
+    double range = times->most > times->least ? times->most - times->least : times->most / 10, step = axis_step(range);
+    double before = floor(times->least / step) * step, after = ceil(times->most / step) * step;
+    *first = times->least - before <= ROUNDING * range ? before : times->least - 0.02 * range;
+    *last = after - times->most <= ROUNDING * range ? after : times->most;
 }
 
 PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
@@ -146,7 +158,9 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
     chart.x = axis_new(reached ? "time at which a message was sent (s)" : "time (s)",
                        (Scale){ .factor = 1, .unit = "s" }, &ask->x_axis);
     Extent times = plot_curves_extent(curves, EXTENT_X, chart.x.scale.factor);
-    axis_span(&chart.x, 0, last * chart.x.scale.factor, false, &times, sheet, samples);
+    double first, end;
+    plot_time_ends(&times, &first, &end);
+    axis_span(&chart.x, first, end, false, &times, sheet, samples);
     add_failures(&chart, sheet, last);
     plot_curves_finish(&chart, sheet);
     return sheet;

@@ -62,6 +62,7 @@ static const struct { const char *name, *unit_from, *label; } others[] = {
     { "latency", "latency_mean_ms", "time since a message was sent" }, { "hops", "hops_mean", "hops" },
     { "degree", "load_mean", "neighbors per node" }, { "load", "load_mean", "messages sent per node" },
     { "available", "available_mean", "nodes up" },
+    { "connected", "connected_mean", "nodes in the largest connected part" },
 };
 
 PlotAxis axis_of_metric(const char *name, double most, const AxisWish *wish)
@@ -87,8 +88,7 @@ PlotAxis axis_of_key(const SweepKey *key, const AxisWish *wish)
 
 /* ---- range ---- */
 
-/* The distance between ticks: 1, 2 or 5 times a power of ten, so that about five of them cover `range`. */
-static double step_of(double range)
+double axis_step(double range)
 {
     double power = pow(10, floor(log10(range / 5))), factor = range / 5 / power;
     return power * (factor < 1.5 ? 1 : factor < 3.5 ? 2 : factor < 7.5 ? 5 : 10);
@@ -124,6 +124,7 @@ void axis_span(PlotAxis *axis, double low, double high, bool log, const Extent *
     axis->low = isfinite(low) ? low : 0;
     axis->high = high > axis->low && isfinite(high) ? high : axis->log ? 10 * axis->low : axis->low + 1;
     if (axis->wish.range_key) take_range(axis, samples);
+    if (!sheet) return;
     double slack = 1e-6 * (axis->log ? axis->low : axis->high - axis->low);
     if (axis->log && values->least <= 0)
         plot_sheet_note(sheet, "Values of 0 or less are not drawn, because the axis '%s' is logarithmic.", axis->title);
@@ -138,7 +139,7 @@ void axis_fit(PlotAxis *axis, const Extent *values, bool prefers_log, PlotSheet 
     bool is_share = axis->is_share && !(values->least < 0) && !(values->most > 100.001);
     if (!is_share) {
         low = fmin(values->least, 0), high = fmax(values->most, 0);
-        double step = fmax(step_of(high > low ? high - low : 1), axis->scale.whole ? 1 : 0);
+        double step = fmax(axis_step(high > low ? high - low : 1), axis->scale.whole ? 1 : 0);
         low = floor(low / step) * step;
         high = fmax(ceil(high / step - 1e-9) * step, low + step);
     }
@@ -149,7 +150,7 @@ void axis_fit(PlotAxis *axis, const Extent *values, bool prefers_log, PlotSheet 
 double axis_share(const PlotAxis *axis, double value)
 {
     if (!axis->log) return (value - axis->low) / (axis->high - axis->low);
-    return value > 0 ? log(value / axis->low) / log(axis->high / axis->low) : -1;
+    return value > 0 ? log(value / axis->low) / log(axis->high / axis->low) : axis->zero ? 0 : -1;
 }
 
 /* ---- ticks ---- */
@@ -201,8 +202,9 @@ static bool log_ticks(GArray *ticks, const PlotAxis *axis, double length, bool h
 {
     if (!axis->log || axis->high < 5 * axis->low) return false;
     int first = (int)floor(log10(axis->low)), last = (int)ceil(log10(axis->high));
-    for (int stride = axis->high <= 101 * axis->low ? 0 : 1; stride <= last - first; stride++) {
-        for (int power = first; power <= last; power += MAX(stride, 1)) {
+    for (int stride = axis->high <= 101 * axis->low && !axis->zero ? 0 : 1; stride <= last - first; stride++) {
+        if (axis->zero) g_array_append_vals(ticks, &(AxisTick){ axis->low, "0" }, 1);
+        for (int power = first + axis->zero; power <= last; power += MAX(stride, 1)) {
             add_tick(ticks, axis, pow(10, power));
             if (!stride) add_tick(ticks, axis, 2 * pow(10, power)), add_tick(ticks, axis, 5 * pow(10, power));
         }

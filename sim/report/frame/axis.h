@@ -21,6 +21,8 @@ typedef struct {
     AxisWish wish;
     double low, high;           /* the ends, in the unit of the axis; set by axis_fit() or axis_span() */
     bool log;
+    bool missed;                /* the axis shows 100 % minus the share; set by axis_show_missed() */
+    bool zero;                  /* the low end of this logarithmic axis stands for 0 */
 } PlotAxis;
 
 /* The least and the greatest of some values. */
@@ -36,12 +38,34 @@ PlotAxis axis_new(const char *title, Scale scale, const AxisWish *wish);
 /* Sets round ends that include 0 and all `values`, which have the unit of the axis.  If `prefers_log` is true and the
  * values are positive, the ends are powers of ten.  What the scenario says about the axis comes first.  If a value is
  * then outside the axis, adds a note to the sheet.  If the scenario's range does not suit the axis, sets
- * samples->error. */
+ * samples->error.  `sheet` may be NULL. */
 void axis_fit(PlotAxis *axis, const Extent *values, bool prefers_log, PlotSheet *sheet, Samples *samples);
 
 /* Like axis_fit(), but the ends are `low` and `high` unless the scenario says otherwise. */
 void axis_span(PlotAxis *axis, double low, double high, bool log, const Extent *values, PlotSheet *sheet,
                Samples *samples);
+
+/* The distance between ticks: 1, 2 or 5 times a power of ten, so that about five of them cover `range`. */
+double axis_step(double range);
+
+/* ---- shares near 0 or 100 % (shares.c) ---- */
+
+/* If the `shares` (an array of double, from 0 to 1) of a metric differ only in their nines, and the scenario says
+ * nothing about the axis, turns it into an axis of the share missed and returns true. */
+bool axis_show_missed(PlotAxis *axis, const char *metric, const GArray *shares);
+
+/* Returns what the axis shows of a mean: the mean itself, or the share missed. */
+Estimate axis_estimate(const PlotAxis *axis, Estimate share);
+
+/* Like axis_fit(), for marks and curves, which need no 0: if all `means` are shares near 0 or near 100 %, so are the
+ * ends.  `bands` includes the means and their intervals. */
+void axis_fit_marks(PlotAxis *axis, const Extent *means, const Extent *bands, bool prefers_log, PlotSheet *sheet,
+                    Samples *samples);
+
+/* The decimal places that shares need to differ wherever their marks on this axis do. */
+int axis_places(const PlotAxis *axis);
+
+/* ---- positions and ticks ---- */
 
 /* The position of a value: 0 at the low end, 1 at the high end. */
 double axis_share(const PlotAxis *axis, double value);

@@ -133,6 +133,7 @@ void frame_axis(PlotSheet *sheet, char name, const PlotAxis *axis, const GArray 
     plot_sheet_number(sheet, least, axis->low);
     plot_sheet_number(sheet, most, axis->high);
     if (axis->log) plot_sheet_number(sheet, name == 'x' ? "xlog" : "ylog", 1);
+    if (axis->zero) plot_sheet_number(sheet, "zero", axis->low);
     for (guint i = 0; ticks && i < ticks->len; i++)
         put(sheet, name == 'x' ? "xtick" : "ytick", (double[6]){ g_array_index(ticks, AxisTick, i).at }, "");
 }

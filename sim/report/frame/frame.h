@@ -71,9 +71,8 @@ typedef struct {
     double end;                 /* height at which the curve ends */
 } FrameName;
 
-/* Writes the names (an array of FrameName) as a legend from `top` downwards, and returns its height.  If `write` is
- * false, only measures. */
-double frame_legend(PlotSheet *sheet, const GArray *names, double top, bool marks, bool write);
+/* Writes the names (an array of FrameName) as a legend from `top` downwards, and returns its height. */
+double frame_legend(PlotSheet *sheet, const GArray *names, double top, bool lines, bool marks);
 
 /* The width that the names need to the right of a panel, and their height in this width. */
 double frame_ends_width(const PlotSheet *sheet, const GArray *names);

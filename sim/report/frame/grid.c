@@ -81,7 +81,8 @@ static double write_head(const Placing *placing)
     const Grid *grid = placing->grid;
     PlotSheet *sheet = placing->sheet;
     double top = frame_head(sheet, grid->y->title, grid->where);
-    if (!placing->at_ends && grid->names->len) top += 1 + frame_legend(sheet, grid->names, top + 1, grid->marks, true);
+    if (!placing->at_ends && grid->names->len)
+        top += 1 + frame_legend(sheet, grid->names, top + 1, grid->lines, grid->marks);
     if (!grid->failures || !grid->failures->len) return top;
     if (grid->panels->len == 1 && !*panel_at(grid, 0)->title && name_failures(placing, 0, false))
         return name_failures(placing, top + 2.4, true), top + 2.2;
@@ -107,6 +108,7 @@ static void write_panels(const Placing *placing, double top)
 {
     const Grid *grid = placing->grid;
     FrameBox box = { .width = placing->width, .height = placing->height };
+    bool named = true;
     for (guint i = 0; i < grid->panels->len; i++) {
         const GridPanel *panel = panel_at(grid, i);
         guint row = i / placing->across, column = i % placing->across;
@@ -116,9 +118,11 @@ static void write_panels(const Placing *placing, double top)
         frame_text(placing->sheet, box.left, box.top - 1.4 - frame_height(panel->title, box.width), box.width,
                    FRAME_LEFT, panel->colour, panel->title);
         write_guides(placing, &box);
+        if (grid->points && !grid_name_points(placing->sheet, grid, panel, &box)) named = false;
         frame_x_ticks(placing->sheet, &box, grid->x, placing->x_ticks);
         if (!column) frame_y_ticks(placing->sheet, &box, grid->y, placing->y_ticks);
     }
+    if (!named) plot_sheet_explain(placing->sheet, "Only some points have room for their name.");
     if (!placing->at_ends) return;
     for (guint i = 0; i < grid->names->len; i++) {
         FrameName *name = &g_array_index(grid->names, FrameName, i);

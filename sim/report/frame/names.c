@@ -14,9 +14,9 @@ static double widest_of(const GArray *names)
     return widest;
 }
 
-double frame_legend(PlotSheet *sheet, const GArray *names, double top, bool marks, bool write)
+double frame_legend(PlotSheet *sheet, const GArray *names, double top, bool lines, bool marks)
 {
-    double room = sheet->width - 2 * FRAME_EDGE, around = SAMPLE + 1.2, all = -3;
+    double room = sheet->width - 2 * FRAME_EDGE, sample = lines ? SAMPLE : 2.5, around = sample + 1.2, all = -3;
     for (guint i = 0; i < names->len; i++) all += around + frame_width(name_at(names, i)->text) + 3;
     /* Names that need several lines stand in columns. */
     double text = fmin(widest_of(names), room - around), x = 0, y = 0, high = 0;
@@ -27,9 +27,8 @@ double frame_legend(PlotSheet *sheet, const GArray *names, double top, bool mark
         double left = FRAME_EDGE + x, middle = top + y + FRAME_LINE / 2;
         high = fmax(high, frame_height(name->text, text) + 0.4);
         x += width + 3;
-        if (!write) continue;
-        frame_line(sheet, left, middle, left + SAMPLE, middle, name->look);
-        if (marks) frame_mark(sheet, left + SAMPLE / 2, middle, name->look);
+        if (lines) frame_line(sheet, left, middle, left + sample, middle, name->look);
+        if (marks) frame_mark(sheet, left + sample / 2, middle, name->look);
         frame_text(sheet, left + around, top + y, text, FRAME_LEFT, name->look, name->text);
     }
     return y + high;

@@ -35,7 +35,7 @@ static void write_row(PlotSheet *sheet, const FrameRows *rows, guint i, const Fr
     }
     int look = frame_look(sheet, &row->paint);
     frame_block(sheet, look, row->hollow);
-    double low = rows->axis.log && row->low < rows->axis.low ? rows->axis.low : row->low;
+    double low = rows->axis.log && !rows->axis.zero && row->low < rows->axis.low ? rows->axis.low : row->low;
     plot_sheet_row(sheet, "snnnnnn", *row->name ? row->name : "-", (double)(rows->rows->len - i), row->value, low,
                    row->high, row->inner_low, row->inner_high);
     frame_text(sheet, box->left - 3, top + (step - frame_height(row->name, room[0])) / 2, room[0], FRAME_RIGHT, look,

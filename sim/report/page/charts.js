@@ -1,16 +1,30 @@
 /* Draws one metric: as curves against the settings of a sweep, or as one row per variant.
  *
- * The argument `spec` has the members lines, unit, title and big (true for the large figure).  A line is
+ * The argument `spec` has the members lines, unit, scale, title and big (true for the large figure).  A line is
  * { name, color, points }, and a point is [mean, low, high, text] or null.  spec.runs(line, place) returns the values
  * of the single runs at a setting, and the index of the run that the overlays show. */
 "use strict";
 
-/* Returns the upper end of the value axis: 100 % for shares, else a little more than the greatest value. */
-function topOf(spec) {
-    const most = Math.max(0, ...spec.lines.flatMap((line) => line.points).filter(Boolean).map((p) => Math.max(p[0], p[2])));
-    return spec.unit === "%" ? 100 : most * 1.04 || 1;
+/* Returns the function that places a value between `from` and `to` px.  page_metrics.c describes `scale`.  Its member
+ * pinned() moves values outside the axis to its ends. */
+function placeOn({ low, high, log, zero }, from, to) {
+    const along = log ? linear(Math.log(low), Math.log(high), from, to) : linear(low, high, from, to);
+    const place = (v) => log ? along(Math.log(Math.max(v, zero ? low : low / 1e3))) : along(v);
+    place.pinned = (v) => place(Math.max(low, Math.min(high, v)));
+    place.has = (v) => Math.abs(place(v) - place.pinned(v)) < .01;
+    return place;
 }
-const tickText = (value, unit, full) => `${group(+value.toPrecision(4))}${full && unit ? `\u00a0${unit}` : ""}`;
+/* Returns about `count` round values on the axis. */
+function stepsOf({ low, high, log, zero }, count) {
+    const first = Math.ceil(Math.log10(low) - 1e-9), last = Math.floor(Math.log10(high) + 1e-9), steps = zero ? [0] : [];
+    if (!log || last <= first) {
+        const round = ticks(low, high, count);
+        return round.length > 1 ? round : [low, high];
+    }
+    for (let power = last; power >= first + (zero && count < 4); power -= Math.ceil((last - first) / count)) steps.push(10 ** power);
+    return steps;
+}
+const tickText = (value, unit, full) => `${group(+value.toPrecision(8))}${full && unit ? `\u00a0${unit}` : ""}`;
 
 /* Draws the runs of one setting: small dots, and a ring around the run that the overlays show. */
 function drawRuns(g, spec, line, place, at) {
@@ -35,17 +49,17 @@ function apart(texts, gap, bottom) {
 function sweepChart(box, spec) {
     const { axis, big, lines } = spec, last = axis.values.length - 1, size = big ? 15 : 13;
     const values = axis.log ? axis.values.map(Math.log) : axis.values;
-    let chosen = 0, xs, y, svg, marker;
+    let chosen = 0, xs, y, floor, svg, marker;
 
     function draw() {
         box.replaceChildren();
-        const w = box.clientWidth, h = box.clientHeight, top = topOf(spec), steps = ticks(0, top, big ? 5 : 3);
+        const w = box.clientWidth, h = box.clientHeight, steps = stepsOf(spec.scale, big ? 5 : 3);
         svg = el(box, "svg", { width: w, height: h, role: "img", "aria-label": spec.title });
         const left = widest(svg, steps.map((v) => tickText(v, spec.unit, big)), `font-size:${size}px`) + 10;
         const names = lines.length > 1 ? widest(svg, lines.map((line) => line.name), `font-size:${size}px;font-weight:640`) : 0;
         const right = Math.min(names, w * (big ? .4 : .34)) + (names ? 14 : 26);
         const x = linear(values[0], values[last], left + (big ? 10 : 4), w - right);
-        xs = values.map(x), y = linear(0, top, h - (big ? 14 : 24), big ? 40 : 22);
+        floor = h - (big ? 14 : 24), xs = values.map(x), y = placeOn(spec.scale, floor, big ? 40 : 22);
         for (const v of steps) {
             el(svg, "line", { x1: left, x2: w - right, y1: y(v), y2: y(v), stroke: "var(--rule)" });
             el(svg, "text", { x: left - 8, y: y(v) + 4.5, "text-anchor": "end" }, tickText(v, spec.unit, big));
@@ -60,14 +74,17 @@ function sweepChart(box, spec) {
     }
     function drawLine(line) {
         const g = el(svg, "g", { class: `v${line.color}` });
-        const all = line.points.map((p, i) => p && [xs[i], y(p[0]), y(p[1]), y(Math.min(p[2], topOf(spec)))]);
-        const at = all.filter(Boolean), parts = [];             /* no line joins names, or passes a setting without a value */
+        const all = line.points.map((p, i) => p && [xs[i], y(p[0]), y(p[1]), y(spec.unit === "%" && p[0] <= 100 ? Math.min(p[2], 100) : p[2])]);
+        const top = y(spec.scale.high) - 2, width = box.clientWidth, height = floor + 2 - top;
+        const inside = el(g, "svg", { y: top, width, height, viewBox: `0 ${top} ${width} ${height}`, style: "overflow:hidden" });
+        const at = all.filter((p, i) => p && y.has(line.points[i][0]));
+        const parts = [];                                       /* no line joins names, or passes a setting without a value */
         all.forEach((p, i) => { if (p) all[i - 1] && !axis.names ? parts.at(-1).push(p) : parts.push([p]); });
         for (const part of parts) {
             const wide = part.length > 1 ? part : [-4, 4].map((dx) => [part[0][0] + dx, ...part[0].slice(1)]);
             const upper = wide.map((p) => `${p[0]},${p[3]}`), lower = wide.map((p) => `${p[0]},${p[2]}`).reverse();
-            el(g, "path", { d: `M${upper.join("L")}L${lower.join("L")}Z`, fill: "var(--c)", "fill-opacity": .17 });
-            el(g, "path", { d: `M${part.map((p) => `${p[0]},${p[1]}`).join("L")}`, fill: "none", stroke: "var(--c)",
+            el(inside, "path", { d: `M${upper.join("L")}L${lower.join("L")}Z`, fill: "var(--c)", "fill-opacity": .17 });
+            el(inside, "path", { d: `M${part.map((p) => `${p[0]},${p[1]}`).join("L")}`, fill: "none", stroke: "var(--c)",
                 "stroke-width": big ? 3 : 2, "stroke-dasharray": dash(line.color), "stroke-linejoin": "round" });
         }
         for (const p of at) el(g, "path", { d: shape(line.color, big ? 4 : 2.6), fill: "var(--c)",
@@ -76,8 +93,8 @@ function sweepChart(box, spec) {
     /* Writes the name of each curve at its end. */
     function drawNames(x, room) {
         const texts = lines.map((line) => ({ line, end: line.points.findLast(Boolean) })).filter((t) => t.end).map((t) => ({ ...t,
-            y: y(t.end[0]) }));
-        apart(texts, size + 3, y(0) + size * .4);
+            y: y.pinned(t.end[0]) }));
+        apart(texts, size + 3, floor + size * .4);
         for (const { line, y: at } of texts) {
             const style = `font-size:${size}px;font-weight:640;fill:var(--t)`;
             shorten(el(svg, "text", { class: `v${line.color}`, x, y: at + size * .36, style }, line.name), room);
@@ -87,13 +104,13 @@ function sweepChart(box, spec) {
         if (!marker) return;
         marker.replaceChildren();
         const cx = xs[chosen], labels = [];
-        el(marker, "line", { x1: cx, x2: cx, y1: y(0) + (big ? 24 : 0), y2: big ? 34 : 16, stroke: "var(--ink)", "stroke-width": big
+        el(marker, "line", { x1: cx, x2: cx, y1: floor + (big ? 24 : 0), y2: big ? 34 : 16, stroke: "var(--ink)", "stroke-width": big
             ? 1.5 : 1 });
         for (const line of lines) {
             const p = line.points[chosen], g = el(marker, "g", { class: `v${line.color}` });
             if (!p) continue;
-            drawRuns(g, spec, line, chosen, (value, i) => [cx + (i % 2 ? 7 : -7), y(value)]);
-            el(g, "path", { d: shape(line.color, big ? 7.5 : 4.5), transform: `translate(${cx},${y(p[0])})`, fill: "var(--c)",
+            drawRuns(g, spec, line, chosen, (value, i) => [cx + (i % 2 ? 7 : -7), y.pinned(value)]);
+            if (y.has(p[0])) el(g, "path", { d: shape(line.color, big ? 7.5 : 4.5), transform: `translate(${cx},${y(p[0])})`, fill: "var(--c)",
                 stroke: "var(--paper)", "stroke-width": 2 });
             const same = labels.find((label) => label.text === p[3]);
             if (same) same.line = null;
@@ -109,9 +126,9 @@ function sweepChart(box, spec) {
         const left = cx + room > xs[last] + 10 && cx - room > xs[0] - 30;
         for (const label of labels) {
             const next = label.line && label.line.points[chosen + (left ? -1 : 1)];
-            label.y = y(label.p[0]) + (next && next[0] > label.p[0] ? size + 4 : -11);
+            label.y = y.pinned(label.p[0]) + (next && next[0] > label.p[0] ? size + 4 : -11);
         }
-        apart(labels, size + 2, y(0) - 6);
+        apart(labels, size + 2, floor - 6);
         for (const { line, text, y: at } of labels) {
             const attributes = { class: `halo value ${line ? `v${line.color}` : ""}`, x: cx + (left ? -14 : 14), y: at,
                 "text-anchor": left ? "end" : "start" };
@@ -132,23 +149,24 @@ function sweepChart(box, spec) {
 }
 
 /* Draws a share over time.  spec.points is a list of [time in s, share from 0 to 1].  spec.failure is [from, until] in
- * s; until is -1 if the failure does not end. */
+ * s; until is -1 if the failure does not end.  spec.frame has the ends of the axes. */
 function timeChart(box, spec) {
     fitted(box, () => {
         box.replaceChildren();
-        const w = box.clientWidth, h = box.clientHeight, last = spec.points.at(-1)[0], [from, until] = spec.failure;
+        const w = box.clientWidth, h = box.clientHeight, [first, last, low, high] = spec.frame, [from, until] = spec.failure;
         const svg = el(box, "svg", { width: w, height: h, role: "img", "aria-label": spec.title }), [size, unit] = unitOf(last * 1000);
-        const x = linear(0, last, widest(svg, ["100"], "") + 10, w - 8), y = linear(0, 100, h - 24, 10);
-        const end = until < 0 ? last : Math.min(until, last);
-        el(svg, "rect", { x: x(from), y: y(100), width: Math.max(2, x(end) - x(from)), height: y(0) - y(100), fill: "var(--down)", "fill-opacity": .13 });
-        for (const v of [0, 50, 100]) {
-            el(svg, "line", { x1: x(0), x2: x(last), y1: y(v), y2: y(v), stroke: "var(--rule)" });
-            el(svg, "text", { x: x(0) - 8, y: y(v) + 4.5, "text-anchor": "end" }, v);
+        const steps = stepsOf({ low, high }, 2), times = ticks(first * 1000 / size, last * 1000 / size, 4);
+        const x = linear(first, last, widest(svg, steps.map((v) => tickText(v)), "") + 10, w - 8), y = linear(low, high, h - 24, 10);
+        const begin = Math.max(from, first), end = until < 0 ? last : Math.min(until, last);
+        el(svg, "rect", { x: x(begin), y: y(high), width: Math.max(2, x(end) - x(begin)), height: y(low) - y(high), fill: "var(--down)", "fill-opacity": .13 });
+        for (const v of steps) {
+            el(svg, "line", { x1: x(first), x2: x(last), y1: y(v), y2: y(v), stroke: "var(--rule)" });
+            el(svg, "text", { x: x(first) - 8, y: y(v) + 4.5, "text-anchor": "end" }, tickText(v));
         }
-        for (const v of ticks(0, last * 1000 / size, 4)) {
-            const at = x(v * size / 1000), anchor = v ? at > w - 20 ? "end" : "middle" : "start";
-            el(svg, "text", { x: at, y: h - 6, "text-anchor": anchor }, v ? group(v) : `0 ${unit}`);
-        }
+        times.forEach((v, i) => {
+            const at = x(v * size / 1000), anchor = at > w - 20 ? "end" : at < x(first) + 8 ? "start" : "middle";
+            el(svg, "text", { x: at, y: h - 6, "text-anchor": anchor }, i ? group(v) : `${group(v)} ${unit}`);
+        });
         const d = spec.points.map(([time, share]) => `${x(time).toFixed(1)},${y(100 * share).toFixed(1)}`).join("L");
         el(svg, "path", { d: `M${d}`, fill: "none", stroke: "var(--c)", "stroke-width": 2, "stroke-linejoin": "round" });
     });
@@ -167,13 +185,12 @@ function rowChart(box, spec) {
         const foot = big ? 30 : 20;
         const step = Math.min(84, (h - foot) / lines.length);
         const end = step * lines.length;
-        const top = topOf(spec);
         const svg = el(box, "svg", { width: w, height: h, "aria-label": spec.title });
         const bold = `font-size:${size}px;font-weight:640`;
         const left = Math.min(w * .4, widest(svg, lines.map((line) => line.name), bold) + (big ? 22 : 14));
         const right = widest(svg, lines.map((line) => line.points[0] ? line.points[0][3] : "–"), bold) + (big ? 26 : 16);
-        const x = linear(0, top, left, w - right);
-        const steps = ticks(0, top, Math.max(1, Math.min(big ? 5 : 2, Math.floor((w - right - left) / 60))));
+        const x = placeOn(spec.scale, left, w - right);
+        const steps = stepsOf(spec.scale, Math.max(1, Math.min(big ? 5 : 2, Math.floor((w - right - left) / 70))));
         for (const v of steps) {
             el(svg, "line", { x1: x(v), x2: x(v), y1: 0, y2: end, stroke: "var(--rule)" });
             el(svg, "text", { x: x(v), y: end + foot - (big ? 8 : 4), "text-anchor": "middle" }, tickText(v, spec.unit, big));
@@ -190,13 +207,14 @@ function rowChart(box, spec) {
         const g = el(svg, "g", { class: `v${line.color}`, ...radio });
         const back = el(g, "rect", { x: 0, y: step * i + 1, width: w, height: step - 2, rx: 7, fill: "transparent" });
         if (p) {
-            drawRuns(g, spec, line, 0, (value, k) => [x(value), y + (k % 2 ? away : -away)]);
-            el(g, "line", { x1: x(0), x2: x(p[0]), y1: y, y2: y, stroke: "var(--c)", "stroke-width": big ? 3 : 2,
-                "stroke-dasharray": dash(line.color) });
-            const low = x(p[1]), high = x(Math.min(p[2], topOf(spec)));
+            drawRuns(g, spec, line, 0, (value, k) => [x.pinned(value), y + (k % 2 ? away : -away)]);
+            if (!spec.scale.log && x.has(0))                    /* a bar must start at 0 */
+                el(g, "line", { x1: x(0), x2: x.pinned(p[0]), y1: y, y2: y, stroke: "var(--c)", "stroke-width": big ? 3 : 2,
+                    "stroke-dasharray": dash(line.color) });
+            const low = x.pinned(p[1]), high = x.pinned(p[2]);
             el(g, "rect", { x: low, y: y - half, width: Math.max(0, high - low), height: 2 * half, fill: "var(--c)",
                 "fill-opacity": .2 });
-            el(g, "path", { d: shape(line.color, big ? 7 : 4.5), fill: "var(--c)", stroke: "var(--paper)", "stroke-width": 2,
+            if (x.has(p[0])) el(g, "path", { d: shape(line.color, big ? 7 : 4.5), fill: "var(--c)", stroke: "var(--paper)", "stroke-width": 2,
                 transform: `translate(${x(p[0])},${y})` });
         }
         const margin = big ? 10 : 4, base = y + size * .36;

@@ -128,10 +128,7 @@ void page_charts(JsonBuilder *json, Samples *samples)
     guint points = samples->points->len, cells = samples->variants->len * points;
     bool models = choice_of_models(samples);
     g_autoptr(GPtrArray) asked = g_ptr_array_new_with_free_func(g_free);
-    if (models && !samples->error) {
-        plot_choice_asked(asked, samples);
-        g_clear_error(&samples->error);                 /* the section of the figures reports it */
-    }
+    if (models) plot_choice_asked(asked, samples);
     json_add(json, "charts: [");
     for (guint cell = 0; cell < cells && models; cell++) {
         PlotAsk ask = ask_for(samples, asked, cell / points);

@@ -2,19 +2,18 @@
 /* Writes the data of the figures on the HTML page, as JSON for report.js.
  *
  * { "variants": [{ "name", "about" }], "points": N, "order": [point, …],   the points in the order of the sweep
- *   "axis": { "heading", "texts", "values", "log", "names" },   the main swept key; null without a sweep
+ *   "axis": { "heading", "texts", "values", "log", "hidden", "names" },   the main swept key; null without a sweep
  *   "combos": [{ "name", "points": [point or -1, …] }],     one per combination of the other swept keys
  *   "start": point,                                         the setting that is shown first
- *   "metrics": [{ "label", "unit", "cells": [cell, …] }],   the metric of the answer first
- *   "runs": N, "dots": [[value, …], …], "drawn": [index, …] the value of each run, and which run the overlays show
+ *   "shown", "metrics", "runs", "dots": see page_metrics.c
+ *   "drawn": [index, …],                                    which run the overlays show
  *   "series": [[[time, ratio], …], …],                      for each variant, the mean of its runs
+ *   "frame": [first time, last time, low %, high %],        the axes of the series
  *   "failure": [from, until],                               until is -1 if nothing was repaired
  *   "worlds", "spreads": see page_spread.c, "charts": see page_chart.c }
  *
- * "cells", "dots", "drawn", "spreads" and "charts" have an entry for each variant at each point, with the index
- * variant * points + point.  A cell is null or [mean, low, high, "45 %"].  If there are two variants, the cells of the
- * second one also have a text about the difference.  "series" and "failure" have times in s, and are empty if nothing
- * fails in the middle of the run.
+ * "drawn", "spreads" and "charts" have an entry for each variant at each point, with the index variant * points + point.
+ * "series", "frame" and "failure" have times in s, and are empty if nothing fails in the middle of the run.
  */
 #include <math.h>
 #include <string.h>
@@ -22,11 +21,8 @@
 #include "registry.h"
 #include "report/answer/answer.h"
 #include "report/comment.h"
-#include "report/comparison.h"
 #include "report/figure/plot_private.h"
 #include "report/page/page_private.h"
-
-enum { MOST_DOTS = 100 };       /* maximum number of runs that are drawn as single dots */
 
 char *page_label(const char *metric)
 {
@@ -103,7 +99,7 @@ static char *combo_of(const Samples *samples, guint point, guint main)
     return g_string_free(name, FALSE);
 }
 
-static void add_combos(JsonBuilder *json, const Samples *samples, guint main)
+static void add_combos(JsonBuilder *json, const Samples *samples, guint main, guint first, guint end)
 {
     const SweepKey *axis = sweep_key(samples, main);
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
@@ -120,112 +116,54 @@ static void add_combos(JsonBuilder *json, const Samples *samples, guint main)
     for (guint c = 0; c < names->len; c++) {
         const guint *own = g_hash_table_lookup(points, names->pdata[c]);
         json_add(json, "{ name: %s, points: [", names->pdata[c]);
-        for (guint i = 0; i < axis->count; i++) json_add(json, "%d", (int)own[i] - 1);
+        for (guint i = first; i < end; i++) json_add(json, "%d", (int)own[i] - 1);
         json_add(json, "]}");
     }
 }
 
-/* Returns the first [plot] section that draws the metric as curves or rows, or else an empty one.  The large figure of
- * the page follows it. */
-static PlotAsk leading_plot(Samples *samples, const char *metric)
+/* Sets the first place on the axis of the main key that the page shows, and the place after the last. */
+static void places_in_range(Samples *samples, const SweepKey *key, const AxisWish *wish, guint *first, guint *end)
 {
-    g_autoptr(GPtrArray) asked = g_ptr_array_new_with_free_func(g_free);
-    if (!samples->error) {
-        plot_choice_asked(asked, samples);
-        g_clear_error(&samples->error);         /* the section of the figures reports it */
-    }
-    for (guint i = 0; i < asked->len; i++) {
-        const PlotAsk *ask = asked->pdata[i];
-        if ((ask->make == plot_sweep || ask->make == plot_variants) && strcmp(ask->y, metric) == 0) return *ask;
-    }
-    return (PlotAsk){ .x = "" };
+    *first = 0, *end = key->count;
+    if (!wish->range_key || !key->numeric || samples->error) return;
+    PlotAxis axis = axis_of_key(key, wish);
+    axis_span(&axis, 0, 1, false, &EXTENT_EMPTY, NULL, samples);
+    guint from = 0, to = key->count;
+    while (from < to && axis_share(&axis, key->values[from].at * axis.scale.factor) < -1e-9) from++;
+    while (from < to && axis_share(&axis, key->values[to - 1].at * axis.scale.factor) > 1 + 1e-9) to--;
+    if (from < to && !samples->error) *first = from, *end = to;
+    g_clear_error(&samples->error);             /* the section of the figures reports it */
 }
 
-static void add_settings(JsonBuilder *json, Samples *samples, const PlotAsk *lead)
+/* Adds the settings.  Sets shown[p] for each sweep point p that is on the axis. */
+static void add_settings(JsonBuilder *json, Samples *samples, const PlotAsk *lead, bool *shown)
 {
     int asked = sweep_find(samples, lead->x);
     guint main = (guint)MAX(asked >= 0 ? asked : plot_default_x(samples, &(PlotAsk){ 0 }), 0);
     const SweepKey *axis = samples->keys->len ? sweep_key(samples, main) : NULL;
+    guint first = 0, end = 0;
+    if (axis) places_in_range(samples, axis, asked >= 0 ? &lead->x_axis : &(AxisWish){ 0 }, &first, &end);
+    for (guint p = 0; p < samples->points->len; p++)
+        shown[p] = !axis || (axis->places[p] >= first && axis->places[p] < end);
     json_add(json, "axis:");
     if (axis) {
         json_add(json, "{ heading: %s, texts: [",
                  asked >= 0 && lead->x_axis.label ? lead->x_axis.label : axis->heading);
-        for (guint i = 0; i < axis->count; i++) json_add(json, "%s", axis->values[i].mark);
+        for (guint i = first; i < end; i++) json_add(json, "%s", plot_value_name(axis, &axis->values[i]));
         json_add(json, "], values: [");
-        for (guint i = 0; i < axis->count; i++) json_add(json, "%f", axis->numeric ? axis->values[i].at : i);
+        for (guint i = first; i < end; i++) json_add(json, "%f", axis->numeric ? axis->values[i].at : i);
         json_add(json, "], log:");
         json_builder_add_boolean_value(json, asked >= 0 && lead->x_axis.scale ?
-                                       lead->x_axis.scale == AXIS_LOG && axis->values[0].at > 0 : axis->logarithmic);
-        json_add(json, "names:");
+                                       lead->x_axis.scale == AXIS_LOG && axis->values[first].at > 0 :
+                                       axis->logarithmic);
+        json_add(json, "hidden: %d, names:", axis->count - (end - first));
         json_builder_add_boolean_value(json, plot_key_is_names(axis));
         json_add(json, "}");
     } else json_builder_add_null_value(json);
     json_add(json, "combos: [");
-    if (axis) add_combos(json, samples, main);
+    if (axis) add_combos(json, samples, main, first, end);
     json_add(json, "], order: [");
     for (guint i = 0; i < samples->points->len; i++) json_add(json, "%d", samples->order[i]);
-    json_add(json, "]");
-}
-
-/* ---- metrics ---- */
-
-static void add_cell(JsonBuilder *json, const Samples *samples, guint cell, guint metric, Scale scale,
-                     const Finding *findings)
-{
-    guint variant = cell / samples->points->len, point = cell % samples->points->len;
-    Estimate mean = samples_mean(samples, variant, point, metric);
-    if (!mean.count) {
-        json_builder_add_null_value(json);
-        return;
-    }
-    bool exact = !isfinite(mean.low);
-    double low = exact ? mean.value : mean.low, high = exact ? mean.value : mean.high;
-    g_autofree char *text = measure_value(samples_metric(samples, metric), mean.value);
-    /* Small figures have no room for "more than", so replace it by ">". */
-    g_autoptr(GString) brief = g_string_new(text);
-    g_string_replace(brief, "more than ", ">", 1);
-    json_add(json, "[%f, %f, %f, %s", mean.value * scale.factor, (mean.value >= 0 ? fmax(low, 0) : low) * scale.factor,
-             high * scale.factor, brief->str);
-    if (variant && findings) {
-        g_autofree char *verdict = finding_verdict(&findings[cell]);
-        json_add(json, "%s", verdict);
-    }
-    json_add(json, "]");
-}
-
-static void add_metrics(JsonBuilder *json, const Page *page, const PlotAsk *lead)
-{
-    const Samples *samples = page->samples;
-    guint cells = samples->variants->len * samples->points->len;
-    json_add(json, "metrics: [");
-    for (guint i = 0; i < page->chosen->len; i++) {
-        guint metric = g_array_index(page->chosen, guint, i);
-        Scale scale = samples_scale(samples, metric);
-        g_autofree char *label = page_label(samples_metric(samples, metric));
-        json_add(json, "{ label: %s, unit: %s, cells: [", !i && lead->y_axis.label ? lead->y_axis.label : label,
-                 scale.unit);
-        g_autofree Finding *findings = samples->variants->len == 2 ? comparison_findings(samples, 0, metric) : NULL;
-        for (guint cell = 0; cell < cells; cell++) add_cell(json, samples, cell, metric, scale, findings);
-        json_add(json, "]}");
-    }
-    json_add(json, "]");
-}
-
-/* Adds the value of the most important metric for each run. */
-static void add_runs(JsonBuilder *json, const Page *page)
-{
-    const Samples *samples = page->samples;
-    guint metric = g_array_index(page->chosen, guint, 0);
-    double factor = samples_scale(samples, metric).factor;
-    json_add(json, "runs: %d, dots: [", samples->replications);
-    for (guint cell = 0; cell < samples->variants->len * samples->points->len; cell++) {
-        guint count;
-        const Sample *list = samples_of(samples, cell / samples->points->len, cell % samples->points->len, metric,
-                                        &count);
-        json_add(json, "[");
-        for (guint i = 0; i < MIN(count, MOST_DOTS); i++) json_add(json, "%f", list[i].value * factor);
-        json_add(json, "]");
-    }
     json_add(json, "]");
 }
 
@@ -241,13 +179,16 @@ static const char outage[] =
     "max(time_s) FILTER (WHERE kind IN ('up', 'restart', 'mend', 'heal')) "
     "FROM event WHERE run = (SELECT min(run) FROM event)";
 
-static void add_ratios(JsonBuilder *json, Samples *samples, guint variant)
+static void add_ratios(JsonBuilder *json, Samples *samples, guint variant, Extent *times, Extent *shares)
 {
     g_autoptr(sqlite3_stmt) rows = query_new(samples, over_time, "s", samples_variant(samples, variant));
     json_add(json, "[");
     while (query_next(samples, rows)) {
         double time = sqlite3_column_double(rows, 0), ratio = sqlite3_column_double(rows, 1);
-        if (isfinite(time) && isfinite(ratio)) json_add(json, "[%f, %f]", time, CLAMP(ratio, 0, 1));
+        if (!isfinite(time) || !isfinite(ratio)) continue;
+        json_add(json, "[%f, %f]", time, CLAMP(ratio, 0, 1));
+        extent_add(times, time);
+        extent_add(shares, 100 * CLAMP(ratio, 0, 1));
     }
     json_add(json, "]");
 }
@@ -255,8 +196,17 @@ static void add_ratios(JsonBuilder *json, Samples *samples, guint variant)
 static void add_series(JsonBuilder *json, Samples *samples)
 {
     bool phases = samples_find(samples->metrics, PHASE_AFTER) >= 0 || samples_find(samples->metrics, PHASE_DURING) >= 0;
+    Extent times = EXTENT_EMPTY, shares = EXTENT_EMPTY;
     json_add(json, "series: [");
-    for (guint v = 0; phases && v < samples->variants->len; v++) add_ratios(json, samples, v);
+    for (guint v = 0; phases && v < samples->variants->len; v++) add_ratios(json, samples, v, &times, &shares);
+    json_add(json, "], frame: [");
+    if (times.most > 0) {
+        PlotAxis y = axis_of_metric("delivery_ratio", 1, &(AxisWish){ 0 });
+        axis_fit_marks(&y, &shares, &shares, false, NULL, samples);
+        double first, last;
+        plot_time_ends(&times, &first, &last);
+        json_add(json, "%f, %f, %f, %f", first, last, y.low, y.high);
+    }
     json_add(json, "], failure: [");
     g_autoptr(sqlite3_stmt) row = query_new(samples, outage, "");
     if (phases && query_next(samples, row)) {
@@ -271,11 +221,12 @@ char *page_data(const Page *page)
     JsonBuilder *json = json_builder_new();
     json_add(json, "{");
     add_variants(json, page->samples);
-    PlotAsk lead = leading_plot(page->samples, samples_metric(page->samples, g_array_index(page->chosen, guint, 0)));
-    add_settings(json, page->samples, &lead);
+    g_autoptr(GPtrArray) asked = g_ptr_array_new_with_free_func(g_free);
+    plot_choice_asked(asked, page->samples);
+    g_autofree bool *shown = g_new(bool, page->samples->points->len + 1);
+    add_settings(json, page->samples, page_plot_of(page, asked, 0), shown);
     json_add(json, "points: %d, start: %d", page->samples->points->len, page->start);
-    add_metrics(json, page, &lead);
-    add_runs(json, page);
+    page_metrics(json, page, asked, shown);
     page_spreads(json, page);
     page_charts(json, page->samples);
     add_series(json, page->samples);

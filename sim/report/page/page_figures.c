@@ -24,7 +24,8 @@ bool page_figure_files(Page *page, const PageOrder *report, GError **error)
                         .format = page->format == TABLE_LATEX ? "pdf" : "svg", .captions = captions };
     page_section(page, "Figures", "");
     if (!plot_gnuplot_ready(&why)) return page_paragraph(page, why->message), true;
-    if (!plot_results(&order, drawn, error)) return false;
+    if (!plot_results(&order, drawn, &why) && !drawn->len) return g_propagate_error(error, g_steal_pointer(&why)), false;
+    if (why) page_paragraph(page, why->message), g_printerr("note: the report lacks a figure: %s\n", why->message);
     for (guint i = 0; i < drawn->len; i++) {
         g_autofree char *name = name_of(drawn->pdata[i]);
         if (page->format == TABLE_LATEX) {

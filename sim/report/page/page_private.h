@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Declarations that the files of the report page share. */
 #pragma once
+#include "report/figure/plot_figure.h"
 #include "report/page/page.h"
 #include "report/sweep.h"
 
@@ -64,6 +65,14 @@ void page_repeat(Page *page);           /* how to repeat the experiment */
 /* Returns the data of all figures.  The text contains no "<", so that it can be part of an HTML script element.  Free
  * it. */
 char *page_data(const Page *page);
+
+/* Returns the first of the figures `asked` (an array of PlotAsk *) that draws the chosen metric number `i` as curves or
+ * rows, or else an empty one.  The chart of this metric on the page follows it. */
+const PlotAsk *page_plot_of(const Page *page, const GPtrArray *asked, guint i);
+
+/* Adds the members "shown", "metrics", "runs" and "dots".  shown[p] is true if the charts show the sweep point p. */
+void page_metrics(JsonBuilder *json, const Page *page, const GPtrArray *asked, const bool *shown);
+
 /* Adds the overlays, and how one publication spread over each of them, as the members "worlds", "spreads" and "drawn"
  * of a JSON object. */
 void page_spreads(JsonBuilder *json, const Page *page);

@@ -8,7 +8,7 @@ for (const spread of data.spreads) if (spread) spread.at = spread.at.map((t) => 
 
 const byCombo = variants.length === 1 && combos.length > 1 && combos.length <= MOST_COMBOS;
 const linesOf = (combo) => byCombo ? combos.map((c, i) => ({ name: c.name, about: "", variant: 0, color: i, points: c.points }))
-    : variants.map((v, i) => ({ ...v, variant: i, color: i, points: axis ? combos[combo].points : [0] }));
+    : data.shown.map((i) => ({ ...variants[i], variant: i, color: i, points: axis ? combos[combo].points : [0] }));
 const state = { combo: 0, place: 0, picked: 0, touched: false };
 let lines = linesOf(0);
 
@@ -20,7 +20,17 @@ const runsOf = (curve, place) => {
     return { values: data.dots[i] || [], drawn: data.drawn[i] };
 };
 const titleOf = (metric) => metric.label[0].toUpperCase() + metric.label.slice(1);
-const headingOf = (metric) => titleOf(metric) + (metric.unit ? ` (${metric.unit})` : "");
+const headingOf = (metric) => titleOf(metric) + (metric.unit && !metric.label.includes(`(${metric.unit})`) ? ` (${metric.unit})` : "");
+
+/* Says what the large figure does not show, because a [plot] section says so or its axis follows the means. */
+function leftOut({ scale }) {
+    const hidden = variants.filter((_, i) => !data.shown.includes(i)).map((v) => v.name), place = placeOn(scale, 0, 100);
+    const beyond = data.runs > 1 && data.shown.some((v) => data.dots.slice(v * data.points, (v + 1) * data.points).flat().some((d) => !place.has(d)));
+    return (scale.log ? " The axis is logarithmic." : "") + (scale.cut ? " Some means are outside the axis." : "")
+        + (beyond ? " Dots at an end of the axis may lie beyond it." : "")
+        + (hidden.length ? ` Only in the tables: ${hidden.join(", ")}.` : "")
+        + (axis && axis.hidden ? ` ${axis.hidden} of the values of ${axis.heading} are only in the tables.` : "");
+}
 
 /* ---- the large figure ---- */
 
@@ -63,9 +73,9 @@ function thinLabels() {
 }
 function makeHero() {
     const main = metrics[0];
-    const spec = { lines: curves(main), unit: main.unit, title: `${titleOf(main)}: the table below has the numbers`, big: true,
-        runs: runsOf };
-    $("#hero-title").textContent = titleOf(main), $("#hero-note").textContent = runs;
+    const spec = { lines: curves(main), unit: main.unit, scale: main.scale, big: true,
+        title: `${titleOf(main)}: the table below has the numbers`, runs: runsOf };
+    $("#hero-title").textContent = titleOf(main), $("#hero-note").textContent = runs + leftOut(main);
     if (kind === "sweep") {
         makeSlider();
         hero = sweepChart($("#hero"), { ...spec, axis, pick: (place) => choose(place), placed: placeSlider });
@@ -104,7 +114,7 @@ function makeMultiples() {
     $("#more").hidden = false;
     for (const metric of metrics.slice(1, most + 1)) {
         const box = el($("#multiples"), "figure");
-        const spec = { lines: curves(metric), unit: metric.unit, title: headingOf(metric) };
+        const spec = { lines: curves(metric), unit: metric.unit, scale: metric.scale, title: headingOf(metric) };
         el(box, "h3", {}, headingOf(metric));
         const values = el(box, "p", { class: "values" });
         const place = el(box, "div", { class: "chart" });
@@ -117,12 +127,13 @@ function makeMultiples() {
 
 /* If something fails in the middle of the runs, draws a figure per variant: how many nodes each publication reached. */
 function makeSeries() {
-    lines.forEach((line, i) => {
-        const points = data.series[i] || [], box = points.length > 1 && el($("#series"), "figure", { class: `v${line.color}` });
+    lines.forEach((line) => {
+        const points = data.series[line.variant] || [], box = points.length > 1 && el($("#series"), "figure", { class: `v${line.color}` });
         if (!box) return;
         $("#over").hidden = false;
         el(box, "h3", { class: "t" }, line.name === "default" ? "" : line.name);
-        timeChart(el(box, "div", { class: "chart" }), { points, failure: data.failure, title: `${line.name}: nodes reached over time (%)` });
+        timeChart(el(box, "div", { class: "chart" }), { points, frame: data.frame, failure: data.failure,
+            title: `${line.name}: nodes reached over time (%)` });
     });
 }
 
@@ -270,7 +281,7 @@ function compare({ metric, values, verdict }) {
         const name = lines.length > 1 ? `${line.name} ` : "";
         if (cells[i]) el(values, "span", { class: `t v${line.color}` }, `${name}${cells[i][3]}`);
     });
-    const words = variants.length === 2 && cells[1] ? cells[1][4] : "", other = variants.at(-1).name;
+    const words = variants.length === 2 && cells[1] ? cells[1][4] || cells[0]?.[4] : "", other = variants.at(-1).name;
     verdict.textContent = !words || words.startsWith(other) || /^(no|only|equal)/.test(words) ? words : `${other}: ${words}`;
 }
 
