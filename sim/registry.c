@@ -5,6 +5,7 @@
 
 #include "core/error.h"
 #include "core/suggest.h"
+#include "core/synonym.h"
 
 enum { ADDED_MOST = 64 };               /* maximum number of protocols, of overlays, … that plug-ins can add */
 
@@ -85,7 +86,10 @@ const Variant *category_find(const Category *category, const char *name, GError 
         if (strcmp(category->variants[i]->name, name) == 0) return category->variants[i];
         g_ptr_array_add(names, (gpointer)category->variants[i]->name);
     }
-    g_autofree char *hint = suggest_from(name, names);
+    const Variant *const *meant = category->variants;
+    while (*meant && !kind_has_synonym(*meant, name)) meant++;
+    g_autofree char *hint = *meant ? suggest_among((*meant)->name, (char *const *)&(*meant)->name, 1)
+                                   : suggest_from(name, names);
     return error_set(error, SIM_ERROR_UNKNOWN, "unknown %s '%s'%s", category->section, name, hint), NULL;
 }
 

@@ -5,6 +5,7 @@
 
 #include "cli/plugin.h"
 #include "report/live/live_server.h"
+#include "report/table.h"
 
 static char *address;
 static int port;
@@ -36,6 +37,8 @@ static bool run(char **arguments, GError **error)
     if (!plugins_load(error)) return false;
     LiveWorld *world = live_world_open(arguments[0], error);
     if (!world) return false;
+    g_autofree char *left_out = table_clean(live_world_left_out(world));
+    if (*left_out) g_printerr("note: %s\n", left_out);
     bool good = live_server_run(world, address, (guint)port, ready, error);
     live_world_free(world);
     return good;

@@ -28,7 +28,7 @@ char *suggest_among(const char *name, char *const *names, size_t count)
     const char *best = NULL;
     size_t length = strlen(name);
     /* Edit distance of the best name so far.  It starts at the largest distance that still counts as similar. */
-    int least = length > 5 ? 3 : length > 2 ? 2 : 1;
+    int least = length > 5 ? 3 : length > 4 ? 2 : 1;
     g_autoptr(GString) list = g_string_new("; use one of: ");
     for (size_t i = 0; i < count; i++) {
         if (i < LISTED) g_string_append_printf(list, "%s%s", i ? ", " : "", names[i]);

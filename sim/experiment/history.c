@@ -16,6 +16,8 @@ static const struct { const char *until, *metric, *note; } changes[] = {
     { "0.1.0", "delivery_ratio", "had another definition of delivery_ratio, the latencies and reach_*: a member that "
       "went down after a publication counted only if it was reached.  This matters only if nodes fail or return after "
       "a publication." },
+    { "0.3.0", "recovery_ms", "gave a time to recover also for a failure that keeps striking until the run ends, such "
+      "as churn.  That time means nothing; the times of other failures are right." },
 };
 
 static bool has_metric(sqlite3 *db, const char *name)

@@ -3,6 +3,7 @@
  * world/availability.c simulates the crash itself. */
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/synonym.h"
 #include "failure/weights.h"
 
 typedef struct {
@@ -85,3 +86,5 @@ const Failure failure_crash = {
     },
     .plan = plan, .up = up,
 };
+
+KIND_SYNONYMS(failure_crash, "kill fail-stop node-failure")

@@ -2,6 +2,7 @@
 /* A network partition: nodes in different parts cannot exchange messages.  An OverSim trace can describe several
  * partitions at different times.  Such a trace calls the parts "node types". */
 #include "core/facts.h"
+#include "core/synonym.h"
 #include "failure/failure.h"
 #include "dataset/trace.h"
 
@@ -132,5 +133,7 @@ const Failure failure_partition = {
     },
     .plan = plan,
 };
+
+KIND_SYNONYMS(failure_partition, "split netsplit")
 
 KIND_TRAITS(failure_partition, { TRAIT_KEEPS_STRIKING, "trace is set" })

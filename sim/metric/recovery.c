@@ -7,7 +7,7 @@
 static const MetricName names[] = {
     { "recovery_ms", "ms", "time to recover", BETTER_LOWER, 3,
       "mean time from the start of a failure until all later publications reach 99 % of their members; counts only "
-      "the failures after which they do (recovered_share)" },
+      "the failures after which they do (recovered_share), and none that keeps striking to the end, like churn" },
     { "recovered_share", "%", "failures recovered from", BETTER_HIGHER, 0,
       "share of the [failure] sections after which new publications again reached 99 % of their members" },
     { "outage_ms", "ms", "length of the outage", BETTER_LOWER, 0,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -92,5 +93,7 @@ const Overlay overlay_barabasi_albert = {
     },
     .fits = fits, .degree = degree, .build = build,
 };
+
+KIND_SYNONYMS(overlay_barabasi_albert, "scale-free power-law ba")
 
 KIND_TRAITS(overlay_barabasi_albert, { TRAIT_ONE_COMPONENT, NULL })

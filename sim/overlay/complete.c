@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/facts.h"
+#include "core/synonym.h"
 #include "overlay/overlay.h"
 
 static Topology *build(const void *config, const OverlayScope *scope, GError **error)
@@ -17,6 +18,8 @@ const Overlay overlay_complete = {
     },
     .degree = degree, .build = build,
 };
+
+KIND_SYNONYMS(overlay_complete, "full none clique all full-mesh fully-connected all-to-all")
 
 KIND_TRAITS(overlay_complete, { TRAIT_ALL_LINKED, NULL },
     { TRAIT_NOT_RANDOM, NULL },

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <math.h>
 
+#include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -63,3 +64,5 @@ const Overlay overlay_erdos_renyi = {
     },
     .fits = fits, .degree = degree, .build = build,
 };
+
+KIND_SYNONYMS(overlay_erdos_renyi, "random random-graph gnp er")

@@ -2,6 +2,7 @@
 #include <math.h>
 
 #include "core/facts.h"
+#include "core/synonym.h"
 #include "overlay/overlay.h"
 
 typedef struct { uint32_t arity; } Config;
@@ -31,6 +32,8 @@ const Overlay overlay_kary_tree = {
     },
     .depth = depth, .parent = parent,
 };
+
+KIND_SYNONYMS(overlay_kary_tree, "tree binary-tree balanced-tree k-ary-tree")
 
 KIND_TRAITS(overlay_kary_tree,
     { TRAIT_NOT_RANDOM, NULL },

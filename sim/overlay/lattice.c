@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Rows and columns of nodes: the overlays `grid` and `torus`. */
 #include "core/facts.h"
+#include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -63,6 +64,8 @@ const Overlay overlay_grid = {
     },
     .nodes = nodes, .degree = degree, .build = grid,
 };
+
+KIND_SYNONYMS(overlay_grid, "lattice 2d 2d-grid")
 
 const Overlay overlay_torus = {
     .variant = {

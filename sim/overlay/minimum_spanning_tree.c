@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/synonym.h"
 #include "graph/tree.h"
 #include "overlay/overlay.h"
 
@@ -18,3 +19,5 @@ const Overlay overlay_minimum_spanning_tree = {
     },
     .from_mesh = true, .build = build,
 };
+
+KIND_SYNONYMS(overlay_minimum_spanning_tree, "mst")

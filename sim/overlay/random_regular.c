@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "core/memory.h"
+#include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -151,3 +152,5 @@ const Overlay overlay_random_regular = {
     },
     .fits = fits, .degree = degree, .build = build,
 };
+
+KIND_SYNONYMS(overlay_random_regular, "mesh regular")

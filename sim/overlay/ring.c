@@ -2,6 +2,7 @@
 #include <math.h>
 
 #include "core/facts.h"
+#include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -33,5 +34,7 @@ const Overlay overlay_ring = {
     },
     .fits = fits, .build = build,
 };
+
+KIND_SYNONYMS(overlay_ring, "cycle circle")
 
 KIND_TRAITS(overlay_ring, { TRAIT_NOT_RANDOM, NULL }, { TRAIT_ONE_COMPONENT, NULL }, { TRAIT_COORDINATES, NULL })

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "core/synonym.h"
 #include "graph/edges.h"
 #include "overlay/overlay.h"
 
@@ -81,3 +82,5 @@ const Overlay overlay_watts_strogatz = {
     },
     .fits = fits, .degree = degree, .build = build,
 };
+
+KIND_SYNONYMS(overlay_watts_strogatz, "small-world ws")

@@ -14,6 +14,7 @@
  * Source: A. Demers et al., "Epidemic algorithms for replicated database maintenance", PODC 1987, section 1.4. */
 #include "core/facts.h"
 #include "core/memory.h"
+#include "core/synonym.h"
 #include "protocol/protocol.h"
 
 typedef enum { MODE_PUSH, MODE_PULL } Mode;
@@ -260,3 +261,5 @@ const Protocol protocol_rumour = {
     .copies = copies, .idle = idle, .state_size = sizeof(State),
     .start = start, .publish = learn, .receive = receive, .timer = timer, .stop = stop,
 };
+
+KIND_SYNONYMS(protocol_rumour, "rumor-mongering")

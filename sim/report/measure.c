@@ -239,7 +239,7 @@ static int places_of_nines(const Estimate *estimates, guint count)
         double missed = 100 * (1 - estimates[i].value);
         if (missed > 1e-9) nearest = fmin(nearest, missed), farthest = fmax(farthest, missed);
     }
-    if (!(farthest <= 5 && farthest > nearest)) return 0;
+    if (!(farthest <= 10 && farthest > nearest)) return 0;
     return farthest > 2 ? 1 : (int)CLAMP(ceil(-log10(nearest) - 1e-6), 1, 4);
 }
 

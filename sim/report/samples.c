@@ -349,9 +349,16 @@ bool samples_extremes(const Samples *samples, guint metric, double *least, doubl
 
 Scale samples_scale(const Samples *samples, guint metric)
 {
-    double least, most;
-    samples_extremes(samples, metric, &least, &most);
-    return measure_scale(samples_metric(samples, metric), fmax(fabs(least), fabs(most)));
+    double least = NAN, most = 0;
+    for (guint i = 0, points = samples->points->len; i < samples->variants->len * points; i++) {
+        guint count;
+        const Sample *list = samples_of(samples, i / points, i % points, metric, &count);
+        double sum = 0;
+        for (guint k = 0; k < count; k++) sum += list[k].value;
+        if (sum != 0) least = fmin(least, fabs(sum) / count), most = fmax(most, fabs(sum) / count);
+    }
+    const char *name = samples_metric(samples, metric);
+    return measure_scale(name, measure_typical(name, least, most));
 }
 
 double samples_spread(const Samples *samples, guint point, guint metric)

@@ -9,15 +9,26 @@
 
 /* ---- the file ---- */
 
-/* Reports unknown keys from the layer `first` and later layers. */
-static void check_keys(const Section *section, Layer first, Faults *faults)
+/* True if some kind of this section has the key. */
+static bool is_key_of_any(const Section *section, const char *key)
+{
+    return vocabulary_find(&(Vocabulary){ .kind = section->type }, key) != NULL;
+}
+
+static void report_unknown(const Section *section, const Vocabulary *words, const Entry *entry, Faults *faults)
+{
+    g_autofree char *fault = vocabulary_fault(words, entry->key);
+    faults_add(faults, entry->line, section->title, entry->key, "%s", fault);
+}
+
+/* Reports the unknown keys of a section of the file.  If the variants choose its kind, layers_merge() does that, so
+ * that the hint names a key of this kind. */
+static void check_keys(const Section *section, Faults *faults)
 {
     Vocabulary words = section_vocabulary(section);
-    for (guint i = 0; i < section->entries->len; i++) {
-        Entry *entry = &g_array_index(section->entries, Entry, i);
-        if (entry->layer < first || vocabulary_find(&words, entry->key)) continue;
-        g_autofree char *fault = vocabulary_fault(&words, entry->key);
-        faults_add(faults, entry->line, section->title, entry->key, "%s", fault);
+    for (guint i = 0; i < section->entries->len && (words.variant || !section->type->kind); i++) {
+        const Entry *entry = &g_array_index(section->entries, Entry, i);
+        if (!vocabulary_find(&words, entry->key)) report_unknown(section, &words, entry, faults);
     }
 }
 
@@ -47,7 +58,7 @@ static void check_file(const Ini *file, Faults *faults)
                        type->name);
         if (type->kind) check_kind(section, "kind", faults);
         if (strcmp(type->name, "overlay") == 0) check_kind(section, "mesh", faults);
-        if ((type->params || type->kind) && type->params != variant_params) check_keys(section, LAYER_FILE, faults);
+        if ((type->params || type->kind) && type->params != variant_params) check_keys(section, faults);
     }
 }
 
@@ -72,8 +83,8 @@ static char *misplaced(const Section *section, const Entry *entry)
         return g_strdup_printf("'%s' is not a valid section name; use letters, digits and hyphens", section->name);
     if (entry->layer != LAYER_SET && strcmp(type->name, "scenario") == 0 && settings_are_common(entry->key))
         return g_strdup("must have the same value in all runs; set it in [scenario] or with --set");
-    Vocabulary any = { .kind = type };
-    return vocabulary_find(&any, entry->key) ? NULL : vocabulary_fault(&any, entry->key);
+    if (type->kind || is_key_of_any(section, entry->key)) return NULL;          /* layers_merge() knows the kind */
+    return vocabulary_fault(&(Vocabulary){ .kind = type }, entry->key);
 }
 
 /* Reads an entry such as `overlay.degree = 4`, and adds it to `to` as a section with one entry.  Returns this section.
@@ -123,7 +134,8 @@ static void read_variants(Layers *layers, Faults *faults)
 /* True if a range such as `0 .. 50` has no step, but the key needs one.  Keys for nodes or texts need no step. */
 static bool lacks_step(const Section *swept, char *const *values)
 {
-    ParamType type = vocabulary_find(&(Vocabulary){ .kind = swept->type }, first_entry(swept)->key)->type;
+    const Param *param = vocabulary_find(&(Vocabulary){ .kind = swept->type }, first_entry(swept)->key);
+    ParamType type = param ? param->type : PARAM_TEXT;
     bool nodes = type == PARAM_NODES || type == PARAM_MEMBERS || type == PARAM_TEXT || type == PARAM_FILE;
     return !nodes && !values[1] && strstr(values[0], "..");
 }
@@ -254,7 +266,8 @@ static void prune(Section *section, Layer layer)
     Vocabulary words = section_vocabulary(section);
     for (guint i = words.variant ? section->entries->len : 0; i-- > 0;) {
         const Entry *entry = &g_array_index(section->entries, Entry, i);
-        if (entry->layer < layer && !vocabulary_find(&words, entry->key)) g_array_remove_index(section->entries, i);
+        if (entry->layer < layer && !vocabulary_find(&words, entry->key) && is_key_of_any(section, entry->key))
+            g_array_remove_index(section->entries, i);
     }
 }
 
@@ -272,6 +285,32 @@ static void merge_section(Ini *setting, const Section *from)
     }
 }
 
+/* True if the file, the variant or --set gives the section a kind, or if it needs none. */
+static bool has_section(const Ini *setting, const Layers *layers, const Section *swept)
+{
+    if (!swept->type->kind || !swept->name || ini_section(setting, swept->type, swept->name)) return true;
+    for (guint i = 0; i < layers->swept->sections->len + layers->sets->sections->len; i++) {
+        guint count = layers->swept->sections->len;
+        const Section *other = i < count ? layers->swept->sections->pdata[i] : layers->sets->sections->pdata[i - count];
+        if (strcmp(other->title, swept->title) == 0 && section_entry(other, "kind")) return true;
+    }
+    return false;
+}
+
+/* Removes the swept keys that the kind of the section does not have, and reports its other unknown keys. */
+static void check_merged(const Layers *layers, Section *section, Faults *faults)
+{
+    const Section *written = ini_section(layers->file, section->type, section->name);
+    bool checked = !written || !section->type->kind || section_vocabulary(written).variant;
+    Vocabulary words = section_vocabulary(section);
+    for (guint i = 0; i < section->entries->len; i++) {
+        const Entry *entry = &g_array_index(section->entries, Entry, i);
+        if (vocabulary_find(&words, entry->key)) continue;
+        if (entry->layer == LAYER_SWEEP) g_array_remove_index(section->entries, i--);
+        else if (entry->layer > LAYER_FILE || !checked) report_unknown(section, &words, entry, faults);
+    }
+}
+
 Ini *layers_merge(const Layers *layers, uint32_t variant, char *const *values, Faults *faults)
 {
     const GPtrArray *swept = layers->swept->sections;
@@ -280,9 +319,64 @@ Ini *layers_merge(const Layers *layers, uint32_t variant, char *const *values, F
     Ini *setting = ini_new();
     for (Layer layer = LAYER_FILE; layer < LAYERS; layer++) {
         const GPtrArray *sections = layer == LAYER_FILE ? layers->of_runs : all[layer]->sections;
-        for (guint i = 0; i < sections->len; i++) merge_section(setting, sections->pdata[i]);
+        for (guint i = 0; i < sections->len; i++)
+            if (layer != LAYER_SWEEP || has_section(setting, layers, sections->pdata[i]))
+                merge_section(setting, sections->pdata[i]);
         for (guint i = 0; i < setting->sections->len && layer; i++) prune(setting->sections->pdata[i], layer);
     }
-    for (guint i = 0; i < setting->sections->len; i++) check_keys(setting->sections->pdata[i], LAYER_VARIANT, faults);
+    for (guint i = 0; i < setting->sections->len; i++) check_merged(layers, setting->sections->pdata[i], faults);
     return setting;
+}
+
+/* ---- the swept keys ---- */
+
+static const Section *swept_section(const Plan *plan, const GPtrArray *settings, uint32_t axis, guint setting)
+{
+    const Section *swept = plan->layers->swept->sections->pdata[axis];
+    return ini_section(settings->pdata[setting], swept->type, swept->name);
+}
+
+static void report_unused(const Plan *plan, const GPtrArray *settings, uint32_t axis, Faults *faults)
+{
+    const Section *swept = plan->layers->swept->sections->pdata[axis];
+    bool found = false;
+    for (guint i = 0; i < settings->len; i++) {
+        const Section *section = swept_section(plan, settings, axis, i);
+        Vocabulary words = section ? section_vocabulary(section) : (Vocabulary){ 0 };
+        if (section) report_unknown(section, &words, first_entry(swept), faults), found = true;
+    }
+    if (!found)
+        faults_add(faults, swept->line, "sweep", plan->axes[axis].key,
+                   "no variant has a section [%s]; add it with its 'kind', or correct the name", swept->title);
+}
+
+const Param *layers_swept_param(const Plan *plan, const GPtrArray *settings, uint32_t axis, Faults *faults)
+{
+    enum { MOST_NAMED = 8 };
+    const char *key = first_entry(plan->layers->swept->sections->pdata[axis])->key;
+    const Param *found = NULL;
+    g_autoptr(GString) without = g_string_new("");
+    guint lacking = 0, partly = 0;
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        guint has = 0;
+        for (uint32_t p = 0; p < plan->point_count; p++) {
+            const Section *section = swept_section(plan, settings, axis, v * plan->point_count + p);
+            has += section && section_entry(section, key);
+            if (found || !has) continue;
+            Vocabulary words = section_vocabulary(section);
+            found = vocabulary_find(&words, key);
+        }
+        partly += has && has < plan->point_count;
+        if (!has && lacking++ <= MOST_NAMED)
+            g_string_append_printf(without, "%s%s", without->len ? ", " : "",
+                                   lacking > MOST_NAMED ? "…" : plan->variants[v]);
+    }
+    if (!found) report_unused(plan, settings, axis, faults);
+    else if (lacking)
+        g_ptr_array_add(plan->notes, g_strdup_printf("[sweep] %s does not apply to the variant%s without this key: %s",
+                                                     plan->axes[axis].key, lacking > 1 ? "s" : "", without->str));
+    if (partly)
+        g_ptr_array_add(plan->notes, g_strdup_printf("[sweep] %s applies only at the points whose kind has this key",
+                                                     plan->axes[axis].key));
+    return found;
 }

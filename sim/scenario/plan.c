@@ -51,19 +51,6 @@ static void set_values(const Plan *plan, Point *point, uint32_t index)
     }
 }
 
-/* Returns the description of a swept key, from the first variant that has this key; NULL if none has it. */
-static const Param *axis_param(const Plan *plan, const GPtrArray *settings, uint32_t axis)
-{
-    const Section *swept = plan->layers->swept->sections->pdata[axis];
-    for (uint32_t v = 0; v < plan->variant_count; v++) {
-        const Ini *setting = settings->pdata[v * plan->point_count];
-        Vocabulary words = section_vocabulary(ini_section(setting, swept->type, swept->name));
-        const Param *param = vocabulary_find(&words, g_array_index(swept->entries, Entry, 0).key);
-        if (param) return param;
-    }
-    return NULL;
-}
-
 /* Reports two texts for the same value, such as "20 %" and "0.2".  They would give two points with equal results. */
 static void refuse_equal_values(const Axis *axis, const Param *param, Faults *faults)
 {
@@ -94,7 +81,7 @@ static void describe_points(Plan *plan, const GPtrArray *settings, Faults *fault
 {
     g_autofree const Param **params = g_new0(const Param *, plan->axis_count + 1);
     for (uint32_t i = 0; i < plan->axis_count; i++) {
-        params[i] = axis_param(plan, settings, i);
+        params[i] = layers_swept_param(plan, settings, i, faults);
         if (!plan->axes[i].zipped) refuse_equal_values(&plan->axes[i], params[i], faults);
     }
     for (uint32_t p = 0; p < plan->point_count; p++)

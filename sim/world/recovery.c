@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/memory.h"
+#include "scenario/effect/effects.h"
 #include "world/availability.h"
 #include "world/changes.h"
 #include "world/live/live_overlay.h"
@@ -28,8 +29,9 @@ static GHashTable *first_failures(const World *world)
     return first;
 }
 
-/* Measures the effect of a failure on later publications.  `at` is the time of the failure. */
-static void measure(World *world, SimTime at)
+/* Measures the effect of a failure on later publications.  `at` is the time of the failure.  Returns the time to
+ * recover; -1 if there is no recovery. */
+static SimTime measure(World *world, SimTime at)
 {
     Observation *seen = &world->seen;
     SimTime first_bad = -1, recovered = -1;
@@ -44,22 +46,55 @@ static void measure(World *world, SimTime at)
         bad = incomplete;
         any = true;
     }
-    if (!any) return;
+    if (!any) return -1;
     seen->failures++;
     if (first_bad >= 0) seen->outage_time += (double)((bad ? world->end : recovered) - first_bad);
-    if (bad) return;
+    if (bad) return -1;
     seen->recovered++;
-    if (first_bad >= 0) seen->recovery_time += (double)(recovered - at);
+    return first_bad >= 0 ? recovered - at : 0;
+}
+
+/* True if a failure that replays a file has ended at `time`: it has never before been quiet for so long. */
+static bool replay_has_ended(const World *world, const Part *part, SimTime time)
+{
+    SimTime latest = -1, longest = 0;
+    for (guint i = 0; i < world->changes->list->len; i++) {
+        const Change *change = &g_array_index(world->changes->list, Change, i);
+        if (change->up || g_strcmp0(change->failure, part->name) != 0) continue;
+        if (latest >= 0) longest = MAX(longest, change->time - latest);
+        latest = change->time;
+    }
+    return time - latest > longest;
+}
+
+/* True if the failure still strikes when the last publication is made. */
+static bool never_ends(const World *world, const Part *part)
+{
+    if (!part_has_trait(world->scenario, part, TRAIT_KEEPS_STRIKING)) return false;
+    SimTime last = publication_due(world, world->publishing->due->len - 1)->public.published;
+    for (const Param *param = part->variant->params; param && param->type; param++) {
+        const void *value = (const char *)part->config + param->offset;
+        if (param->type == PARAM_FILE && *(char *const *)value && replay_has_ended(world, part, last)) return false;
+        if (param->type == PARAM_DURATION && strcmp(param->name, "until") == 0 &&
+            failure_until(*(const SimTime *)value) < last) return false;
+    }
+    return true;
 }
 
 void recovery_measure(World *world)
 {
     const GPtrArray *parts = world->scenario->failures;
     g_autoptr(GHashTable) first = first_failures(world);
+    double sum = 0;
+    uint64_t timed = 0;
     for (guint i = 0; i < parts->len; i++) {
         const Change *change = g_hash_table_lookup(first, ((const Part *)parts->pdata[i])->name);
-        if (change && change->time >= world->warmup) measure(world, change->time);
+        SimTime time = change && change->time >= world->warmup ? measure(world, change->time) : -1;
+        if (time >= 0 && !never_ends(world, parts->pdata[i])) sum += (double)time, timed++;
     }
+    /* Divided by `recovered`, this gives the mean of the failures that have a time to recover. */
+    Observation *seen = &world->seen;
+    seen->recovery_time = timed == seen->recovered ? sum : timed ? sum / (double)timed * (double)seen->recovered : NAN;
 }
 
 /* Returns the root of the component that contains node v.  `parent` is a union-find structure. */

@@ -29,19 +29,24 @@ void plot_picture_free(Picture *picture)
 
 /* ---- a tree from the source ---- */
 
-/* Makes a graph of the links.  If no links were recorded, because the overlay is complete, the graph has a link from
- * each node to the node from which it received the publication. */
-static Graph *graph_of(const Picture *picture)
+/* Makes a graph of the links.  With `by_path`, or if no links were recorded because the overlay is complete, a node
+ * that was reached has only the links on which the publication came and went. */
+static Graph *graph_of(const Picture *picture, bool by_path)
 {
     guint count = 0;
     g_autofree NodeId *a = g_new(NodeId, picture->links->len + picture->nodes);
     g_autofree NodeId *b = g_new(NodeId, picture->links->len + picture->nodes);
-    for (guint i = 0; i < picture->links->len; i++, count++) {
-        a[count] = g_array_index(picture->links, PictureLink, i).a;
-        b[count] = g_array_index(picture->links, PictureLink, i).b;
-    }
-    for (guint i = 0; i < picture->nodes && !picture->links->len; i++)
+    g_autofree bool *attached = g_new0(bool, picture->nodes);
+    for (guint i = 0; i < picture->nodes && (by_path || !picture->links->len); i++) {
+        attached[i] = i == picture->source || picture->node[i].sender != NODE_NONE;
         if (picture->node[i].sender != NODE_NONE) a[count] = i, b[count++] = picture->node[i].sender;
+    }
+    for (guint i = 0; i < picture->links->len; i++) {
+        const PictureLink *link = &g_array_index(picture->links, PictureLink, i);
+        if (attached[link->a] && attached[link->b]) continue;
+        if (attached[link->a] || attached[link->b]) attached[link->a] = attached[link->b] = true;
+        a[count] = link->a, b[count++] = link->b;
+    }
     return graph_new(picture->nodes, a, b, count);
 }
 
@@ -57,17 +62,18 @@ static void visit(Picture *picture, NodeId node, NodeId parent)
 /* Makes a breadth-first tree over all nodes with the source as its root: sets parent, depth and number of children of
  * each node.  If the overlay has separate parts, the source is also the parent of the first node of each other part.
  * Returns all nodes in the order of the tree, the source first. */
-static NodeId *tree_of(Picture *picture)
+static NodeId *tree_of(Picture *picture, bool by_path)
 {
     guint nodes = picture->nodes, count = 0;
     NodeId *order = g_new(NodeId, nodes), source = picture->source == NODE_NONE ? 0 : picture->source;
-    g_autoptr(Graph) graph = graph_of(picture);
+    g_autoptr(Graph) graph = graph_of(picture, by_path);
     g_autofree bool *seen = g_new0(bool, nodes);
     for (guint i = 0, next = 0; i < nodes; i++) {
         NodeId root = (source + i) % nodes;
         if (seen[root]) continue;
         seen[root] = true;
         visit(picture, order[count++] = root, i ? source : NODE_NONE);
+        picture->node[root].unlinked = i > 0;
         for (; next < count; next++)
             for (uint32_t k = graph->first[order[next]]; k < graph->first[order[next] + 1]; k++) {
                 NodeId to = graph->links[k].to;
@@ -81,23 +87,31 @@ static NodeId *tree_of(Picture *picture)
 
 /* ---- positions of the nodes ---- */
 
+/* True for a node without links, such as one that a live overlay has removed.  These are spread over the circle. */
+static bool is_alone(const Picture *picture, NodeId node)
+{
+    return picture->node[node].unlinked && !picture->node[node].children;
+}
+
 /* Returns the angle of each node around the source; 1 is a full circle.  The leaves of the tree are spread evenly over
  * the circle.  Every other node gets the middle angle of the leaves below it. */
 static double *angles_of(const Picture *picture, const NodeId *order)
 {
-    guint nodes = picture->nodes;
+    guint nodes = picture->nodes, alone = 0;
     double *angle = g_new0(double, nodes);
     g_autofree double *leaves = g_new0(double, nodes), *start = g_new0(double, nodes), *next = g_new0(double, nodes);
     for (guint i = nodes; i-- > 0;) {                       /* backwards: children before their parents */
         const PictureNode *node = &picture->node[order[i]];
-        if (!node->children) leaves[order[i]] = 1;
+        if (!node->children && !is_alone(picture, order[i])) leaves[order[i]] = 1;
+        alone += is_alone(picture, order[i]);
         if (node->parent != NODE_NONE) leaves[node->parent] += leaves[order[i]];
     }
-    for (guint i = 0; i < nodes; i++) {
+    for (guint i = 0, placed = 0; i < nodes; i++) {
         NodeId node = order[i], parent = picture->node[node].parent;
         if (parent != NODE_NONE) start[node] = next[parent], next[parent] += leaves[node];
         next[node] = start[node];
-        angle[node] = (start[node] + leaves[node] / 2) / leaves[order[0]];
+        angle[node] = is_alone(picture, node) ? (placed++ + 0.5) / alone
+                                              : (start[node] + leaves[node] / 2) / fmax(leaves[order[0]], 1);
     }
     return angle;
 }
@@ -129,14 +143,14 @@ static void place_ring(Picture *picture, Seat *seats, guint count, guint inner, 
 void plot_picture_place(Picture *picture)
 {
     if (!picture->nodes) return;
-    g_autofree NodeId *order = tree_of(picture);
+    /* In an overlay that is nearly a tree, nodes move only a little along their ring, so that branches stay together.
+     * In a mesh, the rings follow the path of the publication, whose lines would otherwise cross. */
+    bool is_tree = picture->links->len < 1.5 * picture->nodes;
+    g_autofree NodeId *order = tree_of(picture, !is_tree);
     g_autofree double *angle = angles_of(picture, order);
     g_autofree Seat *seats = g_new(Seat, picture->nodes);
     guint rim = 0, inner = 1;
     for (guint i = 0; i < picture->nodes; i++) rim = MAX(rim, picture->node[i].depth);
-    /* In an overlay that is nearly a tree, nodes move only a little along their ring, so that branches stay
-     * together. */
-    bool is_tree = picture->links->len < 1.5 * picture->nodes;
     double twist = 0;           /* rotation of the ring; it grows, so that a chain of nodes becomes a spiral */
     for (guint ring = 1; ring <= rim; ring++) {
         guint count = 0;
@@ -157,7 +171,7 @@ void plot_picture_place(Picture *picture)
 void plot_picture_sample(Picture *picture, guint most)
 {
     if (picture->nodes <= most) return;
-    g_autofree NodeId *order = tree_of(picture);
+    g_autofree NodeId *order = tree_of(picture, false);
     g_autofree NodeId *number = g_new(NodeId, picture->nodes);        /* new number of each node; NODE_NONE: removed */
     qsort(order, most, sizeof *order, compare_u32);
     for (guint i = 0; i < picture->nodes; i++) number[order[i]] = i < most ? i : NODE_NONE;

@@ -27,6 +27,7 @@ typedef struct {
     /* The breadth-first tree whose root is the source; only plot_picture.c uses these members. */
     NodeId parent;
     guint depth, children;
+    bool unlinked;              /* has no link to its parent */
 } PictureNode;
 
 typedef struct {
@@ -51,7 +52,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Picture, plot_picture_free)
 Picture *plot_picture_read(Samples *samples, gint64 run, const Picture *like);
 
 /* Places the nodes in rings around the source, one ring per hop.  Leaves of the tree are in the outermost ring.  The
- * same links and source always give the same positions. */
+ * same links and source give the same positions; in a mesh, only with the same path of the publication. */
 void plot_picture_place(Picture *picture);
 
 /* Removes all but the `most` nodes that are nearest to the source, and the links of the removed nodes. */

@@ -46,8 +46,8 @@ static void add_look(JsonBuilder *json, const LiveWorld *world, const char *vari
 char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArray *results)
 {
     JsonBuilder *json = json_builder_new();
-    json_add(json, "{ say: %s, title: %s, nodes: %d, source: %d, variants: [", "world", world->title, world->nodes,
-             world->source);
+    json_add(json, "{ say: %s, title: %s, without: %s, nodes: %d, source: %d, variants: [", "world", world->title,
+             world->left_out, world->nodes, world->source);
     for (guint i = 0; i < results->len; i++) {
         const RunResult *result = results->pdata[i];
         json_add(json, "{ name: %s, overlay: %s, protocol: %s, links: [", plan->variants[i],

@@ -25,6 +25,7 @@ typedef struct {
 struct LiveWorld {
     Ini *text;                 /* the scenario, without the sections and keys that the page sets itself */
     char *path, *title;
+    char *left_out;             /* a sentence that names what `text` lacks; "" if nothing of the user's is missing */
     uint32_t nodes;
     /* True if the scenario has communication models and no publications.  All members below are unused in this case. */
     bool has_models;
@@ -58,8 +59,9 @@ char *live_answer_dots(const GPtrArray *results, double share);
 
 #define LIVE_TEXT_HEAD "# Saved from the live page of Banyan.\n"
 
-/* Removes the sections and keys that the live page does not use, such as [sweep], or that it sets itself. */
-void live_text_reduce(Ini *text, bool has_models);
+/* Removes the sections and keys that the live page does not use, such as [sweep], or that it sets itself.  Returns
+ * a sentence that names these sections, or "".  Free it. */
+char *live_text_reduce(Ini *text, bool has_models);
 void live_text_add(Ini *text, GArray *entries, const char *key, const char *value);    /* adds a key to a section */
 /* Writes a section of the scenario, including the additional lines in `more`. */
 void live_text_write(GString *out, const Section *section, const char *more);

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "report/layout.h"
 #include "report/measure.h"
 
 /* True if the live page does not use sections of this kind, or writes them itself. */
@@ -23,8 +24,44 @@ static bool is_unused_key(const char *key, bool has_models)
     return g_strv_contains(always, key) || (!has_models && g_strv_contains(with_publications, key));
 }
 
-void live_text_reduce(Ini *text, bool has_models)
+/* Adds the title of a section to the list, unless it is there already. */
+static void add_title(GPtrArray *titles, GHashTable *known, char *title)
 {
+    if (g_hash_table_contains(known, title)) g_free(title);
+    else g_hash_table_add(known, title), g_ptr_array_add(titles, title);
+}
+
+/* Names the unused sections, also those that only a variant has. */
+static char *left_out(const Ini *text, bool has_models)
+{
+    enum { MOST_NAMED = 20 };
+    g_autoptr(GPtrArray) titles = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GHashTable) known = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < text->sections->len; i++) {
+        const Section *section = text->sections->pdata[i];
+        if (is_unused_section(section->kind, has_models))
+            add_title(titles, known, g_strdup_printf("[%s]", section->title));
+        for (guint k = 0; strcmp(section->kind, "variant") == 0 && k < section->entries->len; k++) {
+            g_auto(GStrv) path = g_strsplit(g_array_index(section->entries, Entry, k).key, ".", 3);
+            if (!path[0] || !path[1] || !is_unused_section(path[0], false)) continue;
+            add_title(titles, known, has_models ? g_strdup_printf("the keys %s.* of [%s]", path[0], section->title) :
+                      g_strdup_printf("[%s%s%s]", path[0], path[2] ? " " : "", path[2] ? path[1] : ""));
+        }
+    }
+    if (!titles->len) return g_strdup("");
+    if (titles->len > MOST_NAMED + 1) {
+        char *more = g_strdup_printf("%u more sections", titles->len - MOST_NAMED);
+        g_ptr_array_set_size(titles, MOST_NAMED);
+        g_ptr_array_add(titles, more);
+    }
+    g_autofree char *list = layout_list(titles);
+    return g_strdup_printf("The live page leaves out %s%s.", list,
+                           has_models ? "" : "; you publish and choose the failures yourself");
+}
+
+char *live_text_reduce(Ini *text, bool has_models)
+{
+    char *sentence = left_out(text, has_models);
     for (guint i = text->sections->len; i-- > 0;) {
         const Section *section = text->sections->pdata[i];
         bool is_scenario = strcmp(section->kind, "scenario") == 0;
@@ -36,6 +73,7 @@ void live_text_reduce(Ini *text, bool has_models)
         }
         if (is_unused_section(section->kind, has_models)) g_ptr_array_remove_index(text->sections, i);
     }
+    return sentence;
 }
 
 void live_text_add(Ini *text, GArray *entries, const char *key, const char *value)

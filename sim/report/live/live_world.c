@@ -397,11 +397,14 @@ LiveWorld *live_world_open(const char *path, GError **error)
                           .start = 2 * SIM_S,
                           .failures = g_array_new(FALSE, FALSE, sizeof(LiveFailure)) };
     faults_free(faults);
-    live_text_reduce(world->text, has_models);
+    world->left_out = live_text_reduce(world->text, has_models);
+    if (!path) *world->left_out = '\0';
     if (has_models || prepare_publications(world, error)) return world;
     live_world_free(world);
     return NULL;
 }
+
+const char *live_world_left_out(const LiveWorld *world) { return world->left_out; }
 
 void live_world_free(LiveWorld *world)
 {
@@ -410,6 +413,7 @@ void live_world_free(LiveWorld *world)
     g_array_unref(world->failures);
     g_free(world->order);
     g_free(world->title);
+    g_free(world->left_out);
     g_free(world->path);
     g_free(world);
 }

@@ -13,7 +13,7 @@ const now = () => timeline.playing ? timeline.time : 0;
 const said = {
     world(message) {
         live.world = message, live.published = false;
-        $("#title").textContent = `Live: ${message.title}`;
+        $("#title").textContent = `Live: ${message.title}`, $("#without").textContent = message.without;
         $("#pair").replaceChildren();
         live.panels = message.variants.map(makePanel);
         fillNetwork();
@@ -46,7 +46,7 @@ const said = {
     },
     talk(message) {
         $("#stage").hidden = $("#buttons").hidden = true, $("#talk").hidden = false;
-        $("#title").textContent = `Live: ${message.title}`;
+        $("#title").textContent = `Live: ${message.title}`, $("#without").textContent = message.without;
         $("#answer").textContent = "Let a process, a host or a link fail: what do the others notice, and when?";
         live.talk = message, fillTargets();
         $("#charts").replaceChildren();
