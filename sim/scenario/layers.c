@@ -15,20 +15,30 @@ static bool is_key_of_any(const Section *section, const char *key)
     return vocabulary_find(&(Vocabulary){ .kind = section->type }, key) != NULL;
 }
 
-static void report_unknown(const Section *section, const Vocabulary *words, const Entry *entry, Faults *faults)
+/* Reports a key that the kind of its section lacks.  A key that no kind has is quoted as it stands in `file`. */
+static void report_unknown(const Ini *file, const Section *section, const Entry *entry, Faults *faults)
 {
-    g_autofree char *fault = vocabulary_fault(words, entry->key);
-    faults_add(faults, entry->line, section->title, entry->key, "%s", fault);
+    Vocabulary words = section_vocabulary(section);
+    g_autofree char *fault = vocabulary_fault(&words, entry->key);
+    if (entry->layer == LAYER_FILE || is_key_of_any(section, entry->key)) {
+        faults_add(faults, entry->line, section->title, entry->key, "%s", fault);
+        return;
+    }
+    const char *title = NULL;
+    for (guint i = 0; i < file->sections->len && ((const Section *)file->sections->pdata[i])->line <= entry->line; i++)
+        title = ((const Section *)file->sections->pdata[i])->title;
+    g_autofree char *path = g_strdelimit(g_strconcat(section->title, ".", entry->key, NULL), " ", '.');
+    faults_add(faults, entry->line, title, path, "%s", fault);
 }
 
 /* Reports the unknown keys of a section of the file.  If the variants choose its kind, layers_merge() does that, so
  * that the hint names a key of this kind. */
-static void check_keys(const Section *section, Faults *faults)
+static void check_keys(const Ini *file, const Section *section, Faults *faults)
 {
     Vocabulary words = section_vocabulary(section);
     for (guint i = 0; i < section->entries->len && (words.variant || !section->type->kind); i++) {
         const Entry *entry = &g_array_index(section->entries, Entry, i);
-        if (!vocabulary_find(&words, entry->key)) report_unknown(section, &words, entry, faults);
+        if (!vocabulary_find(&words, entry->key)) report_unknown(file, section, entry, faults);
     }
 }
 
@@ -58,7 +68,7 @@ static void check_file(const Ini *file, Faults *faults)
                        type->name);
         if (type->kind) check_kind(section, "kind", faults);
         if (strcmp(type->name, "overlay") == 0) check_kind(section, "mesh", faults);
-        if ((type->params || type->kind) && type->params != variant_params) check_keys(section, faults);
+        if ((type->params || type->kind) && type->params != variant_params) check_keys(file, section, faults);
     }
 }
 
@@ -307,7 +317,7 @@ static void check_merged(const Layers *layers, Section *section, Faults *faults)
         const Entry *entry = &g_array_index(section->entries, Entry, i);
         if (vocabulary_find(&words, entry->key)) continue;
         if (entry->layer == LAYER_SWEEP) g_array_remove_index(section->entries, i--);
-        else if (entry->layer > LAYER_FILE || !checked) report_unknown(section, &words, entry, faults);
+        else if (entry->layer > LAYER_FILE || !checked) report_unknown(layers->file, section, entry, faults);
     }
 }
 
@@ -342,8 +352,7 @@ static void report_unused(const Plan *plan, const GPtrArray *settings, uint32_t 
     bool found = false;
     for (guint i = 0; i < settings->len; i++) {
         const Section *section = swept_section(plan, settings, axis, i);
-        Vocabulary words = section ? section_vocabulary(section) : (Vocabulary){ 0 };
-        if (section) report_unknown(section, &words, first_entry(swept), faults), found = true;
+        if (section) report_unknown(plan->layers->file, section, first_entry(swept), faults), found = true;
     }
     if (!found)
         faults_add(faults, swept->line, "sweep", plan->axes[axis].key,

@@ -1,0 +1,56 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Sentences and tables: equal digits, all sizes, all variants, and no time to recover from what never ends.
+set -u
+BANYAN=$(realpath "${BANYAN:-./banyan}")
+. "$(dirname "$0")/../../cli/functions"
+export COLUMNS=80
+
+joined() { "$BANYAN" "$@" -j 1 2>&1 | tr '\n' ' ' | sed 's/\xc2\xa0/ /g'; return "${PIPESTATUS[0]}"; }
+has() { grep -qE -- "$1" <<< "$output"; outcome $? "$2"; }
+base=('[network]' 'latency = 10 ms' '[protocol]' 'kind = flood' '[workload w]' 'kind = publish')
+
+# In a star with 1,000 leaves, 13 and 20 cut links leave 98.7 % and 98.0 %.
+printf '%s\n' "${base[@]}" '[scenario]' 'replications = 1' '[overlay]' 'kind = star' 'nodes = 1001' '[failure f]' \
+    'kind = link-cut' '[variant a]' 'failure.f.fraction = 1.3 %' '[variant b]' 'failure.f.fraction = 2 %' > star.ini
+shows 0 'a reaches 98\.7 % .* b 98\.0 %' "compared numbers have the same digits" joined run star.ini
+# a and b lose 8 % on the same links, by other draws; c loses half.
+printf '%s\n' "${base[@]}" '[scenario]' 'replications = 4' '[overlay]' 'kind = star' 'nodes = 41' '[variant a]' \
+    'network.loss = 8 %' '[variant b]' 'failure.f.kind = loss' 'failure.f.probability = 8 %' '[variant c]' \
+    'network.loss = 50 %' > tie.ini
+shows 0 'between (a and b|b and a) is not significant' "a tie at the top is named" joined run tie.ini
+
+# A chain of n nodes needs n - 1 hops, a ring n / 2, and a star one.
+printf '%s\n' "${base[@]}" '[scenario]' 'replications = 1' 'answer = reach_all_max_ms' 'drain = 20 s' \
+    '[variant full]' 'overlay.kind = star' '[variant line]' 'overlay.kind = chain' '[variant ring]' \
+    'overlay.kind = ring' '[sweep]' 'overlay.nodes = 10, 100, 300, 1200' > sizes.ini
+shows 0 'nodes = 10, .* 90 ms for line.* nodes = 1,?200, .* 12 s for line' "the smallest and the largest size" \
+    joined run sizes.ini
+has ' 10 +10 +90 +50 .* 100 +10 +990 +500 .* 300 +10 +2,990 +1,500 .* 1,?200 +10 +11,990 +6,000 ' \
+    "a row for each size, in the unit of the smallest value"
+
+variants() {
+    printf '%s\n' "${base[@]}" '[scenario]' 'replications = 2' '[overlay]' 'kind = ring' 'nodes = 10'
+    for i in $(seq "$1"); do printf '[variant v%d]\nnetwork.latency = %d ms\n' "$i" "$i"; done
+}
+variants 12 > twelve.ini
+equals() { [ "$1" = "$2" ]; outcome $? "$3: $1"; }
+equals "$("$BANYAN" run twelve.ini -j 1 | grep -cE '^v[0-9]+  ')" 12 "twelve variants have room"
+variants 24 > many.ini
+equals "$("$BANYAN" run many.ini -j 1 | sed -n '/^v[0-9]*  /,$p' | grep -oE 'v[0-9]+' | sort -u | wc -l)" 24 \
+    "variants without a row are named"
+
+# recovery FAILURE-LINE...: prints the time to recover of runs.csv, or "no column".  The source publishes each second.
+recovery() {
+    printf '%s\n' "${base[@]}" 'publications = 30' 'start = 0.5 s' 'interval = 1 s' '[scenario]' 'replications = 1' \
+        '[overlay]' 'kind = random-regular' 'degree = 6' 'nodes = 8' '[failure f]' 'at = 5 s' "$@" > recover.ini
+    "$BANYAN" run recover.ini --fresh --format none -j 1 2> /dev/null
+    awk -F , 'NR == 1 { for (i = 1; i <= NF; i++) if ($i == "recovery_ms") c = i } NR == 2 { print c ? $c : "no column" }' \
+        results/recover/runs.csv
+}
+sessions=('kind = churn' 'session = exponential(10 s)' 'downtime = exponential(1 s)' 'spare = source')
+equals "$(recovery "${sessions[@]}")" "" "churn has an empty time to recover"
+equals "$(recovery 'kind = flap' 'up = exponential(5 s)' 'down = exponential(1 s)')" "" "and so have links that flap"
+equals "$(recovery 'kind = crash' 'nodes = 3')" 0 "one crash in a dense overlay is over at once"
+[[ $(recovery "${sessions[@]}" 'until = 15 s') = [0-9]* ]]; outcome $? "churn that ends has a time"
+echo "1..$n"
