@@ -312,7 +312,7 @@ static void errors_of_set_have_no_line(void)
     static const struct { const char *text, *set, *fault; } sets[] = {
         { WHOLE, "overlay.arity", "--set: overlay.arity: '=' missing" },
         { WHOLE, "overlay.arity=", "--set: overlay.arity: value missing" },
-        { WHOLE, "overlay.arty=3", "--set: overlay.arty: unknown key; did you mean 'arity'?" },
+        { WHOLE, "overlay.arty=3", "--set: overlay.arty: unknown key of 'kary-tree'; did you mean 'arity'?" },
         { WHOLE, "overlay.arity=x", "--set: [overlay] arity: 'x' is not a whole number" },
         { WHOLE, "sweep.overlay.arity=x", "--set: sweep.overlay.arity: cannot be set here" },
         { WHOLE, "scenario.title=\xff", "--set: not UTF-8 text" },

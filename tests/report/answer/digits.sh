@@ -10,13 +10,14 @@ joined() { "$BANYAN" "$@" -j 1 2>&1 | tr '\n' ' ' | sed 's/\xc2\xa0/ /g'; return
 has() { grep -qE -- "$1" <<< "$output"; outcome $? "$2"; }
 base=('[network]' 'latency = 10 ms' '[protocol]' 'kind = flood' '[workload w]' 'kind = publish')
 
-# In a star with 1,000 leaves, 13 and 20 cut links leave 98.7 % and 98.0 %.
-printf '%s\n' "${base[@]}" '[scenario]' 'replications = 1' '[overlay]' 'kind = star' 'nodes = 1001' '[failure f]' \
-    'kind = link-cut' '[variant a]' 'failure.f.fraction = 1.3 %' '[variant b]' 'failure.f.fraction = 2 %' > star.ini
-shows 0 'a reaches 98\.7 % .* b 98\.0 %' "compared numbers have the same digits" joined run star.ini
-# a and b lose 8 % on the same links, by other draws; c loses half.
+# In a star with 1,000 leaves, 13 and 60 cut links leave 98.7 % and 94.0 %.
+printf '%s\n' "${base[@]}" '[scenario]' 'replications = 1' 'answer = delivery_ratio' '[overlay]' 'kind = star' \
+    'nodes = 1001' '[failure f]' 'kind = link-cut' '[variant a]' 'failure.f.fraction = 1.3 %' \
+    '[variant b]' 'failure.f.fraction = 6 %' > star.ini
+shows 0 'a reaches 98\.7 % .* b 94\.0 %' "compared numbers have the same digits" joined run star.ini
+# A leaf of a star misses what its link loses, whatever the size: a and b are equal but for chance.
 printf '%s\n' "${base[@]}" '[scenario]' 'replications = 4' '[overlay]' 'kind = star' 'nodes = 41' '[variant a]' \
-    'network.loss = 8 %' '[variant b]' 'failure.f.kind = loss' 'failure.f.probability = 8 %' '[variant c]' \
+    'network.loss = 8 %' '[variant b]' 'network.loss = 8 %' 'overlay.nodes = 21' '[variant c]' \
     'network.loss = 50 %' > tie.ini
 shows 0 'between (a and b|b and a) is not significant' "a tie at the top is named" joined run tie.ini
 

@@ -51,9 +51,9 @@ static void variants_are_rows_without_a_sweep(Results *results, gconstpointer un
         "mesh reaches 100 % of the nodes, and tree 60 ± 22 %.\n"
         "\n"
         "             nodes   latency p99\n"
-        "       reached (%)           (s)\n"
-        "mesh      100               2.60\n"
-        "tree       60 ± 22          0.39\n"
+        "       reached (%)          (ms)\n"
+        "mesh      100              2,600\n"
+        "tree       60 ± 22           391\n"
         "\n"
         "Latency counts only the nodes that were reached: 60 % for tree.\n"
         "Mean of 3 runs, ± 95 % confidence interval (left out below 5 %).\n"
@@ -73,11 +73,11 @@ static void variants_are_columns_along_a_sweep(Results *results, gconstpointer u
     g_test_message("%s", text);
     g_assert_true(g_str_has_prefix(text, "?[31mred?  "));
     g_assert_nonnull(strstr(text, "\nWith 10 % of the nodes affected, mesh reaches 100 % of the nodes, and tree\n60 ± 22 %.\n\n"
-                                  "nodes       nodes reached   latency p99\n"
-                                  "affected              (%)           (s)\n"
-                                  "              tree   mesh   tree   mesh\n"
-                                  "10 %       60 ± 22    100   0.39   2.60\n"
-                                  "20 %       40 ± 22    100   0.39   2.60\n\n"));
+                                  "nodes       nodes reached    latency p99\n"
+                                  "affected              (%)           (ms)\n"
+                                  "              tree   mesh   tree    mesh\n"
+                                  "10 %       60 ± 22    100    391   2,600\n"
+                                  "20 %       40 ± 22    100    391   2,600\n\n"));
 }
 
 /* 20 messages are sent; tree delivers ten of them twice. */
