@@ -25,7 +25,7 @@ draw churn && xargs "$here/texts" < list
 outcome $? "the figures of three good protocols are readable"
 holds "$(label nodes-reached ymin) >= 80 && $(label time ymin) >= 70" "axes of shares begin near them"
 holds "$(label time xmin) >= 14 && $(label time xmax) <= 22" "publications from 15 s to 20.5 s fill the axis of time"
-equals "$(grep -c '^panel' $data/nodes-reached.layout.tsv)" 1 "the curves stay together"
+equals "$(grep -c '^panel' "$data/nodes-reached.layout.tsv")" 1 "the curves stay together"
 equals "$(texts overlay | grep ' down$' | uniq -c | awk '{ print $1 }' | xargs)" 3 "all panels have the same nodes down"
 shows 0 "\"low\":$(label nodes-reached ymin)(\.0)?,\"high\":100" "the page has the axis of the figure" page churn
 grep -q '"10.\?s","30.\?s","120.\?s"' <<< "$output"
@@ -34,7 +34,7 @@ draw churn '[plot own]' 'y = delivery_ratio' 'y-range = 50 .. 100 %' 'variants =
     '[plot cost]' 'x = messages' 'y = latency_mean_ms'
 shows 0 '"shown":\[2,1\].*"low":50(\.0)?,"high":100' "the page follows the range and the variants of [plot]" page churn
 equals "$(texts cost | grep -E '^[0-9]+.s$' | sort -nu | tr -cd '0-9\n' | xargs)" "10 30 120" "swept points have names"
-! grep -E 'stroke-width="0\.60".*stroke=.rgb\( 37,  94, 173\)' <(tr -d '\n' < $plots/cost.svg | sed 's/<g /\n/g') > /dev/null
+! grep -E 'stroke-width="0\.60".*stroke=.rgb\( 37,  94, 173\)' <(tr -d '\n' < "$plots/cost.svg" | sed 's/<g /\n/g') > /dev/null
 outcome $? "a curve is not thinner than its legend"
 
 # A node of a star misses what its own link loses.
@@ -42,28 +42,28 @@ draw nines '[scenario]' 'replications = 3' "${network[@]}" '[overlay]' 'kind = s
     'kind = flood' '[workload w]' 'kind = publish' 'publications = 100' 'interval = 10 ms' '[sweep]' \
     'network.loss = 0 %, 0.02 %, 0.1 %, 1 %' '[plot reached]' 'y = delivery_ratio'
 equals "$(texts reached | grep missed) $(label reached ylog)" "nodes missed (%) 1" "nines are drawn as the share missed"
-missed=$(awk -F '\t' '$2 == 1 { print $3 }' $data/reached.tsv)
+missed=$(awk -F '\t' '$2 == 1 { print $3 }' "$data/reached.tsv")
 holds "$missed > 0.85 && $missed < 1.15" "1 % of loss leaves 1 % missed"
 
 draw degree "${network[@]}" '[overlay]' 'kind = hyparview' 'nodes = 40' '[protocol]' 'kind = flood' '[workload w]' \
     'kind = publish' 'start = 15 s' '[failure f]' 'kind = crash' 'fraction = 30 %' 'at = 12 s' 'spare = source' \
     '[scenario]' 'replications = 1' '[plot degree]' 'x = histogram(degree)'
-equals "$(awk -F '\t' '$2 == -0.5 { print $3 }' $data/degree.tsv) $(label degree ymin)" "0 0" \
+equals "$(awk -F '\t' '$2 == -0.5 { print $3 }' "$data/degree.tsv") $(label degree ymin)" "0 0" \
     "nodes that are down are not isolated, and bars begin at 0"
 
 draw silent '[scenario]' 'replications = 2' 'duration = 10 s' "${network[@]}" '[overlay]' 'kind = hyparview' \
     'nodes = 10' '[protocol]' 'kind = flood' '[failure three]' 'kind = crash' 'nodes = 7..9' 'at = 5 s'
-[ ! -e $plots/overlay.svg ]; outcome $? "without a publication there is no overlay by default"
+[ ! -e "$plots/overlay.svg" ]; outcome $? "without a publication there is no overlay by default"
 draw silent '[plot asked]' 'x = overlay'
 equals "$(texts asked | grep -E '^[0-9]+ ' | xargs)" "7 up 3 down" "on request it shows who is up"
-! grep -q message $plots/asked.caption.md; outcome $? "and speaks of no message"
-draw silent '[plot empty]' 'x = cdf(latency)' '[plot last]' 'x = histogram(degree)'
-[ $? != 0 ] && [ -s $plots/last.svg ] && grep -q latency said
+! grep -q message "$plots/asked.caption.md"; outcome $? "and speaks of no message"
+! draw silent '[plot empty]' 'x = cdf(latency)' '[plot last]' 'x = histogram(degree)' &&
+    [ -s "$plots/last.svg" ] && grep -q latency said
 outcome $? "a figure without data is reported, and the next is drawn"
 
 draw sizes '[scenario]' 'replications = 1' 'answer = reach_90_ms' "${network[@]}" '[overlay]' 'kind = ring' \
     '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' '[sweep]' 'overlay.nodes = 10, 20'
-[ -s $plots/time-to-reach-90-of-the-nodes.svg ]; outcome $? "the name of a file has single hyphens"
+[ -s "$plots/time-to-reach-90-of-the-nodes.svg" ]; outcome $? "the name of a file has single hyphens"
 
 "$BANYAN" live --no-browser "$here/cases/churn.ini" > said 2>&1 &
 for _ in $(seq 600); do grep -q 'http\|libsoup' said && break; sleep 0.1; done
