@@ -59,7 +59,7 @@ KEY_CONDITIONS(params,
     { "probability discover walk", "random is set" },
     { "wait keep", "nack = yes" })
 
-KEY_FACTS(params, { "discover", KEY_PERIOD, NULL })
+KEY_FACTS(params, { "discover", KEY_PERIOD, NULL }, { "keep", KEY_CAPACITY, "1 h" })
 
 enum { REQUESTS };
 static const MetricName counters[] = { METRIC_REQUESTS, METRIC_END };

@@ -10,6 +10,7 @@
  * recover from a failure, nor from a start under load: links change between eager and lazy all the time.
  *
  * Source: J. Leitao, J. Pereira, L. Rodrigues, "Epidemic broadcast trees", SRDS 2007. */
+#include "core/facts.h"
 #include "core/memory.h"
 #include "protocol/held.h"
 #include "protocol/measured.h"
@@ -38,6 +39,8 @@ static const Param params[] = {
       "time for which a node stores a publication for others", NULL },
     PARAM_END
 };
+
+KEY_FACTS(params, { "keep", KEY_CAPACITY, "1 h" })
 
 static const MetricName counters[] = { METRIC_GRAFTS, METRIC_PRUNES, METRIC_REQUESTS, METRIC_END };
 

@@ -142,6 +142,7 @@ KEY_CONDITIONS(protocol_params,
 
 KEY_FACTS(protocol_params,
     { "over over-start over-idle over-congestion", KEY_ASSUMPTION, NULL },
+    { "over-queue", KEY_CAPACITY, "unlimited" },
     { "over", KEY_TRY, "datagram" },
     { "over", KEY_TRY, "connection" })
 

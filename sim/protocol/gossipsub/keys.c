@@ -181,6 +181,8 @@ KEY_FACTS(gossipsub_params,
 
 KEY_FACTS(gossipsub_params, { "heartbeat score-interval", KEY_PERIOD, NULL })
 
+KEY_FACTS(gossipsub_params, { "send-queue", KEY_CAPACITY, "unlimited" }, { "mcache-len", KEY_CAPACITY, "255" })
+
 #define WIRE "subscribe = 0 s, real-sizes = yes, d-out = 2, idontwant = yes"
 #define LIMITS "ihave-messages = 10, ihave-ids = 5000, iwant-answers = 3"
 #define THRESHOLDS "gossip-threshold = -10, publish-threshold = -50, graylist-threshold = -80, " \

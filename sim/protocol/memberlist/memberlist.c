@@ -72,6 +72,7 @@ KEY_CONDITIONS(params,
 
 KEY_FACTS(params,
     { "gossip-interval probe-interval push-pull-interval rejoin-interval", KEY_PERIOD, NULL },
+    { "udp-buffer-size", KEY_CAPACITY, "65000 B" },
     { "preset", KEY_NEVER_VARIED, NULL },
     { "rejoin-interval", KEY_TRY, "30 s" })
 
