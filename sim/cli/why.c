@@ -84,7 +84,7 @@ static Why *ask(const WhyRun *run, bool shows_progress, GError **error)
 {
     const Scenario *scenario = run->plan->scenarios[run->variant * run->plan->point_count + run->point];
     Progress progress = progress_start(2, 0, shows_progress);
-    WhyQuestion question = { NODE_NONE, PUBLICATION_NONE, workload, .ran = ran, .data = &progress };
+    WhyQuestion question = { NODE_NONE, PUBLICATION_NONE, workload, .patient = true, .ran = ran, .data = &progress };
     if (!question_can_repeat(run->plan, scenario, error) || !read_node(scenario, &question.node, error) ||
         !option_count("--publication", publication, 0, PUBLICATION_NONE - 1, &question.publication, error) ||
         !check_workload(scenario, error)) return NULL;
@@ -125,13 +125,14 @@ const Command command_why = {
     .name = "why",
     .usage = "SCENARIO|RESULTS [--only VARIANT:POINT:REPLICATION] [--node N] [--publication P]",
     .summary = "say why nodes missed publications",
-    .details = "Repeats one run, counts its missing deliveries by cause, names the nodes and links that cost most, and "
+    .details = "Repeats one run, finds out what its misses are due to, names the nodes and links that cost most, and "
                "tells the story of one node.  Without --only, it explains the variant and sweep point that reach the "
                "fewest nodes.  With --node, it lists each copy that was, or would have been, on its way to this node; "
                "if the node was reached, it shows the path and where the time went.\n\n"
                "Each miss has one cause.  too_late (after the deadline) and run_ended (it arrives if the run goes on) "
-               "come first.  Otherwise the run is repeated without failures and loss, and the path of the node's first "
-               "copy there decides.  Its first hop that the real run did not complete is charged: to the reason for "
-               "which the copy was dropped, to node_down if a node of the hop was down, and else to never_sent.",
+               "come first.  For the others, the run is repeated without each disturbance, with each alone, and with "
+               "none.  Disturbances are the [failure] sections, the network's loss, and queues or stores that were "
+               "full.  Only those that add misses are blamed, at the place where they dropped a copy or had a node "
+               "down.",
     .options = options, .least = 1, .most = 1, .run = run,
 };

@@ -8,6 +8,7 @@ from collections import Counter, defaultdict
 from lab import IDLE, NETWORK, SLOW, ask, check, end, equal, run, says, text, write
 
 CRASH = "[failure c]\nkind = crash\nfraction = 15 %\nspare = source\n"
+PAUSE = "[failure p]\nkind = pause\nfraction = 20 %\nspare = source\nat = 5.05 s\n"
 CUT = "[failure l]\nkind = link-cut\nfraction = 15 %\n"
 
 
@@ -33,7 +34,7 @@ def shortest_paths(links, source):
 
 
 def by_the_rule(file):
-    """Without failures, a tree or a flood takes the shortest paths.  The trace tells which hops were completed."""
+    """In a tree, the first hop that was not completed is charged.  The trace tells which hops were completed."""
     rows = run(file, "--only", "default:0:0", "--trace", "trace.tsv", "--set", "record.deliveries=yes")
     down = {node for node, in rows("SELECT node FROM event WHERE kind = 'down'")}
     cut = {tuple(sorted(link)) for link in rows("SELECT node, other FROM event WHERE kind = 'cut'")}
@@ -55,14 +56,33 @@ def by_the_rule(file):
     return dict(causes), dict(+culprits)
 
 
+def at_the_edge(file):
+    """In a flood with one disturbance, the first drop at the nearest node on the shortest path is charged."""
+    rows = run(file, "--only", "default:0:0", "--trace", "trace.tsv", "--trace-drops", "--set", "record.deliveries=yes")
+    down = {node for node, in rows("SELECT node FROM event WHERE kind = 'down'")}
+    drops, causes, culprits = {}, Counter(), Counter()
+    with open("trace.tsv", encoding="utf-8") as trace:
+        for f in (line.split() for line in trace if "\tdrop\t" in line):
+            to, sender = int(f[2]), int(f[3])
+            drops.setdefault((int(f[5]), to), (f[-1], to if to in down else tuple(sorted((to, sender)))))
+    for number, source in rows("SELECT publication, source FROM publication"):
+        reached = {node for node, in rows("SELECT node FROM delivery WHERE publication = ?", number)} | {source}
+        for node, path in shortest_paths(rows("SELECT a, b, latency_ms FROM link"), source).items():
+            if node not in down and node not in reached:
+                blame = next(drops[number, v] for v in reversed(path) if (number, v) in drops)
+                causes[blame[0]] += 1
+                culprits[blame] += 1
+    return dict(causes), dict(culprits)
+
+
 MESH = "random-regular\ndegree = 3"
 CASES = ("crashes", CRASH, ""), ("cuts", CUT, ""), ("loss", "", "loss = 20 %"), ("all", CRASH + CUT, "loss = 10 %")
 for overlay, protocol in ("kary-tree\narity = 3", "tree"), ("random-tree", "tree"), (MESH, "flood"):
-    for name, more, network in CASES:
+    for name, more, network in CASES if protocol == "tree" else CASES[:3]:
         for seed in range(1, 11 if SLOW else 2):
             harder = more.replace("15", "35") if protocol == "flood" else more
             file = scenario(overlay, protocol, harder, network, settings=f"seed = {seed}")
-            wanted, got = by_the_rule(file), ask("why", file)
+            wanted, got = (by_the_rule if protocol == "tree" else at_the_edge)(file), ask("why", file)
             culprits = {(c["cause"], c.get("node", tuple(c.get("link", ())))): c["missed"] for c in got["culprits"]}
             check(wanted[0] and (got["causes"], culprits) == wanted, f"{overlay.split()[0]} with {name}, seed {seed}",
                   f"{got['causes']} {culprits}\n{wanted}")
@@ -73,15 +93,23 @@ def adds_up(file, what):
     got = ask("why", file, "--node", 7)
     equal((sum(got["causes"].values()), got["missed"], got["expected"]), (stored[0], *stored),
           f"{what}: the causes add up")
+    charged = sum(d["missed"] for d in got["disturbances"])
+    own = sum(got["causes"].get(cause, 0) for cause in ("never_sent", "too_late", "run_ended", "not_delivered"))
+    if charged + own != got["missed"] and not {"no_route", "carrier"} & set(got["causes"]):
+        check(False, f"{what}: each other miss has a disturbance", got)
     return got
 
 
 CHURN = "[failure churn]\nkind = churn\nsession = exponential(20 s)\ndowntime = exponential(2 s)\nspare = source\n"
 NEEDS = {"scribe": "pastry", "splitstream": "pastry", "lookup": "chord", "bucket-broadcast": "kademlia", "nice": "nice",
-         "reverse-path": "narada"}
+         "reverse-path": "narada", "memberlist": "complete"}
 for protocol in re.findall(r"^  ([a-z][a-z0-9-]*)", text("list", "protocols"), re.M):
-    adds_up(scenario(NEEDS.get(protocol, "random-regular\ndegree = 4"), protocol, CRASH + "at = 5.1 s\n" + CHURN,
-                     "loss = 15 %", "start = 5 s", "deadline = 1 s\ndrain = 2 s", nodes=40), protocol)
+    overlay = NEEDS.get(protocol, "random-regular\ndegree = 4")
+    adds_up(scenario(overlay, protocol, CRASH + "at = 5.1 s\n" + CHURN, "loss = 15 %", "start = 5 s\nsize = 500 B",
+                     "deadline = 1 s\ndrain = 2 s", nodes=40), protocol)
+    adds_up(scenario(overlay, protocol, PAUSE + "[group g]\nmembers = 50 %\n", "loss = 15 %",
+                     "start = 5 s\nsize = 500 B\ngroup = g\npackets = 4\nneeded = 3", "drain = 2 s", nodes=20),
+            f"{protocol} with a group, a code and a pause")
 adds_up(scenario("hyparview", "plumtree", CRASH + "at = 5.05 s\n", workload="start = 5 s"), "a live overlay")
 adds_up(scenario(MESH, "flood", CRASH + "[group g]\nmembers = 50 %\n", "loss = 30 %", "group = g"), "a group")
 adds_up(scenario(MESH, "flood", CRASH.replace("spare = source", ""), "loss = 30 %", "source = random-up"),
@@ -95,8 +123,7 @@ for cause, more, network, protocol in (
         ("queue_full", "", "upload = 1 Mbit/s\nqueue = 1 kB", "tree"),
         ("carrier", CUT, "", "tree\nover = rpc\nover-deadline = 1 s")):
     got = adds_up(scenario("kary-tree\narity = 4", protocol, more, network, "size = 1 kB"), cause)
-    if cause != "queue_full":           # a queue also overflows without failures, so there is no path
-        equal(list(got["causes"]), [cause], f"{cause} is the only cause")
+    equal(list(got["causes"]), [cause], f"{cause} is the only cause")
 
 
 # A chain 0 - 1 - ... - 9 with 100 ms per hop: node n is reached after n * 100 ms.

@@ -3,7 +3,8 @@
 
 #include "world/world.h"
 
-#define SECONDS_MOST 4.0        /* estimated time of all repeated runs of a page */
+#define SECONDS_MOST 8.0        /* estimated time of all repeated runs of a page */
+enum { RUNS_USUAL = 4 };        /* for a picture with two disturbances */
 enum { REASONS_MOST = 5000 };   /* different reasons in all pictures together; keeps the page small */
 
 void page_why_clear(PageWhy *why) { g_clear_pointer(&why->plan, plan_free); }
@@ -38,11 +39,11 @@ void page_why(JsonBuilder *json, PageWhy *state, Samples *samples, gint64 id, co
     state->tried = true;
     WhyRun run;
     if (!state->plan || !run_of(samples, state->plan, id, &run)) return;
-    double seconds = 2 * world_seconds(state->plan->scenarios[run.variant * state->plan->point_count + run.point]);
-    if (!(state->seconds + seconds <= SECONDS_MOST)) return;
-    state->seconds += seconds;
+    double seconds = world_seconds(state->plan->scenarios[run.variant * state->plan->point_count + run.point]);
+    if (!(state->seconds + RUNS_USUAL * seconds <= SECONDS_MOST)) return;
     WhyQuestion question = { NODE_NONE, (uint32_t)picture->number, picture->workload, .each = true };
     g_autoptr(Why) why = replay_why(&run, &question, NULL);
+    state->seconds += (why ? why->runs : RUNS_USUAL) * seconds;
     g_autofree NodeId *shown = g_new(NodeId, picture->nodes);
     if (why && agrees(why, picture, shown)) state->reasons += why_for_page(json, why, shown, picture->nodes);
 }

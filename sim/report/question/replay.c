@@ -118,7 +118,5 @@ bool replay_choose(const Plan *plan, unsigned workers, bool progress, WhyRun *ou
 
 Why *replay_why(const WhyRun *run, const WhyQuestion *question, GError **error)
 {
-    const Scenario *scenario = run->plan->scenarios[run->variant * run->plan->point_count + run->point];
-    uint64_t seed = random_replication_seed(run->plan->seed, run->replication);
-    return why_run(scenario, seed, question, machine_free_memory(), error);
+    return why_run(run, question, machine_free_memory(), error);
 }

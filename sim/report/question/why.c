@@ -1,93 +1,23 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Does the runs that a question needs, and puts the story of one node together. */
+/* Puts the answer and the story of one node together. */
 #include "report/question/why.h"
 
-#include <math.h>
+#include <string.h>
 
 #include "core/error.h"
 #include "report/question/why_blame.h"
 #include "world/availability.h"
-#include "world/halt.h"
-
-/* ---- the runs ---- */
-
-typedef struct {
-    const Scenario *scenario;
-    uint64_t seed;
-    SimTime warmup;
-    uint64_t memory;
-} Subject;
-
-typedef struct { World world; bool ran; } Watch;
-
-static void watch_free(Watch *watch)
-{
-    world_clear(&watch->world, watch->ran);
-    result_free(watch->world.result);
-    g_free(watch);
-}
-G_DEFINE_AUTOPTR_CLEANUP_FUNC(Watch, watch_free)
-
-static bool has_room(const Witness *witness, GError **error)
-{
-    return !witness->exhausted ||
-           error_set(error, SIM_ERROR_MACHINE, "there is not enough memory to follow every publication to every node; "
-                     "choose one with --publication");
-}
-
-static Watch *watch_new(const Subject *subject, const Scenario *scenario, Witness *witness, GError **error)
-{
-    g_autoptr(Watch) watch = g_new0(Watch, 1);
-    watch->world = world_prepared(scenario, subject->seed, &(Recording){ 0 });
-    watch->world.result = result_new();
-    watch->world.warmup = subject->warmup;
-    watch->world.witness = witness;
-    return world_set_up(&watch->world, error) ? g_steal_pointer(&watch) : NULL;
-}
-
-static bool watch_run(Watch *watch, GError **error)
-{
-    World *world = &watch->world;
-    const WhyQuestion *question = world->witness->question;
-    if (world->publication_count) (void)witness_watched(world, world->publication_count - 1);
-    if (!has_room(world->witness, error)) return false;
-    watch->ran = true;
-    witness_run(world);
-    if (question->ran) question->ran(question->data);
-    return halt_check(world, error) && has_room(world->witness, error);
-}
-
-static bool run_ideal(const Subject *subject, Witness *witness, GError **error)
-{
-    Scenario ideal = *subject->scenario;
-    g_autoptr(GPtrArray) none = g_ptr_array_new();
-    g_autofree LinkRule *rules = g_memdup2(ideal.network.links, ideal.network.link_count * sizeof *rules);
-    for (uint32_t i = 0; i < ideal.network.link_count; i++) rules[i].loss = (Loss){ 0 };
-    ideal.network.links = rules;
-    ideal.network.loss = (Loss){ 0 };
-    ideal.failures = none;
-    g_autoptr(Watch) watch = watch_new(subject, &ideal, witness, error);
-    return watch && watch_run(watch, error);
-}
-
-static bool find_warmup(Subject *subject, GError **error)
-{
-    subject->warmup = subject->scenario->settings.warmup;
-    if (subject->warmup != WARMUP_AUTO) return true;
-    g_autoptr(RunResult) result = world_run(subject->scenario, subject->seed, &(Recording){ 0 }, error);
-    if (result) subject->warmup = (SimTime)llround(fmax(result_metric(result, "warmup_s"), 0) * 1e9);
-    return result != NULL;
-}
 
 /* ---- the story ---- */
 
 /* Returns the publication to tell about: the first that the node missed, else the first that reached it, else any. */
-static uint32_t publication_for(const World *world, NodeId node)
+static uint32_t publication_for(const Lab *lab, NodeId node)
 {
+    const World *world = &lab->real->world;
     uint32_t found = PUBLICATION_NONE;
     StoryKind best = STORY_NO_MEMBER;
     for (uint32_t i = 0; i < world->publication_count; i++) {
-        if (!witness_watched(world, i)->delivered || world->publications[i].skipped) continue;
+        if (!lab_is_asked(lab, i)) continue;
         StoryKind kind = judge_kind(world, i, node);
         if (found == PUBLICATION_NONE || kind < best) found = i, best = kind;
     }
@@ -104,11 +34,11 @@ static uint32_t completing(const World *world, uint32_t index, NodeId node)
     return index;
 }
 
-/* Lists the copies to the node, and then those that only the run without failures sends. */
-static void copies_list(const World *world, uint32_t about, Story *story)
+/* Lists the copies to the node, and then those that only the trial sends.  `trial` may be NULL. */
+static void copies_list(const World *world, const Witness *trial, uint32_t about, Story *story)
 {
     const Watched *watched = witness_watched(world, about);
-    const GArray *real = world->witness->copies, *ideal = world->witness->ideal->copies;
+    const GArray *real = world->witness->copies;
     g_autoptr(GHashTable) senders = g_hash_table_new(NULL, NULL);
     story->copies = g_array_new(FALSE, FALSE, sizeof(Copy));
     for (guint i = 0; i < real->len; i++) {
@@ -118,32 +48,29 @@ static void copies_list(const World *world, uint32_t about, Story *story)
         g_array_append_val(story->copies, listed.copy);
         g_hash_table_add(senders, GUINT_TO_POINTER(listed.copy.from));
     }
-    for (guint i = 0; i < ideal->len; i++) {
-        const Listed *listed = &g_array_index(ideal, Listed, i);
+    for (guint i = 0; trial && i < trial->copies->len; i++) {
+        const Listed *listed = &g_array_index(trial->copies, Listed, i);
         NodeId from = listed->copy.from;
-        if (listed->publication != watched->twin || !g_hash_table_add(senders, GUINT_TO_POINTER(from))) continue;
-        Copy copy = { .from = from, .to = story->node, .down = from, .sent = -1, .ended = -1 };
+        if (listed->publication + 1 != trial->twins[about] || !g_hash_table_add(senders, GUINT_TO_POINTER(from)))
+            continue;
         SimTime had = watched->sights[from].time;
-        copy.end = !up_at(world, from, MAX(had, listed->copy.sent)) ? DROP_NODE_DOWN
-                 : had < 0 || had > world->end ? COPY_LACKED : CAUSE_NEVER_SENT;
+        bool down = !up_at(world, from, MAX(had, listed->copy.sent));
+        Copy copy = { .from = from, .to = story->node, .node = down ? from : NODE_NONE, .sent = -1, .ended = -1,
+                      .end = down ? DROP_NODE_DOWN : had < 0 || had > world->end ? COPY_LACKED : CAUSE_NEVER_SENT };
         g_array_append_val(story->copies, copy);
     }
 }
 
 /* Repeats the run to follow the copies on the path to the node, and divides their time. */
-static bool times_divide(const Subject *subject, const World *world, uint32_t about, Story *story, GError **error)
+static bool times_divide(Lab *lab, uint32_t about, Story *story, GError **error)
 {
+    const World *world = &lab->real->world;
     const Sight *sights = witness_watched(world, about)->sights;
     g_autofree NodeId *follows = memset(g_new(NodeId, world->nodes), 0xff, world->nodes * sizeof(NodeId));
     for (guint i = 1; i < story->path->len; i++)
         follows[g_array_index(story->path, NodeId, i)] = g_array_index(story->path, NodeId, i - 1);
-    WhyQuestion question = *world->witness->question;
-    question.publication = story->publication;
-    question.workload = story->workload;
-    g_autoptr(Witness) witness = witness_new(&question, subject->memory);
-    witness->follows = follows;
-    g_autoptr(Watch) watch = watch_new(subject, subject->scenario, witness, error);
-    if (!watch || !watch_run(watch, error)) return false;
+    g_autoptr(Witness) witness = lab_watch(lab, 0, follows, error);
+    if (!witness) return false;
     story->waiting = story->latency;
     for (guint i = 0; i < witness->copies->len; i++) {
         const Copy *copy = &g_array_index(witness->copies, Listed, i).copy;
@@ -160,8 +87,24 @@ static bool times_divide(const Subject *subject, const World *world, uint32_t ab
     return true;
 }
 
-static bool story_tell(const Subject *subject, Judge *judge, uint32_t index, Story *story, GError **error)
+/* Sets the path of the story.  Returns the trial that has this path; NULL if there is none. */
+static const WhyTrial *path_find(const Lab *lab, uint32_t index, uint32_t about, Story *story)
 {
+    const World *world = &lab->real->world;
+    const Sight *sights = witness_watched(world, about)->sights;
+    story->arrived = witness_watched(world, index)->delivered[story->node] >= 0 || sights[story->node].handed ||
+                     sights[story->node].routed;
+    const WhyTrial *trial = story->arrived ? NULL : lab_reference(lab, about, story->node);
+    if (!story->arrived) sights = trial ? witness_twin(trial->witness, about)->sights : NULL;
+    story->path = sights_path(sights, world->nodes, world->publications[index].public.source, story->node);
+    story->removed = trial ? lab_only_suspect(lab, trial->removed) : SUSPECT_NONE;
+    story->anyway = lab->anyway && lab_misses(lab, lab->anyway, index, story->node);
+    return trial;
+}
+
+static bool story_tell(Judge *judge, uint32_t index, Story *story, GError **error)
+{
+    Lab *lab = judge->lab;
     const World *world = judge->world;
     const PublicationState *publication = &world->publications[index];
     SimTime delivered = witness_watched(world, index)->delivered[story->node];
@@ -173,13 +116,12 @@ static bool story_tell(const Subject *subject, Judge *judge, uint32_t index, Sto
     story->latency = delivered < 0 || delivered > world->end ? -1 : delivered - story->published;
     if (story->kind == STORY_MISSED) story->blame = judge_blame(judge, index, story->node, &about);
     if (delivered >= 0) about = completing(world, index, story->node);
-    const Watched *watched = witness_watched(world, about);
     story->packet = about == index ? UINT32_MAX : about - publication->first;
-    story->path = sights_path(delivered >= 0 ? watched->sights : watched->ideal, world->nodes,
-                              publication->public.source, story->node);
+    const WhyTrial *trial = path_find(lab, index, about, story);
     if (world->witness->question->node == NODE_NONE) return true;
-    copies_list(world, about, story);
-    return story->latency < 0 || story->path->len < 2 || times_divide(subject, world, about, story, error);
+    if (!trial && lab->all && !(trial = lab_paths(lab, lab->all, error))) return false;
+    copies_list(world, trial ? trial->witness : NULL, about, story);
+    return story->latency < 0 || story->path->len < 2 || times_divide(lab, about, story, error);
 }
 
 /* ---- the answer ---- */
@@ -197,41 +139,38 @@ static Why *why_new(const World *world)
     return why;
 }
 
-static Why *answer(const Subject *subject, const World *world, GError **error)
+static bool has_publications(const Lab *lab, GError **error)
 {
-    const WhyQuestion *question = world->witness->question;
+    uint32_t asked = lab->question->publication;
+    for (uint32_t i = 0; i < lab->real->world.publication_count; i++)
+        if (lab_is_asked(lab, i)) return true;
+    if (asked != PUBLICATION_NONE)
+        return error_set(error, SIM_ERROR_RANGE, "--publication %u: this run counts no such publication; they are "
+                         "numbered from 0 in each workload, and those of the warm-up or of a source that is down do "
+                         "not count", asked);
+    return error_set(error, SIM_ERROR_RESULT, "this run has no publication that counts, so nothing can be missed; "
+                     "its sources were down, or it publishes only in the warm-up");
+}
+
+Why *why_run(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GError **error)
+{
+    g_autoptr(Lab) lab = lab_new(run, question, memory, error);
+    if (!lab || !has_publications(lab, error)) return NULL;
+    const World *world = &lab->real->world;
+    g_auto(Judge) judge = judge_new(lab);
+    if (judge_needs_trials(&judge) && !lab_try(lab, error)) return NULL;
     g_autoptr(Why) why = why_new(world);
-    g_auto(Judge) judge = judge_new(world);
+    why->suspects = lab_suspects(lab);
+    why->undisturbed = lab->undisturbed;
+    why->runs = lab->trials->len;
     uint32_t publication = PUBLICATION_NONE;
     NodeId node = NODE_NONE;
     judge_count(&judge, why, &publication, &node);
-    if (!why->publications && question->publication != PUBLICATION_NONE)
-        return error_set(error, SIM_ERROR_RANGE, "--publication %u: this run counts no such publication; they are "
-                         "numbered from 0 in each workload, and those of the warm-up or of a source that is down do "
-                         "not count", question->publication), NULL;
-    if (!why->publications)
-        return error_set(error, SIM_ERROR_RESULT, "this run has no publication that counts, so nothing can be missed; "
-                         "its sources were down, or it publishes only in the warm-up"), NULL;
-    if (question->node != NODE_NONE) publication = publication_for(world, node = question->node);
+    if (question->node != NODE_NONE) publication = publication_for(lab, node = question->node);
     if (node == NODE_NONE) return g_steal_pointer(&why);
     why->story = g_new0(Story, 1);
     why->story->node = node;
-    return story_tell(subject, &judge, publication, why->story, error) ? g_steal_pointer(&why) : NULL;
-}
-
-Why *why_run(const Scenario *scenario, uint64_t seed, const WhyQuestion *question, uint64_t memory, GError **error)
-{
-    Subject subject = { scenario, seed, 0, memory / 2 };
-    if (!find_warmup(&subject, error)) return NULL;
-    g_autoptr(Witness) ideal = witness_new(question, subject.memory), witness = witness_new(question, subject.memory);
-    witness->ideal = ideal;
-    g_autoptr(Watch) real = watch_new(&subject, scenario, witness, error);
-    if (!real) return NULL;
-    if (question->node != NODE_NONE && question->node >= real->world.nodes)
-        return error_set(error, SIM_ERROR_RANGE, "--node %u: there is no such node; use 0 to %u", question->node,
-                         real->world.nodes - 1), NULL;
-    ideal->real = &real->world;
-    return run_ideal(&subject, ideal, error) && watch_run(real, error) ? answer(&subject, &real->world, error) : NULL;
+    return story_tell(&judge, publication, why->story, error) ? g_steal_pointer(&why) : NULL;
 }
 
 void why_free(Why *why)
@@ -242,6 +181,7 @@ void why_free(Why *why)
         g_clear_pointer(&why->story->copies, g_array_unref);
     }
     g_free(why->story);
+    g_array_unref(why->suspects);
     g_array_unref(why->culprits);
     g_strfreev(why->names);
     g_free(why->blames);

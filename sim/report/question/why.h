@@ -1,21 +1,41 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Finds why members missed publications.  It looks only at messages, so it works for every protocol.
  *
- * The run is repeated, and also run without failures and loss.  Each miss gets one cause:
- * - too_late: the publication arrived after [scenario] deadline;
- * - run_ended: it arrives if the run goes on until no copy is under way;
- * - otherwise the path of the node's first copy in the run without failures decides.  Its first hop that the real run
- *   did not complete is charged: to the reason for which the copy was dropped, to node_down if a node of the hop was
- *   down, and else to never_sent.  Without such a path, the cause is never_sent.
+ * Trials show which disturbances matter (why_lab.h): the run is repeated without each of them, with each alone, and
+ * with none.  The copies that the real run dropped show where they did harm (why_blame.h).  sim/docs/why.md has the
+ * whole rule.
  */
 #pragma once
+#include "scenario/plan.h"
 #include "world/why/watch.h"
+
+/* One run of a plan. */
+typedef struct {
+    const Plan *plan;
+    uint32_t variant, point, replication;
+} WhyRun;
+
+/* A disturbance of the run: a [failure] section, the network's loss, late joins, or a capacity that was reached. */
+typedef struct {
+    char *name;                 /* as for --set: "failure.split", "network.loss" */
+    const char *kind;           /* the kind of a [failure] section; else NULL */
+    bool capacity;
+    int cause;                  /* of the misses for which no dropped copy gives one */
+    bool tried;                 /* false: it was only tried together with others, and the next three are theirs */
+    bool matters;
+    uint64_t without, alone;    /* the misses in the run without it, and in the run with no other disturbance */
+    uint64_t missed;            /* the misses that are charged to it */
+    uint64_t indirect;          /* how many of these have no culprit */
+} Suspect;
+
+enum { SUSPECT_NONE = -1 };
 
 /* What a miss is charged to. */
 typedef struct {
     int cause;
+    int suspect;                /* index in Why.suspects, or SUSPECT_NONE */
     NodeId from, to;            /* the hop that was not completed; NODE_NONE if no hop is to blame */
-    NodeId node;                /* the node that was down, or that withheld the copy; else NODE_NONE */
+    NodeId node;                /* the node that was down or paused, or that dropped the copy; else NODE_NONE */
     SimTime time;               /* since when `node` was down (-1: it had not joined); for too_late: the latency */
 } Blame;
 
@@ -38,9 +58,12 @@ typedef struct {
     SimTime published;
     uint32_t packet;            /* for a coded publication: the packet that `path` is about; else UINT32_MAX */
     Blame blame;                /* for STORY_MISSED */
-    /* Array of NodeId, from the source to the node: the real path if the node got the publication; otherwise the path
-     * in the run without failures.  Empty if there is none. */
+    /* Array of NodeId, from the source to the node: the real path if a copy arrived; otherwise the path in a trial.
+     * Empty if there is none. */
     GArray *path;
+    bool arrived;               /* `path` is the real one */
+    int removed;                /* else: the suspect that this trial is without; SUSPECT_NONE: several */
+    bool anyway;                /* the node also misses it in the trial without all suspects that matter */
     GArray *copies;             /* array of Copy: all copies to the node; only if the question names the node */
     SimTime latency;            /* -1: the node did not get the publication before the end of the run */
     /* The parts of `latency`; only if the question names the node. */
@@ -55,15 +78,21 @@ typedef struct {
     SimTime end, deadline;
     uint64_t expected, missed;  /* numbers of deliveries */
     uint64_t causes[CAUSES];
+    uint64_t own[CAUSES];       /* how many of these are charged to no suspect */
+    GArray *suspects;           /* array of Suspect; empty if no miss needed a trial */
+    uint64_t undisturbed;       /* the misses in the run without all suspects */
+    uint32_t runs;              /* number of the different runs that were compared */
     GArray *culprits;           /* array of Culprit, the most misses first */
     Story *story;               /* NULL if nothing was missed and the question names no node */
     Blame *blames;              /* for each node; the cause is CAUSES if it missed nothing */
-    NodeId *parents;            /* for each node: from whom it gets its first copy without failures, or NODE_NONE */
+    NodeId *parents;            /* for each node: from whom it gets its first copy in the trials, or NODE_NONE */
 } Why;
 
 /* Answers the question for one run.  Returns NULL and sets *error if the run is not possible, if it has no such node
  * or publication, or if what must be remembered exceeds `memory` bytes. */
-Why *why_run(const Scenario *scenario, uint64_t seed, const WhyQuestion *question, uint64_t memory, GError **error);
+Why *why_run(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GError **error);
+
+static inline Suspect *why_suspect(const Why *why, int i) { return &g_array_index(why->suspects, Suspect, i); }
 
 void why_free(Why *why);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Why, why_free)

@@ -3,16 +3,35 @@
 
 #include "world/availability.h"
 
-Judge judge_new(const World *world)
+/* What the real run shows about a miss.  The lowest rank decides: first the class, then the strongest disturbance. */
+struct Clue {
+    uint64_t rank;
+    Blame blame;
+};
+
+typedef enum { CLUE_IN_TRANSIT, CLUE_DROP, CLUE_DOWN, CLUE_UNKNOWN_DROP, CLUE_NONE } ClueClass;
+
+static const Blame no_blame = { CAUSE_NEVER_SENT, SUSPECT_NONE, NODE_NONE, NODE_NONE, NODE_NONE, 0 };
+
+static uint64_t rank_of(ClueClass class, uint32_t place) { return (uint64_t)class << 32 | place; }
+static ClueClass class_of(const Clue *clue) { return (ClueClass)(clue->rank >> 32); }
+static Clue no_clue(void) { return (Clue){ rank_of(CLUE_NONE, 0), no_blame }; }
+
+Judge judge_new(Lab *lab)
 {
-    return (Judge){ world, g_new0(uint32_t, world->nodes), g_new(NodeId, world->nodes), g_new(NodeId, world->nodes) };
+    const World *world = &lab->real->world;
+    Judge judge = { .lab = lab, .world = world, .stack = g_new(NodeId, world->nodes),
+                    .own = g_new0(uint64_t, lab_words(lab)) };
+    for (int r = 0; r < LAB_REFERENCES; r++)
+        judge.known[r] = g_new0(uint32_t, world->nodes), judge.clues[r] = g_new(Clue, world->nodes);
+    return judge;
 }
 
 void judge_clear(Judge *judge)
 {
-    g_free(judge->known);
-    g_free(judge->broken);
+    for (int r = 0; r < LAB_REFERENCES; r++) g_free(judge->known[r]), g_free(judge->clues[r]);
     g_free(judge->stack);
+    g_free(judge->own);
 }
 
 static SimTime latency_of(const World *world, uint32_t publication, NodeId node)
@@ -50,194 +69,220 @@ GArray *sights_path(const Sight *sights, uint32_t nodes, NodeId source, NodeId n
     return path;
 }
 
-/* ---- one miss ---- */
+/* ---- misses that the real run explains alone ---- */
 
-/* Returns the receiver of the first hop that was not completed on the path to `node`; NODE_NONE if there is none. */
-static NodeId first_broken(Judge *judge, uint32_t publication, NodeId node)
+/* Returns when the first copy reached a node, or was refused by it.  Returns -1 if none did, or if it got too few
+ * packets of a coded publication.  Sets *about to the publication or packet of this copy. */
+static SimTime arrival_of(const World *world, uint32_t index, NodeId node, uint32_t *about)
 {
-    const Watched *watched = witness_watched(judge->world, publication);
-    uint32_t depth = 0;
-    NodeId at = node;
-    for (; judge->known[at] != publication + 1 && watched->ideal[at].sender != NODE_NONE;
-         at = watched->ideal[at].sender) {
-        judge->known[at] = publication + 1;
-        judge->broken[at] = NODE_NONE;
-        judge->stack[depth++] = at;
+    const PublicationState *whole = &world->publications[index];
+    uint32_t first = whole->packets ? whole->first : index, count = MAX(whole->packets, 1), arrived = 0;
+    uint32_t length = whole->packets ? count / whole->packet_groups : 1, needed = whole->packets ? whole->needed : 1;
+    uint32_t earliest = index;
+    SimTime time = SIM_NEVER;
+    for (uint32_t i = 0; i < count; i++) {
+        const Watched *watched = witness_watched(world, first + i);
+        const Sight *sight = &watched->sights[node];
+        SimTime at = sight->handed || sight->routed ? sight->time : SIM_NEVER;
+        for (const Dropped *drop = NULL; sight->refused && (drop = witness_drop(world->witness, watched, node, drop));)
+            if (drop->cause == DROP_NODE_DOWN && drop->node == node) at = MIN(at, MAX(drop->since, 0));
+        if (at < time) time = at, earliest = first + i;
+        arrived += at != SIM_NEVER;
+        if ((i + 1) % length) continue;
+        if (arrived < needed) return -1;
+        arrived = 0;
     }
-    NodeId broken = judge->known[at] == publication + 1 ? judge->broken[at] : NODE_NONE;
-    while (depth-- > 0) {
-        const Sight *sight = &watched->sights[at = judge->stack[depth]];
-        if (broken == NODE_NONE && (!sight->passed || sight->time < 0)) broken = at;
-        judge->broken[at] = broken;
-    }
-    return broken;
+    *about = earliest;
+    return time;
 }
 
-/* If the node was down at some time from `from` to `until`, charges the miss to it. */
-static bool charge_down(const World *world, Blame *blame, NodeId node, SimTime from, SimTime until)
+/* Returns false if nothing arrived at the node. */
+static bool blame_arrived(const Judge *judge, uint32_t index, NodeId node, Blame *blame, uint32_t *about)
 {
-    const Availability *plan = world->availability;
-    for (uint32_t i = plan->first ? plan->first[node] : 0; plan->first && i < plan->first[node + 1]; i++) {
-        if (plan->outages[i].begin > until || plan->outages[i].end <= from) continue;
-        *blame = (Blame){ DROP_NODE_DOWN, blame->from, blame->to, node, plan->outages[i].begin };
+    const World *world = judge->world;
+    SimTime latency = latency_of(world, index, node);
+    *blame = no_blame;
+    if (latency >= 0) {
+        blame->cause = is_late(world, latency) ? CAUSE_TOO_LATE : CAUSE_RUN_ENDED;
+        blame->time = latency;
         return true;
     }
+    SimTime arrival = arrival_of(world, index, node, about);
+    if (arrival < 0) return false;
+    const Downtime *down = downtime_next(world->witness->blamables, NULL, node, NODE_NONE, arrival, world->end);
+    int cause = down ? DROP_NODE_DOWN : CAUSE_PAUSE;
+    if (!down) down = downtime_last_pause(world, world->witness->blamables, node, world->end);
+    blame->cause = CAUSE_NOT_DELIVERED;
+    if (!down) return true;
+    const Watched *watched = witness_watched(world, *about);
+    NodeId from = watched->sights[node].sender;
+    for (const Dropped *drop = NULL; from == NODE_NONE && (drop = witness_drop(world->witness, watched, node, drop));)
+        if (drop->node == node) from = drop->from;
+    *blame = (Blame){ cause, lab_suspect_of(judge->lab, down->by), from, node, node, down->begin };
+    return true;
+}
+
+bool judge_needs_trials(const Judge *judge)
+{
+    const Lab *lab = judge->lab;
+    for (uint32_t i = 0; i < judge->world->publication_count; i++)
+        for (NodeId v = 0; lab_is_asked(lab, i) && v < judge->world->nodes; v++) {
+            Blame blame;
+            uint32_t about;
+            if (!lab_misses(lab, lab_real_trial(lab), i, v)) continue;
+            if (!blame_arrived(judge, i, v, &blame, &about) || blame.node != NODE_NONE) return true;
+        }
     return false;
 }
 
-static Blame blame_hop(const World *world, const Watched *watched, NodeId to)
+/* ---- the walk back on the path of a trial ---- */
+
+/* One publication or packet, in the real run and in the trial whose paths are followed. */
+typedef struct {
+    Judge *judge;
+    uint32_t about;
+    const Watched *real;
+    const Sight *paths;
+} Walk;
+
+/* True if the node really got the publication or packet, or could restore it. */
+static bool really_has(const World *world, uint32_t about, NodeId node)
 {
-    const Sight *sight = &watched->sights[to];
-    NodeId from = watched->ideal[to].sender;
-    Blame blame = { CAUSE_NEVER_SENT, from, to, NODE_NONE, 0 };
-    if (sight->passed) blame.cause = CAUSE_RUN_ENDED;
-    else if (sight->drop) blame.cause = sight->drop - 1;
-    if (blame.cause == DROP_WITHHELD) blame.node = from;
-    if (blame.cause == DROP_NODE_DOWN) {
-        SimTime time = *(const SimTime *)g_hash_table_lookup(world->witness->drop_times, sight);
-        /* A connection can give up a copy after its receiver is back.  Then the next test finds the node. */
-        if (charge_down(world, &blame, sight->sender_down ? from : to, time, time)) return blame;
-        if (!charge_down(world, &blame, to, watched->sights[from].time, time))
-            (void)charge_down(world, &blame, from, watched->sights[from].time, time);
-    }
-    if (blame.cause != CAUSE_NEVER_SENT) return blame;
-    /* The hop would have begun when its sender got the publication, and would have taken as long as without
-     * failures. */
-    SimTime begin = watched->sights[from].time, end = begin + watched->ideal[to].time - watched->ideal[from].time;
-    if (begin >= 0 && !charge_down(world, &blame, to, begin, begin) && !charge_down(world, &blame, from, begin, end))
-        (void)charge_down(world, &blame, to, begin, end);
-    return blame;
+    uint32_t block = world->publications[about].block;
+    return witness_watched(world, about)->sights[node].time >= 0 ||
+           (block && witness_watched(world, block - 1)->delivered[node] >= 0);
 }
 
-/* Returns the packet that comes first without failures, among those that the node did not get. */
-static uint32_t first_lacking(const World *world, uint32_t index, NodeId node)
+/* Improves *best by the copies that were dropped on their way to a node.  Of equal clues, that of this node wins. */
+static void drops_read(const Judge *judge, const Watched *real, NodeId node, Clue *best)
 {
-    const PublicationState *publication = &world->publications[index];
-    uint32_t found = index;
-    SimTime earliest = SIM_NEVER;
-    for (uint32_t i = publication->first; i < publication->first + publication->packets; i++) {
-        const Watched *packet = witness_watched(world, i);
-        if (!packet->ideal || packet->sights[node].time >= 0 || packet->ideal[node].time < 0) continue;
-        if (packet->ideal[node].time < earliest) earliest = packet->ideal[node].time, found = i;
+    const Witness *witness = judge->world->witness;
+    Clue found = no_clue();
+    for (const Dropped *drop = NULL; (drop = witness_drop(witness, real, node, drop));) {
+        int suspect = lab_suspect_of(judge->lab, drop->by);
+        uint32_t place = lab_place(judge->lab, suspect);
+        if (suspect != SUSPECT_NONE && place == PLACE_HARMLESS) continue;
+        uint64_t rank = suspect == SUSPECT_NONE ? rank_of(CLUE_UNKNOWN_DROP, 0) : rank_of(CLUE_DROP, place);
+        if (rank < found.rank)
+            found = (Clue){ rank, { drop->cause, suspect, drop->from, node, drop->node, drop->since } };
     }
-    return found;
+    if (witness->unfinished && real->sights[node].flying)
+        found = no_clue(), found.rank = rank_of(CLUE_IN_TRANSIT, 0), found.blame.cause = CAUSE_RUN_ENDED;
+    if (found.rank <= best->rank) *best = found;
+}
+
+/* Improves *best by the nodes of the hop to a node that were down or paused.  Of equal clues, the one nearer to the
+ * source wins.  Such a node explains a miss without a drop, because no copy is sent to a node that seems to be down. */
+static void downs_read(const Walk *walk, NodeId to, Clue *best)
+{
+    const World *world = walk->judge->world;
+    NodeId from = walk->paths[to].sender, ends[] = { from, to };
+    if (from == NODE_NONE) return;
+    SimTime published = world->publications[walk->about].public.published, until = walk->paths[to].time;
+    if (walk->real->sights[from].time >= 0 && walk->paths[from].time >= 0)
+        until += MAX(walk->real->sights[from].time - walk->paths[from].time, 0);
+    for (size_t i = 0; i < 2 * G_N_ELEMENTS(ends); i++) {
+        bool paused = i % 2;
+        NodeId end = ends[i / 2], other = paused ? end : NODE_NONE;
+        for (const Downtime *down = NULL;
+             (down = downtime_next(world->witness->blamables, down, end, other, published, until));) {
+            int suspect = lab_suspect_of(walk->judge->lab, down->by);
+            uint32_t place = lab_place(walk->judge->lab, suspect);
+            if (place == PLACE_HARMLESS || rank_of(CLUE_DOWN, place) >= best->rank) continue;
+            *best = (Clue){ rank_of(CLUE_DOWN, place),
+                            { paused ? CAUSE_PAUSE : DROP_NODE_DOWN, suspect, from, to, end, down->begin } };
+        }
+    }
+}
+
+/* Returns the best clue between a node and the first node before it that really has the publication.  Each node of a
+ * path is looked at once. */
+static Clue walk_back(const Walk *walk, int reference, NodeId node)
+{
+    Judge *judge = walk->judge;
+    uint32_t *known = judge->known[reference], depth = 0;
+    Clue *clues = judge->clues[reference], best = no_clue();
+    for (NodeId at = node; at != NODE_NONE && walk->paths[at].time >= 0; at = walk->paths[at].sender) {
+        if (at != node && really_has(judge->world, walk->about, at)) break;
+        if (known[at] == walk->about + 1) {
+            best = clues[at];
+            break;
+        }
+        known[at] = walk->about + 1;
+        clues[at] = no_clue();
+        judge->stack[depth++] = at;
+    }
+    while (depth-- > 0) {
+        NodeId at = judge->stack[depth];
+        drops_read(judge, walk->real, at, &best);
+        downs_read(walk, at, &best);
+        clues[at] = best;
+    }
+    return best;
+}
+
+static Clue clue_about(Judge *judge, uint32_t about, NodeId node)
+{
+    const WhyTrial *trial = lab_reference(judge->lab, about, node);
+    Walk walk = { judge, about, witness_watched(judge->world, about), NULL };
+    Clue best = no_clue();
+    if (!trial) return drops_read(judge, walk.real, node, &best), best;
+    walk.paths = witness_twin(trial->witness, about)->sights;
+    return walk_back(&walk, trial != judge->lab->references[0], node);
+}
+
+/* For a coded publication, the best clue of all packets that the node lacks decides. */
+static Clue clue_find(Judge *judge, uint32_t index, NodeId node, uint32_t *about)
+{
+    const PublicationState *whole = &judge->world->publications[index];
+    if (!whole->packets) return clue_about(judge, index, node);
+    Clue best = no_clue();
+    for (uint32_t i = whole->first; i < whole->first + whole->packets && best.rank > rank_of(CLUE_DROP, 0); i++) {
+        if (really_has(judge->world, i, node)) continue;
+        Clue clue = clue_about(judge, i, node);
+        if (clue.rank < best.rank || (*about == index && lab_reference(judge->lab, i, node))) best = clue, *about = i;
+    }
+    return best;
+}
+
+/* ---- misses without a clue ---- */
+
+static bool has_no_clue(Judge *judge, uint32_t index, NodeId node)
+{
+    Blame blame;
+    uint32_t about = index;
+    if (!lab_misses(judge->lab, lab_real_trial(judge->lab), index, node) ||
+        blame_arrived(judge, index, node, &blame, &about)) return false;
+    Clue clue = clue_find(judge, index, node, &about);
+    return class_of(&clue) == CLUE_NONE;
+}
+
+/* Removing a failure changes the random choices of a protocol, so it misses other nodes; only their number is kept. */
+void judge_find_own(Judge *judge)
+{
+    const Lab *lab = judge->lab;
+    uint64_t left = lab->anyway ? lab->anyway->count : 0;
+    for (int pass = 0; pass < 2; pass++)
+        for (uint32_t i = 0; i < judge->world->publication_count && left; i++)
+            for (NodeId v = 0; lab->rows[i] && v < judge->world->nodes && left; v++) {
+                if (lab_misses(lab, lab->anyway, i, v) != (pass == 0) || !has_no_clue(judge, i, v)) continue;
+                bit_set(judge->own + lab_row(lab, i), v);
+                left--;
+            }
 }
 
 Blame judge_blame(Judge *judge, uint32_t publication, NodeId node, uint32_t *about)
 {
-    const World *world = judge->world;
-    SimTime latency = latency_of(world, publication, node);
-    Blame blame = { CAUSE_NEVER_SENT, NODE_NONE, NODE_NONE, NODE_NONE, latency };
+    const Lab *lab = judge->lab;
+    Blame blame;
     *about = publication;
-    if (latency >= 0) return blame.cause = is_late(world, latency) ? CAUSE_TOO_LATE : CAUSE_RUN_ENDED, blame;
-    *about = first_lacking(world, publication, node);
-    const Watched *watched = witness_watched(world, *about);
-    NodeId broken = watched->ideal ? first_broken(judge, *about, node) : NODE_NONE;
-    return broken == NODE_NONE ? blame : blame_hop(world, watched, broken);
-}
-
-/* ---- all misses ---- */
-
-typedef struct { Culprit culprit; uint32_t publication; NodeId node; } Charged;       /* with one of its misses */
-
-typedef struct {
-    GHashTable *charged;        /* a set of Charged */
-    GHashTable *pairs;          /* a set of Pair: which nodes miss something because of which culprit */
-    const Charged **last;       /* for each node: the culprit of its last miss */
-} Tally;
-
-typedef struct { const Charged *charged; uintptr_t node; } Pair;
-
-static guint culprit_hash(gconstpointer key)
-{
-    const Culprit *c = key;
-    return (guint)random_hash(((uint64_t)c->node << 32 | c->other) + (uint64_t)c->cause);
-}
-
-static gboolean culprit_equal(gconstpointer a, gconstpointer b)
-{
-    const Culprit *x = a, *y = b;
-    return x->cause == y->cause && x->node == y->node && x->other == y->other;
-}
-
-static guint pair_hash(gconstpointer key)
-{
-    return (guint)random_hash((uintptr_t)((const Pair *)key)->charged ^ (uint64_t)((const Pair *)key)->node << 32);
-}
-
-static gboolean pair_equal(gconstpointer a, gconstpointer b) { return memcmp(a, b, sizeof(Pair)) == 0; }
-
-/* Returns who is to blame; the node is NODE_NONE if nobody is. */
-static Culprit culprit_of(const Blame *blame)
-{
-    if (blame->node != NODE_NONE || blame->cause >= DROP_REASONS)
-        return (Culprit){ .cause = blame->cause, .node = blame->node, .other = NODE_NONE };
-    return (Culprit){ .cause = blame->cause, .node = MIN(blame->from, blame->to),
-                      .other = MAX(blame->from, blame->to) };
-}
-
-/* Returns true if the pair is new. */
-static bool pair_add(Tally *tally, const Charged *charged, NodeId node)
-{
-    Pair pair = { charged, node };
-    return !g_hash_table_contains(tally->pairs, &pair) && g_hash_table_add(tally->pairs, g_memdup2(&pair, sizeof pair));
-}
-
-static void tally_add(Tally *tally, const Blame *blame, uint32_t publication, NodeId node)
-{
-    Charged wanted = { culprit_of(blame), publication, node }, *charged = (Charged *)tally->last[node];
-    if (!charged || !culprit_equal(charged, &wanted)) {
-        charged = g_hash_table_lookup(tally->charged, &wanted);
-        if (!charged) g_hash_table_add(tally->charged, charged = g_memdup2(&wanted, sizeof wanted));
-        /* Most nodes have only one culprit, and need no pair. */
-        if (tally->last[node]) (void)pair_add(tally, tally->last[node], node);
-        charged->culprit.nodes += !tally->last[node] || pair_add(tally, charged, node);
-        tally->last[node] = charged;
-    }
-    charged->culprit.missed++;
-    if (charged->node == charged->culprit.node) charged->publication = publication, charged->node = node;
-}
-
-static gint by_misses(gconstpointer a, gconstpointer b)
-{
-    const Culprit *x = a, *y = b;
-    if (x->missed != y->missed) return x->missed > y->missed ? -1 : 1;
-    if (x->node != y->node) return x->node < y->node ? -1 : 1;
-    return x->other != y->other ? (x->other < y->other ? -1 : 1) : x->cause - y->cause;
-}
-
-static void count_one(Judge *judge, Why *why, Tally *tally, uint32_t index)
-{
-    bool each = why->blames && !why->publications;
-    const Sight *ideal = witness_watched(judge->world, index)->ideal;
-    why->publications++;
-    for (NodeId v = 0; v < why->nodes; v++) {
-        StoryKind kind = judge_kind(judge->world, index, v);
-        why->expected += kind == STORY_MISSED || kind == STORY_REACHED;
-        if (each) why->blames[v].cause = CAUSES, why->parents[v] = ideal ? ideal[v].sender : NODE_NONE;
-        if (kind != STORY_MISSED) continue;
-        uint32_t about;
-        Blame blame = judge_blame(judge, index, v, &about);
-        if (each) why->blames[v] = blame;
-        why->missed++;
-        why->causes[blame.cause]++;
-        tally_add(tally, &blame, index, v);
-    }
-}
-
-void judge_count(Judge *judge, Why *why, uint32_t *publication, NodeId *node)
-{
-    const World *world = judge->world;
-    g_autoptr(GHashTable) charged = g_hash_table_new_full(culprit_hash, culprit_equal, g_free, NULL);
-    g_autoptr(GHashTable) pairs = g_hash_table_new_full(pair_hash, pair_equal, g_free, NULL);
-    g_autofree const Charged **last = g_new0(const Charged *, world->nodes);
-    Tally tally = { charged, pairs, last };
-    for (uint32_t i = 0; i < world->publication_count; i++)
-        if (witness_watched(world, i)->delivered && !world->publications[i].skipped) count_one(judge, why, &tally, i);
-    g_autoptr(GList) sorted = g_list_sort(g_hash_table_get_keys(charged), by_misses);
-    for (const GList *item = sorted; item; item = item->next) {
-        const Charged *one = item->data;
-        if (item == sorted) *publication = one->publication, *node = one->node;
-        if (one->culprit.node != NODE_NONE) g_array_append_val(why->culprits, one->culprit);
-    }
+    if (blame_arrived(judge, publication, node, &blame, about)) return blame;
+    Clue clue = clue_find(judge, publication, node, about);
+    if (class_of(&clue) < CLUE_UNKNOWN_DROP || bit_get(judge->own + lab_row(lab, publication), node)) return clue.blame;
+    bool unknown = class_of(&clue) == CLUE_UNKNOWN_DROP;
+    if (unknown && lab_misses(lab, lab->anyway, publication, node)) return clue.blame;
+    clue.blame.suspect = lab_saviour(lab, publication, node);
+    if (!unknown && clue.blame.suspect != SUSPECT_NONE)
+        clue.blame.cause = lab_lead(lab, clue.blame.suspect)->public.cause;
+    return clue.blame;
 }

@@ -1,23 +1,33 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Applies the rule of why.h to what the witnesses of the two runs have seen. */
+/* Charges each miss of the real run to a cause and, if the trials show one, to a disturbance. */
 #pragma once
-#include "report/question/why.h"
-#include "world/why/witness.h"
+#include "report/question/why_lab.h"
 
-/* Remembers, for one publication, where the path to each node broke. */
+typedef struct Clue Clue;
+
 typedef struct {
+    Lab *lab;
     const World *world;         /* the real run, after its last event */
-    uint32_t *known;            /* for each node: the publication + 1 for which `broken` is valid */
-    NodeId *broken;             /* for each node: the receiver of the first hop that was not completed, or NODE_NONE */
+    /* For each trial whose paths are followed, and each node: the best clue on its path, and the publication + 1 for
+     * which that is valid. */
+    Clue *clues[LAB_REFERENCES];
+    uint32_t *known[LAB_REFERENCES];
     NodeId *stack;
+    uint64_t *own;              /* like WhyTrial.missed: the misses that are charged to the protocol */
 } Judge;
 
-Judge judge_new(const World *world);
+Judge judge_new(Lab *lab);
 void judge_clear(Judge *judge);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Judge, judge_clear)
 
 /* Returns how a node relates to a publication that is watched. */
 StoryKind judge_kind(const World *world, uint32_t publication, NodeId node);
+
+/* True if a miss is neither late nor a copy that its receiver did not deliver. */
+bool judge_needs_trials(const Judge *judge);
+
+/* Fills Judge.own.  Call it after the trials, and before judge_blame(). */
+void judge_find_own(Judge *judge);
 
 /* Returns the cause of a miss.  Sets *about to the publication, or to the packet whose path decided. */
 Blame judge_blame(Judge *judge, uint32_t publication, NodeId node, uint32_t *about);
@@ -26,6 +36,6 @@ Blame judge_blame(Judge *judge, uint32_t publication, NodeId node, uint32_t *abo
  * path. */
 GArray *sights_path(const Sight *sights, uint32_t nodes, NodeId source, NodeId node);
 
-/* Fills the numbers of `why`.  Sets *publication and *node to a miss of the largest culprit or cause, if there is
- * one. */
+/* why_tally.c: fills the numbers of `why`.  Sets *publication and *node to a miss of the largest culprit or cause, if
+ * there is one. */
 void judge_count(Judge *judge, Why *why, uint32_t *publication, NodeId *node);

@@ -25,6 +25,47 @@ static void add_place(JsonBuilder *json, const Why *why, NodeId node, NodeId oth
     if (other != NODE_NONE) add_name(json, why, other), json_add(json, "]");
 }
 
+/* A failure that drops nothing itself gives its kind as the cause. */
+static const char *name_of_cause(int cause, const Suspect *suspect)
+{
+    return cause == CAUSE_OTHER && suspect && suspect->kind ? suspect->kind : cause_name(cause);
+}
+
+static void add_causes(JsonBuilder *json, const Why *why)
+{
+    g_autoptr(JsonObject) causes = json_object_new();
+    for (int c = 0; c < CAUSE_OTHER; c++)
+        if (why->causes[c]) json_object_set_int_member(causes, cause_name(c), (gint64)why->causes[c]);
+    for (int i = 0; i < (int)why->suspects->len; i++) {
+        const Suspect *suspect = why_suspect(why, i);
+        const char *name = name_of_cause(suspect->cause, suspect);
+        if (suspect->cause != CAUSE_OTHER || !suspect->indirect) continue;
+        gint64 before = json_object_get_int_member_with_default(causes, name, 0);
+        json_object_set_int_member(causes, name, before + (gint64)suspect->indirect);
+    }
+    json_add(json, "causes:");
+    json_builder_add_value(json, json_node_init_object(json_node_alloc(), causes));
+}
+
+static void add_suspects(JsonBuilder *json, const Why *why)
+{
+    g_autofree int *order = why_suspects_order(why);
+    json_add(json, "disturbances: [");
+    for (guint i = 0; i < why->suspects->len; i++) {
+        const Suspect *suspect = why_suspect(why, order[i]);
+        json_add(json, "{ name: %s, cause: %s, missed: %t, indirect: %t, matters:", suspect->name,
+                 name_of_cause(suspect->cause, suspect), (gint64)suspect->missed, (gint64)suspect->indirect);
+        json_builder_add_boolean_value(json, suspect->matters);
+        if (suspect->tried) json_add(json, "without: %t, alone: %t", (gint64)suspect->without, (gint64)suspect->alone);
+        if (!suspect->tried) json_add(json, "without:"), json_builder_add_null_value(json);
+        if (!suspect->tried) json_add(json, "alone:"), json_builder_add_null_value(json);
+        json_add(json, "}");
+    }
+    json_add(json, "], runs: %d, undisturbed:", why->runs);
+    if (why->suspects->len) json_add(json, "%t", (gint64)why->undisturbed);
+    else json_builder_add_null_value(json);
+}
+
 static void add_copy(JsonBuilder *json, const Copy *copy)
 {
     const char *fate = copy->end == COPY_ARRIVED ? "arrived" : copy->end == COPY_UNDER_WAY ? "under_way"
@@ -43,7 +84,11 @@ static void add_story(JsonBuilder *json, const Why *why, const Story *story)
     json_add(json, "workload: %s, publication: %d, published_ms: %f, outcome: %s", story->workload, story->publication,
              ms(story->published), kinds[story->kind]);
     if (story->packet != UINT32_MAX) json_add(json, "packet: %d", story->packet);
-    if (story->kind == STORY_MISSED) json_add(json, "cause: %s", cause_name(story->blame.cause));
+    const Blame *blame = &story->blame;
+    const Suspect *suspect = blame->suspect == SUSPECT_NONE || story->kind != STORY_MISSED
+                           ? NULL : why_suspect(why, blame->suspect);
+    if (story->kind == STORY_MISSED) json_add(json, "cause: %s", name_of_cause(blame->cause, suspect));
+    if (suspect) json_add(json, "disturbance: %s", suspect->name);
     if (story->kind == STORY_MISSED && story->blame.from != NODE_NONE)
         json_add(json, "hop: [%d, %d]", story->blame.from, story->blame.to);
     if (story->kind == STORY_MISSED && story->blame.node != NODE_NONE) json_add(json, "culprit: %d", story->blame.node);
@@ -65,12 +110,10 @@ char *why_json(const Why *why, const WhyRun *run)
     JsonBuilder *json = json_builder_new();
     json_add(json, "{ variant: %s, point:", run->plan->variants[run->variant]);
     json_builder_add_value(json, json_from_string(run->plan->points[run->point].json, NULL));
-    json_add(json, "replication: %d, expected: %t, missed: %t, causes: {", run->replication, (gint64)why->expected,
+    json_add(json, "replication: %d, expected: %t, missed: %t", run->replication, (gint64)why->expected,
              (gint64)why->missed);
-    for (int c = 0; c < CAUSES; c++)
-        if (why->causes[c])
-            json_builder_set_member_name(json, cause_name(c)), json_add(json, "%t", (gint64)why->causes[c]);
-    json_add(json, "}, culprits: [");
+    add_causes(json, why);
+    json_add(json, "culprits: [");
     for (guint i = 0; i < why->culprits->len; i++) {
         const Culprit *culprit = &g_array_index(why->culprits, Culprit, i);
         json_add(json, "{");
@@ -80,6 +123,7 @@ char *why_json(const Why *why, const WhyRun *run)
     }
     json_add(json, "]");
     if (why->story) add_story(json, why, why->story);
+    add_suspects(json, why);
     json_add(json, "}");
     return json_end(json);
 }

@@ -6,7 +6,8 @@
 #include "report/layout.h"
 #include "report/table.h"
 
-enum { LINES_MOST = 22, CULPRITS_MOST = 6, COPIES_MOST = 8, PATH_MOST = 9, NAME_MOST = 24 };
+enum { LINES_MOST = 22, SUSPECTS_MOST = 8, CULPRITS_MOST = 6, COPIES_MOST = 8, PATH_MOST = 9, NAME_MOST = 24 };
+enum { SEND_QUEUE = CAUSES, WORDS };    /* a full queue that the protocol has reported for a node */
 
 /* ---- words ---- */
 
@@ -31,7 +32,7 @@ static char *count_of(uint64_t count)
 
 /* For each cause: what happened at a node or link, and what happened at several.  The name or number follows
  * `before`. */
-static const struct { const char *before, *after, *several; } words[CAUSES] = {
+static const struct { const char *before, *after, *several; } words[WORDS] = {
     [DROP_LOSS] = { "a copy was lost on link ", "", "copies were lost on %s links" },
     [DROP_NODE_DOWN] = { "node ", " was down", "%s nodes were down" },
     [DROP_LINK_CUT] = { "link ", " was cut", "%s links were cut" },
@@ -40,77 +41,202 @@ static const struct { const char *before, *after, *several; } words[CAUSES] = {
     [DROP_WITHHELD] = { "node ", " did not pass a copy on", "%s nodes did not pass a copy on" },
     [DROP_QUEUE_FULL] = { "a full queue dropped a copy on link ", "", "full queues dropped copies on %s links" },
     [DROP_CARRIER] = { "the carrier lost a copy on link ", "", "the carrier lost copies on %s links" },
+    [SEND_QUEUE] = { "the send queue of node ", " was full", "the send queues of %s nodes were full" },
+    [CAUSE_LIMIT] = { "node ", " dropped a copy at a limit", "%s nodes dropped copies at a limit" },
+    [CAUSE_PAUSE] = { "node ", " was paused", "%s nodes were paused" },
     [CAUSE_NEVER_SENT] = { .several = "nobody sent it" },
     [CAUSE_TOO_LATE] = { .several = "it arrived after the deadline" },
     [CAUSE_RUN_ENDED] = { .several = "the run ended while it was under way" },
+    [CAUSE_NOT_DELIVERED] = { .several = "it arrived, but was not delivered" },
 };
 
-/* `other` is NODE_NONE for a node. */
+/* Returns the row of `words`.  `other` is NODE_NONE for a node. */
+static int words_for(int cause, NodeId other)
+{
+    return cause == DROP_QUEUE_FULL && other == NODE_NONE ? SEND_QUEUE : cause;
+}
+
 static char *event_of(const Why *why, int cause, NodeId node, NodeId other)
 {
-    if (node == NODE_NONE || !words[cause].before) return g_strdup(words[cause].several);
+    int row = words_for(cause, other);
+    if (!words[row].before) return g_strdup(words[row].several);
     g_autofree char *first = name_of(why, node), *second = other == NODE_NONE ? NULL : name_of(why, other);
-    return g_strconcat(words[cause].before, first, second ? "–" : "", second ? second : "", words[cause].after, NULL);
+    return g_strconcat(words[row].before, first, second ? "–" : "", second ? second : "", words[row].after, NULL);
+}
+
+/* Returns "[failure split]" or "[network] loss". */
+static char *title_of(const Suspect *suspect)
+{
+    g_autofree char *name = table_clean(suspect->name);
+    int section = (int)strcspn(name, ".");
+    if (suspect->kind) return g_strdup_printf("[%.*s %s]", section, name, name + section + 1);
+    return g_strdup_printf("[%.*s] %s", section, name, name + section + 1);
+}
+
+static char *event_of_blame(const Why *why, const Blame *blame)
+{
+    if (blame->suspect != SUSPECT_NONE && blame->node == NODE_NONE && blame->from == NODE_NONE) {
+        const Suspect *suspect = why_suspect(why, blame->suspect);
+        g_autofree char *title = title_of(suspect);
+        return g_strconcat(title, suspect->capacity ? " was too small" : " prevented it in an indirect way", NULL);
+    }
+    g_autofree char *time = time_of(MAX(blame->time, 0)), *deadline = time_of(MAX(why->deadline, 0));
+    if (blame->cause == CAUSE_TOO_LATE) return g_strdup_printf("it took %s, and the deadline is %s", time, deadline);
+    if (blame->node == NODE_NONE) return event_of(why, blame->cause, blame->from, blame->to);
+    g_autofree char *event = event_of(why, blame->cause, blame->node, NODE_NONE);
+    if (blame->cause != DROP_NODE_DOWN && blame->cause != CAUSE_PAUSE) return g_steal_pointer(&event);
+    return blame->time < 0 ? g_strconcat(event, ", because it had not joined yet", NULL)
+                           : g_strconcat(event, " from ", time, NULL);
 }
 
 char *why_reason(const Why *why, const Blame *blame)
 {
-    bool at_node = blame->node != NODE_NONE;
-    g_autofree char *event = at_node ? event_of(why, blame->cause, blame->node, NODE_NONE)
-                                     : event_of(why, blame->cause, blame->from, blame->to);
-    g_autofree char *time = time_of(MAX(blame->time, 0));
-    if (blame->cause == DROP_NODE_DOWN && at_node)
-        return blame->time < 0 ? g_strconcat(event, ", because it had not joined yet", NULL)
-                               : g_strconcat(event, " from ", time, NULL);
-    if (blame->cause == CAUSE_TOO_LATE) {
-        g_autofree char *deadline = time_of(why->deadline);
-        return g_strdup_printf("it took %s, and the deadline is %s", time, deadline);
-    }
-    if (blame->cause != CAUSE_NEVER_SENT || blame->from == NODE_NONE) return g_steal_pointer(&event);
-    g_autofree char *from = name_of(why, blame->from), *to = name_of(why, blame->to);
-    return g_strdup_printf("nobody sent it from %s to %s", from, to);
+    g_autofree char *event = event_of_blame(why, blame);
+    bool tried = blame->suspect == SUSPECT_NONE || why_suspect(why, blame->suspect)->tried;
+    return g_strconcat(event, tried ? NULL : " (this was not tried alone)", NULL);
 }
 
-/* ---- the table of causes ---- */
+/* ---- the table of disturbances ---- */
 
-static void add_row(GString *out, uint64_t missed, guint digits, const char *text)
+static gint by_misses(gconstpointer a, gconstpointer b, gpointer why)
 {
-    g_autofree char *count = count_of(missed);
-    layout_pad(out, count, digits, false);
-    g_string_append_printf(out, "   %s\n", text);
+    const Suspect *x = why_suspect(why, *(const int *)a), *y = why_suspect(why, *(const int *)b);
+    return (x->missed < y->missed) - (x->missed > y->missed);
 }
 
-static void add_causes(GString *out, const Why *why, guint most)
+int *why_suspects_order(const Why *why)
+{
+    GArray *order = g_array_new(FALSE, FALSE, sizeof(int));
+    for (int i = 0; i < (int)why->suspects->len; i++) g_array_append_val(order, i);
+    g_array_sort_with_data(order, by_misses, (gpointer)why);
+    return (int *)(void *)g_array_free(order, FALSE);
+}
+
+typedef struct { uint64_t missed; char *text; const Suspect *suspect; } Row;
+
+static void row_clear(gpointer row) { g_free(((Row *)row)->text); }
+
+static gint by_row(gconstpointer a, gconstpointer b)
+{
+    const Row *x = a, *y = b;
+    return (x->missed < y->missed) - (x->missed > y->missed);
+}
+
+/* Returns a row for each of the first `most` suspects, for each cause without a suspect, and for the other suspects. */
+static GArray *rows_of(const Why *why, guint most)
+{
+    static const char *const owners[CAUSES] = { [CAUSE_NEVER_SENT] = "the protocol", [CAUSE_TOO_LATE] = "delay",
+                                                [CAUSE_RUN_ENDED] = "delay", [CAUSE_NOT_DELIVERED] = "the protocol" };
+    GArray *rows = g_array_new(FALSE, FALSE, sizeof(Row));
+    g_array_set_clear_func(rows, row_clear);
+    g_autofree int *order = why_suspects_order(why);
+    guint count = why->suspects->len, shown = count > most ? most - 1 : count;
+    Row others = { 0 };
+    for (guint i = 0; i < count; i++) {
+        const Suspect *suspect = why_suspect(why, order[i]);
+        if (i < shown) g_array_append_vals(rows, &(Row){ suspect->missed, title_of(suspect), suspect }, 1);
+        else others.missed += suspect->missed;
+    }
+    for (int c = 0; c < CAUSES; c++) {
+        if (!why->own[c]) continue;
+        char *text = owners[c] ? g_strconcat(owners[c], ": ", words[c].several, NULL)
+                               : g_strconcat("dropped copies: ", cause_name(c), NULL);
+        g_array_append_vals(rows, &(Row){ why->own[c], text, NULL }, 1);
+    }
+    g_array_sort(rows, by_row);
+    if (shown < count) others.text = g_strdup_printf("%u others", count - shown), g_array_append_val(rows, others);
+    return rows;
+}
+
+static guint digits_of(const Why *why)
 {
     g_autofree char *all = count_of(why->missed);
-    guint digits = MAX(strlen(all), strlen("missing"));
-    uint64_t left[CAUSES], others[CAUSES] = { 0 };
-    const Culprit *other[CAUSES] = { NULL };
-    memcpy(left, why->causes, sizeof left);
-    layout_pad(out, "missing", digits, false);
-    g_string_append(out, "   because\n");
+    return MAX(strlen(all), strlen("missing"));
+}
+
+/* cells[2] is NULL in a row without trials. */
+static void add_line(GString *out, const Why *why, const char *const cells[4], guint width)
+{
+    layout_pad(out, cells[0], digits_of(why), false);
+    g_string_append(out, "   ");
+    layout_pad(out, cells[1], cells[2] ? width : 0, true);
+    if (cells[2]) layout_pad(out, cells[2], strlen("   without it"), false);
+    if (cells[2]) layout_pad(out, cells[3], strlen("   with it alone"), false);
+    g_string_append_c(out, '\n');
+}
+
+static void add_suspects(GString *out, const Why *why, guint most)
+{
+    g_autoptr(GArray) rows = rows_of(why, most);
+    guint width = NAME_MOST + 1;
+    for (const Row *row = &g_array_index(rows, Row, 0); row < &g_array_index(rows, Row, rows->len); row++)
+        if (row->suspect) width = MAX(width, layout_width(row->text));
+    add_line(out, why, (const char *[]){ "missing", "because of", why->suspects->len ? "without it" : NULL,
+                                         "with it alone" }, width);
+    for (const Row *row = &g_array_index(rows, Row, 0); row < &g_array_index(rows, Row, rows->len); row++) {
+        const Suspect *suspect = row->suspect;
+        g_autofree char *missed = count_of(row->missed);
+        g_autofree char *without = !suspect ? NULL : suspect->tried ? count_of(suspect->without) : g_strdup("–");
+        g_autofree char *alone = suspect && suspect->tried ? count_of(suspect->alone) : g_strdup("–");
+        add_line(out, why, (const char *[]){ missed, row->text, without, alone }, width);
+    }
+}
+
+static char *trials_text(const Why *why)
+{
+    g_autofree char *count = count_of(why->undisturbed);
+    GString *text = g_string_new("");
+    guint together = 0;
+    for (int i = 0; i < (int)why->suspects->len; i++) together += !why_suspect(why, i)->tried;
+    g_string_printf(text, "Without %s, %s %s missing.", why->suspects->len > 1 ? "any of them" : "it", count,
+                    why->undisturbed == 1 ? "is" : "are");
+    if (why->causes[CAUSE_TOO_LATE] || why->causes[CAUSE_RUN_ENDED])
+        g_string_append(text, "  The repeated runs count only what never arrives, not what is late.");
+    if (together) g_string_append_printf(text, "  To save time, %u were not tried alone, only together.", together);
+    return g_string_free(text, FALSE);
+}
+
+/* ---- the table of nodes and links ---- */
+
+static void add_place(GString *out, const Why *why, uint64_t missed, const char *text)
+{
+    g_autofree char *count = count_of(missed);
+    add_line(out, why, (const char *[]){ count, text, NULL, NULL }, 0);
+}
+
+/* A partition divides all links between its parts, so none of them is a weak spot. */
+static void add_culprits(GString *out, const Why *why, guint most)
+{
+    struct { uint64_t missed, count; const Culprit *last; bool named; } rest[WORDS] = { 0 };
+    guint shown = 0;
     for (guint i = 0; i < why->culprits->len; i++) {
         const Culprit *culprit = &g_array_index(why->culprits, Culprit, i);
-        if (i >= most) {
-            others[culprit->cause]++;
-            other[culprit->cause] = culprit;
+        int row = words_for(culprit->cause, culprit->other);
+        if (culprit->cause == DROP_PARTITION) continue;
+        if (!shown) add_line(g_string_append_c(out, '\n'), why, (const char *[4]){ "missing", "where" }, 0);
+        if (shown++ >= most) {
+            rest[row].missed += culprit->missed, rest[row].count++, rest[row].last = culprit;
             continue;
         }
         g_autofree char *event = event_of(why, culprit->cause, culprit->node, culprit->other);
         g_autofree char *nodes = count_of(culprit->nodes);
         g_autofree char *text = g_strdup_printf("%s: this hit %s node%s", event, nodes, culprit->nodes > 1 ? "s" : "");
-        add_row(out, culprit->missed, digits, text);
-        left[culprit->cause] -= culprit->missed;
+        add_place(out, why, culprit->missed, text);
+        rest[row].named = true;
     }
-    for (int c = 0; c < CAUSES; c++) {
-        if (!left[c]) continue;
-        g_autofree char *count = count_of(others[c]);
-        g_autofree char *number = g_strconcat(count, left[c] < why->causes[c] ? " other" : NULL, NULL);
-        g_autoptr(GString) text = g_string_new(words[c].several);
+    for (int row = 0; row < WORDS; row++) {
+        const Culprit *last = rest[row].last;
+        if (!last) continue;
+        g_autofree char *count = count_of(rest[row].count);
+        g_autofree char *number = g_strconcat(count, rest[row].named ? " other" : NULL, NULL);
+        g_autoptr(GString) text = g_string_new(words[row].several);
         g_string_replace(text, "%s", number, 1);
-        g_autofree char *single = others[c] == 1 ? event_of(why, c, other[c]->node, other[c]->other) : NULL;
-        add_row(out, left[c], digits, single ? single : text->str);
+        g_autofree char *single = rest[row].count == 1 ? event_of(why, last->cause, last->node, last->other) : NULL;
+        add_place(out, why, rest[row].missed, single ? single : text->str);
     }
+    uint64_t indirect = 0;
+    for (int i = 0; i < (int)why->suspects->len; i++) indirect += why_suspect(why, i)->indirect;
+    if (shown && indirect) add_place(out, why, indirect, "unknown: only the repeated runs show the cause");
 }
 
 /* ---- the story ---- */
@@ -144,17 +270,23 @@ static void add_times(GString *text, const Story *story)
 static void add_miss(GString *text, const Why *why, const Story *story)
 {
     g_autofree char *reason = why_reason(why, &story->blame);
-    bool arrives = story->blame.from == NODE_NONE && story->blame.cause != CAUSE_NEVER_SENT;
-    if (!story->path->len) {
-        g_string_append_printf(text, ": %s%s.", reason, arrives ? "" : ".  It gets no copy without failures either");
+    g_autofree char *removed = story->removed == SUSPECT_NONE ? NULL : title_of(why_suspect(why, story->removed));
+    bool own = story->blame.cause == CAUSE_NEVER_SENT;
+    if (!story->path->len || own) {
+        g_string_append_printf(text, ": %s.", reason);
+        if (own && !story->anyway)
+            g_string_append(text, "  Without the harmful disturbances, the protocol misses other nodes instead.");
+        else if (own && why->suspects->len)
+            g_string_append(text, "  No disturbance was shown to cause this.");
         return;
     }
-    g_string_append(text, arrives ? ": its first " : ": without failures its first ");
+    if (story->arrived) g_string_append(text, ": its first ");
+    else g_string_append_printf(text, ": without %s its first ", removed ? removed : "the harmful disturbances");
     if (story->packet == UINT32_MAX) g_string_append(text, "copy comes through ");
     else g_string_append_printf(text, "copy of packet %u comes through ", story->packet);
     add_path(text, why, story->path);
-    bool refused = !arrives && story->blame.from == NODE_NONE;
-    g_string_append_printf(text, ", but %s.", refused ? "the protocol did not deliver the copy that arrived" : reason);
+    bool refused = story->blame.cause == CAUSE_NOT_DELIVERED;
+    g_string_append_printf(text, ", but %s.", refused ? "the protocol did not deliver it" : reason);
 }
 
 static char *story_text(const Why *why)
@@ -188,9 +320,8 @@ static char *fate_of(const Why *why, const Copy *copy)
     if (copy->end == COPY_UNDER_WAY) return g_strdup("still under way when the run ended");
     if (copy->end == COPY_LACKED) return g_strdup("not sent: the sender never got it");
     if (copy->end == CAUSE_NEVER_SENT) return g_strdup("not sent");
-    NodeId node = copy->end == DROP_NODE_DOWN ? copy->down : copy->from;
-    bool at_node = copy->end == DROP_NODE_DOWN || copy->end == DROP_WITHHELD;
-    g_autofree char *event = event_of(why, copy->end, node, at_node ? NODE_NONE : copy->to);
+    g_autofree char *event = copy->node != NODE_NONE ? event_of(why, copy->end, copy->node, NODE_NONE)
+                                                     : event_of(why, copy->end, copy->from, copy->to);
     return copy->sent < 0 ? g_strconcat("not sent: ", event, NULL) : g_strdup_printf("%s, after %s", event, ended);
 }
 
@@ -224,16 +355,19 @@ static char *headline(const Why *why, const WhyRun *run)
 
 char *why_text(const Why *why, const WhyRun *run, guint width)
 {
-    static const char rule[] = "Rule: too late and end of the run come first.  Any other miss is charged to the first "
-                               "hop that failed, on the path that its first copy takes without failures and loss.";
     g_autofree char *head = headline(why, run), *story = why->story ? story_text(why) : NULL;
-    for (guint less = 0;; less++) {
+    g_autofree char *trials = why->suspects->len ? trials_text(why) : NULL;
+    for (guint less = 0;; less++) {             /* first fewer culprits, then fewer copies, then fewer disturbances */
+        guint copies = COPIES_MOST - CLAMP((int)less - 3, 0, COPIES_MOST - 1);
+        guint suspects = SUSPECTS_MOST - CLAMP((int)less - CULPRITS_MOST, 0, SUSPECTS_MOST - 2);
+        bool last = less >= CULPRITS_MOST + SUSPECTS_MOST;
         g_autoptr(GString) out = g_string_new("");
         layout_paragraph(out, head, width);
-        if (why->missed) g_string_append_c(out, '\n'), add_causes(out, why, CULPRITS_MOST - MIN(less, CULPRITS_MOST));
+        if (why->missed) g_string_append_c(out, '\n'), add_suspects(out, why, suspects);
+        if (trials) g_string_append_c(out, '\n'), layout_paragraph(out, trials, width);
+        if (!last) add_culprits(out, why, CULPRITS_MOST - MIN(less, CULPRITS_MOST));
         if (story) g_string_append_c(out, '\n'), layout_paragraph(out, story, width);
-        if (story && why->story->copies) add_copies(out, why, COPIES_MOST - MIN(less - MIN(less, 3), COPIES_MOST - 1));
-        if (why->missed) g_string_append_c(out, '\n'), layout_paragraph(out, rule, width);
-        if (layout_lines(out->str) <= LINES_MOST || less > COPIES_MOST + 3) return g_strdup(out->str);
+        if (story && why->story->copies) add_copies(out, why, copies);
+        if (layout_lines(out->str) <= LINES_MOST || last) return g_strdup(out->str);
     }
 }

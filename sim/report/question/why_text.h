@@ -3,18 +3,14 @@
 #pragma once
 #include <json-glib/json-glib.h>
 
-#include "scenario/plan.h"
 #include "report/question/why.h"
-
-/* One run of a plan. */
-typedef struct {
-    const Plan *plan;
-    uint32_t variant, point, replication;
-} WhyRun;
 
 /* The answer for a terminal of this width, in at most 22 lines, with the marks of report/layout.h.  Free it. */
 char *why_text(const Why *why, const WhyRun *run, guint width);
 char *why_json(const Why *why, const WhyRun *run);
+
+/* Returns the indexes of the suspects, the one with the most misses first.  Free it. */
+int *why_suspects_order(const Why *why);
 
 /* Says what a miss is charged to, as in "node 4 was down from 0 s".  Free it. */
 char *why_reason(const Why *why, const Blame *blame);

@@ -86,8 +86,9 @@ void channel_attempt(World *world, const Hop *hop, const Message *message, Attem
 {
     if (world->physical_links && attempt->first) stress_count(world, hop, message);
     attempt->latency = hop->latency;
+    attempt->disturbance = 0;
     if (!pass(world, hop, message, attempt)) attempt->lost = attempt->segments;
-    else if (world->witness) witness_travels(world, hop->from, hop->to, message, attempt->latency);
+    if (G_UNLIKELY(world->witness != NULL)) witness_attempt(world, hop, message, attempt);
 }
 
 SimTime channel_in_order(World *world, const Hop *hop, SimTime arrival)

@@ -25,6 +25,7 @@ typedef struct {
     bool first;                 /* false if an earlier attempt has carried a part of this message, or tried to */
     uint32_t lost;              /* result: number of segments that were lost */
     DropReason reason;          /* result, if a segment was lost */
+    uint32_t disturbance;       /* result: index + 1 of the disturbance that lost the last segment; else 0 */
     SimTime latency;            /* result, if a segment came through; ns */
 } Attempt;
 

@@ -39,7 +39,7 @@ void link_cut_change(World *world, const Change *change)
 bool link_is_cut(const World *world, NodeId from, NodeId to, uint32_t link)
 {
     const LinkCuts *cuts = world->link_cuts;
-    if (world->flaps && flap_is_down(world, from, to)) return true;
+    if (world->flaps && flap_failure(world, from, to)) return true;
     if (!cuts) return false;
     if (cuts->links && link != LINK_NONE) return bit_get(cuts->links, link);
     const uint32_t *holds = pair_table_find(cuts->holds, MIN(from, to), MAX(from, to));
@@ -69,11 +69,7 @@ void partitions_free(World *world) { g_clear_pointer(&world->partitions, g_array
 
 bool partition_divides(const World *world, NodeId from, NodeId to)
 {
-    for (guint i = 0; world->partitions && i < world->partitions->len; i++) {
-        const Partition *partition = &g_array_index(world->partitions, Partition, i);
-        if (!partition->active) continue;
-        uint32_t a = partition->part[from], b = partition->part[to];
-        if (partition->from == PART_ANY ? a != b : a == partition->from && b == partition->to) return true;
-    }
+    for (guint i = 0; world->partitions && i < world->partitions->len; i++)
+        if (partition_holds(&g_array_index(world->partitions, Partition, i), from, to)) return true;
     return false;
 }

@@ -106,7 +106,7 @@ bool disturbances_pass(World *world, const Hop *hop, const Message *message, Att
         const Disturbance *what = &disturbance->what;
         int ends = disturbance->active ? affected_ends(world, disturbance, hop, message) : 0;
         if (!ends) continue;
-        if (drops(world, disturbance, hop, message, attempt)) return false;
+        if (drops(world, disturbance, hop, message, attempt)) return attempt->disturbance = i + 1, false;
         if (what->factor > 0)
             attempt->latency = scaled(attempt->latency, ends == 2 ? what->factor * what->factor : what->factor);
         if (what->delay) attempt->latency += distribution_time(what->delay, channel_random(world, hop->from));

@@ -9,6 +9,7 @@
 
 /* An item of World.flaps. */
 typedef struct {
+    const char *failure;
     const Flapping *flapping;
     uint64_t key;
     GHashTable *periods;        /* for each pair of nodes that was asked for: its latest Period; only saves time */
@@ -22,13 +23,13 @@ typedef struct {
 
 static void flap_clear(gpointer flap) { g_hash_table_unref(((Flap *)flap)->periods); }
 
-void flap_add(World *world, const Flapping *flapping, uint64_t key)
+void flap_add(World *world, const char *failure, const Flapping *flapping, uint64_t key)
 {
     if (!world->flaps) {
         world->flaps = g_array_new(FALSE, FALSE, sizeof(Flap));
         g_array_set_clear_func(world->flaps, flap_clear);
     }
-    g_array_append_vals(world->flaps, &(Flap){ flapping, key, pair_table_new() }, 1);
+    g_array_append_vals(world->flaps, &(Flap){ failure, flapping, key, pair_table_new() }, 1);
 }
 
 /* Sets *random to the stream of the pair, and draws from it whether the pair flaps. */
@@ -72,11 +73,13 @@ static bool pair_is_down(const Flap *flap, NodeId a, NodeId b, SimTime now)
     return !period->up;
 }
 
-bool flap_is_down(const World *world, NodeId a, NodeId b)
+const char *flap_failure(const World *world, NodeId a, NodeId b)
 {
-    for (guint i = 0; i < world->flaps->len; i++)
-        if (pair_is_down(&g_array_index(world->flaps, Flap, i), MIN(a, b), MAX(a, b), world->now)) return true;
-    return false;
+    for (guint i = 0; i < world->flaps->len; i++) {
+        const Flap *flap = &g_array_index(world->flaps, Flap, i);
+        if (pair_is_down(flap, MIN(a, b), MAX(a, b), world->now)) return flap->failure;
+    }
+    return NULL;
 }
 
 static Needs flap_needs(const World *world) { return (Needs){ .channel = world->flaps != NULL }; }
@@ -86,7 +89,7 @@ static void flap_divide(World *whole, World *shard)
     shard->flaps = NULL;
     for (guint i = 0; whole->flaps && i < whole->flaps->len; i++) {
         const Flap *flap = &g_array_index(whole->flaps, Flap, i);
-        flap_add(shard, flap->flapping, flap->key);
+        flap_add(shard, flap->failure, flap->flapping, flap->key);
     }
 }
 

@@ -7,11 +7,11 @@
 #include "failure/live.h"
 #include "world/world_private.h"
 
-/* Adds a section.  `key` selects its random numbers. */
-void flap_add(World *world, const Flapping *flapping, uint64_t key);
+/* Adds the section with the name `failure`.  `key` selects its random numbers. */
+void flap_add(World *world, const char *failure, const Flapping *flapping, uint64_t key);
 
-/* True if the pair is down now.  Call it only if World.flaps is set. */
-bool flap_is_down(const World *world, NodeId a, NodeId b);
+/* Returns the name of a section that has the pair down now, or NULL.  Call it only if World.flaps is set. */
+const char *flap_failure(const World *world, NodeId a, NodeId b);
 
 /* Returns the number of pairs of nodes that flap; with more than 300 nodes, the expected number. */
 double flap_pairs(const Flapping *flapping, uint64_t key, uint32_t nodes);

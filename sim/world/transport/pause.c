@@ -10,6 +10,7 @@
 #include "world/publications.h"
 #include "world/transport/access.h"
 #include "world/transport/drop.h"
+#include "world/why/witness.h"
 
 /* The timer that ends a pause; the tags of detectors are lower. */
 enum { TAG_WAKE = TAG_RESEND - 1 };
@@ -32,7 +33,7 @@ typedef struct Pauses {
 void failure_pause_nodes(FailureScope *scope, const NodeId *nodes, uint32_t count, SimTime at, SimTime until)
 {
     World *world = scope->world;
-    failure_disturb(scope, &(Disturbance){ .kind = "pause", .nodes = nodes, .count = count }, at, until);
+    failure_disturb(scope, &(Disturbance){ .kind = PAUSE_KIND, .nodes = nodes, .count = count }, at, until);
     if (world->scenario->models->len)
         failure_remark(scope, "does not stop the processes of the communication models, only protocol and overlay");
     if (!count || at > world->end) return;
@@ -131,6 +132,7 @@ bool pause_take(World *world, NodeId node, PausedWork work, NodeId other, uint32
     list_grow(sleeper->waiting, sleeper->count, sleeper->capacity);
     sleeper->waiting[sleeper->count++] = (Postponed){ work, other, word };
     world->parked += work <= WAITS_MESSAGE;
+    if (world->witness && work <= WAITS_MESSAGE) witness_paused(world, other, node, &world->bodies.list[word].message);
     if (work == WAITS_PUBLICATION) publication_use(world, word);
     return true;
 }

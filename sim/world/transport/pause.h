@@ -13,6 +13,8 @@ typedef enum {
     WAITS_NEIGHBOR,             /* a call of neighbor_down() if `word` is 1, else of neighbor_up() */
 } PausedWork;
 
+#define PAUSE_KIND "pause"      /* Disturbance.kind of a pause */
+
 bool pause_take(World *world, NodeId node, PausedWork work, NodeId other, uint32_t word);
 
 /* Returns true if the work now waits, or is dealt with in another way; false if the caller must handle it. */

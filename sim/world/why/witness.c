@@ -8,6 +8,7 @@
 #include "world/batches.h"
 #include "world/modules.h"
 #include "world/transport/access.h"
+#include "world/transport/pair_table.h"
 
 const char *cause_name(int cause)
 {
@@ -15,20 +16,22 @@ const char *cause_name(int cause)
         [DROP_LOSS] = "loss", [DROP_NODE_DOWN] = "node_down", [DROP_LINK_CUT] = "link_cut",
         [DROP_NO_ROUTE] = "no_route", [DROP_PARTITION] = "partition", [DROP_WITHHELD] = "withheld",
         [DROP_QUEUE_FULL] = "queue_full", [DROP_CARRIER] = "carrier", [CAUSE_NEVER_SENT] = "never_sent",
-        [CAUSE_TOO_LATE] = "too_late", [CAUSE_RUN_ENDED] = "run_ended",
+        [CAUSE_TOO_LATE] = "too_late", [CAUSE_RUN_ENDED] = "run_ended", [CAUSE_NOT_DELIVERED] = "not_delivered",
+        [CAUSE_LIMIT] = "limit", [CAUSE_PAUSE] = "pause", [CAUSE_OTHER] = "other",
     };
     return names[cause];
 }
 
-Witness *witness_new(const WhyQuestion *question, uint64_t memory)
+Witness *witness_new(const WhyQuestion *question, const World *real, uint64_t memory)
 {
     Witness *witness = g_new(Witness, 1);
     *witness = (Witness){
-        .question = question, .memory = memory, .listed = question->node,
+        .question = question, .real = real, .memory = memory, .listed = question->node,
         .watched = g_array_new(FALSE, FALSE, sizeof(Watched)), .copies = g_array_new(FALSE, FALSE, sizeof(Listed)),
         .by_origin = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
-        .drop_times = g_hash_table_new_full(NULL, NULL, NULL, g_free),
+        .twins = real ? g_new0(uint32_t, real->publication_count + 1) : NULL,
         .under_way = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_queue_free),
+        .drops = g_array_new(FALSE, FALSE, sizeof(Dropped)), .disturbed = pair_table_new(),
     };
     return witness;
 }
@@ -36,14 +39,20 @@ Witness *witness_new(const WhyQuestion *question, uint64_t memory)
 void witness_free(Witness *witness)
 {
     for (guint i = 0; i < witness->watched->len; i++) {
-        big_free(g_array_index(witness->watched, Watched, i).sights, witness->nodes, sizeof(Sight));
-        big_free(g_array_index(witness->watched, Watched, i).delivered, witness->nodes, sizeof(SimTime));
+        const Watched *watched = &g_array_index(witness->watched, Watched, i);
+        big_free(watched->sights, witness->nodes, sizeof(Sight));
+        big_free(watched->delivered, witness->nodes, sizeof(SimTime));
+        big_free(watched->drops, witness->nodes, sizeof(uint32_t));
+        g_free(watched->got);
     }
     g_array_unref(witness->watched);
     g_array_unref(witness->copies);
+    g_array_unref(witness->drops);
     g_hash_table_unref(witness->by_origin);
     g_hash_table_unref(witness->under_way);
-    g_hash_table_unref(witness->drop_times);
+    g_hash_table_unref(witness->disturbed);
+    g_clear_pointer(&witness->blamables, blamables_free);
+    g_free(witness->twins);
     g_free(witness->created);
     g_free(witness);
 }
@@ -52,7 +61,7 @@ static Needs needs(const World *world)
 {
     const Witness *witness = world->witness;
     bool lists = witness && witness->listed != NODE_NONE;
-    return (Needs){ .channel = lists || (witness && witness->ideal), .every_copy = lists };
+    return (Needs){ .channel = lists || (witness && !witness->real), .every_copy = lists };
 }
 
 const Module module_witness = { .needs = needs };
@@ -78,7 +87,7 @@ void witness_sources(World *world)
     }
 }
 
-/* Returns a text that is equal for the same publication in both runs. */
+/* Returns a text that is equal for the same publication in all runs. */
 static char *origin_of(const World *world, uint32_t index)
 {
     const PublicationState *publication = &world->publications[index];
@@ -94,12 +103,24 @@ static bool is_asked(const World *world, const PublicationState *publication)
 {
     const WhyQuestion *question = world->witness->question;
     if (publication->block) publication = &world->publications[publication->block - 1];
-    bool created = publication->workload == world->scenario->workloads->len;
     if (!publication->counted || publication->public.published > world->end) return false;
     if (question->workload && strcmp(question->workload, publication_origin(world, publication)) != 0) return false;
-    /* The numbers of the publications that a protocol creates differ between the two runs. */
-    return question->publication == PUBLICATION_NONE || question->publication == publication->public.number ||
-           (created && world->witness->real);
+    return question->publication == PUBLICATION_NONE || question->publication == publication->public.number;
+}
+
+/* The real run watches what the question asks for, and a trial what the real run has watched. */
+static bool is_wanted(const World *world, uint32_t index)
+{
+    Witness *witness = world->witness;
+    g_autofree char *origin = origin_of(world, index);
+    if (witness->real) {
+        guint twin = GPOINTER_TO_UINT(g_hash_table_lookup(witness->real->witness->by_origin, origin));
+        if (twin) witness->twins[twin - 1] = index + 1;
+        return twin;
+    }
+    if (!is_asked(world, &world->publications[index])) return false;
+    g_hash_table_insert(witness->by_origin, g_steal_pointer(&origin), GUINT_TO_POINTER(index + 1));
+    return true;
 }
 
 static void watch_next(const World *world)
@@ -108,23 +129,26 @@ static void watch_next(const World *world)
     uint32_t index = witness->watched->len, nodes = witness->nodes = world->nodes;
     const PublicationState *publication = &world->publications[index];
     if (!witness->created) witness->created = g_new0(uint32_t, nodes);
-    char *origin = origin_of(world, index);
-    guint twin = witness->ideal ? GPOINTER_TO_UINT(g_hash_table_lookup(witness->ideal->by_origin, origin)) : 0;
-    g_hash_table_insert(witness->by_origin, origin, GUINT_TO_POINTER(index + 1));
-    Watched watched = { .twin = twin ? twin - 1 : PUBLICATION_NONE };
-    uint64_t bytes = (uint64_t)nodes * (sizeof(Sight) + sizeof(SimTime));
-    bool asked = is_asked(world, publication);
-    witness->exhausted |= asked && bytes > witness->memory;
-    if (asked && !witness->exhausted) {
+    Watched watched = { 0 };
+    uint64_t bytes = (uint64_t)nodes * (sizeof(Sight) + (witness->real ? 0 : sizeof(SimTime) + sizeof(uint32_t)));
+    bool wanted = is_wanted(world, index);
+    witness->exhausted |= wanted && bytes > witness->memory;
+    if (wanted && !witness->exhausted) {
         witness->memory -= bytes;
         watched.sights = big_new(nodes, sizeof(Sight));
         for (NodeId v = 0; v < nodes; v++) watched.sights[v] = (Sight){ .time = -1, .sender = NODE_NONE };
         watched.sights[publication->public.source].time = publication->public.published;
-        if (twin) watched.ideal = g_array_index(witness->ideal->watched, Watched, twin - 1).sights;
+        if (!publication->block && witness->real) watched.got = g_new0(uint64_t, world->words + 1);
         if (!publication->block && !witness->real)
             watched.delivered = memset(big_new(nodes, sizeof(SimTime)), 0xff, nodes * sizeof(SimTime));
     }
     g_array_append_val(witness->watched, watched);
+}
+
+const Watched *witness_twin(const Witness *trial, uint32_t publication)
+{
+    uint32_t twin = trial->twins[publication];
+    return twin ? &g_array_index(trial->watched, Watched, twin - 1) : NULL;
 }
 
 const Watched *witness_watched(const World *world, uint32_t publication)
@@ -161,32 +185,30 @@ static SimTime sending_time(const World *world, NodeId from, NodeId to, const Me
     return (SimTime)fmin((up ? bits / up[from].rate : 0) + (down ? bits / down[to].rate : 0) + 0.5, 0x1p62);
 }
 
-/* Ends a listed copy.  Copies of one hop are alike: the oldest arrives, and one that is dropped at once is the
- * newest. */
-static void copy_end_as(World *world, NodeId from, NodeId to, uint32_t publication, int end)
+/* Copies of one hop are alike: the oldest arrives, and one that is dropped at once is the newest. */
+void witness_copy_end(World *world, const Hop *hop, uint32_t publication, int end, NodeId node)
 {
-    GQueue *queue = under_way(world->witness, from, to, publication);
+    if (!is_listed(world->witness, hop->from, hop->to)) return;
+    GQueue *queue = under_way(world->witness, hop->from, hop->to, publication);
     if (!queue->length) return;
     bool newest = end != COPY_ARRIVED && copy_at(world->witness, queue->tail->data)->sent == world->now;
     Copy *copy = copy_at(world->witness, newest ? g_queue_pop_tail(queue) : g_queue_pop_head(queue));
     copy->end = end;
     copy->ended = world->now;
-    if (end == DROP_NODE_DOWN) copy->down = bit_get(world->up, to) ? from : to;
+    copy->node = node;
 }
 
 /* ---- what the world reports ---- */
 
-/* Returns the next watched publication whose payload a message carries, and sets *publication to its index; NULL after
- * the last.  *next is 0 before the first call. */
-static const Watched *next_carried(const World *world, const Message *message, uint32_t *next, uint32_t *publication)
+Watched *witness_carried(const World *world, const Message *message, uint32_t *next, uint32_t *publication)
 {
     if ((message->flags & (MESSAGE_PAYLOAD | MESSAGE_RESET)) != MESSAGE_PAYLOAD) return NULL;
     bool batch = may_be_batch(message);
     for (uint32_t count = batch ? batch_length(message) : 1; *next < count;) {
         *publication = batch ? batch_publication(message, *next) : message->publication;
         ++*next;
-        const Watched *watched = witness_watched(world, *publication);
-        if (watched->sights) return watched;
+        if (witness_watched(world, *publication)->sights)
+            return &g_array_index(world->witness->watched, Watched, *publication);
     }
     return NULL;
 }
@@ -194,10 +216,11 @@ static const Watched *next_carried(const World *world, const Message *message, u
 void witness_sent(World *world, NodeId from, NodeId to, const Message *message)
 {
     Witness *witness = world->witness;
+    if (witness->real && !is_listed(witness, from, to)) return;
     const Watched *watched;
-    for (uint32_t next = 0, publication; (watched = next_carried(world, message, &next, &publication));) {
-        if (watched->ideal && watched->ideal[to].sender == from && watched->sights[to].passed < UINT16_MAX)
-            watched->sights[to].passed++;
+    for (uint32_t next = 0, publication; (watched = witness_carried(world, message, &next, &publication));) {
+        watched->sights[to].flying += watched->sights[to].flying < UINT16_MAX;
+        if (message->flags & MESSAGE_ROUTED) watched->sights[from].routed = false;
         if (!is_listed(witness, from, to)) continue;
         Listed listed = { { from, to, COPY_UNDER_WAY, NODE_NONE, world->now, -1, world_latency(world, from, to),
                             sending_time(world, from, to, message) }, publication };
@@ -206,48 +229,51 @@ void witness_sent(World *world, NodeId from, NodeId to, const Message *message)
     }
 }
 
-void witness_travels(World *world, NodeId from, NodeId to, const Message *message, SimTime duration)
+void witness_attempt(World *world, const Hop *hop, const Message *message, const Attempt *attempt)
 {
-    if (!is_listed(world->witness, from, to)) return;
-    for (uint32_t next = 0, publication; next_carried(world, message, &next, &publication);) {
-        GQueue *queue = under_way(world->witness, from, to, publication);
-        if (queue->length) copy_at(world->witness, queue->head->data)->travelled = duration;
+    Witness *witness = world->witness;
+    if (attempt->lost == attempt->segments) {
+        uint32_t *last = &witness->disturbance;
+        if (message->flags & MESSAGE_CONNECTED)
+            last = pair_table_get(witness->disturbed, hop->from, hop->to, sizeof *last);
+        *last = attempt->disturbance;
+        return;
     }
-}
-
-void witness_dropped(World *world, NodeId from, NodeId to, const Message *message, int reason)
-{
-    const Watched *watched;
-    for (uint32_t next = 0, publication; (watched = next_carried(world, message, &next, &publication));) {
-        Sight *sight = &watched->sights[to];
-        if (is_listed(world->witness, from, to)) copy_end_as(world, from, to, publication, reason);
-        if (!watched->ideal || watched->ideal[to].sender != from) continue;
-        sight->passed -= sight->passed > 0;
-        if (sight->drop) continue;
-        sight->drop = (uint8_t)(reason + 1);
-        sight->sender_down = bit_get(world->up, to);
-        if (reason == DROP_NODE_DOWN)
-            g_hash_table_insert(world->witness->drop_times, sight, g_memdup2(&world->now, sizeof world->now));
+    if (!is_listed(witness, hop->from, hop->to)) return;
+    for (uint32_t next = 0, publication; witness_carried(world, message, &next, &publication);) {
+        GQueue *queue = under_way(witness, hop->from, hop->to, publication);
+        if (queue->length) copy_at(witness, queue->head->data)->travelled = attempt->latency;
     }
 }
 
 void witness_arrived(World *world, NodeId from, NodeId to, const Message *message)
 {
-    if (!bit_get(world->up, to)) return;
     const Watched *watched;
-    for (uint32_t next = 0, publication; (watched = next_carried(world, message, &next, &publication));) {
+    for (uint32_t next = 0, publication; (watched = witness_carried(world, message, &next, &publication));) {
         Sight *sight = &watched->sights[to];
+        if (!bit_get(world->up, to)) {          /* witness_dropped() follows */
+            sight->refused = true;
+            continue;
+        }
         if (sight->time < 0) sight->time = world->now, sight->sender = from;
-        if (is_listed(world->witness, from, to)) copy_end_as(world, from, to, publication, COPY_ARRIVED);
+        sight->flying -= sight->flying > 0;
+        if (message->flags & MESSAGE_ROUTED) sight->routed = true;
+        else sight->handed = true;
+        witness_copy_end(world, &(Hop){ .from = from, .to = to }, publication, COPY_ARRIVED, NODE_NONE);
     }
 }
 
 void witness_delivered(World *world, const PublicationState *publication, NodeId node)
 {
+    Witness *witness = world->witness;
     const Watched *watched = witness_watched(world, (uint32_t)(publication - world->publications));
     if (!watched->sights) return;
-    world->witness->last_delivery = MAX(world->witness->last_delivery, world->now);
+    witness->last_delivery = MAX(witness->last_delivery, world->now);
+    witness->slowest = MAX(witness->slowest, world->now - publication->public.published);
     if (watched->delivered && watched->delivered[node] < 0) watched->delivered[node] = world->now;
+    if (watched->got) bit_set(watched->got, node);
+    Sight *sight = &watched->sights[node];
+    if (sight->time < 0 && !publication->packets) sight->time = world->now, sight->sender = world->sender;
 }
 
 /* ---- going on after the end ---- */
@@ -258,7 +284,7 @@ static bool is_under_way(const World *world)
         const Message *message = &world->bodies.list[i].message;
         if (!world->bodies.list[i].copies) continue;
         uint32_t next = 0, publication;
-        if (next_carried(world, message, &next, &publication)) return true;
+        if (witness_carried(world, message, &next, &publication)) return true;
     }
     return false;
 }
@@ -274,16 +300,39 @@ static bool is_awaited(const World *world)
     return false;
 }
 
+/* True if a copy is in transit to a node that is up and lacks it.  Only the real run knows this. */
+static bool is_coming(const World *world)
+{
+    for (uint32_t i = 0; !world->witness->real && i < world->publication_count; i++) {
+        const Sight *sights = world->publications[i].in_use ? witness_watched(world, i)->sights : NULL;
+        for (NodeId v = 0; sights && v < world->nodes; v++)
+            if (sights[v].flying && sights[v].time < 0 && bit_get(world->up, v)) return true;
+    }
+    return false;
+}
+
+/* Timers get some time to send a copy.  Copies in transit get more, but some protocols never stop sending them. */
+static bool may_deliver(const World *world, SimTime now)
+{
+    const SimTime timers = 2 * SIM_S, copies = 60 * SIM_S;
+    const Witness *witness = world->witness;
+    SimTime quiet = now - MAX(witness->last_delivery, world->end);
+    SimTime slowest = MAX(witness->slowest, witness->real ? witness->real->witness->slowest : 0);
+    if (quiet < timers) return true;
+    return is_under_way(world) && (quiet < copies || quiet / 2 < slowest || is_coming(world));
+}
+
 void witness_run(World *world)
 {
-    const SimTime patience = 2 * SIM_S, longest = 3600 * SIM_S;     /* timers get some time to send a copy, too */
+    const SimTime longest = 3600 * SIM_S;
+    if (!world->witness->real) world->witness->blamables = blamables_new(world);
     world_start_all(world);
     if (world->ipc) ipc_settle(world->ipc);
     world_advance(world, world->end);
-    for (SimTime more = 0; is_awaited(world) && more < MIN(longest, SIM_NEVER - world->end - longest);) {
-        if (!is_under_way(world) && world->end + more >= MAX(world->witness->last_delivery, world->end) + patience)
-            break;
+    for (SimTime more = 0; is_awaited(world) && may_deliver(world, world->end + more);) {
+        if ((world->witness->unfinished = more >= MIN(longest, SIM_NEVER - world->end - longest))) break;
         more += MAX(more / 4, 100 * SIM_MS);
         world_advance(world, world->end + more);
     }
+    if (world->publication_count) (void)witness_watched(world, world->publication_count - 1);
 }

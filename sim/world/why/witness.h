@@ -1,54 +1,80 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* A witness watches the payload messages of one run, and changes nothing. */
+/* A witness watches the payload messages of one run, and changes nothing.  The run is the real one, or a trial: the
+ * same run with fewer disturbances. */
 #pragma once
 #include "world/publications.h"
-#include "world/why/watch.h"
+#include "world/transport/channel.h"
+#include "world/why/blamable.h"
 
 /* What one node has to do with one publication, or with one packet of a coded publication. */
 typedef struct {
     SimTime time;               /* when its first copy arrived; -1: never */
     NodeId sender;              /* who sent that copy */
-    /* The next members are about the hop over which the node gets its first copy in the run without failures. */
-    uint16_t passed;            /* copies that were sent and not dropped */
-    uint8_t drop;               /* the reason for which the first dropped copy was dropped, plus 1; 0: none was */
-    bool sender_down;           /* that copy was dropped while its receiver was up */
+    /* The next members are valid only in the real run. */
+    uint16_t flying;            /* copies that are in transit to the node */
+    bool handed : 1;            /* the protocol of the node got a copy */
+    bool routed : 1;            /* a copy that is routed by key arrived, and did not travel on */
+    bool refused : 1;           /* a copy arrived while the node was down */
 } Sight;
+
+/* The first copy that one section or key dropped on its way to a node which lacked the publication. */
+typedef struct {
+    SimTime since;              /* since when `node` was down or paused; -1: it had not joined */
+    NodeId from;
+    NodeId node;                /* the node that was down, or that dropped the copy; NODE_NONE: it was the link */
+    int cause;
+    uint32_t by;                /* index in Blamables.list; BLAMABLE_NONE: unknown */
+    uint32_t next;              /* index + 1 of the next drop of this node and publication, or 0 */
+} Dropped;
 
 /* The sights of one publication or packet. */
 typedef struct {
     Sight *sights;              /* one for each node; NULL: the publication is not watched */
-    uint32_t twin;              /* index of the publication in the run without failures, or PUBLICATION_NONE */
-    const Sight *ideal;         /* the sights in the run without failures; may be NULL */
-    SimTime *delivered;         /* for each node: time of the first delivery, or -1; NULL for a packet */
+    SimTime *delivered;         /* real run: for each node, time of the first delivery, or -1; NULL for a packet */
+    uint32_t *drops;            /* real run: for each node, index + 1 of its first drop, or 0; NULL: there is none */
+    uint64_t *got;              /* trial: one bit per node, set if it has delivered; NULL for a packet */
 } Watched;
 
 typedef struct Witness {
     const WhyQuestion *question;
+    const World *real;          /* in a trial: the real run, whose sources it takes; else NULL */
     uint32_t nodes;
     GArray *watched;            /* array of Watched, in the order of World.publications; grows on demand */
-    GHashTable *by_origin;      /* maps the origin of a publication to its index + 1 */
+    GHashTable *by_origin;      /* real run: maps the origin of a publication to its index + 1 */
+    uint32_t *twins;            /* trial: for each publication of the real run, its index + 1 here, or 0 */
     uint32_t *created;          /* for each node: number of the publications that its protocol has created */
-    const struct Witness *ideal;        /* the witness of the run without failures; NULL in that run */
-    const World *real;          /* only in the run without failures: the real run, whose sources it takes */
     uint64_t memory;            /* bytes that may still be used */
     bool exhausted;             /* the memory did not suffice */
+    SimTime last_delivery, slowest;     /* `slowest` is the largest latency */
+    bool unfinished;            /* the run was stopped long after its end, while copies were still in transit */
+
     /* Copies are listed if they go to `listed`, or from follows[v] to v.  `follows` may be NULL. */
     NodeId listed;
     const NodeId *follows;
-    SimTime last_delivery;
-    GHashTable *drop_times;     /* maps a Sight whose copy met a node that was down to the time of the drop */
     GArray *copies;             /* array of Listed */
     GHashTable *under_way;      /* maps a hop and a publication to a GQueue of indexes in `copies` */
+
+    /* Only in the real run. */
+    Blamables *blamables;
+    GArray *drops;              /* array of Dropped */
+    uint32_t disturbance;       /* Attempt.disturbance of the last datagram that was lost */
+    GHashTable *disturbed;      /* the same for each pair of nodes with a connection */
 } Witness;
 
 typedef struct { Copy copy; uint32_t publication; } Listed;
 
-Witness *witness_new(const WhyQuestion *question, uint64_t memory);
+Witness *witness_new(const WhyQuestion *question, const World *real, uint64_t memory);
 void witness_free(Witness *witness);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Witness, witness_free)
 
 /* Returns what was seen of a publication; it begins to watch the publication if it is new. */
 const Watched *witness_watched(const World *world, uint32_t publication);
+
+/* Returns what a trial has seen of a publication of the real run; NULL if it has no such publication. */
+const Watched *witness_twin(const Witness *trial, uint32_t publication);
+
+/* Returns the first drop on the way to a node, or the one that follows `after`; NULL after the last. */
+const Dropped *witness_drop(const Witness *witness, const Watched *watched, NodeId node, const Dropped *after);
 
 /* Runs a world that is set up.  While members still wait for a publication that is under way, goes on after the end. */
 void witness_run(World *world);
@@ -56,8 +82,18 @@ void witness_run(World *world);
 /* The world calls these functions if World.witness is not NULL. */
 void witness_sources(World *world);             /* call it before random sources are drawn */
 void witness_sent(World *world, NodeId from, NodeId to, const Message *message);
-void witness_travels(World *world, NodeId from, NodeId to, const Message *message, SimTime duration);
+void witness_attempt(World *world, const Hop *hop, const Message *message, const Attempt *attempt);
 /* `reason` is a DropReason, or CAUSE_NEVER_SENT for a copy that its sender takes back. */
 void witness_dropped(World *world, NodeId from, NodeId to, const Message *message, int reason);
+void witness_paused(World *world, NodeId from, NodeId to, const Message *message);      /* it waits at a paused node */
 void witness_arrived(World *world, NodeId from, NodeId to, const Message *message);
 void witness_delivered(World *world, const PublicationState *publication, NodeId node);
+
+/* ---- for drops.c ---- */
+
+/* Returns the next watched publication whose payload a message carries, and sets *publication to its index; NULL after
+ * the last.  *next is 0 before the first call. */
+Watched *witness_carried(const World *world, const Message *message, uint32_t *next, uint32_t *publication);
+
+/* Ends a copy in the list, if it is listed.  `node` is for Copy.node. */
+void witness_copy_end(World *world, const Hop *hop, uint32_t publication, int end, NodeId node);

@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Counts the misses of a run by cause, by disturbance, and by node or link. */
+#include <string.h>
+
+#include "report/question/why_blame.h"
+
+typedef struct { Culprit culprit; uint32_t publication; NodeId node; } Charged;       /* with one of its misses */
+
+typedef struct {
+    GHashTable *charged;        /* a set of Charged */
+    GHashTable *pairs;          /* a set of Pair: which nodes miss something because of which culprit */
+    const Charged **last;       /* for each node: the culprit of its last miss */
+} Tally;
+
+typedef struct { const Charged *charged; uintptr_t node; } Pair;
+
+static guint culprit_hash(gconstpointer key)
+{
+    const Culprit *c = key;
+    return (guint)random_hash(((uint64_t)c->node << 32 | c->other) + (uint64_t)c->cause);
+}
+
+static gboolean culprit_equal(gconstpointer a, gconstpointer b)
+{
+    const Culprit *x = a, *y = b;
+    return x->cause == y->cause && x->node == y->node && x->other == y->other;
+}
+
+static guint pair_hash(gconstpointer key)
+{
+    return (guint)random_hash((uintptr_t)((const Pair *)key)->charged ^ (uint64_t)((const Pair *)key)->node << 32);
+}
+
+static gboolean pair_equal(gconstpointer a, gconstpointer b) { return memcmp(a, b, sizeof(Pair)) == 0; }
+
+/* Returns who is to blame; the node is NODE_NONE if nobody is. */
+static Culprit culprit_of(const Blame *blame)
+{
+    if (blame->node != NODE_NONE || blame->from == NODE_NONE)
+        return (Culprit){ .cause = blame->cause, .node = blame->node, .other = NODE_NONE };
+    return (Culprit){ .cause = blame->cause, .node = MIN(blame->from, blame->to),
+                      .other = MAX(blame->from, blame->to) };
+}
+
+/* Returns true if the pair is new. */
+static bool pair_add(Tally *tally, const Charged *charged, NodeId node)
+{
+    Pair pair = { charged, node };
+    return !g_hash_table_contains(tally->pairs, &pair) && g_hash_table_add(tally->pairs, g_memdup2(&pair, sizeof pair));
+}
+
+static void tally_add(Tally *tally, const Blame *blame, uint32_t publication, NodeId node)
+{
+    Charged wanted = { culprit_of(blame), publication, node }, *charged = (Charged *)tally->last[node];
+    if (!charged || !culprit_equal(charged, &wanted)) {
+        charged = g_hash_table_lookup(tally->charged, &wanted);
+        if (!charged) g_hash_table_add(tally->charged, charged = g_memdup2(&wanted, sizeof wanted));
+        /* Most nodes have only one culprit, and need no pair. */
+        if (tally->last[node]) (void)pair_add(tally, tally->last[node], node);
+        charged->culprit.nodes += !tally->last[node] || pair_add(tally, charged, node);
+        tally->last[node] = charged;
+    }
+    charged->culprit.missed++;
+    if (charged->node == charged->culprit.node) charged->publication = publication, charged->node = node;
+}
+
+static gint by_misses(gconstpointer a, gconstpointer b)
+{
+    const Culprit *x = a, *y = b;
+    if (x->missed != y->missed) return x->missed > y->missed ? -1 : 1;
+    if (x->node != y->node) return x->node < y->node ? -1 : 1;
+    return x->other != y->other ? (x->other < y->other ? -1 : 1) : x->cause - y->cause;
+}
+
+static void blame_count(Why *why, const Blame *blame)
+{
+    why->missed++;
+    why->causes[blame->cause]++;
+    if (blame->suspect == SUSPECT_NONE) {
+        why->own[blame->cause]++;
+        return;
+    }
+    Suspect *suspect = why_suspect(why, blame->suspect);
+    suspect->missed++;
+    suspect->indirect += blame->node == NODE_NONE && blame->from == NODE_NONE;
+}
+
+static void count_one(Judge *judge, Why *why, Tally *tally, uint32_t index)
+{
+    bool each = why->blames && !why->publications;
+    why->publications++;
+    for (NodeId v = 0; v < why->nodes; v++) {
+        StoryKind kind = judge_kind(judge->world, index, v);
+        why->expected += kind == STORY_MISSED || kind == STORY_REACHED;
+        if (each) {
+            const WhyTrial *trial = lab_reference(judge->lab, index, v);
+            why->blames[v].cause = CAUSES;
+            why->parents[v] = trial ? witness_twin(trial->witness, index)->sights[v].sender : NODE_NONE;
+        }
+        if (kind != STORY_MISSED) continue;
+        uint32_t about;
+        Blame blame = judge_blame(judge, index, v, &about);
+        if (each) why->blames[v] = blame;
+        blame_count(why, &blame);
+        tally_add(tally, &blame, index, v);
+    }
+}
+
+void judge_count(Judge *judge, Why *why, uint32_t *publication, NodeId *node)
+{
+    const World *world = judge->world;
+    g_autoptr(GHashTable) charged = g_hash_table_new_full(culprit_hash, culprit_equal, g_free, NULL);
+    g_autoptr(GHashTable) pairs = g_hash_table_new_full(pair_hash, pair_equal, g_free, NULL);
+    g_autofree const Charged **last = g_new0(const Charged *, world->nodes);
+    Tally tally = { charged, pairs, last };
+    judge_find_own(judge);
+    for (uint32_t i = 0; i < world->publication_count; i++)
+        if (lab_is_asked(judge->lab, i)) count_one(judge, why, &tally, i);
+    g_autoptr(GList) sorted = g_list_sort(g_hash_table_get_keys(charged), by_misses);
+    for (const GList *item = sorted; item; item = item->next) {
+        const Charged *one = item->data;
+        if (item == sorted) *publication = one->publication, *node = one->node;
+        if (one->culprit.node != NODE_NONE) g_array_append_val(why->culprits, one->culprit);
+    }
+}

@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/why/blamable.h"
+
+#include "world/availability.h"
+#include "world/transport/disturbance.h"
+#include "world/transport/pause.h"
+
+uint32_t blamable_find(const Blamables *all, const char *name)
+{
+    return GPOINTER_TO_UINT(g_hash_table_lookup(all->by_name, name)) - 1;
+}
+
+uint32_t blamable_get(Blamables *all, const char *name, int cause)
+{
+    uint32_t found = blamable_find(all, name);
+    if (found != BLAMABLE_NONE) return found;
+    Blamable added = { g_strdup(name), cause, 0 };
+    g_array_append_val(all->list, added);
+    g_hash_table_insert(all->by_name, added.name, GUINT_TO_POINTER(all->list->len));
+    return all->list->len - 1;
+}
+
+uint32_t blamable_of_failure(Blamables *all, const char *failure)
+{
+    g_autofree char *name = g_strconcat("failure.", failure, NULL);
+    uint32_t found = blamable_find(all, name);
+    return found != BLAMABLE_NONE ? found : blamable_get(all, BLAMABLE_JOIN, DROP_NODE_DOWN);
+}
+
+/* ---- downtimes ---- */
+
+/* The begin or end of a downtime. */
+typedef struct { Downtime at; bool up, ends_other; } Edge;
+
+static gint by_place(gconstpointer x, gconstpointer y)
+{
+    const Downtime *one = x, *other = y;
+    if (one->a != other->a) return one->a < other->a ? -1 : 1;
+    return (one->b > other->b) - (one->b < other->b);
+}
+
+/* `edges` is sorted by time.  A repair ends the oldest open downtime of its section, or of any section. */
+static void downtimes_fill(GArray *downtimes, GArray *edges)
+{
+    g_array_sort(edges, by_place);              /* keeps the order of equal items */
+    for (guint i = 0, open = 0; i < edges->len; i++) {
+        const Edge *edge = &g_array_index(edges, Edge, i);
+        if (i && by_place(edge, edge - 1)) open = downtimes->len;
+        if (!edge->up) g_array_append_val(downtimes, edge->at);
+        while (open < downtimes->len && g_array_index(downtimes, Downtime, open).end != SIM_NEVER) open++;
+        for (guint k = open; edge->up && k < downtimes->len; k++) {
+            Downtime *downtime = &g_array_index(downtimes, Downtime, k);
+            if (downtime->end != SIM_NEVER || (downtime->by != edge->at.by && !edge->ends_other)) continue;
+            downtime->end = edge->at.begin;
+            break;
+        }
+    }
+}
+
+const Downtime *downtime_next(const Blamables *all, const Downtime *after, NodeId a, NodeId b, SimTime from,
+                              SimTime until)
+{
+    const Downtime *list = (const Downtime *)(void *)all->downtimes->data, wanted = { .a = a, .b = b };
+    guint low = after ? (guint)(after - list) + 1 : 0, high = after ? low : all->downtimes->len;
+    while (low < high) {
+        guint middle = low + (high - low) / 2;
+        if (by_place(&list[middle], &wanted) < 0) low = middle + 1;
+        else high = middle;
+    }
+    for (; low < all->downtimes->len && !by_place(&list[low], &wanted) && list[low].begin <= until; low++)
+        if (list[low].end > from) return &list[low];
+    return NULL;
+}
+
+const Downtime *downtime_last_pause(const World *world, const Blamables *all, NodeId node, SimTime time)
+{
+    time = MIN(time, world->end);
+    for (const Downtime *pause = NULL; (pause = downtime_next(all, pause, node, node, world->end, time));)
+        if (up_during(world, node, pause->begin, time)) return pause;
+    return NULL;
+}
+
+/* ---- the plan of the failures ---- */
+
+static int cause_of(const World *world, const Change *change)
+{
+    if (change->type == CHANGE_NODE) return DROP_NODE_DOWN;
+    if (change->type == CHANGE_LINK) return DROP_LINK_CUT;
+    if (change->type == CHANGE_PARTITION) return DROP_PARTITION;
+    if (change->type != CHANGE_DISTURBANCE) return CAUSE_OTHER;
+    const Disturbance *what = &g_array_index(world->disturbances->list, ActiveDisturbance, change->index).what;
+    if (g_strcmp0(what->kind, PAUSE_KIND) == 0) return CAUSE_PAUSE;
+    return what->withheld > 0 ? DROP_WITHHELD : what->loss ? DROP_LOSS : CAUSE_OTHER;
+}
+
+static void owner_set(GArray *owners, uint32_t index, uint32_t by)
+{
+    g_array_set_size(owners, MAX(owners->len, index + 1));
+    g_array_index(owners, uint32_t, index) = by;
+}
+
+static void pauses_read(const World *world, const Change *change, uint32_t by, GArray *edges)
+{
+    const uint64_t *nodes = g_array_index(world->disturbances->list, ActiveDisturbance, change->index).nodes;
+    for (NodeId v = 0; nodes && v < world->nodes; v++) {
+        Edge edge = { { v, v, change->time, SIM_NEVER, by }, change->up, false };
+        if (bit_get(nodes, v)) g_array_append_val(edges, edge);
+    }
+}
+
+static void change_read(Blamables *all, const World *world, const Change *change, GArray *edges)
+{
+    uint32_t by = blamable_of_failure(all, change->failure);
+    if (blamable_at(all, by)->cause == CAUSE_OTHER) blamable_at(all, by)->cause = cause_of(world, change);
+    if (change->type == CHANGE_PARTITION) owner_set(all->of_partitions, change->index, by);
+    if (change->type == CHANGE_DISTURBANCE) owner_set(all->of_disturbances, change->index, by);
+    if (cause_of(world, change) == CAUSE_PAUSE) pauses_read(world, change, by, edges);
+    if (change->type != CHANGE_NODE && change->type != CHANGE_LINK) return;
+    Edge edge = { { MIN(change->node, change->other), MAX(change->node, change->other), change->time, SIM_NEVER, by },
+                  change->up, change->ends_other };
+    g_array_append_val(edges, edge);
+}
+
+static void blamable_clear(gpointer blamable) { g_free(((Blamable *)blamable)->name); }
+
+Blamables *blamables_new(const World *world)
+{
+    Blamables *all = g_new(Blamables, 1);
+    *all = (Blamables){ g_array_new(FALSE, FALSE, sizeof(Blamable)), g_hash_table_new(g_str_hash, g_str_equal),
+                        g_array_new(FALSE, FALSE, sizeof(Downtime)), g_array_new(FALSE, TRUE, sizeof(uint32_t)),
+                        g_array_new(FALSE, TRUE, sizeof(uint32_t)) };
+    g_array_set_clear_func(all->list, blamable_clear);
+    for (guint i = 0; i < world->scenario->failures->len; i++) {
+        g_autofree char *name = g_strconcat("failure.", ((Part *)world->scenario->failures->pdata[i])->name, NULL);
+        (void)blamable_get(all, name, CAUSE_OTHER);
+    }
+    g_autoptr(GArray) edges = g_array_new(FALSE, FALSE, sizeof(Edge));
+    for (guint i = 0; i < world->result->events->len; i++) {
+        const EventRow *row = &g_array_index(world->result->events, EventRow, i);
+        Change absence = { .time = -1, .node = row->node, .other = NODE_NONE, .type = CHANGE_NODE,
+                           .failure = row->failure };
+        if (g_str_equal(row->kind, "absent")) change_read(all, world, &absence, edges);
+    }
+    for (guint i = 0; i < world->changes->list->len; i++)
+        change_read(all, world, &g_array_index(world->changes->list, Change, i), edges);
+    downtimes_fill(all->downtimes, edges);
+    return all;
+}
+
+void blamables_free(Blamables *all)
+{
+    g_array_unref(all->list);
+    g_hash_table_unref(all->by_name);
+    g_array_unref(all->downtimes);
+    g_array_unref(all->of_partitions);
+    g_array_unref(all->of_disturbances);
+    g_free(all);
+}

@@ -1,0 +1,167 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Finds the section or key that has dropped a copy, and remembers the drop at the node that did not get it. */
+#include "core/memory.h"
+#include "protocol/dropped.h"
+#include "protocol/fail.h"
+#include "world/transport/cut.h"
+#include "world/transport/flap.h"
+#include "world/transport/pair_table.h"
+#include "world/why/witness.h"
+
+const Dropped *witness_drop(const Witness *witness, const Watched *watched, NodeId node, const Dropped *after)
+{
+    uint32_t number = after ? after->next : watched->drops ? watched->drops[node] : 0;
+    return number ? &g_array_index(witness->drops, Dropped, number - 1) : NULL;
+}
+
+static void remember(Witness *witness, Watched *watched, NodeId to, const Dropped *drop)
+{
+    if (watched->sights[to].handed) return;
+    if (!watched->drops) watched->drops = big_new(witness->nodes, sizeof *watched->drops);
+    uint32_t *end = &watched->drops[to];
+    for (Dropped *other; *end; end = &other->next) {
+        other = &g_array_index(witness->drops, Dropped, *end - 1);
+        if (other->by == drop->by && other->cause == drop->cause) return;
+    }
+    witness->exhausted |= witness->memory < sizeof *drop || witness->drops->len == UINT32_MAX - 1;
+    if (witness->exhausted) return;
+    witness->memory -= sizeof *drop;
+    *end = witness->drops->len + 1;
+    g_array_append_vals(witness->drops, drop, 1);
+}
+
+/* A message that is being dropped. */
+typedef struct { World *world; Hop hop; const Message *message; int cause; } Falling;
+
+static void charge(const Falling *falling, uint32_t by, NodeId node, SimTime since)
+{
+    Witness *witness = falling->world->witness;
+    Dropped drop = { since, falling->hop.from, node, falling->cause, by, 0 };
+    Blamable *blamable = by == BLAMABLE_NONE ? NULL : blamable_at(witness->blamables, by);
+    if (blamable) blamable->drops++;
+    if (blamable && blamable->cause == CAUSE_OTHER) blamable->cause = falling->cause;
+    Watched *watched;
+    for (uint32_t next = 0, index; (watched = witness_carried(falling->world, falling->message, &next, &index));)
+        remember(witness, watched, falling->hop.to, &drop);
+}
+
+static void charge_key(const Falling *falling, const char *name, NodeId node)
+{
+    charge(falling, blamable_get(falling->world->witness->blamables, name, falling->cause), node, 0);
+}
+
+/* A connection can give up a copy after its receiver is back.  Then earlier downtimes count, too. */
+static void charge_down(const Falling *falling)
+{
+    const World *world = falling->world;
+    const NodeId ends[] = { falling->hop.to, falling->hop.from };
+    bool now = !bit_get(world->up, ends[0]) || !bit_get(world->up, ends[1]);
+    SimTime until = MIN(world->now, world->end);
+    SimTime from = now ? until : until - world->scenario->network.connection_timeout;
+    for (size_t i = 0; i < G_N_ELEMENTS(ends); i++)
+        for (const Downtime *down = NULL;
+             (down = downtime_next(world->witness->blamables, down, ends[i], NODE_NONE, from - 1, until));)
+            charge(falling, down->by, ends[i], down->begin);
+}
+
+static void charge_cut(const Falling *falling)
+{
+    const World *world = falling->world;
+    Blamables *all = world->witness->blamables;
+    NodeId a = MIN(falling->hop.from, falling->hop.to), b = MAX(falling->hop.from, falling->hop.to);
+    for (const Downtime *cut = NULL; (cut = downtime_next(all, cut, a, b, world->now - 1, world->now));)
+        charge(falling, cut->by, NODE_NONE, 0);
+    const char *flapping = world->flaps ? flap_failure(world, a, b) : NULL;
+    if (flapping) charge(falling, blamable_of_failure(all, flapping), NODE_NONE, 0);
+}
+
+static void charge_partition(const Falling *falling)
+{
+    const World *world = falling->world;
+    const GArray *owners = world->witness->blamables->of_partitions;
+    for (guint i = 0; i < owners->len; i++)
+        if (partition_holds(&g_array_index(world->partitions, Partition, i), falling->hop.from, falling->hop.to))
+            charge(falling, g_array_index(owners, uint32_t, i), NODE_NONE, 0);
+}
+
+static void charge_attempt(const Falling *falling)
+{
+    const Witness *witness = falling->world->witness;
+    const uint32_t *number = falling->message->flags & MESSAGE_CONNECTED
+                           ? pair_table_find(witness->disturbed, falling->hop.from, falling->hop.to)
+                           : &witness->disturbance;
+    NodeId node = falling->cause == DROP_WITHHELD ? falling->hop.from : NODE_NONE;
+    if (!number || !*number) charge_key(falling, BLAMABLE_LOSS, node);
+    else charge(falling, g_array_index(witness->blamables->of_disturbances, uint32_t, *number - 1), node, 0);
+}
+
+/* If a connection has both limits, both are charged, and the trials decide. */
+static void charge_queue(const Falling *falling)
+{
+    const Scenario *scenario = falling->world->scenario;
+    if (scenario->network.queue != UINT64_MAX) charge_key(falling, "network.queue", NODE_NONE);
+    if (falling->world->hosts && scenario->protocol_settings.queue != PARAM_NO_COUNT)
+        charge_key(falling, "protocol.over-queue", NODE_NONE);
+}
+
+static void copies_end(const Falling *falling, NodeId node)
+{
+    World *world = falling->world;
+    Watched *watched;
+    for (uint32_t next = 0, index; (watched = witness_carried(world, falling->message, &next, &index));) {
+        watched->sights[falling->hop.to].flying -= watched->sights[falling->hop.to].flying > 0;
+        witness_copy_end(world, &falling->hop, index, falling->cause, node);
+    }
+}
+
+void witness_dropped(World *world, NodeId from, NodeId to, const Message *message, int reason)
+{
+    Falling falling = { world, { .from = from, .to = to }, message, reason };
+    bool at_node = reason == DROP_NODE_DOWN || reason == DROP_WITHHELD;
+    copies_end(&falling, !at_node ? NODE_NONE : reason == DROP_NODE_DOWN && !bit_get(world->up, to) ? to : from);
+    if (world->witness->real) return;
+    switch (reason) {
+    case DROP_NODE_DOWN: charge_down(&falling); break;
+    case DROP_LINK_CUT: charge_cut(&falling); break;
+    case DROP_PARTITION: charge_partition(&falling); break;
+    case DROP_LOSS: case DROP_WITHHELD: charge_attempt(&falling); break;
+    case DROP_QUEUE_FULL: charge_queue(&falling); break;
+    case CAUSE_NEVER_SENT: break;
+    default: charge(&falling, BLAMABLE_NONE, NODE_NONE, 0);
+    }
+}
+
+/* A copy that waits until the run ends counts as dropped.  The others arrive when the pause ends. */
+void witness_paused(World *world, NodeId from, NodeId to, const Message *message)
+{
+    const Witness *real = world->witness->real ? NULL : world->witness;
+    const Downtime *pause = real ? downtime_last_pause(world, real->blamables, to, world->now) : NULL;
+    Falling falling = { world, { .from = from, .to = to }, message, CAUSE_PAUSE };
+    if (pause) copies_end(&falling, to), charge(&falling, pause->by, to, pause->begin);
+}
+
+/* A copy that the receiver discards does not count as arrived, unless the node has the publication. */
+static void arrival_forget(World *world, NodeId node, const Message *message)
+{
+    Watched *watched;
+    for (uint32_t next = 0, index; (watched = witness_carried(world, message, &next, &index));)
+        if (!publication_is_known(world, index, node) && (!watched->delivered || watched->delivered[node] < 0))
+            watched->sights[node] = (Sight){ .time = -1, .sender = NODE_NONE, .flying = watched->sights[node].flying };
+}
+
+void node_report_drop(Node *self, NodeId to, const Message *message, DroppedBy by, const char *key)
+{
+    World *world = self->world;
+    if (to >= world->nodes || !key) {
+        node_fail(self, "node_report_drop() needs a node from 0 to %u, and the name of a key", world->nodes - 1);
+        return;
+    }
+    if (!world->witness) return;
+    NodeId from = to == self->id && world->sender != NODE_NONE ? world->sender : self->id;
+    Falling falling = { world, { .from = from, .to = to }, message,
+                        by == DROPPED_BY_SEND_QUEUE ? DROP_QUEUE_FULL : CAUSE_LIMIT };
+    if (to == self->id) arrival_forget(world, to, message);
+    else witness_sent(world, from, to, message), copies_end(&falling, self->id);
+    g_autofree char *name = g_strconcat("protocol.", key, NULL);
+    if (!world->witness->real) charge_key(&falling, name, self->id);
+}

@@ -1,0 +1,150 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`banyan why` blames only what did harm.  The right answers come from runs without the disturbance, or by hand."""
+from lab import ask, check, end, equal, run, says, text, write
+
+VARYING = "latency = uniform(10 ms, 100 ms)\n"
+
+
+def scenario(network, overlay, protocol, workload, more=""):
+    return write("s.ini", f"[scenario]\nreplications = 1\n[network]\n{network}\n[overlay]\nkind = {overlay}\n"
+                 f"[protocol]\nkind = {protocol}\n[workload news]\nkind = publish\n{workload}\n{more}")
+
+
+def failure(name, kind, keys):
+    return f"[failure {name}]\nkind = {kind}\n{keys}\n"
+
+
+def misses(file, *settings):
+    rows = run(file, *(f"--set={setting}" for setting in settings))
+    return rows("SELECT denominator - numerator FROM metric WHERE name = 'delivery_ratio'")[0][0]
+
+
+def table(answer):
+    return {d["name"]: (d["missed"], d["without"], d["alone"]) for d in answer["disturbances"]}
+
+
+def culprits(answer):
+    return [(c["cause"], c.get("node", c.get("link")), c["missed"]) for c in answer["culprits"]]
+
+
+# ---- harmless disturbances ----
+
+file = scenario(VARYING + "loss = 10 %", "random-regular\nnodes = 200\ndegree = 8", "flood", "publications = 20",
+                failure("crashes", "crash", "fraction = 10 %\nspare = source") +
+                failure("split", "partition", "fraction = 20 %"))
+got, real = ask("why", file), misses(file)
+equal(got["causes"], {"partition": real}, "a mesh survives loss and crashes, but not a partition")
+equal(table(got)["failure.split"][:2], (real, misses(file, "failure.split.at=1000s")), "the run without the partition")
+equal(table(got)["network.loss"][:2], (0, misses(file, "network.loss=0")), "the run without loss")
+equal(got["runs"], 8, "three disturbances need eight runs")
+check("where" not in text("why", file), "no link is named for a partition")
+
+REPAIRED = "tree\nrepair = grandparent", "publications = 100\nstart = 60 s\ninterval = 100 ms"
+file = scenario(VARYING + "loss = 1 %", "kary-tree\nnodes = 200\narity = 3", *REPAIRED,
+                failure("crashes", "crash", "fraction = 20 %\nat = 1 s\nspare = source"))
+equal((ask("why", file)["causes"], misses(file, "network.loss=0")), ({"loss": misses(file)}, 0),
+      "crashes that were repaired are not blamed for loss")
+
+file = scenario("latency = 10 ms", "kary-tree\nnodes = 40\narity = 3", *REPAIRED,
+                failure("old", "crash", "nodes = 1\nat = 1 s") +
+                failure("cut", "link-cut", "links = 4-13\nat = 62 s\nuntil = 64 s"))
+got = ask("why", file)
+equal((table(got), culprits(got)), ({"failure.cut": (20, 0, 20), "failure.old": (0, 20, 0)},
+                                    [("link_cut", [4, 13], 20)]), "nor for a cut of 2 s, in which 20 are published")
+equal(table(ask("why", file, "--publication", 25)), {"failure.cut": (1, 0, 1), "failure.old": (0, 1, 0)},
+      "the table counts only the publications of the question")
+says(0, "20 [failure cut] 0 20 0 [failure old] 20 0 Without any of them, 0 are missing.", "the table", "why", file)
+
+file = scenario("latency = 10 ms", "kary-tree\nnodes = 40\narity = 3", REPAIRED[0], "publications = 1\nstart = 60 s",
+                failure("old", "crash", "nodes = 1\nat = 1 s") +
+                failure("cut", "link-cut", "links = 4-13\nat = 59.9 s\nuntil = 60.5 s"))
+run(file)
+text("report", "out")
+with open("out/report.html", encoding="utf-8") as page:
+    html = page.read()
+check("13 was cut" in html and "node 1 was down" not in html, "the report page gives the same reason")
+
+# ---- disturbances that need each other, or stand in for each other ----
+
+RING = "latency = 10 ms", "ring\nnodes = 10", "flood", "publications = 1"
+file = scenario(*RING, "".join(failure(f"c{n}", "crash", f"nodes = {n}") for n in (2, 8)))
+equal({d[1:] for d in table(ask("why", file)).values()}, {(0, 0)}, "two crashes cut a ring, and one does not")
+equal(ask("why", file)["causes"], {"node_down": 5}, "nodes 3 to 7 are charged to them")
+got = ask("why", scenario(*RING, "".join(failure(f"c{n}", "crash", f"nodes = {n}") for n in (1, 2, 8, 9))))
+equal((got["causes"], {c["node"] for c in got["culprits"]}), ({"node_down": 5}, {1, 9}),
+      "with two crashes on each side, none matters alone, and the first on each side is charged")
+file = scenario("latency = 10 ms", "star\nnodes = 61", "flood", "publications = 1",
+                "".join(failure(f"c{n}", "link-cut", f"links = 0-{n}") for n in range(1, 56)))
+got = ask("why", file)
+equal((got["causes"], sum(d["without"] is None for d in got["disturbances"])), ({"link_cut": 55}, 8),
+      "of 55 disturbances, the last are tried together")
+says(0, "8 were not tried alone", "and the answer says so", "why", file)
+
+# ---- misses of the protocol itself ----
+
+file = scenario(VARYING, "complete\nnodes = 100", "gossip\nfanout = 3", "publications = 20",
+                failure("split", "partition", "fraction = 20 %\nat = 0 s\nuntil = 5 s"))
+got = ask("why", file)
+equal(got["undisturbed"], misses(file, "failure.split.at=1000s", "failure.split.until=1001s"), "gossip misses nodes")
+check(0 < got["causes"]["never_sent"] <= got["undisturbed"], "and at most so many are charged to it", got["causes"])
+parts = [ask("why", file, "--publication", p)["causes"] for p in range(20)]
+equal({cause: sum(part.get(cause, 0) for part in parts) for cause in got["causes"]}, got["causes"],
+      "the answers for single publications add up to the whole answer")
+
+# ---- capacities ----
+
+file = scenario("latency = 1 ms\nupload = 1 Gbit/s", "chain\nnodes = 2", "gossipsub\npreset = go\nover = connection",
+                "publications = 100\ninterval = 0 s\nstart = 5 s")
+real = misses(file)
+equal(table(ask("why", file)), {"protocol.send-queue": (real, misses(file, "protocol.send-queue=1000"), real)},
+      "a full send queue")
+says(0, "the send queue of node 0 was full", "and its node", "why", file)
+for key, network, protocol in (("network.queue", "queue = 5 kB", "flood"),
+                               ("protocol.over-queue", "", "flood\nover = connection\nover-queue = 3")):
+    file = scenario(f"latency = 1 ms\nupload = 1 Mbit/s\n{network}", "chain\nnodes = 2", protocol,
+                    "publications = 50\ninterval = 0 s\nsize = 1 kB")
+    got, real = ask("why", file), misses(file)
+    equal((got["causes"], table(got)), ({"queue_full": real}, {key: (real, 0, real)}), key)
+for network in "", "upload = 50 kbit/s":
+    file = scenario(f"latency = 1 ms\n{network}", "chain\nnodes = 2", "mesh-pull",
+                    "publications = 1\nsize = 12 kB\npackets = 121")
+    file = write("s.ini", open(file, encoding="utf-8").read().replace("[network]", "drain = 60 s\n[network]"))
+    got = ask("why", file)
+    equal((got["causes"], table(got)), ({"limit": 1}, {"protocol.availability": (1, 0, 1)}),
+          f"121 pieces do not fit into a store of 120; {network or 'no limit of bandwidth'}")
+says(0, "[protocol] availability was too small", "the story names the key", "why", file)
+file = scenario("latency = 10 ms", "chain\nnodes = 4", "mesh-pull", "publications = 3",
+                failure("c", "crash", "nodes = 2"))
+equal(list(table(ask("why", file))), ["failure.c"], "a store that is large enough is not listed")
+
+# ---- pauses: node n of this chain is reached after n * 100 ms ----
+
+CHAIN = "latency = 100 ms", "chain\nnodes = 10", "flood", "publications = 1\nstart = 1 s"
+got = ask("why", scenario(*CHAIN, failure("short", "pause", "nodes = 2\nat = 0 s\nuntil = 3 s") +
+                          failure("long", "pause", "nodes = 6\nat = 1 s")))
+equal((table(got), culprits(got)), ({"failure.long": (4, 0, 4), "failure.short": (0, 4, 0)}, [("pause", 6, 4)]),
+      "a pause that does not end is blamed, and one that ends is not")
+says(0, "but node 6 was paused from 1 s. copy from 5: node 6 was paused", "its story", "why", "s.ini", "--node", 6)
+equal(culprits(ask("why", scenario(*CHAIN, failure("p", "pause", "nodes = 0\nat = 0 s")))), [("pause", 0, 9)],
+      "a paused source")
+
+# ---- copies that arrive ----
+
+write("p.py", """import banyan
+class Slow(banyan.Protocol):
+    def publish(self, p):
+        for n in self.neighbors:
+            self.send(n, p)
+    def receive(self, sender, p):
+        self.after(0.1, self.deliver, p)
+class Deaf(Slow):
+    def receive(self, sender, p):
+        pass
+""")
+STAR = "latency = 10 ms", "star\nnodes = 4"
+for kind, cause in ("crash", "node_down"), ("pause", "pause"):
+    file = scenario(*STAR, "slow", "publications = 1\nstart = 0 s", failure("one", kind, "nodes = 1\nat = 50 ms"))
+    equal(culprits(ask("why", file, "--plugin", "p.py")), [(cause, 1, 1)], f"a {kind} between arrival and delivery")
+file = scenario(*STAR, "deaf", "publications = 1")
+equal(ask("why", file, "--plugin", "p.py")["causes"], {"not_delivered": 3}, "copies that are never delivered")
+end()
