@@ -85,6 +85,9 @@ static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError *
     const char *json = samples_point(samples, choice_point(samples, subject));
     for (uint32_t p = 0; !point && p < plan->point_count; p++)
         if (strcmp(plan->points[p].json, json) == 0) sensitivity->point = p;
+    for (guint i = 1; named && !metric && !sensitivity->next && i < chosen->len; i++)
+        if (g_array_index(chosen, guint, i) != (guint)reached)
+            sensitivity->next = g_strdup(samples_metric(samples, g_array_index(chosen, guint, i)));
     sensitivity->metrics = g_strdupv((char *[]){ (char *)samples_metric(samples, first),
                                                  reached < 0 || (guint)reached == first ? NULL : REACHED, NULL });
     return true;

@@ -8,6 +8,7 @@
 #include "report/figure/font.h"
 #include "report/figure/plot_private.h"
 #include "report/figure/plot_gnuplot.h"
+#include "report/question/sensitivity_picture.h"
 #include "report/table.h"
 
 /* Returns the image formats of a figure.  If one is unknown, returns NULL and sets *error. */
@@ -109,6 +110,7 @@ bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GE
     if (order->animate) plot_choice_add(requests, "film", plot_film, "", "");
     else plot_choice_asked(requests, samples);
     if (!order->animate) plot_choice_tune(requests, samples);
+    if (!order->animate) plot_choice_sensitivity(requests, samples);
     if (!requests->len && !samples->error) plot_choice_default(requests, samples);
     if (samples->error) return g_propagate_error(error, g_steal_pointer(&samples->error)), false;
     GError *failures = NULL;

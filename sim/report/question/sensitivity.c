@@ -286,5 +286,6 @@ void sensitivity_clear(Sensitivity *sensitivity)
     g_clear_pointer(&sensitivity->failed, g_ptr_array_unref);
     g_clear_pointer(&sensitivity->variations, variations_free);
     g_strfreev(sensitivity->metrics);
+    g_free(sensitivity->next);
     g_free(sensitivity->present);
 }

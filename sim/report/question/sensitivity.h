@@ -38,6 +38,7 @@ typedef struct {
     const Plan *plan;
     uint32_t point;
     char **metrics;             /* the metric of the answer; then delivery_ratio, if that is another one */
+    char *next;                 /* the next metric of the answer, which is not watched; or NULL */
     Variations *variations;
 
     /* sensitivity_search() sets these members. */

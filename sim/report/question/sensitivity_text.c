@@ -188,6 +188,10 @@ static char *footer(const Sensitivity *sensitivity, guint rows)
         g_string_append_printf(text, "  %u more may matter, but only %d are tested with new seeds; --format json names "
                                "all.", more, SENSITIVITY_TESTED);
     add_failed(text, sensitivity->failed);
+    if (sensitivity->next && !sensitivity->ranked) {
+        g_autofree char *quoted = layout_shell(sensitivity->next), *clean = table_clean(quoted);
+        g_string_append_printf(text, "  Ask next with --metric" NO_BREAK "%s.", clean);
+    }
     return g_string_free(text, FALSE);
 }
 

@@ -1,0 +1,128 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`banyan sensitivity` on scenarios whose deciding keys are known."""
+import json
+import math
+import os
+import sqlite3
+import subprocess
+import sys
+
+from lab import NETWORK, SLOW, ask, banyan, check, end, equal, query, says, text, write
+
+HERE = sys.path[0]
+NEWS = "[workload news]\nkind = publish\npublications = 1\n"
+
+
+def keys(answer):
+    return [found["key"] for found in answer["keys"]]
+
+
+def effect(answer, key):
+    return next((found for found in answer["keys"] if found["key"] == key), {})
+
+
+def members(found, *names):
+    return tuple(found.get(name) for name in names)
+
+
+def read(path):
+    with open(path, encoding="utf-8") as file:
+        return file.read()
+
+
+# ---- defaults that decide ----
+
+# Linux, which restarts slow start after an idle time, needs 1,293 ms here.
+idle = write("idle.ini", NETWORK + "upload = 50 Mbit/s\ndownload = 50 Mbit/s\n[overlay]\nkind = kary-tree\narity = 2\n"
+             "nodes = 15\n[protocol]\nkind = flood\nover = connection\n[workload blocks]\nkind = publish\n"
+             "publications = 8\ninterval = 4 s\nsize = 200 kB\n")
+answer = ask("sensitivity", idle, "-o", "idle")
+found = effect(answer, "protocol.over-idle")
+check("protocol.over-idle" in keys(answer)[:3], "over-idle is among the first three", answer)
+equal(members(found, "written", "to", "order"), (False, "restart", "kept"), "with its other value")
+check(abs(found["after"] / 1293 - 1) < 0.1, "and the latency of Linux", found)
+check("network.latency" in answer["proportional"] and "network.latency" not in keys(answer),
+      "a written latency acts in proportion, and is only counted", answer)
+equal({"protocol.over-start", "protocol.over-congestion", "network.seed"} & set(answer["tried"]),
+      {"protocol.over-start"}, "a seed is not tried, nor a key that does not apply")
+says(0, "* protocol.over-idle keep restart", "the table", "sensitivity", idle, "-o", "idle")
+says(0, f"note: {len(answer['tried'])} keys need about", "the cost", "sensitivity", idle, "-o", "idle")
+check("over-idle: keep → restart" in read("idle/sensitivity.svg"), "the figure")
+text("plot", "idle")
+check("over-idle: keep → restart" in read("idle/plots/sensitivity.svg"), "`plot` draws it again")
+
+pieces = write("pieces.ini", NETWORK + "[overlay]\nkind = chain\nnodes = 2\n[protocol]\nkind = mesh-pull\n" + NEWS +
+               "size = 1 MB\n[sweep]\nworkload.news.packets = 120, 121\n")
+found = ask("sensitivity", pieces)
+equal(members(found["keys"][0], "key", "before", "after"), ("protocol.availability", 0, 1), "a file of 121 pieces")
+equal(found["point"], {"workload.news.packets": 121}, "at the sweep point of the answer")
+found = ask("sensitivity", pieces, "--point", 0, "--metric", "delivery_ratio")
+equal(members(effect(found, "protocol.availability"), "to", "before", "after"), ("60", 1, 0), "--point")
+
+# ---- stored runs ----
+
+RUNS = "SELECT * FROM changed_run ORDER BY id"
+stored = query("idle")(RUNS)
+equal(len(stored), answer["runs"], "the runs are stored")
+with sqlite3.connect("idle/results.db") as db:
+    db.execute("DELETE FROM changed_metric WHERE run > 20")
+    db.execute("DELETE FROM changed_run WHERE id > 20")
+db.close()
+equal(ask("sensitivity", idle, "-o", "idle"), answer, "a resumed search gives the same answer")
+equal((query("idle")(RUNS)[:20], len(query("idle")(RUNS))), (stored[:20], len(stored)), "and adds the missing runs")
+equal(ask("sensitivity", idle, "-o", "one", "-j", 1), answer, "one worker gives the same answer")
+check(banyan("sensitivity", idle, "-o", "idle", "--set", "overlay.nodes=7").returncode != 0,
+      "the runs of another scenario are not used")
+
+# ---- the order of the variants ----
+
+# The last node is 2 hops from the root of the tree and 4 from a leaf; in the ring of 7 nodes, it is always 3.
+shapes = write("shapes.ini", "[scenario]\nanswer = latency_max_ms\n" + NETWORK + "[overlay]\nnodes = 7\n[protocol]\n"
+               "kind = flood\n" + NEWS + "[variant tree]\noverlay.kind = kary-tree\noverlay.arity = 2\n"
+               "[variant ring]\noverlay.kind = ring\n")
+answer = ask("sensitivity", shapes)
+equal(members(answer["keys"][0], "key", "variant", "before", "after", "order"),
+      ("workload.news.source", "tree", 100, 200, "reversed"), "an unwritten key that reverses the order comes first")
+says(0, "tree 100 ms → 200 ms: now slower than ring", "and is told", "sensitivity", shapes)
+answer = ask("sensitivity", write("eight.ini", read(shapes) + "overlay.nodes = 8\n"))
+equal(members(effect(answer, "workload.news.source"), "after", "order"), (200, "erased"), "a ring of 8 has 4 hops too")
+
+# ---- latencies from a file ----
+
+write("two.matrix", "0 40\n40 0\n")
+filed = write("filed.ini", "[scenario]\ndeadline = 60 ms\n[network]\nlatency = matrix(two.matrix, ms, one-way)\n"
+              "placement = in-order\n[overlay]\nkind = chain\nnodes = 2\n[protocol]\nkind = flood\n" + NEWS)
+found = effect(ask("sensitivity", filed, "--metric", "delivery_ratio"), "network.latency")
+equal(members(found, "to", "before", "after"), ("doubled", 1, 0), "doubled, 40 ms of a matrix miss a deadline of 60 ms")
+
+# ---- nothing found, and bad input ----
+
+plain = write("plain.ini", "[scenario]\nanswer = delivery_ratio, messages\n" + NETWORK +
+              "[overlay]\nkind = complete\nnodes = 12\n[protocol]\nkind = flood\n" + NEWS)
+says(0, "none found", "nothing decides", "sensitivity", plain)
+says(0, "--metric messages", "the next metric of the answer is suggested", "sensitivity", plain)
+says(2, "did you mean 'messages'", "an unknown metric", "sensitivity", plain, "--metric", "mesages")
+says(2, "depends on the machine", "a metric of the machine", "sensitivity", plain, "--metric", "wall_s")
+says(2, "--point", "a point that does not exist", "sensitivity", plain, "--point", 1)
+says(2, "on sockets", "a run on sockets", "sensitivity", plain, "--set", "scenario.run-on=sockets")
+
+# ---- a plug-in, and keys that are only chance ----
+
+flags = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], encoding="utf-8").split()
+subprocess.run([os.environ.get("CC", "cc"), "-std=gnu11", "-fPIC", "-shared", f"-I{HERE}/../../sim", *flags, "-o",
+                "salted.so", f"{HERE}/salted.c"], check=True)
+salted = write("salted.ini", "[scenario]\nanswer = delivery_ratio\n" + NETWORK + "[overlay]\nkind = random-regular\n"
+               "nodes = 40\ndegree = 6\n[protocol]\nkind = salted\n" + NEWS.replace("1", "4"))
+seeds = 100 if SLOW else 20
+answers = [ask("sensitivity", salted, "--plugin", "./salted.so", "--seed", seed, "--fresh") for seed in range(seeds)]
+equal(sum("salt" in key for key in answers[0]["tried"]), 10, "the keys of a plug-in are tried")
+check("protocol.percent" not in answers[0]["tried"], "as its facts say")
+moved = query("results/salted-sensitivity")(
+    "SELECT max(value) - min(value) FROM changed_run JOIN changed_metric ON run = id "
+    "WHERE key LIKE '%salt%' AND replication = 0 AND name = 'delivery_ratio'")[0][0]
+check(moved > 0.1, "in one run, the salts move the result by more than 10 points", moved)
+false = sum(any("salt" in key for key in keys(a)) for a in answers)
+check(false <= math.ceil(seeds / 10), f"but one of them is reported for only {false} of {seeds} seeds")
+true = sum(effect(a, "protocol.deaf").get("after") == 0 for a in answers)
+check(true >= 0.9 * seeds, f"and the key that stops all messages for {true}", json.dumps(answers[0]))
+end()
