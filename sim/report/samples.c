@@ -5,10 +5,12 @@
 #include <string.h>
 
 #include "core/compare.h"
+#include "core/declared.h"
 #include "core/hash.h"
 #include "experiment/database.h"
 #include "experiment/history.h"
 #include "experiment/unpack.h"
+#include "report/measure.h"
 #include "report/query.h"
 #include "report/sweep.h"
 #include "scenario/ini.h"
@@ -289,10 +291,8 @@ double *samples_sorted(const Samples *samples, guint variant, guint point, guint
 
 double samples_trials(const Samples *samples, guint variant, guint point, guint metric)
 {
-    static const char *const counted[] = { "delivery_ratio", "atomic_ratio", "detected_share", "rpc_success_ratio" };
-    bool counts = false;
-    for (size_t i = 0; i < G_N_ELEMENTS(counted); i++)
-        counts |= g_str_has_prefix(samples_metric(samples, metric), counted[i]);
+    const MetricName *declared = measure_find(samples_metric(samples, metric));
+    bool counts = declared && metric_is(declared, METRIC_OF_TRIALS);
     guint count;
     const Sample *list = samples_of(samples, variant, point, metric, &count);
     double trials = 0;
