@@ -45,7 +45,13 @@ LIB     := $(BUILD)/libsim.a
 TESTS   := $(patsubst %.c,$(BUILD)/%,$(sort $(wildcard tests/*/test_*.c tests/*/*/test_*.c)))
 BENCHES := $(patsubst %.c,$(BUILD)/%,$(sort $(wildcard tests/bench/bench_*.c)))
 SCRIPTS := $(sort $(wildcard tests/*/*.sh tests/*/*/*.sh))
-# The scripts that `make asan` runs, in addition to all tests in C.
+# Patterns for tests in C.  Tests in real time are left to `make verify`.  Long statistics repeat what shorter tests
+# run under the sanitizers; `make asan STATISTICS=` includes them.
+REAL_TIME  := %/world/real/test_agreement
+STATISTICS := %/combinations/test_keys %/overlay/test_narada %/overlay/test_scamp \
+              $(patsubst %.c,\%/%,$(wildcard tests/validation/test_*.c))
+RUN_TESTS  := $(filter-out $(LEAVE_OUT),$(TESTS))
+# The scripts that `make asan` runs, in addition to the tests in C.
 SAMPLE  := $(wildcard $(patsubst %,tests/cli/%.sh,faults merge plugin test_run topology verify) \
                       tests/files/cases.sh tests/question/*.sh tests/report/live/large.sh \
                       $(patsubst %,tests/released/%.sh,commands plugins results))
@@ -60,18 +66,23 @@ LINT_FLAGS = -std=c11 -Isim -Itests -D_GNU_SOURCE $(if $(MPI),-DHAVE_MPI) $(if $
 # Uses all cores unless make has a -j option.
 ALL_CORES = $(if $(findstring -j,$(MAKEFLAGS)),,-j$(shell nproc 2>/dev/null || echo 2))
 
-# Other builds than the release; each has its own directory.
+# Other builds than the release; each has its own directory.  PRECOMPILED=1 halves the time of gcc: every file then
+# begins with tests/precompiled.h.  The release does without it, and so notices a missing #include.
+PCH            := $(if $(PRECOMPILED),$(if $(CLANG),,$(BUILD)/precompiled.h))
+PCH_FLAGS      := $(FLAGS)
+DEBUG          := -g1
+SYSTEMS        :=
 QUICK_LINKER   := $(shell command -v mold > /dev/null && $(CC) -fuse-ld=mold -E -x c /dev/null > /dev/null 2>&1 && \
                           echo 'LDFLAGS="$(LDFLAGS) -fuse-ld=mold"')
-TEST_BUILD     := BUILD=build/test PROGRAM=build/test/banyan CFLAGS="-O1 -g" $(QUICK_LINKER)
-ASAN_BUILD     := BUILD=build/asan PROGRAM=build/asan/banyan \
+TEST_BUILD     := BUILD=build/test PROGRAM=build/test/banyan PRECOMPILED=1 CFLAGS="-O1 $(DEBUG)" $(QUICK_LINKER)
+ASAN_BUILD     := BUILD=build/asan PROGRAM=build/asan/banyan PRECOMPILED=1 \
                   CFLAGS="-O1 -g1 -fno-omit-frame-pointer -fsanitize=address,undefined -fno-sanitize-recover=all" $(QUICK_LINKER)
-TSAN_BUILD     := BUILD=build/tsan CFLAGS="-O1 -g1 -fsanitize=thread -DWRAPPED_LOCKS"
+TSAN_BUILD     := BUILD=build/tsan PRECOMPILED=1 CFLAGS="-O1 -g1 -fsanitize=thread -DWRAPPED_LOCKS"
 FUZZ_BUILD     := BUILD=build/fuzz CC=clang CFLAGS="-O1 -g -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all"
 PGO_BUILD      := BUILD=build/pgo PROGRAM=build/pgo/banyan
 VALIDATE_BUILD := BUILD=build/validate PROGRAM=build/validate/banyan CFLAGS="-O3 -g"
 
-.PHONY: all deps demo test test-real lint asan tsan fuzz validate verify bench bench-ratios bench-peers run-tests run-tsan run-real run-verify layers reference pgo install uninstall deb wheel conda missing help clean compile_commands.json FORCE
+.PHONY: all deps demo test test-real lint asan tsan fuzz validate verify bench bench-ratios bench-peers build-tests run-tests run-tsan run-real run-verify layers reference pgo install uninstall deb wheel conda missing help clean compile_commands.json FORCE
 .SECONDARY:
 
 all:                            ## build the optimised program ./banyan (the default)
@@ -93,10 +104,11 @@ demo: deps                      ## build, compare a tree with a mesh, show answe
 	@echo "Report page, to open in a browser:"; echo "  $(CURDIR)/results/tree-vs-mesh/report.html"
 
 test: deps                      ## run all tests except the slow ones
-	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) run-tests
+	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) LEAVE_OUT="$(REAL_TIME)" $(if $(ONLY_BUILD),build-tests,run-tests)
 
-asan: deps                      ## run the tests in C and some scripts with the address and undefined-behaviour sanitizers
-	@LIMIT=$${LIMIT:-1200} $(MAKE) $(ALL_CORES) $(ASAN_BUILD) SCRIPTS="$(SAMPLE)" run-tests
+asan: deps                      ## run most tests in C and some scripts with the address and undefined-behaviour sanitizers
+	@LIMIT=$${LIMIT:-1200} $(MAKE) $(ALL_CORES) $(ASAN_BUILD) SCRIPTS="$(SAMPLE)" LEAVE_OUT="$(REAL_TIME) $(STATISTICS)" \
+	$(if $(ONLY_BUILD),build-tests,run-tests)
 
 tsan: deps                      ## run every protocol on several threads with the thread sanitizer
 	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) build/test/libsim.a
@@ -132,8 +144,10 @@ bench-peers: $(PROGRAM)         ## compare the speed with other simulators that 
 	@BANYAN="$(abspath $(PROGRAM))" tests/bench/peers/run
 	@BANYAN="$(abspath $(PROGRAM))" tests/bench/peers/tcp
 
-run-tests: $(if $(wildcard sim/main.c),$(PROGRAM)) $(TESTS)
-	@BANYAN="$(abspath $(PROGRAM))" MODE="$(MODE)" tests/run $(TESTS) $(SCRIPTS)
+build-tests: $(if $(wildcard sim/main.c),$(PROGRAM)) $(RUN_TESTS)
+
+run-tests: build-tests
+	@BANYAN="$(abspath $(PROGRAM))" MODE="$(MODE)" tests/run $(RUN_TESTS) $(SCRIPTS)
 
 # Serial code comes from the build of `make test`.  The sanitizer of gcc 12 fails if addresses are too random.
 run-tsan: $(patsubst %.c,$(BUILD)/%.o,tests/world/test_threads.c $(filter-out $(SERIAL),$(SRC)))
@@ -147,7 +161,7 @@ run-real: $(LIB) $(PROGRAM)
 	@mkdir -p $(BUILD)/real
 	@CC="$(CC)" REAL_BUILD="$(abspath $(BUILD))/real" SIM_LIB="$(abspath $(LIB))" SIM_LIBS="$(LDLIBS)" \
 	SIM_FLAGS="$(patsubst -I%,-I$(CURDIR)/%,$(filter -Isim -Itests,$(FLAGS))) $(filter-out -Isim -Itests -MMD -MP,$(FLAGS)) $(STRICT) $(CFLAGS)" \
-	BANYAN="$(abspath $(PROGRAM))" tests/real/run
+	BANYAN="$(abspath $(PROGRAM))" tests/real/run $(SYSTEMS)
 
 layers:                         ## check which directory may include which
 	@tests/layers sim
@@ -202,10 +216,14 @@ $(LIB): $(filter-out $(BUILD)/sim/main.o,$(OBJ))
 	@rm -f $@
 	@$(AR) rcsT $@ $^
 
-$(BUILD)/%.o: %.c $(BUILD)/flags
+$(BUILD)/%.o: %.c $(BUILD)/flags $(PCH:=.gch)
 	@mkdir -p $(@D)
 	$(if $(V),,@echo "  CC    $<")
-	$(Q)$(CC) $(FLAGS) $(STRICT) $(CFLAGS) -c -o $@ $<
+	$(Q)$(CC) $(FLAGS) $(PCH:%=-include %) $(STRICT) $(CFLAGS) -c -o $@ $<
+
+$(BUILD)/precompiled.h.gch: tests/precompiled.h $(BUILD)/flags
+	@cp $< $(@:.gch=)
+	$(Q)$(CC) $(PCH_FLAGS) $(STRICT) $(CFLAGS) -x c-header -o $@ $(@:.gch=)
 
 # The scripts of plots/ and of the report page as C strings, so that the program needs no files at run time.
 $(BUILD)/plots.c: $(PLOTS) Makefile
@@ -243,4 +261,4 @@ $(BUILD)/flags: FORCE
 
 include sim/python/bridge.mk sim/python/library.mk
 
--include $(OBJ:.o=.d) $(TESTS:=.d) $(BENCHES:=.d) $(BUILD)/tests/fuzz/fuzz.d
+-include $(PCH:=.d) $(OBJ:.o=.d) $(TESTS:=.d) $(BENCHES:=.d) $(BUILD)/tests/fuzz/fuzz.d

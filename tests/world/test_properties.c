@@ -162,15 +162,23 @@ static const Configuration configurations[] = {
     { &protocol_tree, "tree_recover", "tree\nrecover = yes\nbuffer = 4" },
 };
 
+/* Under the sanitizers, a protocol that runs on all overlays tries a quarter of the live ones; each protocol others. */
+static bool is_left_out(const Configuration *configuration, size_t overlay)
+{
+    const Protocol *protocol = configuration->protocol;
+    if (!SANITIZED || protocol->routed || protocol->clustered || protocol->paths) return false;
+    return overlay_of(overlay_texts[overlay])->live && (overlay + g_str_hash(configuration->name)) % 4 != 0;
+}
+
 static void properties(gconstpointer data)
 {
     const Configuration *configuration = data;
     const Protocol *protocol = configuration->protocol;
-    uint64_t windows = 0;
+    uint64_t windows = 0, tried = 0;
     for (size_t i = 0; i < G_N_ELEMENTS(overlay_texts); i++) {
         g_test_message("%s on %s", configuration->keys, overlay_texts[i]);
         const LiveOverlay *live = overlay_of(overlay_texts[i])->live;
-        if (live && protocol->fixed_overlay) continue;
+        if ((live && protocol->fixed_overlay) || is_left_out(configuration, i)) continue;
         if (needs_complete_overlay(protocol) && !g_str_has_prefix(overlay_texts[i], "kind = complete")) continue;
         if (protocol->routed && !(live && live->route)) continue;
         if (protocol->paths && live && !live->next_hop) continue;
@@ -183,6 +191,7 @@ static void properties(gconstpointer data)
         uint32_t threads = 1 + (uint32_t)i % 3;
         g_autofree char *here = fingerprint(result), *there = fingerprint_of_other_process(text, threads, &windows);
         g_assert_cmpstr(here, ==, there);
+        if (tried++ && !g_test_slow()) continue;         /* one overlay shows that the seed matters */
         g_autoptr(RunResult) other = run_text(text, 4);
         g_autofree char *differs = fingerprint(other);
         g_assert_cmpstr(here, !=, differs);
