@@ -133,6 +133,7 @@
     X(packets) \
     X(load) \
     X(order) \
+    X(guarantees) \
     X(topics) \
     X(weights) \
     X(drops) \

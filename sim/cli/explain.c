@@ -8,6 +8,7 @@
 #include "core/preset.h"
 #include "core/suggest.h"
 #include "scenario/metrics.h"
+#include "scenario/own/own.h"
 
 typedef struct {
     const char *name;           /* the argument of `explain` */
@@ -47,9 +48,13 @@ static void print_key(Search *search, const char *where, const Param *param)
     if (when) words_print(11, "  applies  only if %s", when);
 }
 
-static void print_own_metrics(const Protocol *protocol)
+/* Each Protocol and each Overlay starts with its Variant. */
+static void print_own_metrics(const char *section, const void *kind)
 {
-    const MetricName *const tables[] = { protocol->counters, protocol->values };
+    const Protocol *protocol = strcmp(section, "protocol") == 0 ? kind : &(const Protocol){ 0 };
+    const LiveOverlay *live = strcmp(section, "overlay") == 0 ? ((const Overlay *)kind)->live : NULL;
+    const MetricName *const tables[] = { live ? live->counters : protocol->counters, protocol->values,
+                                         metrics_of_measures(live ? live->measures : protocol->measures) };
     for (size_t t = 0; t < G_N_ELEMENTS(tables); t++)
         for (const MetricName *m = tables[t]; m && m->name; m++) words_print(4, "  metric %s: %s", m->name, m->help);
 }
@@ -71,8 +76,7 @@ static void print_variant(Search *search, const Category *category, const Varian
     if (variant->note) words_print(4, "  note: %s", variant->note);
     print_keys(variant->params);
     print_presets(variant->params);
-    /* This cast is valid, because every Protocol starts with its Variant. */
-    if (strcmp(category->section, "protocol") == 0) print_own_metrics((const Protocol *)(const void *)variant);
+    print_own_metrics(category->section, variant);
 }
 
 /* These sections have no keys of their own, so an example shows how to write them. */

@@ -5,7 +5,7 @@
 
 typedef enum { BETTER_NEITHER, BETTER_HIGHER, BETTER_LOWER } MetricBetter;
 
-typedef struct {
+typedef struct BanyanMetricName {
     const char *name;                   /* name of the column in the results, such as "latency_p99_ms" */
     const char *unit;                   /* for example "ms" or "messages"; "1": no unit; "%": a share, which is stored
                                          * as a number from 0 to 1 */

@@ -80,6 +80,10 @@ typedef struct {
     /* (optional) Called once per run, before the nodes start. */
     void (*prepare)(const void *config, const LiveScope *scope, void *shared);
     void (*release)(void *shared);                              /* (optional) frees what prepare() allocated */
+
+    /* (optional) Metrics of the overlay, like those of a protocol; see overlay/measures.h. */
+    const struct BanyanMetricName *measures, *counters;
+    void (*at_end)(Node *self);                                 /* (optional) called before that of the protocol */
 } LiveOverlay;
 
 /* Functions that a live overlay may call, in addition to node_id(), node_now() and node_count(). */

@@ -18,6 +18,7 @@ typedef struct {
     PyObject *session;          /* a Session of _loader.py */
     PyObject *class;            /* the user's class, from a module that belongs to this run alone */
     PyObject *counters;         /* dict: name of a counter -> its index */
+    PyObject *measures;         /* dict: name of a measure -> its index */
     PyObject *random;           /* the value of self.random */
     char *problem;              /* why the run cannot begin; NULL if it can */
     bool failed;

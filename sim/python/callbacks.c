@@ -5,7 +5,7 @@
 
 NodeTurn turn;
 
-static struct { PyObject *init, *start, *publish, *receive, *neighbor_up, *neighbor_down; } names;
+static struct { PyObject *init, *start, *publish, *receive, *neighbor_up, *neighbor_down, *at_end; } names;
 
 /* Returns the value of a key for Python; None if it has no value. */
 static PyObject *value_of(ParamType type, const Value *value)
@@ -37,6 +37,7 @@ static bool session_begin(Run *run, const UserConfig *config, uint64_t seed)
                                        (unsigned long long)seed);
     if (!run->session || !(run->class = PyObject_GetAttrString(run->session, "protocol")) ||
         !(run->counters = PyObject_GetAttrString(run->session, "counters")) ||
+        !(run->measures = PyObject_GetAttrString(run->session, "measures")) ||
         !(run->random = PyObject_GetAttrString(run->session, "random"))) return false;
     if (PyType_Check(run->class) && PyType_IsSubtype((PyTypeObject *)run->class, &node_type)) return true;
     PyErr_SetString(PyExc_TypeError, "the file does not define the same classes each time");
@@ -58,6 +59,7 @@ static bool prepare(const void *config, const ProtocolScope *scope, void *shared
         names.receive = PyUnicode_InternFromString("receive");
         names.neighbor_up = PyUnicode_InternFromString("neighbor_up");
         names.neighbor_down = PyUnicode_InternFromString("neighbor_down");
+        names.at_end = PyUnicode_InternFromString("at_end");
     }
     /* A handler of the program cannot end an endless loop in Python, so Ctrl-C ends the process during a run.  A
      * worker ignores Ctrl-C, because its parent ends it. */
@@ -73,6 +75,7 @@ static void release(void *shared)
     if (!run->serial) return;
     Py_XDECREF(run->class);
     Py_XDECREF(run->counters);
+    Py_XDECREF(run->measures);
     Py_XDECREF(run->random);
     Py_XDECREF(run->session);
     Py_XDECREF(PyObject_CallMethod(loader, "forget", NULL));
@@ -203,11 +206,18 @@ static void neighbor_change(Node *self, PyObject *name, NodeId other)
 static void neighbor_up(Node *self, NodeId other) { neighbor_change(self, names.neighbor_up, other); }
 static void neighbor_down(Node *self, NodeId other) { neighbor_change(self, names.neighbor_down, other); }
 
+static void at_end(Node *self)
+{
+    NodeTurn before = enter(self);
+    call(names.at_end, NULL, NULL, 0);
+    turn = before;
+}
+
 /* An object with a few attributes and one small set. */
 static double heap(const void *config, const RunSize *run) { return 400; }
 
 const Protocol callbacks = {
     .state_size = sizeof(UserState), .shared_size = sizeof(Run), .one_thread = true, .heap = heap,
     .prepare = prepare, .release = release, .start = start, .stop = stop, .publish = publish, .receive = receive,
-    .timer = timer, .neighbor_up = neighbor_up, .neighbor_down = neighbor_down,
+    .timer = timer, .neighbor_up = neighbor_up, .neighbor_down = neighbor_down, .at_end = at_end,
 };

@@ -25,5 +25,5 @@ typedef struct {
     Value values[];             /* one for each of its params */
 } UserConfig;
 
-/* All functions are set, but `variant` and `counters` are not. */
+/* All functions are set, but `variant`, `counters` and `measures` are not. */
 extern const Protocol callbacks;

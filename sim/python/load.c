@@ -47,35 +47,46 @@ static bool read_param(PyObject *row, size_t i, Param *param)
     return true;
 }
 
+/* Makes a table of metrics from a tuple of (name, label, help).  The table is never freed. */
+static bool read_metrics(PyObject *rows, int rank, const MetricName **table)
+{
+    MetricName *names = g_new0(MetricName, (size_t)PyTuple_GET_SIZE(rows) + 1);
+    *table = names;
+    for (Py_ssize_t i = 0; i < PyTuple_GET_SIZE(rows); i++) {
+        names[i] = (MetricName){ .unit = "1", .rank = rank };
+        if (!PyArg_ParseTuple(PyTuple_GET_ITEM(rows, i), "sss", &names[i].name, &names[i].label, &names[i].help))
+            return false;
+    }
+    return true;
+}
+
 /* `row` is the result of Description.row().  The texts stay in it, so it is never freed. */
 static const Protocol *define(PyObject *row)
 {
     UserClass *definition = g_new0(UserClass, 1);
     Protocol *protocol = &definition->protocol;
     Variant *variant = &protocol->variant;
-    PyObject *keys, *counters;
+    enum { MEASURE_RANK = 3 };          /* the summary of a run shows the mean of each measure */
+    PyObject *keys, *counters, *measures;
+    int has_at_end;
     *protocol = callbacks;
-    if (!PyArg_ParseTuple(row, "OsssO!O!", &definition->description, &variant->name, &variant->summary,
-                          &variant->source, &PyTuple_Type, &keys, &PyTuple_Type, &counters))
+    if (!PyArg_ParseTuple(row, "OsssO!O!O!p", &definition->description, &variant->name, &variant->summary,
+                          &variant->source, &PyTuple_Type, &keys, &PyTuple_Type, &counters, &PyTuple_Type, &measures,
+                          &has_at_end))
         return g_free(definition), NULL;
     if (!definitions) definitions = g_hash_table_new(g_str_hash, g_str_equal);
     g_hash_table_insert(definitions, (void *)variant->name, definition);
 
-    size_t key_count = (size_t)PyTuple_GET_SIZE(keys), counter_count = (size_t)PyTuple_GET_SIZE(counters);
+    size_t key_count = (size_t)PyTuple_GET_SIZE(keys);
     Param *params = g_new0(Param, key_count + 1);
-    MetricName *names = g_new0(MetricName, counter_count + 1);
     variant->params = params;
     variant->config_size = sizeof(UserConfig) + key_count * sizeof(Value);
     variant->check = check;
-    protocol->counters = names;
+    if (!has_at_end) protocol->at_end = NULL;
     for (size_t i = 0; i < key_count; i++)
         if (!read_param(PyTuple_GET_ITEM(keys, i), i, &params[i])) return NULL;
-    for (size_t i = 0; i < counter_count; i++) {
-        names[i].unit = "1";
-        if (!PyArg_ParseTuple(PyTuple_GET_ITEM(counters, i), "sss", &names[i].name, &names[i].label, &names[i].help))
-            return NULL;
-    }
-    return protocol;
+    if (PyTuple_GET_SIZE(measures) && !read_metrics(measures, MEASURE_RANK, &protocol->measures)) return NULL;
+    return read_metrics(counters, 0, &protocol->counters) ? protocol : NULL;
 }
 
 static const Protocol *const *load(const char *path, char ***files)

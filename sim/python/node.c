@@ -6,6 +6,7 @@
 #include <math.h>
 
 #include "protocol/connection.h"
+#include "protocol/measures.h"
 
 enum {
     CONTROL_BYTES = 20,         /* default size of a message without publications */
@@ -168,13 +169,35 @@ static PyObject *py_count(FAST_ARGUMENTS)
 {
     PyObject *found[2];
     long long amount = 1;
-    if (!READ_ARGUMENTS("count", 1, found, "name", "amount") || !is_turn_of(self) ||
-        (found[1] && !read_whole(found[1], "amount", LLONG_MAX, &amount))) return NULL;
+    if (!READ_ARGUMENTS("count", 1, found, "name", "amount") || !is_turn_of(self)) return NULL;
+    if (found[1] && PyFloat_Check(found[1]))
+        return PyErr_Format(PyExc_TypeError, "amount must be an int, not float; for any number, add measures = [%R] to "
+                            "the class, and call self.measure(%R, value)", found[0], found[0]);
+    if (found[1] && !read_whole(found[1], "amount", LLONG_MAX, &amount)) return NULL;
     PyObject *index = PyDict_GetItemWithError(turn.run->counters, found[0]);
     if (!index && !PyErr_Occurred())
         PyErr_Format(PyExc_ValueError, "unknown counter %R; add to the class: counters = [%R]", found[0], found[0]);
     if (!index) return NULL;
     node_counter_add(turn.node, (uint32_t)PyLong_AsLong(index), (uint64_t)amount);
+    Py_RETURN_NONE;
+}
+
+static PyObject *py_measure(FAST_ARGUMENTS)
+{
+    PyObject *found[2];
+    if (!READ_ARGUMENTS("measure", 2, found, "name", "value") || !is_turn_of(self)) return NULL;
+    PyObject *index = PyDict_GetItemWithError(turn.run->measures, found[0]);
+    if (!index && !PyErr_Occurred())
+        PyErr_Format(PyExc_ValueError, "unknown measure %R; add to the class: measures = [%R].  It must be a list or "
+                     "dict without an annotation, and each name has only small letters, digits and _", found[0],
+                     found[0]);
+    if (!index) return NULL;
+    double value = PyFloat_AsDouble(found[1]);
+    if (value == -1 && PyErr_Occurred()) return NULL;
+    if (!isfinite(value))
+        return PyErr_Format(PyExc_ValueError, "the value of the measure %R is %R; measure only finite numbers",
+                            found[0], found[1]);
+    node_measure(turn.node, (uint32_t)PyLong_AsLong(index), value);
     Py_RETURN_NONE;
 }
 
@@ -284,7 +307,7 @@ static PyMethodDef methods[] = {
     METHOD(send, KEYWORDS), METHOD(deliver, METH_O), METHOD(has, METH_O), METHOD(after, METH_FASTCALL),
     METHOD(count, KEYWORDS), METHOD(in_group, KEYWORDS), METHOD(members, METH_O), METHOD(take_back, KEYWORDS),
     METHOD(waiting_bytes, METH_O), METHOD(waiting_messages, METH_O), METHOD(round_trip, METH_O),
-    METHOD(opened_connection, METH_O), METHOD(connection_is_up, METH_O), { 0 },
+    METHOD(opened_connection, METH_O), METHOD(connection_is_up, METH_O), METHOD(measure, KEYWORDS), { 0 },
 };
 
 PyTypeObject node_type = {

@@ -95,6 +95,7 @@ static Adopted *keep(const Adopted *draft, Shape shape)
     if (shape == OF_OVERLAY && kept->copy.overlay.live) kept->copy.overlay.live = &kept->live;
     if (!kept->live.control) kept->live.control = no_control;
     if (!kept->live.timer) kept->live.timer = no_timer;
+    kept->live.counters = names_completed(kept->live.counters);
     if (shape == OF_METRIC) kept->copy.metric.names = names_completed(kept->copy.metric.names);
     if (shape == OF_PROTOCOL) {
         if (!kept->copy.protocol.timer) kept->copy.protocol.timer = no_timer;

@@ -15,6 +15,8 @@
 #include "report/sweep.h"
 #include "scenario/ini.h"
 #include "scenario/look.h"
+#include "scenario/metrics.h"
+#include "scenario/own/own.h"
 
 static guint64 cell_key(guint variant, guint point, guint metric)
 {
@@ -51,10 +53,7 @@ int samples_find(const GPtrArray *names, const char *name)
     return g_ptr_array_find_with_equal_func((GPtrArray *)names, name, g_str_equal, &index) ? (int)index : -1;
 }
 
-bool samples_measures_machine(const char *metric)
-{
-    return strcmp(metric, "wall_s") == 0 || strcmp(metric, "events_per_s") == 0;
-}
+bool samples_measures_machine(const char *metric) { return metric_is_of_machine(metric); }
 
 /* Returns the index of a name, and adds the name if it is new.  `guess` is the most likely index. */
 static guint place_of(GPtrArray *names, const char *name, guint guess)
@@ -191,6 +190,7 @@ static void read_scenario(Samples *samples)
     g_autoptr(Ini) file = ini_parse(samples->text, strlen(samples->text), ignored);
     bool valid = file && !faults_count(ignored);
     faults_free(ignored);
+    if (valid) ratios_declare(file);
     g_autoptr(GString) plain = g_string_new(valid ? "" : samples->text);
     for (guint i = 0; valid && i < file->sections->len; i++) {
         const Section *section = file->sections->pdata[i];

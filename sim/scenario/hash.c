@@ -44,6 +44,7 @@ char *settings_hash(const Plan *plan, const GPtrArray *settings, const char *inp
         for (const SectionKind *type = section_kinds(); type->name; type++)
             for (guint s = 0; s < sections->len; s++)
                 if (((const Section *)sections->pdata[s])->type == type) add_section(sum, sections->pdata[s]);
+        if (plan->scenarios[i]->record.counters) add(sum, "series of counters");
         add(sum, "");
     }
     /* Add the SHA-256 of each input file, but not its path, because paths differ between machines. */

@@ -3,8 +3,10 @@
 
 #include <string.h>
 
+#include "core/metric_since.h"
 #include "core/suggest.h"
 #include "registry/plugins.h"
+#include "scenario/own/own.h"
 
 /* Metrics of the speed of the simulator itself. */
 static const MetricName run_metrics[] = {
@@ -127,6 +129,9 @@ GPtrArray *metrics_declared(bool with_models)
         add_table(declared, protocols[i]->counters);
         add_table(declared, protocols[i]->values);
     }
+    g_autoptr(GPtrArray) own = measures_tables();
+    for (guint i = 0; i < own->len; i++) add_table(declared, own->pdata[i]);
+    ratios_list(declared);
     for (guint i = 0; models[i] && with_models; i++) add_table(declared, models[i]->metrics);
     return declared;
 }
@@ -156,10 +161,28 @@ static const MetricName *find_of_part(const char *name)
     return found;
 }
 
+bool metric_is_added(const char *name) { return find_added(name) || measures_find(name); }
+bool metric_is_of_machine(const char *name) { return find_in(run_metrics, name) != NULL; }
+
+bool metric_is_reserved(const char *name)
+{
+    const MetricName *found = metric_is_of_machine(name) ? run_metrics : metric_of_communication(name);
+    for (guint i = 0; metrics[i] && !found && !registry_is_added(&metrics[i]->variant); i++)
+        found = find_in(metrics[i]->names, name);
+    for (guint i = 0; protocols[i] && (!found || *metric_since(found)); i++) {
+        const MetricName *own = find_in(protocols[i]->counters, name);
+        if (!own) own = find_in(protocols[i]->values, name);
+        if (own && !registry_is_added(&protocols[i]->variant)) found = own;
+    }
+    return found && !*metric_since(found);
+}
+
 const MetricName *metric_find(const char *name)
 {
+    const MetricName *found = own_metric_find(name);
+    if (found) return found;
     if (g_str_has_prefix(name, "failure_")) return &failure_metric;
-    const MetricName *found = find_added(name);
+    found = find_added(name);
     if (!found) found = metric_of_communication(name);
     if (!found) found = find_of_part(name);
     for (guint i = 0; metrics[i] && !found; i++) found = find_in(metrics[i]->names, name);

@@ -20,6 +20,15 @@ const MetricName *accounting_metrics(const Model *model);
  * rpc_executions[print] or delivery_ratio[group.NAME], and all names that start with failure_. */
 const MetricName *metric_find(const char *name);
 
+/* True for the name of a built-in metric of release 0.3.0.  A measure or a [metric] cannot have it. */
+bool metric_is_reserved(const char *name);
+
+/* True for a metric that a plug-in declares, a metric of a measure, or a counter of an overlay. */
+bool metric_is_added(const char *name);
+
+/* True for a metric of the speed of the simulator, such as wall_s. */
+bool metric_is_of_machine(const char *name);
+
 /* Finds a metric that a communication model declares, but not a message counter such as zmq_dropped; NULL if none. */
 const MetricName *metric_of_model(const char *name);
 

@@ -8,6 +8,7 @@
 #include "scenario/effect/effects.h"
 #include "scenario/inputs.h"
 #include "scenario/make.h"
+#include "scenario/own/own.h"
 #include "scenario/point.h"
 
 enum { MOST_SETTINGS = 100000, MOST_SECTIONS = 10000000 };
@@ -194,9 +195,11 @@ static void make_points(Plan *plan, Faults *faults)
     make_scenarios(plan, settings, directory, faults);
     plan->inputs = inputs_end(directory);
     describe_points(plan, settings, faults);
+    counters_follow_plots(plan);
     plan->hash = settings_hash(plan, settings, plan->inputs);
     plan->hash_of_keys = settings_hash(plan, settings, "");
     if (!faults_count(faults)) effects_check(plan, settings, faults);
+    if (!faults_count(faults)) guarantees_check_named(plan, faults);
 }
 
 static Plan *plan_new(const char *path, Layers *layers)
@@ -231,6 +234,7 @@ Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *
     Ini *file = text ? ini_parse(text, strlen(text), faults) : NULL;
     g_autoptr(Plan) plan = file ? plan_new(path, layers_read(file, overrides, faults)) : NULL;
     if (plan) {
+        ratios_declare(file);
         read_requests(plan, faults);
         make_points(plan, faults);
     }

@@ -7,6 +7,7 @@
 #include "registry/plugins.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
+#include "scenario/own/own.h"
 
 #define STORED_SETTINGS (settings_params + 1)       /* all keys of [scenario] except `answer` */
 
@@ -35,6 +36,7 @@ void scenario_free(Scenario *scenario)
     g_ptr_array_unref(scenario->workloads);
     g_ptr_array_unref(scenario->models);
     g_ptr_array_unref(scenario->failures);
+    g_clear_pointer(&scenario->ratios, g_ptr_array_unref);
     g_free(scenario);
 }
 
@@ -206,6 +208,7 @@ static void fill_section(Making *making, const Section *section)
     if (strcmp(section->kind, "protocol") == 0) fill_kind(making, &scenario->protocol, section, "kind");
     if (strcmp(section->kind, "group") == 0) fill_group(making, section);
     if (strcmp(section->kind, "link") == 0) fill_link(making, section);
+    if (strcmp(section->kind, "metric") == 0) ratio_fill(making, section);
     if (section->type->model) add_part(making, scenario->models, section);
     if (strcmp(section->kind, "workload") == 0) add_part(making, scenario->workloads, section);
     if (strcmp(section->kind, "failure") == 0) add_part(making, scenario->failures, section);
@@ -273,6 +276,8 @@ Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const 
     fits_times(&making);
     fits_network(&making);
     fits_models(&making);
+    fits_measures(&making);
+    fits_guarantees(&making);
     fits_sockets(&making);
     for (guint i = 0; i < sections->len; i++) g_clear_pointer(&((Section *)sections->pdata[i])->keys, keys_free);
     keys_free(making.none);

@@ -59,6 +59,8 @@ typedef struct {
     int sequence;               /* when to store packets for sequence charts; a value of RecordWhen */
     bool series;
     char *trace;                /* file in the results directory with one line per event; NULL: off */
+    bool guarantees;
+    bool counters;              /* not a key: a figure needs the series of the counters of a built-in protocol */
 } Record;
 
 enum { OVER_CONNECTION = 5 };   /* the value of ProtocolSettings.over that follows those of CarrierKind */
@@ -93,6 +95,7 @@ typedef struct {
     GPtrArray *workloads;       /* array of Part *; each Part.variant points to a Workload */
     GPtrArray *models;          /* array of Part *: the sections of communication models, in the order of building */
     GPtrArray *failures;        /* array of Part *; each Part.variant points to a Failure */
+    GPtrArray *ratios;          /* array of Ratio * (own/own.h): the sections [metric]; NULL if there are none */
 
     uint32_t nodes;
     SimTime end;                /* end of the run; -1 if it depends on random times */

@@ -97,14 +97,16 @@ const Param record_params[] = {
       "packets", "auto|yes|no" },
     { "trace", PARAM_TEXT, offsetof(Record, trace), "off", 0, 0,
       "write one line per event to this file in the results directory", NULL },
+    { "guarantees", PARAM_BOOL, offsetof(Record, guarantees), "no", 0, 0,
+      "check FIFO, causal and total order, agreement and uniform agreement, and count repeated deliveries", NULL },
     PARAM_END
 };
 
 KEY_CONDITIONS(record_params,
     { "stress", "the network has routers" },
-    { "deliveries stretch", "the scenario has publications" })
+    { "deliveries stretch guarantees", "the scenario has publications" })
 
-KEY_FACTS(record_params, { "deliveries stretch stress series sequence", KEY_NEVER_VARIED, NULL })
+KEY_FACTS(record_params, { "deliveries stretch stress series guarantees sequence", KEY_NEVER_VARIED, NULL })
 
 const Param protocol_params[] = {
     { "over", PARAM_CHOICE, offsetof(ProtocolSettings, over), "datagram", 0, 0,
@@ -197,6 +199,7 @@ static const SectionKind own_kinds[] = {
     { "workload", "which nodes publish, and when", true, true, NULL, &workload_kind, NULL },
     { "failure", "faults to inject, and when", true, true, NULL, &failure_kind, NULL },
     { "record", "data to store in addition to the metrics", false, true, record_params, NULL, NULL },
+    { "metric", "a metric of your own: one metric divided by another", true, true, ratio_params, NULL, NULL },
     { "variant", "a version of the scenario; section.key = value overrides a key", true, false, variant_params,
       NULL, NULL },
     { "sweep",

@@ -29,6 +29,7 @@ extern const Param settings_params[];   /* keys of [scenario], stored in Setting
 extern const Param record_params[];     /* keys of [record], stored in Record */
 extern const Param protocol_params[];   /* keys of [protocol], stored in ProtocolSettings */
 extern const Param group_params[];      /* keys of [group NAME], stored in Group */
+extern const Param ratio_params[];      /* keys of [metric NAME], stored in Ratio */
 extern const Param plot_params[];       /* keys of [plot NAME] */
 extern const Param variant_params[];    /* keys of [variant NAME] that change only its look */
 extern const Param expect_params[];     /* keys of [expect NAME], stored in Expect */

@@ -8,6 +8,7 @@
 #include "core/memory.h"
 #include "world/availability.h"
 #include "world/coding.h"
+#include "world/guarantee/guarantees.h"
 #include "world/modules.h"
 #include "world/real/real.h"
 #include "world/recorder.h"
@@ -161,6 +162,7 @@ static G_GNUC_NO_INLINE void deliver(World *world, PublicationState *publication
         publication = &world->publications[publication->block - 1];
         bit_set(publication->seen, node);
     }
+    if (G_UNLIKELY(world->guarantees != NULL)) guarantees_delivered(world, publication, node);
     if (publication->had != publication->seen) {
         if (bit_get(publication->had, node)) return;
         bit_set(publication->had, node);
@@ -174,7 +176,8 @@ bool node_deliver(Node *self, const Message *message)
     World *world = self->world;
     PublicationState *publication = &world->publications[message->publication];
     g_assert(publication->seen);                /* a protocol that stores a publication must call node_hold() */
-    if (bit_get(publication->seen, self->id)) return false;
+    if (bit_get(publication->seen, self->id))
+        return G_UNLIKELY(world->guarantees != NULL) && guarantees_duplicate(world, publication, self->id);
     deliver(world, publication, self->id, message);
     return true;
 }

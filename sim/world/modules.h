@@ -50,6 +50,8 @@ typedef struct {
     X(routing) \
     X(detection) \
     X(protocol_metrics) \
+    X(measures) \
+    X(guarantees) \
     X(protocol) \
     X(witness) \
     X(trace) \

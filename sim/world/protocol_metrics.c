@@ -6,6 +6,7 @@
 #include "core/metric_since.h"
 #include "registry/plugins.h"
 #include "world/availability.h"
+#include "world/measure/measures.h"
 #include "world/modules.h"
 #include "world/recorder.h"
 
@@ -41,7 +42,11 @@ static void protocol_metrics_add(World *world, World *shard)
     protocol_metrics_warmup(shard);
 }
 
-void node_counter_add(Node *self, uint32_t i, uint64_t amount) { self->world->protocol_counters[i] += amount; }
+void node_counter_add(Node *self, uint32_t i, uint64_t amount)
+{
+    self->world->protocol_counters[i] += amount;
+    if (G_UNLIKELY(self->world->measures != NULL)) measures_count(self, i, amount);
+}
 
 void protocol_values_add(World *world)
 {

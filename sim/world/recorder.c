@@ -10,6 +10,7 @@
 #include "world/breakdown.h"
 #include "world/deliveries.h"
 #include "world/host/models.h"
+#include "world/measure/measures.h"
 #include "world/modules.h"
 #include "world/protocol_metrics.h"
 #include "world/recording.h"
@@ -17,8 +18,6 @@
 #include "world/shard.h"
 #include "world/transport/access.h"
 #include "world/transport/link_rules.h"
-
-enum { SERIES_STEPS = 100 };
 
 struct Report {
     RunResult *result;
@@ -65,10 +64,8 @@ static void recorder_prepare(World *world)
     world->recorder = g_new0(Recorder, 1);
     world->recorder->notes = g_array_new(FALSE, FALSE, sizeof(MetricRow));
     world->recorder->late = g_array_new(FALSE, FALSE, sizeof(MetricRow));
-    for (int i = 1; world->recording.series && i <= SERIES_STEPS; i++) {
-        SimTime at = (SimTime)((__int128)world->end * i / SERIES_STEPS);
-        engine_at(world->engine, at, EVENT_SAMPLE, 0, 0, 0);
-    }
+    for (uint32_t i = 0; world->recording.series && i < SERIES_STEPS; i++)
+        engine_at(world->engine, series_time(world, i), EVENT_SAMPLE, 0, 0, 0);
 }
 
 static void recorder_free(World *world)
@@ -133,10 +130,8 @@ static void ratios_add(World *world)
         delivered[step] += (double)publication->delivered;
         expected[step] += (double)publication->expected;
     }
-    for (int i = 0; i < SERIES_STEPS; i++) {
-        SimTime at = (SimTime)((__int128)world->end * (i + 1) / SERIES_STEPS);
-        if (expected[i] > 0) series_add(world, "delivery_ratio", at, delivered[i] / expected[i]);
-    }
+    for (uint32_t i = 0; i < SERIES_STEPS; i++)
+        if (expected[i] > 0) series_add(world, "delivery_ratio", series_time(world, i), delivered[i] / expected[i]);
 }
 
 static void histogram_write(World *world, const char *name, const Histogram *histogram)
@@ -281,6 +276,7 @@ void recorder_end(World *world)
     g_array_append_vals(report.rows, world->recorder->notes->data, world->recorder->notes->len);
     g_array_append_vals(report.rows, world->recorder->late->data, world->recorder->late->len);
     world->result->late_metrics = world->recorder->late->len;
+    own_metrics_report(world);
     world->result->event_count = seen->counters.reached + seen->counters.timers + seen->counters.publications +
                                  world->packets.arrived;
 }

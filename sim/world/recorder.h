@@ -3,6 +3,14 @@
 #pragma once
 #include "world/publications.h"
 
+enum { SERIES_STEPS = 100 };
+
+/* Returns the time at which a step of the series ends; the first step is 0. */
+static inline SimTime series_time(const World *world, uint32_t step)
+{
+    return (SimTime)((__int128)world->end * (step + 1) / SERIES_STEPS);
+}
+
 typedef struct Recorder {
     Counters before;            /* counters at the end of the warm-up */
     GArray *notes;              /* array of MetricRow: the metrics from recorder_note() */

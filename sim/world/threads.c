@@ -7,6 +7,7 @@
 
 #include "core/memory.h"
 #include "world/changes.h"
+#include "world/measure/measures.h"
 #include "world/publications.h"
 #include "world/recorder.h"
 #include "world/recording.h"
@@ -287,6 +288,7 @@ void threads_run(World *world)
     for (uint32_t i = 1; i < count; i++) others[i] = g_thread_new("shard", work, &works[i]);
     work(&works[0]);
     for (uint32_t i = 1; i < count; i++) g_thread_join(others[i]);
+    measures_at_end(world);
     shards_add_all(world);
     g_mutex_clear(&threads->lock);
     g_cond_clear(&threads->awake);

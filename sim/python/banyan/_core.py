@@ -73,6 +73,10 @@ class Node:
         """Add to one of the `counters` of the class."""
         raise RuntimeError(_OUTSIDE)
 
+    def measure(self, name: str, value: float) -> None:
+        """Add a value to one of the `measures` of the class."""
+        raise RuntimeError(_OUTSIDE)
+
     def in_group(self, group: int, node: int | None = None) -> bool:
         """Return True if a node, by default this one, is a member of the group."""
         raise RuntimeError(_OUTSIDE)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Reads the name, the keys and the counters of a protocol from its class."""
+"""Reads the name, the keys, the counters and the measures of a protocol from its class."""
 from __future__ import annotations
 
 import re
@@ -13,6 +13,7 @@ from .protocol import Protocol
 _PLAIN = {bool: "bool", int: "whole", float: "number", str: "text"}
 _UNITS = ("duration", "share", "rate", "size")
 _TAKEN = ("id", "nodes", "now", "neighbors", "random", "groups", "kind", "over")
+LATER = ("measure",)            # methods that are newer than 0.3.0; a class may have its own attribute of such a name
 
 
 class Mistake(Exception):
@@ -75,9 +76,19 @@ def _comment(owner: type, attribute: str, source: str) -> str:
     return found[1].strip() if found else f"the attribute {attribute} of the class {owner.__name__}"
 
 
+def owner_of(protocol: type, attribute: str) -> type | None:
+    """Return the user's class from which a protocol has an attribute, if there is one."""
+    return next((base for base in protocol.__mro__ if attribute in vars(base) and base not in Protocol.__mro__), None)
+
+
+def _hints(owner: type) -> dict[str, Any]:
+    # Before Python 3.10, the attribute of a class without annotations is that of its base.
+    return owner.__annotations__ if sys.version_info >= (3, 10) else vars(owner).get("__annotations__", {})
+
+
 def _key(protocol: type, owner: type, attribute: str, hint: Any, source: str) -> Key | None:
     where = f"{owner.__name__}.{attribute}"
-    has_default = hasattr(protocol, attribute)
+    has_default = owner_of(protocol, attribute) is not None
     try:
         hint = eval(hint, vars(sys.modules[owner.__module__]), dict(vars(owner))) if isinstance(hint, str) else hint
     except NameError:           # a name that only a type checker knows
@@ -85,13 +96,14 @@ def _key(protocol: type, owner: type, attribute: str, hint: Any, source: str) ->
     if hint is typing.ClassVar or typing.get_origin(hint) is typing.ClassVar:
         return None
     kind, choices = _kind(hint)
-    default = getattr(protocol, attribute, None)
+    default: Any = getattr(protocol, attribute) if has_default else None
     if attribute.isupper() or not (kind or isinstance(default, (list, set, dict))):
         return None             # a constant, or the type of something that start() creates
     if not kind:
         raise Mistake(f"{where}: a key must be int, float, bool, str, Literal[…], or banyan.Duration, Share, Rate or "
                       "Size.  Create the state of a node in start(); mark a constant with typing.ClassVar")
-    if attribute in _TAKEN or attribute.startswith("over_") or hasattr(Protocol, attribute):
+    is_method = hasattr(Protocol, attribute) and attribute not in LATER
+    if attribute in _TAKEN or attribute.startswith("over_") or is_method:
         raise Mistake(f"{where}: Banyan uses this name; give the key another one")
     if not re.fullmatch("[a-z][a-z0-9_]*", attribute):
         raise Mistake(f"{where}: the name of a key has only small letters, digits and _")
@@ -109,9 +121,7 @@ def _keys(protocol: type, source: str) -> list[Key]:
     for owner in reversed(protocol.__mro__):
         if owner in Protocol.__mro__:
             continue
-        # Before Python 3.10, the attribute of a class without annotations is that of its base.
-        hints = owner.__annotations__ if sys.version_info >= (3, 10) else vars(owner).get("__annotations__", {})
-        for attribute, hint in hints.items():
+        for attribute, hint in _hints(owner).items():
             if attribute not in ("name", "counters") and not attribute.startswith("_"):
                 found[attribute] = _key(protocol, owner, attribute, hint, source)
     return [key for key in found.values() if key]
@@ -127,6 +137,33 @@ def _counters(protocol: type[Protocol]) -> dict[str, str]:
                           "letters, digits and _, and do not begin with failure_")
     return {name: str(given[name]) if isinstance(given, dict) else f'sum of self.count("{name}") over all nodes'
             for name in given}
+
+
+def _measures(protocol: type, source: str) -> dict[str, str]:
+    """Return the declared measures.  In a class that was written for 0.3.0, `measures` may be anything else."""
+    owner = owner_of(protocol, "measures")
+    given = vars(owner)["measures"] if owner and "measures" not in _hints(owner) else None
+    if not isinstance(given, (list, dict)) or not all(isinstance(name, str) for name in given):
+        return {}
+    if not all(re.fullmatch("[a-z][a-z0-9_]*", name) for name in given):
+        return {}
+    if owner_of(protocol, "measure") and not re.search(r"(super\(.*\)|Protocol)\.measure\b", source):
+        return {}
+    return {name: str(given[name]) if isinstance(given, dict) else f'the values of self.measure("{name}", …)'
+            for name in given}
+
+
+def _has_at_end(protocol: type, measures: dict[str, str], source: str) -> bool:
+    if not callable(getattr(protocol, "at_end", None)):
+        return False
+    if not measures and not re.search(r"\.at_end\b", source):
+        print(f"note: {protocol.__name__}.at_end() is not called, because the class declares no measures; add a line "
+              'such as measures = ["error"]', file=sys.stderr)
+    return bool(measures)
+
+
+def _rows(metrics: dict[str, str]) -> tuple[tuple[str, str, str], ...]:
+    return tuple((name, name.replace("_", " "), text) for name, text in metrics.items())
 
 
 def _check_state(protocol: type) -> None:
@@ -152,12 +189,13 @@ class Description:
         self.summary = " ".join(first_lines.split()).rstrip(".") or "a protocol in Python"
         self.keys = _keys(protocol, source)
         self.counters = _counters(protocol)
+        self.measures = _measures(protocol, source)
+        self.has_at_end = _has_at_end(protocol, self.measures, source)
         _check_state(protocol)
 
     def row(self) -> tuple[Any, ...]:
         """Return the description in the form that load.c reads."""
         keys = tuple((key.attribute.replace("_", "-"), key.kind, key.fallback, key.help,
                       "|".join(map(str, key.choices)) or None) for key in self.keys)
-        counters = tuple((name, name.replace("_", " "), text) for name, text in self.counters.items())
         file = self.path.rpartition("/")[2].encode(errors="replace").decode()
-        return self, self.name, self.summary, file, keys, counters
+        return self, self.name, self.summary, file, keys, _rows(self.counters), _rows(self.measures), self.has_at_end

@@ -12,7 +12,7 @@ import types
 from typing import Any, Iterator, NoReturn, Sequence
 
 from ._core import unit, word
-from ._keys import Description, Mistake
+from ._keys import LATER, Description, Mistake, owner_of
 from ._plain import Plain
 from .protocol import Protocol
 
@@ -165,9 +165,14 @@ class Session(Plain):
     def __init__(self, description: Description, values: list[Any], seed: int) -> None:
         super().__init__()
         self.protocol = getattr(_execute(description.path, seed), description.variable)
+        for name in LATER:              # that of a mix-in wins too, although it may come after Protocol
+            owner = owner_of(self.protocol, name)
+            if owner:
+                setattr(self.protocol, name, vars(owner)[name])
         for key, value in zip(description.keys, values):
             setattr(self.protocol, key.attribute, key.value(value))
         self.counters = {name: index for index, name in enumerate(description.counters)}
+        self.measures = {name: index for index, name in enumerate(description.measures)}
         self.random = NodeRandom.__new__(NodeRandom)
 
 

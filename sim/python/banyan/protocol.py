@@ -16,6 +16,9 @@ class Protocol(Node):
     """A multicast protocol.  The simulator creates one object for each node, and a new one after each restart.
 
     An annotated attribute of the class, such as `timeout: banyan.Duration = 0.5`, is a key of [protocol].
+
+    `measures = ["error"]`, without an annotation, lists the names for measure(); a dict gives each a description.  In
+    a class with measures, a method at_end(self) is called on each node that is up when the run ends.
     """
 
     name: ClassVar[str]                         # [protocol] kind = NAME; default: the name of the class in lower case

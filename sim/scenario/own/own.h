@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Metrics on request: measures, counters of a live overlay, sections [metric NAME], and guarantees.  The user's hide
+ * a built-in metric that is newer than 0.3.0; the name of an older one is refused. */
+#pragma once
+#include "scenario/make.h"
+
+/* Finds a [metric], a metric of a measure or a counter of an overlay, also that of a part; NULL if there is none. */
+const MetricName *own_metric_find(const char *name);
+
+/* ---- measures.c ---- */
+
+typedef enum { MEASURE_MEAN, MEASURE_MIN, MEASURE_MAX, MEASURE_P50, MEASURE_P99, MEASURE_METRICS } MeasureMetric;
+
+/* Returns MEASURE_METRICS metrics for each entry of `measures`, in a table that is never freed; NULL for NULL. */
+const MetricName *metrics_of_measures(const MetricName *measures);
+
+/* Returns the tables (const MetricName *) with the metrics of the measures of all protocols and overlays, and with the
+ * counters of all overlays.  Free the array. */
+GPtrArray *measures_tables(void);
+
+/* Finds a metric in these tables, also that of a set of nodes; NULL if there is none. */
+const MetricName *measures_find(const char *name);
+
+/* Reports measures whose metrics would take a name that is in use, and measures in a run on sockets. */
+void fits_measures(const Making *making);
+
+/* ---- ratios.c ---- */
+
+/* A section [metric NAME]. */
+typedef struct {
+    const char *name;
+    char *of, *per;
+} Ratio;
+
+/* Makes the sections [metric NAME] of a file known to metric_find(), in place of those of an earlier file. */
+void ratios_declare(const Ini *file);
+
+/* Adds all such metrics (const MetricName *) to the array. */
+void ratios_list(GPtrArray *declared);
+
+/* Checks a section [metric NAME], and adds it to the scenario. */
+void ratio_fill(const Making *making, const Section *section);
+
+/* Sets Record.counters where a section [plot] draws a counter of a built-in protocol over time, also in a [metric]. */
+void counters_follow_plots(const Plan *plan);
+
+/* ---- guarantees.c ---- */
+
+/* Like metric_find(), but only for the metrics of guarantees.  `name` may be NULL. */
+const MetricName *guarantee_find(const char *name);
+
+/* Reports guarantees in a run on sockets. */
+void fits_guarantees(const Making *making);
+
+/* Warns if the file names the metric of a guarantee that no run checks. */
+void guarantees_check_named(const Plan *plan, Faults *faults);

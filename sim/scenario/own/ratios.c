@@ -1,0 +1,188 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Reads the sections [metric NAME], each of which divides one metric by another. */
+#include <string.h>
+
+#include "registry/plugins.h"
+#include "scenario/metrics.h"
+#include "scenario/own/own.h"
+
+enum { RATIO_RANK = 3, RATIOS_MOST = 1000 };
+
+const Param ratio_params[] = {
+    { "of", PARAM_TEXT, offsetof(Ratio, of), NULL, 0, 0, "metric that is divided", NULL },
+    { "per", PARAM_TEXT, offsetof(Ratio, per), NULL, 0, 0,
+      "metric by which it is divided; a run in which it is 0 has no value", NULL },
+    PARAM_END
+};
+
+typedef struct {
+    MetricName metric;
+    const char *root;           /* the metric that is divided, or its root if it is a [metric] too */
+} Declared;
+
+static GHashTable *all;         /* maps name and help to a Declared.  Reports keep pointers, so none is freed. */
+static GPtrArray *current;      /* the Declared of the last file, in its order */
+
+static const Declared *declared_find(const char *name, size_t length)
+{
+    for (guint i = 0; current && i < current->len; i++) {
+        const Declared *one = current->pdata[i];
+        if (strncmp(one->metric.name, name, length) == 0 && !one->metric.name[length]) return one;
+    }
+    return NULL;
+}
+
+static const char *text_of(const Section *section, const char *key)
+{
+    const Entry *entry = section_entry(section, key);
+    return entry ? entry->value : "";
+}
+
+/* A ratio is better in the same direction as its dividend, unless the divisor has this direction too. */
+static MetricBetter better_of(const char *of, const char *per)
+{
+    const MetricName *dividend = metric_find(of), *divisor = metric_find(per);
+    return dividend && divisor && dividend->better != divisor->better ? dividend->better : BETTER_NEITHER;
+}
+
+static void declare(const Section *section)
+{
+    const char *of = text_of(section, "of"), *per = text_of(section, "per");
+    g_autofree char *label = g_strdelimit(g_strdup(section->name), "_-", ' ');
+    g_autofree char *help = g_strdup_printf("%s divided by %s", of, per);
+    char *key = g_strconcat(section->name, " ", help, NULL);
+    Declared *one = g_hash_table_lookup(all, key);
+    if (!one) one = g_new(Declared, 1);
+    const Declared *earlier = declared_find(of, strlen(of));
+    *one = (Declared){ { g_intern_string(section->name), "1", g_intern_string(label), better_of(of, per), RATIO_RANK,
+                         g_intern_string(help) }, earlier ? earlier->root : g_intern_string(of) };
+    g_hash_table_insert(all, key, one);
+    g_ptr_array_add(current, one);
+}
+
+void ratios_declare(const Ini *file)
+{
+    if (!all) {
+        all = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        current = g_ptr_array_new();
+    }
+    if (current->len) g_ptr_array_set_size(current, 0);
+    for (guint i = 0; i < file->sections->len && current->len < RATIOS_MOST; i++) {
+        const Section *section = file->sections->pdata[i];
+        if (section->name && strcmp(section->kind, "metric") == 0 && !metric_is_reserved(section->name))
+            declare(section);
+    }
+}
+
+/* The ratio of the metric `name`, which may be that of a part. */
+static const Declared *declared_of(const char *name) { return declared_find(name, strcspn(name, "[")); }
+
+const MetricName *own_metric_find(const char *name)
+{
+    const Declared *one = declared_of(name);
+    const char *part = strchr(name, '[');
+    if (!one || !part) return one ? &one->metric : measures_find(name);
+    if (strchr(one->root, '[') || declared_of(one->root)) return NULL;
+    g_autofree char *of_part = g_strconcat(one->root, part, NULL);
+    return metric_find(of_part) ? &one->metric : NULL;
+}
+
+void ratios_list(GPtrArray *declared)
+{
+    for (guint i = 0; current && i < current->len; i++)
+        g_ptr_array_add(declared, &((Declared *)current->pdata[i])->metric);
+}
+
+/* True if the name begins like the metrics of a section [failure NAME]. */
+static bool is_of_failure(const Scenario *scenario, const char *name)
+{
+    for (guint i = 0; i < scenario->failures->len; i++) {
+        g_autofree char *prefix = g_strconcat("failure_", ((const Part *)scenario->failures->pdata[i])->name, "_", NULL);
+        if (g_str_has_prefix(name, g_strdelimit(prefix, "-", '_'))) return true;
+    }
+    return false;
+}
+
+static void check_name(const Scenario *scenario, const Section *section)
+{
+    static const char *const columns[] = { "run", "variant", "point", "replication", "all", "time", "available",
+                                           "connected", "section", "difference", "overlay", "sequence", NULL };
+    const char *name = section->name;
+    if (!g_ascii_isalpha(*name) || name[strspn(name, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_-")])
+        keys_fault(section->keys, NULL, "'%s' cannot be the name of a metric; begin with a letter, and use letters, "
+                   "digits, _ and -", name);
+    else if (metric_is_reserved(name) || is_of_failure(scenario, name))
+        keys_fault(section->keys, NULL, "the metric '%s' is built in; use another name, such as 'my_%s'", name, name);
+    else if (metric_is_added(name))
+        keys_fault(section->keys, NULL, "a plug-in has the metric '%s'; use another name, such as 'my_%s'", name, name);
+    else if (g_strv_contains(columns, name))
+        keys_fault(section->keys, NULL, "tables and figures use the word '%s'; use another name, such as 'my_%s'", name,
+                   name);
+    else if (!declared_of(name) && current->len == RATIOS_MOST)
+        keys_fault(section->keys, NULL, "more than %d sections [metric]; use fewer", RATIOS_MOST);
+    else if (!declared_of(name))
+        keys_fault(section->keys, NULL, "the file has no such section; add [metric %s]", name);
+}
+
+static void check_operand(const Scenario *scenario, const Keys *keys, const char *key, const char *name)
+{
+    if (!name || !*name || !metric_check(keys, key, name)) return;
+    const Declared *other = declared_of(name);
+    bool is_earlier = false;
+    for (guint i = 0; other && i < scenario->ratios->len && !is_earlier; i++)
+        is_earlier = strcmp(((const Ratio *)scenario->ratios->pdata[i])->name, other->metric.name) == 0;
+    if (other && !is_earlier)
+        keys_fault(keys, key, "[metric %s] is not defined yet; a section can use only those above it",
+                   other->metric.name);
+    if (metric_is_of_machine(name))
+        keys_fault(keys, key, "'%s' differs from machine to machine; use a metric of the simulation, such as events",
+                   name);
+}
+
+static void ratio_free(gpointer ratio)
+{
+    params_clear(ratio_params, ratio);
+    g_free(ratio);
+}
+
+void ratio_fill(const Making *making, const Section *section)
+{
+    Scenario *scenario = making->scenario;
+    if (!scenario->ratios) scenario->ratios = g_ptr_array_new_with_free_func(ratio_free);
+    Ratio *ratio = g_new0(Ratio, 1);
+    ratio->name = section->name;
+    params_fill(ratio_params, section->keys, ratio);
+    check_name(scenario, section);
+    check_operand(scenario, section->keys, "of", ratio->of);
+    check_operand(scenario, section->keys, "per", ratio->per);
+    g_ptr_array_add(scenario->ratios, ratio);
+}
+
+static void drawn_add(GHashTable *drawn, const char *name)
+{
+    g_hash_table_add(drawn, g_strndup(name, strcspn(name, "[")));
+}
+
+void counters_follow_plots(const Plan *plan)
+{
+    const GPtrArray *sections = plan->layers->file->sections;
+    for (Scenario **s = plan->scenarios; *s; s++) {
+        Scenario *scenario = *s;
+        const Protocol *protocol = scenario_protocol(scenario);
+        if (!protocol || !protocol->counters || registry_is_added(scenario->protocol.variant)) continue;
+        g_autoptr(GHashTable) drawn = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        for (guint i = 0; i < sections->len; i++) {
+            const Section *section = sections->pdata[i];
+            if (strcmp(section->kind, "plot") == 0 && strcmp(text_of(section, "x"), "time") == 0)
+                drawn_add(drawn, text_of(section, "y"));
+        }
+        for (guint i = scenario->ratios ? scenario->ratios->len : 0; i-- > 0;) {
+            const Ratio *ratio = scenario->ratios->pdata[i];
+            if (!g_hash_table_contains(drawn, ratio->name) || !ratio->of || !ratio->per) continue;
+            drawn_add(drawn, ratio->of);
+            drawn_add(drawn, ratio->per);
+        }
+        for (const MetricName *m = protocol->counters; m->name; m++)
+            scenario->record.counters |= g_hash_table_contains(drawn, m->name);
+    }
+}

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The sections [metric NAME]: one metric divided by another, for the run, for its parts and over time. */
+#include <math.h>
+#include <string.h>
+
+#include "scenario/own/own.h"
+#include "world/measure/rows.h"
+
+static const char *name_with(RunResult *result, const char *name, const char *part)
+{
+    g_autofree char *full = g_strconcat(name, part, NULL);
+    return result_text(result, full);
+}
+
+static void metrics_divide(RunResult *result, const Ratio *ratio)
+{
+    g_autoptr(GHashTable) divisors = g_hash_table_new(g_str_hash, g_str_equal);     /* maps a part to its row */
+    g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(MetricRow));
+    MetricRow *rows = (MetricRow *)(void *)result->metrics->data;
+    for (guint i = 0; i < result->metrics->len; i++) {
+        const char *part = part_after(rows[i].name, ratio->per);
+        if (part) g_hash_table_insert(divisors, (char *)part, &rows[i]);
+    }
+    for (guint i = 0; i < result->metrics->len; i++) {
+        const char *part = part_after(rows[i].name, ratio->of);
+        const MetricRow *per = part ? g_hash_table_lookup(divisors, part) : NULL;
+        if (!per || !isfinite(rows[i].value / per->value)) continue;
+        MetricRow row = { name_with(result, ratio->name, part), rows[i].value / per->value, rows[i].value, per->value };
+        g_array_append_val(found, row);
+    }
+    metric_rows_remove(result, ratio->name);
+    for (guint i = 0; i < found->len; i++) metric_row_add(result, g_array_index(found, MetricRow, i));
+}
+
+static char *point_key(const char *part, const SeriesRow *row) { return g_strdup_printf("%s %a", part, row->time_s); }
+
+static void series_divide(RunResult *result, const Ratio *ratio)
+{
+    g_autoptr(GHashTable) divisors = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(SeriesRow));
+    SeriesRow *rows = (SeriesRow *)(void *)result->series->data;
+    for (guint i = 0; i < result->series->len; i++) {
+        const char *part = part_after(rows[i].name, ratio->per);
+        if (part) g_hash_table_insert(divisors, point_key(part, &rows[i]), &rows[i]);
+    }
+    for (guint i = 0; i < result->series->len; i++) {
+        const char *part = part_after(rows[i].name, ratio->of);
+        g_autofree char *key = part ? point_key(part, &rows[i]) : NULL;
+        const SeriesRow *per = key ? g_hash_table_lookup(divisors, key) : NULL;
+        if (!per || !isfinite(rows[i].value / per->value)) continue;
+        SeriesRow row = { name_with(result, ratio->name, part), rows[i].time_s, rows[i].value / per->value };
+        g_array_append_val(found, row);
+    }
+    for (guint i = result->series->len; i-- > 0;)
+        if (part_after(rows[i].name, ratio->name)) g_array_remove_index(result->series, i);
+    g_array_append_vals(result->series, found->data, found->len);
+}
+
+void ratios_report(World *world)
+{
+    const GPtrArray *ratios = world->scenario->ratios;
+    for (guint i = 0; ratios && i < ratios->len; i++) {
+        metrics_divide(world->result, ratios->pdata[i]);
+        series_divide(world->result, ratios->pdata[i]);
+    }
+}

@@ -1,0 +1,75 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Measures in Python, and their use in the commands.  Node v of 11 measures (v - 2) * scale at 1 s.
+set -u
+# shellcheck source=/dev/null
+. "$(dirname "$0")/functions"
+
+mine <<'END'
+scale: float = 0.25
+measures = {"error": "distance from the truth", "left": "time at the end"}
+counters = ["hits"]
+def start(self):
+    self.after(1, self.tick)
+def tick(self):
+    self.measure("error", (self.id - 2) * self.scale)
+    self.count("hits", 2)
+def at_end(self):
+    self.measure("left", self.now)
+END
+cp ring.ini plain.ini
+sed -i 's/^replications.*/&\nduration = 2 s\nanswer = error_mean, each/' ring.ini
+cat >> ring.ini <<'END'
+[metric each]
+of = error_max
+per = hits
+[expect small]
+metric = error_p50
+op = le
+value = 0.75
+[plot errors]
+x = time
+y = error_max
+[plot hits]
+x = time
+y = hits
+END
+ring > rows.csv
+for row in error_mean,0.75 error_min,-0.5 error_max,2 error_p50,0.75 error_p99,2 left_min,2 'each,0.090909[0-9]*'; do
+    shows 0 ",$row," "by hand: $row" cat rows.csv
+done
+shows 0 ',hits,error_mean,.*,each' "their columns come last" head -1 results/ring/runs.csv
+shows 0 'mean error +0.75' "the answer has the measure" ring --format table --metric error_mean
+shows 0 'error_p50: distance from the truth; median' "explain describes it" "$BANYAN" explain mine --plugin mine.py
+if command -v gnuplot > /dev/null; then
+    shows 0 'errors.svg' "a measure over time" "$BANYAN" plot ring.ini --plugin mine.py
+    shows 0 'hits' "a counter over time" ls results/ring/plots
+fi
+shows 3 'error_p50 is 0.78' "an expectation fails" ring --set protocol.scale=0.26
+
+printf '%s\n' '[sweep]' 'protocol.scale = 0.1, 0.2, 0.5' >> ring.ini
+shows 0 'scale = 0.1' "tune minimizes a [metric]" "$BANYAN" tune ring.ini --plugin mine.py --minimize each -o tuned
+mv plain.ini ring.ini
+
+printf '%s\n' '[metric duplicates]' 'of = bytes' 'per = messages' | cat ring.ini - > old.ini
+shows 2 "'duplicates' is built in; use another name, such as 'my_duplicates'" "a [metric] cannot have an old name" \
+    "$BANYAN" check old.ini --plugin mine.py
+shows 2 "did you mean 'error_mean'" "a measure is not a metric" ring --set scenario.answer=error
+shows 2 'sockets does not support measures' "sockets refuse measures" ring --set scenario.run-on=sockets
+mine <<< 'measures = ["hops"]'
+shows 2 "'hops_mean', which is built in; .* 'my_hops'" "a measure cannot have an old name" ring
+mine <<< $'measures = ["x"]\ndef start(self): self.measure("x", float("nan"))'
+shows 2 'measure only finite numbers' "a value must be finite" ring
+mine <<< 'def start(self): self.measure("x", 1)'
+shows 2 "add to the class: measures = \['x'\]" "a measure must be declared" ring
+mine <<< $'counters = ["x"]\ndef start(self): self.count("x", 0.25)'
+shows 2 'call self.measure' "count() names the remedy" ring
+
+mine <<'END'
+measure: int = 3
+measures = [1, 2]
+def at_end(self): raise SystemError
+def publish(self, p): print(self.measure, self.measures)
+END
+shows 0 '^4 \[1, 2\]$' "a class for 0.3.0 keeps its own names" ring --set protocol.measure=4
+echo "1..${n:?}"
