@@ -6,7 +6,7 @@
 #include "world/availability.h"
 #include "world/changes.h"
 #include "world/modules.h"
-#include "world/prefetch.h"
+#include "world/prefetch_connections.h"
 #include "world/publications.h"
 #include "world/recorder.h"
 #include "world/recording.h"
@@ -35,15 +35,15 @@ void world_timer_fire(World *world, const Event *event)
 static void trace_event(World *world, const Event *event)
 {
     static const char *const names[] = { "mark", "down", "up", "node", "publish", "timer", "message", "sample" };
-    bool message = event->class == EVENT_MESSAGE && event->to != event->from &&
-                   world->bodies.list[event->word].message.flags != MESSAGE_SIGNAL;
-    const char *name = event->class == EVENT_MESSAGE && !message ? "turn" : names[event->class];
-    fprintf(world->trace, "%" G_GINT64_FORMAT "\t%s\t%u\t%u", event->time, name, event->to, event->from);
-    if (message) {
-        const Message *m = &world->bodies.list[event->word].message;
-        fprintf(world->trace, "\t%u\t%u\t%u\t%u", m->kind, m->publication, m->hops, m->size);
-    }
-    fputc('\n', world->trace);
+    bool other = event->class == EVENT_MESSAGE && event->to != event->from;
+    const Body *body = other ? word_body(world, event->word) : NULL;
+    if (!body || word_is_signal(event->word))
+        fprintf(world->trace, "%" G_GINT64_FORMAT "\t%s\t%u\t%u\n", event->time,
+                event->class == EVENT_MESSAGE ? "turn" : names[event->class], event->to, event->from);
+    if (!body) return;
+    const Message *m = &body->message;
+    fprintf(world->trace, "%" G_GINT64_FORMAT "\t%s\t%u\t%u\t%u\t%u\t%u\t%u\n", event->time, names[EVENT_MESSAGE],
+            event->to, event->from, m->kind, m->publication, m->hops, m->size);
 }
 
 /* Handles an event that is neither a message nor a timer.  Returns false if this thread must pause, so that the metrics
@@ -70,12 +70,13 @@ static ALWAYS_INLINE void advance(World *world, SimTime until, PrefetchMode mode
     Event event;
     Prefetch prefetch;
     Engine *engine = world->engine;
-    if (mode == PREFETCH_ALL) prefetch_init(&prefetch, world);
+    if (mode >= PREFETCH_ALL) prefetch_init(&prefetch, world);
     while (engine_step(engine, until, &event)) {
         world->now = event.time;
         if (G_UNLIKELY(world->trace != NULL)) trace_event(world, &event);
         if (mode == PREFETCH_LINKS) prefetch_links(engine, world->graph, world->load);
         if (mode == PREFETCH_ALL) prefetch_step(&prefetch);
+        if (mode == PREFETCH_CONNECTIONS) prefetch_connections(&prefetch);
         if (G_LIKELY(event.class == EVENT_MESSAGE)) node_arrive(world, &event);
         else if (event.class == EVENT_TIMER) world_timer_fire(world, &event);
         else if (!event_handle(world, &event)) return;
@@ -88,6 +89,7 @@ void world_advance(World *world, SimTime until)
     case PREFETCH_NOTHING: advance(world, until, PREFETCH_NOTHING); break;
     case PREFETCH_LINKS: advance(world, until, PREFETCH_LINKS); break;
     case PREFETCH_ALL: advance(world, until, PREFETCH_ALL); break;
+    case PREFETCH_CONNECTIONS: advance(world, until, PREFETCH_CONNECTIONS); break;
     }
 }
 

@@ -3,6 +3,7 @@
  *
  * A thread collects its messages to each other thread in a separate calendar queue.  Before each time window, it offers
  * the messages that arrive in this window.  The receiving thread adds them to its engine and copies their bodies.
+ * The signals of connections are never shared, so the sender moves them into the mail.
  */
 #pragma once
 #include "world/world_private.h"
@@ -26,6 +27,8 @@ typedef struct {
     uint32_t *letter_of;        /* maps the index of a body in the sending thread to an index in `letters`.  An item is
                                  * valid only if Letter.sent of that letter is the same body. */
     uint32_t body_room;
+    struct Signal *signals;     /* the signals of the events in `posted`, in the same order */
+    uint32_t signal_count, signal_room;
 } Mail;
 
 void mail_init(Mail *mail, uint32_t width_bits);        /* each time window is 2^width_bits ns long */
@@ -36,6 +39,6 @@ SimTime mail_next(const Mail *mail);
 
 /* The three steps in which threads exchange messages.  Every thread must finish a step before any thread begins the
  * next one. */
-void mail_post(const World *sender, Mail *mail, SimTime until);     /* offers the messages that arrive by `until` */
+void mail_post(World *sender, Mail *mail, SimTime until);           /* offers the messages that arrive by `until` */
 void mail_read(World *reader, Mail *mail, SimTime until);
 void mail_end(World *sender, Mail *mail);                           /* frees the messages that were read */

@@ -14,10 +14,10 @@
 /* Puts one copy of a message into the queue of its connection.  Takes over the caller's count in Body.copies. */
 void connection_enter(World *world, const Hop *hop, uint32_t body, Priority priority);
 
-/* Handles an EVENT_MESSAGE.  Returns false if it is a message that the node can have now. */
-bool connection_arrive(World *world, const Event *event);
+/* Handles an EVENT_MESSAGE that is a signal or a turn. */
+void connection_event(World *world, const Event *event);
 
-/* Event.word of the events from a node to itself; those of access.h are lower. */
+/* Event.word of the events from a node to itself; those of access.h are lower, and signals are higher. */
 enum { TURN_UPLINK = 0x7ffffffe, TURN_DOWNLINK };
 
 void connections_node_down(World *world, NodeId node, bool graceful);

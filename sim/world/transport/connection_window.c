@@ -48,7 +48,7 @@ void window_acknowledge(const World *world, Flow *flow, const Signal *ack)
 {
     LinkWindow *window = &flow->window;
     bool used = !flow->in_line && (flow->waiting || (float)flow->in_flight >= window->size / 2);
-    bool piled = (float)ack->detail * SEGMENT > fmaxf(2 * (float)flow->piece, window->size / 2);
+    bool piled = (float)signal_detail(ack) * SEGMENT > fmaxf(2 * (float)flow->piece, window->size / 2);
     if (ack->sent >= flow->lost) {
         flow->lost = SIM_NEVER;
         window_reduce(world, flow, ack, fmaxf(2 * SEGMENT, window->size / 2));

@@ -179,10 +179,10 @@ static Copy *copy_at(const Witness *witness, gpointer index)
 
 static SimTime sending_time(const World *world, NodeId from, NodeId to, const Message *message)
 {
-    const Station *up = world->access ? world->access->stages[STAGE_UPLOAD].stations : NULL;
-    const Station *down = world->access ? world->access->stages[STAGE_DOWNLOAD].stations : NULL;
+    if (!world->access) return 0;
     double bits = 8e9 * ((double)message->size + (double)world->scenario->network.header);
-    return (SimTime)fmin((up ? bits / up[from].rate : 0) + (down ? bits / down[to].rate : 0) + 0.5, 0x1p62);
+    double up = access_rate(world, STAGE_UPLOAD, from), down = access_rate(world, STAGE_DOWNLOAD, to);
+    return (SimTime)fmin(bits / up + bits / down + 0.5, 0x1p62);
 }
 
 /* Copies of one hop are alike: the oldest arrives, and one that is dropped at once is the newest. */
