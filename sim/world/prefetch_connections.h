@@ -30,8 +30,7 @@ static inline void turns_fetch(const Line *line)
 
 static inline void incoming_slot_fetch(const World *world, NodeId node, NodeId from)
 {
-    const Map *waiting = &world->connections->waiting;
-    if (waiting->slots) line_fetch(&waiting->slots[map_home(waiting, incoming_key(node, from))]);
+    map_fetch(&world->connections->waiting, incoming_key(node, from));
 }
 
 static inline void link_step_1(const Prefetch *prefetch, const Pending *event)

@@ -4,8 +4,7 @@
  *
  * Source: D. Knuth, "The art of computer programming", vol. 3, section 6.4 (linear probing, algorithm R). */
 #pragma once
-#include <stddef.h>
-#include <stdint.h>
+#include "core/cache.h"
 
 typedef struct {
     uint64_t key;
@@ -35,6 +34,12 @@ static inline MapSlot *map_slot(const Map *map, uint64_t key)
 
 /* NULL: the key is not in the map. */
 static inline void *map_find(const Map *map, uint64_t key) { return map->count ? map_slot(map, key)->value : NULL; }
+
+/* Prefetches the slot at which the search for a key begins. */
+static inline void map_fetch(const Map *map, uint64_t key)
+{
+    if (map->slots) line_fetch(&map->slots[map_home(map, key)]);
+}
 
 void map_set(Map *map, uint64_t key, void *value);      /* `value` must not be NULL */
 void map_remove(Map *map, uint64_t key);                /* the key must be in the map */
