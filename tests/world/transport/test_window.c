@@ -5,7 +5,7 @@
 /* Returns the window, in segments, after an acknowledgement that reports `queued` segments at the receiver. */
 static double after_queue(World *world, Flow *flow, uint32_t queued)
 {
-    Signal ack = { .sent = world->now - 100 * SIM_MS, .bytes = SEGMENT, .detail = queued };
+    Signal ack = { .sent = world->now - 100 * SIM_MS, .content = signal_content(SIGNAL_ACK, queued), .bytes = SEGMENT };
     window_acknowledge(world, flow, &ack);
     return flow->window.size / SEGMENT;
 }
