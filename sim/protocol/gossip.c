@@ -16,6 +16,8 @@
 #include "core/facts.h"
 #include "core/memory.h"
 #include "protocol/batch.h"
+#include "protocol/repeat.h"
+#include "protocol/seen.h"
 #include "protocol/window.h"
 
 typedef enum { MODE_PUSH, MODE_PULL, MODE_PUSH_PULL } Mode;
@@ -31,6 +33,7 @@ typedef struct {
     Distribution interval;
     uint32_t rounds, keep;
     uint64_t round_bytes;
+    SimTime forget_after;
 } Config;
 
 static const Param params[] = {
@@ -53,6 +56,7 @@ static const Param params[] = {
     { "round-bytes", PARAM_SIZE, FIELD(round_bytes), "unlimited", 1, 1e9,
       "bytes that a node sends to one neighbor in a round, as one message with at least one publication; those that "
       "it has sent least often come first, and each is sent `rounds` * `fanout` times", NULL },
+    FORGET_AFTER_PARAM(forget_after),
     PARAM_END
 };
 
@@ -60,15 +64,21 @@ KEY_CONDITIONS(params,
     { "interval clock keep round-bytes", "mode != push or infect = forever" },
     { "infect rounds", "mode != pull" })
 
-KEY_FACTS(params, { "clock distinct", KEY_ASSUMPTION, NULL })
-
-KEY_FACTS(params, { "interval", KEY_PERIOD, NULL }, { "round-bytes", KEY_CAPACITY, "unlimited" })
+KEY_FACTS(params,
+    { "clock distinct", KEY_ASSUMPTION, NULL },
+    { "interval", KEY_PERIOD, NULL },
+    { "round-bytes", KEY_CAPACITY, "unlimited" },
+    { "keep", KEY_CAPACITY, "1000000000" },
+    { "fanout distinct mode infect interval clock rounds round-bytes forget-after", KEY_MAY_DIFFER, NULL })
 
 typedef struct {
     Window window;              /* stored publications */
     bool ticking;
     SimTime phase;              /* with a constant interval: round i of this node is at phase + i * interval */
 } State;
+
+/* The state in the version that knows `round-bytes` and `forget-after`. */
+typedef struct { State state; Seen seen; } LimitedState;
 
 static bool has_rounds(const Config *config) { return config->mode != MODE_PUSH || config->infect == INFECT_FOREVER; }
 
@@ -288,15 +298,56 @@ static void receive(Node *self, NodeId from, const Message *message)
     else if (node_deliver(self, message)) learn(self, message);
 }
 
-/* For messages with several publications. */
+/* ---- the version for all keys ---- */
+
+/* What a node forgets also leaves its store. */
+static void forget(Node *self)
+{
+    LimitedState *limited = node_state(self);
+    for (uint32_t old; (old = seen_forget(self, &limited->seen)) != PUBLICATION_NONE; )
+        window_remove(self, &limited->state.window, old);
+}
+
+static void publish_limited(Node *self, const Message *publication)
+{
+    const Config *config = node_config(self);
+    Seen *seen = &((LimitedState *)node_state(self))->seen;
+    if (config->forget_after >= 0) (void)seen_add(self, seen, publication->publication, config->forget_after);
+    learn(self, publication);
+}
+
+static void receive_one(Node *self, NodeId from, const Message *message)
+{
+    const Config *config = node_config(self);
+    Seen *seen = &((LimitedState *)node_state(self))->seen;
+    if (message->kind == REQUEST || config->forget_after < 0) receive(self, from, message);
+    else if (seen_add(self, seen, message->publication, config->forget_after)) {
+        node_deliver_again(self, message);
+        learn(self, message);
+    }
+}
+
 static void receive_limited(Node *self, NodeId from, const Message *message)
 {
     uint32_t count = batch_length(message);
-    if (!count) receive(self, from, message);
+    forget(self);
+    if (!count) receive_one(self, from, message);
     for (uint32_t i = 0; i < count; i++) {
         Message one = batch_item(self, message, i);
-        receive(self, from, &one);
+        receive_one(self, from, &one);
     }
+}
+
+static void timer_limited(Node *self, uint32_t tag)
+{
+    forget(self);
+    timer(self, tag);
+}
+
+static void stop_limited(Node *self)
+{
+    seen_clear(&((LimitedState *)node_state(self))->seen);
+    stop(self);
 }
 
 static unsigned fetch(const Upcoming *event)
@@ -332,13 +383,17 @@ static double idle(const void *data, const RunSize *run)
     return config->mode == MODE_PUSH ? 0 : config->fanout * SIM_S / distribution_mean(&config->interval);
 }
 
-#define GOSSIP .copies = copies, .idle = idle, .state_size = sizeof(State), .start = start, .publish = learn, \
-               .timer = timer, .stop = stop, .fetch = fetch
+#define GOSSIP .copies = copies, .idle = idle, .start = start, .fetch = fetch
+#define LIMITED GOSSIP, .state_size = sizeof(LimitedState), .publish = publish_limited, .receive = receive_limited, \
+                .timer = timer_limited, .stop = stop_limited
 
-static const Protocol *work(const void *config)
+static const Protocol *work(const void *data)
 {
-    static const Protocol limited = { GOSSIP, .receive = receive_limited };
-    return is_limited(config) ? &limited : NULL;
+    static const Protocol limited = { LIMITED };
+    static const Protocol plain = { GOSSIP, .state_size = sizeof(State), .once = true, .publish = learn,
+                                    .receive = receive, .timer = timer, .stop = stop };
+    const Config *config = data;
+    return config->forget_after >= 0 ? NULL : is_limited(config) ? &limited : &plain;
 }
 
 const Protocol protocol_gossip = {
@@ -348,5 +403,5 @@ const Protocol protocol_gossip = {
         .source = "Demers et al., PODC 1987; Karp et al., FOCS 2000",
         .params = params, .config_size = sizeof(Config), .check = check,
     },
-    GOSSIP, .work = work, .once = true, .receive = receive,
+    LIMITED, .work = work, .repeats = true,
 };
