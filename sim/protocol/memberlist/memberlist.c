@@ -14,6 +14,7 @@
 #include "core/facts.h"
 #include "core/metric_since.h"
 #include "core/preset.h"
+#include "protocol/note.h"
 
 typedef MemberlistConfig Config;
 
@@ -173,7 +174,16 @@ void memberlist_announce(Node *self, MemberNews news)
 
 static void publish(Node *self, const Message *publication)
 {
-    broadcasts_add_publication(self, &((MemberlistState *)node_state(self))->publications, publication);
+    const Config *config = node_config(self);
+    MemberlistState *state = node_state(self);
+    uint32_t size = node_publication(self, publication->publication)->size;
+    uint32_t most = (uint32_t)config->udp_buffer_size - COMPOUND_BYTES - PART_BYTES - USER_BYTES;
+    if (size > most && !state->noted) {
+        state->noted = true;
+        node_note(self, "udp-buffer-size", "memberlist never sends a publication of more than %u B, because it does "
+                  "not fit into a packet.  Use a smaller size, or a larger udp-buffer-size in [protocol].", most);
+    }
+    broadcasts_add_publication(self, &state->publications, publication);
     gossip_plan(self);
 }
 

@@ -77,6 +77,7 @@ typedef struct {
     BroadcastQueue news, publications;
     SimTime gossip_phase;
     bool gossips;               /* a TICK_GOSSIP is pending */
+    bool noted;                 /* the node has reported a publication that is too large */
     uint32_t numbers;           /* last number that a probe or stream has got */
 } MemberlistState;
 

@@ -1,23 +1,44 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "protocol/memberlist/queue.h"
 
-static gint by_turn(gconstpointer a, gconstpointer b)
+#include <string.h>
+
+#include "core/memory.h"
+
+/* Returns the number of broadcasts of a level that come before one of this size and serial. */
+static uint32_t place_of(const BroadcastLevel *level, uint32_t size, uint64_t serial)
 {
-    const Broadcast *x = a, *y = b;
-    if (x->sent != y->sent) return x->sent < y->sent ? -1 : 1;
-    if (x->size != y->size) return x->size > y->size ? -1 : 1;
-    return (x->serial < y->serial) - (x->serial > y->serial);
+    uint32_t low = 0, high = level->count;
+    for (uint32_t at = high - 1; low < high; at = low + (high - low) / 2) {
+        const Broadcast *other = level->list[at];
+        if (other->size < size || (other->size == size && other->serial < serial)) low = at + 1;
+        else high = at;
+    }
+    return low;
 }
+
+static void level_add(BroadcastQueue *queue, Broadcast *broadcast)
+{
+    if (broadcast->sent == queue->level_count) {
+        list_grow(queue->levels, queue->level_count, queue->level_capacity);
+        queue->levels[queue->level_count++] = (BroadcastLevel){ 0 };
+    }
+    BroadcastLevel *level = &queue->levels[broadcast->sent];
+    uint32_t at = place_of(level, broadcast->size, broadcast->serial);
+    list_insert(level->list, level->count, level->capacity, at);
+    level->list[at] = broadcast;
+}
+
+static void level_remove(BroadcastLevel *level, uint32_t at) { list_remove(level->list, level->count, at); }
 
 static void insert(BroadcastQueue *queue, Broadcast *broadcast)
 {
-    if (!queue->order) queue->order = g_tree_new(by_turn);
     broadcast->serial = queue->serial++;
-    g_tree_insert(queue->order, broadcast, NULL);
+    level_add(queue, broadcast);
     queue->count++;
 }
 
-/* Frees a broadcast that is no longer in `order`.  Only a queue of news has the table `about`. */
+/* Frees a broadcast that is no longer in a level.  Only a queue of news has the table `about`. */
 static void finish(Node *self, BroadcastQueue *queue, Broadcast *broadcast)
 {
     if (queue->about) g_hash_table_remove(queue->about, GUINT_TO_POINTER(broadcast->news.node));
@@ -31,7 +52,8 @@ void broadcasts_add_news(BroadcastQueue *queue, MemberNews news, uint32_t size)
     if (!queue->about) queue->about = g_hash_table_new(NULL, NULL);
     Broadcast *broadcast = g_hash_table_lookup(queue->about, GUINT_TO_POINTER(news.node));
     if (broadcast) {
-        g_tree_remove(queue->order, broadcast);
+        BroadcastLevel *level = &queue->levels[broadcast->sent];
+        level_remove(level, place_of(level, broadcast->size, broadcast->serial));
         queue->count--;
     } else {
         broadcast = g_new(Broadcast, 1);
@@ -50,45 +72,43 @@ void broadcasts_add_publication(Node *self, BroadcastQueue *queue, const Message
     insert(queue, broadcast);
 }
 
-/* Returns the first broadcast of at most `room` bytes that has been sent at least `sent` times; NULL if there is none. */
-static Broadcast *first_fitting(const BroadcastQueue *queue, uint32_t sent, uint32_t room)
+static bool has_room(const Compound *packet, uint32_t overhead)
 {
-    Broadcast bound = { .sent = sent, .size = room, .serial = UINT64_MAX };
-    for (GTreeNode *at; (at = g_tree_lower_bound(queue->order, &bound)); ) {
-        Broadcast *found = g_tree_node_key(at);
-        if (found->size <= room) return found;
-        bound.sent = found->sent;
-    }
-    return NULL;
+    return packet->room > overhead && packet->news_count + packet->item_count + 1 < PARTS_MOST;
 }
 
 void broadcasts_take(Node *self, BroadcastQueue *queue, Compound *packet, uint32_t overhead, uint32_t limit)
 {
     Broadcast *taken[PARTS_MOST];
     uint32_t count = 0;
-    while (queue->count && packet->room > overhead && packet->news_count + packet->item_count + 1 < PARTS_MOST) {
-        Broadcast *next = first_fitting(queue, count ? taken[count - 1]->sent : 0, (uint32_t)packet->room - overhead);
-        if (!next) break;
-        g_tree_remove(queue->order, next);
+    for (uint32_t sent = 0; sent < queue->level_count && count < queue->count && has_room(packet, overhead); ) {
+        BroadcastLevel *level = &queue->levels[sent];
+        uint32_t fitting = place_of(level, (uint32_t)packet->room - overhead, UINT64_MAX);
+        if (!fitting) {
+            sent++;
+            continue;
+        }
+        Broadcast *next = taken[count++] = level->list[fitting - 1];
+        level_remove(level, fitting - 1);
         packet->room -= next->size + overhead;
         if (queue->about) packet->news[packet->news_count++] = next->news;
         else packet->items[packet->item_count++] = next->item;
-        taken[count++] = next;
     }
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = count; i-- > 0; ) {
         if (!queue->about) node_hold(self, taken[i]->item.publication);
-        if (++taken[i]->sent < limit) g_tree_insert(queue->order, taken[i], NULL);
+        if (++taken[i]->sent < limit) level_add(queue, taken[i]);
         else finish(self, queue, taken[i]);
     }
 }
 
 void broadcasts_clear(Node *self, BroadcastQueue *queue)
 {
-    while (queue->count) {
-        Broadcast *first = g_tree_node_key(g_tree_node_first(queue->order));
-        g_tree_remove(queue->order, first);
-        finish(self, queue, first);
+    for (uint32_t sent = 0; sent < queue->level_count; sent++) {
+        const BroadcastLevel *level = &queue->levels[sent];
+        for (uint32_t i = 0; i < level->count; i++) finish(self, queue, level->list[i]);
+        g_free((void *)level->list);
     }
-    g_clear_pointer(&queue->order, g_tree_unref);
+    g_clear_pointer(&queue->levels, g_free);
+    queue->level_count = queue->level_capacity = 0;
     g_clear_pointer(&queue->about, g_hash_table_unref);
 }

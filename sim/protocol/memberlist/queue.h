@@ -21,9 +21,16 @@ typedef struct {
     union { MemberNews news; BatchItem item; };
 } Broadcast;
 
+/* The broadcasts that have been sent equally often, sorted by size and serial: a packet takes them from the end. */
+typedef struct {
+    Broadcast **list;
+    uint32_t count, capacity;
+} BroadcastLevel;
+
 /* A queue has either news or publications.  If all bytes are zero, it is empty. */
 typedef struct {
-    GTree *order;               /* the keys are Broadcasts, in the order in which packets take them */
+    BroadcastLevel *levels;     /* the index is Broadcast.sent */
+    uint32_t level_count, level_capacity;
     GHashTable *about;          /* maps a member to the Broadcast with news about it */
     uint64_t serial;
     uint32_t count;
