@@ -11,8 +11,12 @@ enum { SENSITIVITY_TESTED = 8 };        /* the most keys that are tested with ne
 
 typedef enum { ORDER_REVERSED, ORDER_ERASED, ORDER_KEPT } Order;
 
-/* Two variants whose first metric differs clearly as written, and what a variation does to this difference. */
-typedef struct { uint32_t lower, higher; Order order; } Gap;
+/* Two variants whose first metric differs as written, and what a variation does to this difference. */
+typedef struct {
+    uint32_t lower, higher;
+    Order order;
+    bool clear;                 /* shown also with the correction for all pairs; else it can only be reversed */
+} Gap;
 
 /* The mean of a metric in one variant; NaN if most runs have no value. */
 typedef struct {
@@ -43,7 +47,7 @@ typedef struct {
 
     /* sensitivity_search() sets these members. */
     double *present;            /* the first metric of each variant as written */
-    bool ranked;                /* at least two variants differ clearly */
+    bool ranked;                /* at least two variants differ */
     GArray *found;              /* array of Effect, the most important first */
     GPtrArray *tried;           /* array of const char *: the keys that were changed */
     GPtrArray *proportional;    /* of these, written quantities that act at most in proportion */

@@ -81,12 +81,13 @@ GArray *effect_gaps(const Sensitivity *sensitivity, Laboratory *lab)
         g_autoptr(GArray) gaps = g_array_new(FALSE, FALSE, sizeof(Gap));
         bool open = false;
         for (uint32_t i = 0; i < count * count; i++) {
-            Gap gap = { i / count, i % count, ORDER_KEPT };
+            Gap gap = { i / count, i % count, ORDER_KEPT, false };
             Steps all = gap_steps(share, lab, NULL, gap, seeds);
             Test test = test_of(&all, NULL);
             if (test.mean < GAP_LEAST) continue;
-            if (test.p * count * (count - 1) < RISK / LOOKS) g_array_append_val(gaps, gap);
-            else open = true;
+            gap.clear = test.p * count * (count - 1) < RISK / LOOKS;
+            open |= !gap.clear;
+            if (test.p < RISK / 2) g_array_append_val(gaps, gap);
         }
         if (!open || seeds == NEW_SEEDS_MOST) return g_steal_pointer(&gaps);
     }
@@ -103,10 +104,10 @@ static bool is_proportional(const Variation *variation, uint32_t variant, bool s
     return fmax(fabs(old), fabs(new)) <= 2.2 * fmin(fabs(old), fabs(new));
 }
 
-static Order order_of(double old, double new)
+static Order order_of(Gap gap, double old, double new)
 {
-    double least = fmin(1, old / 2);
-    return new <= -least ? ORDER_REVERSED : new < least ? ORDER_ERASED : ORDER_KEPT;
+    double least = fmin(1, fmax(old, GAP_LEAST) / 2);
+    return new <= -least ? ORDER_REVERSED : new < least && gap.clear ? ORDER_ERASED : ORDER_KEPT;
 }
 
 /* Sets for each variant what the first run suggests for its place in the order. */
@@ -117,7 +118,7 @@ static void suspect(bool share, Laboratory *lab, const Variation *variation, con
         double new = steps(share, laboratory_ask(lab, variation, gap.lower, 0)->screened[0],
                            laboratory_ask(lab, variation, gap.higher, 0)->screened[0]);
         Steps old = gap_steps(share, lab, NULL, gap, NEW_SEEDS_FEW);
-        Order order = order_of(fmax(mean_of(old.of, old.count, NULL), GAP_LEAST), new);
+        Order order = order_of(gap, mean_of(old.of, old.count, NULL), new);
         orders[gap.lower] = MIN(orders[gap.lower], order);
         orders[gap.higher] = MIN(orders[gap.higher], order);
     }
@@ -194,9 +195,9 @@ static bool judge_order(bool share, Laboratory *lab, const GArray *gaps, Effect 
         Steps old = gap_steps(share, lab, NULL, gap, effect->seeds);
         Steps new = gap_steps(share, lab, effect->variation, gap, effect->seeds);
         Test now = test_of(&new, NULL), shrunk = test_of(&old, &new);
-        Order seen = order_of(fmax(now.mean + shrunk.mean, GAP_LEAST), now.mean);
+        Order seen = order_of(gap, now.mean + shrunk.mean, now.mean);
         if (seen == ORDER_REVERSED && now.p < risk) gap.order = ORDER_REVERSED;
-        else if (seen != ORDER_KEPT && shrunk.mean > 0 && shrunk.p < risk) gap.order = ORDER_ERASED;
+        else if (seen != ORDER_KEPT && gap.clear && shrunk.mean > 0 && shrunk.p < risk) gap.order = ORDER_ERASED;
         decided &= gap.order == seen;
         if (gap.order != ORDER_KEPT) g_array_append_val(effect->gaps, gap);
         effect->order = MIN(effect->order, gap.order);
