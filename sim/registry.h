@@ -149,6 +149,7 @@
     X(bench) \
     X(check) \
     X(compare) \
+    X(examples) \
     X(explain) \
     X(help) \
     X(list) \
