@@ -26,6 +26,8 @@ is() {
 }
 
 # ---- wrong results ----
+said threads-differ -o one > out && said threads-differ -o two --threads 2 > out && [ "$(rows one)" = "$(rows two)" ]
+outcome $? "two threads give the same rows when publications are lost"
 said streams-and-partition > out && is streams-and-partition delivery_ratio 'mean > 0.55 && mean < 0.7'
 outcome $? "streams on a live overlay survive a partition"
 for over in stream zeromq queue; do

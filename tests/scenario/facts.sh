@@ -59,20 +59,45 @@ shows 0 'Hops count only the nodes that were reached: [0-9.]+ %' "so have hops" 
     said "${lossy[@]}" -o hops --set scenario.answer=hops_mean
 
 # ---- a new protocol ----
+# new_protocol HOW OPTION...: the program with these options has the protocol pulse
+new_protocol() {
+    local how=$1 pulse=(base.ini --set protocol.kind=pulse "${@:2}")
+    shows 2 "tempo.*$short" "$how: its period has the limit" said check "${pulse[@]}" --set 'protocol.tempo=1 ns'
+    shows 0 'tempo: has no effect; it applies only if beats is yes' "$how: its key gets a warning, and then no limit" \
+        said check "${pulse[@]}" --set 'protocol.tempo=1 ns' --set protocol.beats=no
+    shows 0 'The pulse counts only the nodes that have one: 25 %' "$how: its metric gets the caveat" \
+        said run "${pulse[@]}" -o "$how" --set scenario.answer=pulse_ms
+    "$BANYAN" help --reference "$how-pages" "${@:2}"
+    sed -n '/^## pulse$/,$p' "$how-pages/protocol.md" > page
+    shows 0 'Source: a test' "$how: the reference has its source" cat page
+    shows 0 '^. .tempo. .* 1 s .*A period.  Applies only if beats is yes' "$how: its key" cat page
+    shows 0 'The share of the cases that count is .pulse_share' "$how: its metric" cat page
+    grep -qF 'a \| b, \<i> or \*c\*' page
+    outcome $? "$how: its texts stay text"
+}
+
+# Links the program again, with pulse.c as a built-in protocol and one more line in registry.h.
+build_in() {
+    local sim=$here/../../sim libraries
+    sed '/^BANYAN_PLUGIN/d; /banyan_protocols/d; s/^static const Protocol pulse/const Protocol protocol_pulse/
+         s/KIND_TRAITS(pulse/KIND_TRAITS(protocol_pulse/' "$here/facts/pulse.c" > pulse.c
+    sed '/^#define PROTOCOLS(X)/a X(pulse) \\' "$sim/registry.h" > registry.h
+    cp "$sim/registry.c" .
+    mapfile -t libraries < <(ldd "$BANYAN" | awk '$3 ~ /^\// { print $3 }')
+    "${CC:-cc}" -D_GNU_SOURCE -I"$sim" "${glib[@]}" pulse.c registry.c "$objects/sim/main.o" "$objects/libsim.a" \
+        "${libraries[@]}" -o with-pulse
+}
+
+objects=$(dirname "$BANYAN")
+if [ -f "$objects/libsim.a" ]; then
+    build_in
+    BANYAN=./with-pulse new_protocol built-in
+else
+    outcome 0 "a built-in protocol # SKIP the objects are not next to the program"
+fi
 build pulse
+new_protocol plug-in --plugin ./it.so
 pulse=(base.ini --plugin ./it.so --set protocol.kind=pulse)
-shows 2 "tempo.*$short" "a new protocol: its period has the limit" said check "${pulse[@]}" --set 'protocol.tempo=1 ns'
-shows 0 'tempo: has no effect; it applies only if beats is yes' "its key gets a warning, and then has no limit" \
-    said check "${pulse[@]}" --set 'protocol.tempo=1 ns' --set protocol.beats=no
-shows 0 'The pulse counts only the nodes that have one: 25 %' "its metric gets the caveat" \
-    said run "${pulse[@]}" -o pulse --set scenario.answer=pulse_ms
-"$BANYAN" help --reference pages --plugin ./it.so
-sed -n '/^## pulse$/,$p' pages/protocol.md > page
-shows 0 'Source: a test' "the reference has its source" cat page
-shows 0 '^. .tempo. .* 1 s .*A period.  Applies only if beats is yes' "its key" cat page
-shows 0 'The share of the cases that count is .pulse_share' "its metric" cat page
-grep -qF 'a \| b, \<i> or \*c\*' page
-outcome $? "its texts stay text"
 
 build pulse 's/"run a timer"/NULL/; s/"a time that only every fourth node has"/NULL/'
 shows 2 "tempo.*$short" "without help texts, keys keep their facts" said check "${pulse[@]}" --set 'protocol.tempo=1 ns'

@@ -151,7 +151,7 @@ static bool can_win(const Candidate *setting)
     return (setting->state == CANDIDATE_OPEN || setting->state == CANDIDATE_MEETS) && !isnan(setting->cost.value);
 }
 
-/* Gives a dearer setting more runs if its cost may in truth be lower than that of the best, and is less well known. */
+/* Gives a costlier setting more runs if its cost may in truth be lower than that of the best, and is less well known. */
 static bool check_rivals(Tuner *tuner, const Candidate *best)
 {
     bool more = false;

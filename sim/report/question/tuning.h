@@ -10,7 +10,7 @@
 #include "report/samples.h"
 
 typedef enum {
-    CANDIDATE_OPEN,               /* needs more runs, or is too dear to be worth them */
+    CANDIDATE_OPEN,               /* needs more runs, or is too expensive to be worth them */
     CANDIDATE_MEETS,              /* the whole interval meets each goal */
     CANDIDATE_MISSES,
     CANDIDATE_CLOSE,              /* too close to a goal to decide within replications-max */
