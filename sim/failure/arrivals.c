@@ -40,7 +40,8 @@ static const Param params[] = {
     PARAM_END
 };
 
-KEY_CONDITIONS(params, { "graceful", "the overlay is live or overlay.detector != connection" })
+KEY_CONDITIONS(params,
+    { "graceful", "the overlay is live or overlay.detector != connection or protocol.over = connection" })
 
 KEY_FACTS(params, { "pattern begin", KEY_ASSUMPTION, NULL })
 

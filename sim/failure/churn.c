@@ -55,7 +55,8 @@ static const Param params[] = {
     PARAM_END
 };
 
-KEY_CONDITIONS(params, { "graceful", "the overlay is live or overlay.detector != connection" })
+KEY_CONDITIONS(params,
+    { "graceful", "the overlay is live or overlay.detector != connection or protocol.over = connection" })
 
 KEY_FACTS(params, { "format origin", KEY_NEVER_VARIED, NULL }, { "begin mapping", KEY_ASSUMPTION, NULL })
 

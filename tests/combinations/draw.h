@@ -65,6 +65,18 @@ static inline bool draft_keep(Draft *draft, guint length)
     return plan != NULL;
 }
 
+/* `key` has the form section.key or section.NAME.key. */
+static inline bool warns_about(const Plan *plan, const char *key)
+{
+    const char *last = strrchr(key, '.'), *first = strchr(key, '.');
+    g_autofree char *wanted = g_strdup_printf("[%.*s%s%.*s] %s: has no effect", (int)(first - key), key,
+                                              first < last ? " " : "", (int)MAX(last - first - 1, 0), first + 1,
+                                              last + 1);
+    for (char *const *warning = plan->warnings; *warning; warning++)
+        if (strstr(*warning, wanted)) return true;
+    return false;
+}
+
 /* ---- values ---- */
 
 static inline char *draw_count(Draft *draft, const Param *param)

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Writing the default of a key never changes a result.
+/* Writing the default of a key, or a value that is reported as without effect, never changes a result.
  *
- * For each kind, the test draws scenarios, writes the defaults of the keys that they lack, and compares all rows.  It
- * goes on until each key with a default was written.  `-p /defaults/protocol/flood` tests one kind. */
+ * For each kind, the test draws scenarios, writes the keys that they lack, and compares all rows.  It goes on until
+ * each key with a default was written.  `-p /defaults/protocol/flood` tests one kind. */
 #include "combinations/models.h"
 
 #define BALTIC "overlay.kind=file;overlay.path=topologies/baltic.csv"
@@ -87,6 +87,7 @@ static bool draw_multicast(Draft *draft, const Subject *subject, const char *sec
                    is_type(subject, "protocol") ? subject->kind : NULL))
         return false;
     draw_surroundings(draft);
+    draw_step(draft, 0.25, "protocol.over=connection");
     if (hint) draw_step(draft, 1, hint);
     draw_step(draft, 0.6, "failure.t.kind=churn;failure.t.session=exponential(6 s);failure.t.downtime=1 s");
     if (is_call(subject)) draw_latency(draft, subject->kind);
@@ -114,6 +115,11 @@ static char *draw_context(Draft *draft, const Subject *subject, uint32_t attempt
 
 /* ---- comparing ---- */
 
+static gint by_name(gconstpointer a, gconstpointer b)
+{
+    return strcmp(((const MetricRow *)a)->name, ((const MetricRow *)b)->name);
+}
+
 /* Returns all rows of a run but its remarks.  Free the text. */
 static char *rows_of(const Draft *draft)
 {
@@ -124,6 +130,11 @@ static char *rows_of(const Draft *draft)
                                             NULL);
     if (!result) return NULL;
     g_array_set_size(result->remarks, 0);
+    g_array_sort(result->metrics, by_name);         /* columns keep the places that they had in earlier releases */
+    for (guint i = 0; i < result->events->len; i++) {
+        EventRow *event = &g_array_index(result->events, EventRow, i);
+        if (strcmp(event->kind, "leave") == 0) event->kind = "down";        /* it only repeats the key `graceful` */
+    }
     return result_rows(result);
 }
 
@@ -165,7 +176,46 @@ static void omit(Draft *draft, const Subject *subject, const char *section, cons
 
 static bool has_default(const Param *key) { return key->fallback && *key->fallback; }
 
-/* Removes the keys that it has written from `open`. */
+/* Draws a value for the key, and keeps it if a warning says that it has no effect. */
+static void write_idle(Draft *draft, const Subject *subject, const char *section, const Param *key)
+{
+    if (is_call(subject) || value_in(draft, section, key->name)) return;
+    guint before = draft->sets->len;
+    draw_key(draft, section, key);
+    g_autoptr(Plan) plan = draft_plan(draft);
+    g_autofree char *name = g_strconcat(section, ".", key->name, NULL);
+    if (!plan || !warns_about(plan, name)) draft_undo(draft, before);
+}
+
+static void print_difference(const char *a, const char *b)
+{
+    size_t at = 0;
+    while (a[at] && a[at] == b[at]) at++;
+    while (at && a[at - 1] != '\n') at--;
+    g_test_message("%.*s became %.*s", (int)strcspn(a + at, "\n"), a + at, (int)strcspn(b + at, "\n"), b + at);
+}
+
+/* Fails if the rows are not `plain`, and names the settings after the first `before` that change them alone. */
+static void assert_unchanged(Draft *draft, guint before, const char *plain)
+{
+    if (draft->sets->len == before) return;
+    g_autofree char *written = rows_of(draft);
+    g_autoptr(GPtrArray) added = g_ptr_array_new_with_free_func(g_free);
+    if (g_strcmp0(plain, written) != 0) {
+        print_difference(plain, written ? written : "");
+        g_test_fail_printf("the last %u settings change the result: %s", draft->sets->len - before, culprit);
+        for (guint i = before; i < draft->sets->len; i++) g_ptr_array_add(added, g_strdup(draft->sets->pdata[i]));
+    }
+    draft_undo(draft, before);
+    for (guint i = 0; i < added->len; i++) {
+        draft_set(draft, "%s", (const char *)added->pdata[i]);
+        g_autofree char *single = draft_keep(draft, before) ? rows_of(draft) : g_strdup(plain);
+        if (g_strcmp0(plain, single) != 0) g_test_message("%s changes the result", (const char *)added->pdata[i]);
+        draft_undo(draft, before);
+    }
+}
+
+/* Removes the keys whose default it has written from `open`. */
 static void compare(Draft *draft, const Subject *subject, const char *section, GPtrArray *open)
 {
     guint before = draft->sets->len;
@@ -173,15 +223,9 @@ static void compare(Draft *draft, const Subject *subject, const char *section, G
     if (!plain) return;
     for (const Param *p = subject->params; p->type; p++)
         if (has_default(p) && write_default(draft, subject, section, p)) g_ptr_array_remove(open, (gpointer)p);
-    g_autofree char *written = rows_of(draft);
-    if (g_strcmp0(plain, written) == 0) return;
-    g_test_fail_printf("the defaults change the result: %s", culprit);
-    for (const Param *p = subject->params; p->type; p++) {
-        draft_undo(draft, before);
-        if (!has_default(p) || !write_default(draft, subject, section, p)) continue;
-        g_autofree char *single = rows_of(draft);
-        if (g_strcmp0(plain, single) != 0) g_test_message("%s = %s changes the result", p->name, p->fallback);
-    }
+    assert_unchanged(draft, before, plain);
+    for (const Param *p = subject->params; p->type; p++) write_idle(draft, subject, section, p);
+    assert_unchanged(draft, before, plain);
 }
 
 /* True for a key that must be written wherever it is allowed. */

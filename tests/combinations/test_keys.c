@@ -44,8 +44,7 @@ static const char elsewhere[] =
     "failure/churn/origin failure/churn/window failure/churn/speed failure/churn/mapping";
 
 /* Keys for which the drawn scenarios show no effect within a second.  Most need topics, attackers or full queues; a
- * hint takes a key off these lists.  Without scores, d-score rightly gets a warning, but still changes which random
- * neighbors stay. */
+ * hint takes a key off these lists. */
 static const char unshown[] =
     "overlay/narada/ways "
     "consumer/heartbeats group/all-topics group/topics-per-node workload/publish/to-topics";
@@ -79,18 +78,6 @@ static char *rows_of(const Plan *plan)
         if (g_str_has_prefix(g_array_index(result->metrics, MetricRow, i).name, "failure_"))
             g_array_remove_index(result->metrics, i);
     return result_rows(result);
-}
-
-/* `key` has the form section.key or section.NAME.key. */
-static bool warns_about(const Plan *plan, const char *key)
-{
-    const char *last = strrchr(key, '.'), *first = strchr(key, '.');
-    g_autofree char *wanted = g_strdup_printf("[%.*s%s%.*s] %s: has no effect", (int)(first - key), key,
-                                              first < last ? " " : "", (int)MAX(last - first - 1, 0), first + 1,
-                                              last + 1);
-    for (char *const *warning = plan->warnings; *warning; warning++)
-        if (strstr(*warning, wanted)) return true;
-    return false;
 }
 
 /* Gives the key up to three values.  Fails if one of them has an effect although there is a warning. */
