@@ -81,7 +81,7 @@ build_in() {
     local sim=$here/../../sim libraries
     sed '/^BANYAN_PLUGIN/d; /banyan_protocols/d; s/^static const Protocol pulse/const Protocol protocol_pulse/
          s/KIND_TRAITS(pulse/KIND_TRAITS(protocol_pulse/' "$here/facts/pulse.c" > pulse.c
-    sed '/^#define PROTOCOLS(X)/a X(pulse) \\' "$sim/registry.h" > registry.h
+    sed 's/^#define PROTOCOLS(X)/& X(pulse)/' "$sim/registry.h" > registry.h
     cp "$sim/registry.c" .
     mapfile -t libraries < <(ldd "$BANYAN" | awk '$3 ~ /^\// { print $3 }')
     "${CC:-cc}" -D_GNU_SOURCE -I"$sim" "${glib[@]}" pulse.c registry.c "$objects/sim/main.o" "$objects/libsim.a" \
