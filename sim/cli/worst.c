@@ -12,9 +12,10 @@ static char *crashes, *cuts, *runs, *at, *point, *replication, *directory;
 static const GOptionEntry options[] = {
     { "crash", 0, 0, G_OPTION_ARG_STRING, &crashes, "number of nodes that crash", "K" },
     { "cut", 0, 0, G_OPTION_ARG_STRING, &cuts, "number of links that are cut", "K" },
-    { "runs", 0, 0, G_OPTION_ARG_STRING, &runs, "largest number of runs for each variant (default: 300)", "N" },
+    { "runs", 0, 0, G_OPTION_ARG_STRING, &runs, "largest number of runs in the search for each variant (default: 300)",
+      "N" },
     { "at", 0, 0, G_OPTION_ARG_STRING, &at,
-      "time of the failures (default: 0 s; on a live overlay, the first publication)", "TIME" },
+      "time of the failures (default: the first publication; 0 s if nothing can repair them)", "TIME" },
     { "point", 0, 0, G_OPTION_ARG_STRING, &point, "number of the sweep point, from 0 (default: 0)", "N" },
     { "replication", 0, 0, G_OPTION_ARG_STRING, &replication,
       "replication whose overlay and seed are used (default: the first)", "N" },
@@ -88,6 +89,7 @@ const Command command_worst = {
                "that of K random failures, and a [failure] section that repeats it; draws the overlay as worst.svg.\n\n"
                "If --runs allows it, all choices are tried.  Otherwise the candidates come from minimum cuts of the "
                "overlay and of the paths that delivered.  Each is judged by a run, and the best are improved by "
-               "exchanging one failure at a time.  Then a worse choice may exist.",
+               "exchanging one failure at a time.  Then a worse choice may exist.\n\n"
+               "The result is repeated with new seeds of the protocol, which tells a weak spot from bad luck.",
     .options = options, .least = 1, .most = 1, .run = run,
 };

@@ -21,6 +21,9 @@ typedef struct {
     const char *trace;          /* write one line per event to this file; NULL: no trace */
     bool trace_drops;           /* the trace has a header, and a line for each dropped message */
     uint32_t threads;           /* number of threads to use if possible; 0 means one */
+    /* If not 0, the protocol and the loss and jitter of messages draw from this seed.  Overlay, network, sources and
+     * failures stay those of the run's seed. */
+    uint64_t luck;
 } Recording;
 
 /* Returns which data a replication records, according to the section [record].  If `drawn` is true, the replication

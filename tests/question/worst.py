@@ -93,6 +93,28 @@ with open(live, "a", encoding="utf-8") as longer:
     longer.write(found["section"])
 equal(run(live)("SELECT value FROM metric WHERE name = 'delivery_ratio'"), [(found["delivery_ratio"],)],
       "on a live overlay, the section repeats it too")
+
+# Node 1 of this tree has 12 nodes below it, which miss the first publications until they have a new parent.
+repaired = write("repaired.ini", "[network]\nlatency = 10 ms\n[overlay]\nkind = kary-tree\nnodes = 40\narity = 3\n"
+                 "[protocol]\nkind = tree\nrepair = grandparent\n[workload news]\nkind = publish\npublications = 10\n"
+                 "start = 10 s\n")
+found = worst(repaired, "--crash", 1)
+check(found == worst(repaired, "--crash", 1, "--at", "10s") and found["delivery_ratio"] < 0.9 and found["weak_spot"],
+      "a crash that can be repaired happens at the first publication", found)
+check("at = 0 s" in worst(repaired, "--crash", 1, "--set", "protocol.repair=none")["section"], "and else at 0 s")
+
+# All nodes of a complete overlay are alike; with the fanout 2, x = 1 - exp(-2 * 47 / 49 * x) gives 77 %.
+GOSSIP = ("[network]\nlatency = 10 ms\n[overlay]\n{}\n[protocol]\nkind = gossip\nfanout = {}\n[workload news]\n"
+          "kind = publish\npublications = 1\n")
+luck = write("luck.ini", GOSSIP.format("kind = complete\nnodes = 50", 2))
+found = worst(luck, "--crash", 2)
+check(found["delivery_ratio"] < 0.3 and abs(found["confirmed"] - 0.77) < 0.08 and not found["weak_spot"],
+      "new seeds of the protocol show that the worst crashes were bad luck", found)
+says(0, "this may be only bad luck", "and the answer says so", "worst", luck, "--crash", 2)
+write("links.edgelist", "".join(f"{a} {b}\n" for a, b in itertools.combinations(range(19), 2) if b <= 9 or a >= 9))
+found = worst(write("joint.ini", GOSSIP.format("kind = file\npath = links.edgelist", 4)), "--crash", 1)
+check(found["nodes"] == [9] and 0.4 < found["confirmed"] <= 8 / 17 and found["weak_spot"],
+      "the node between two cliques stays a weak spot", found)
 says(2, "a receiver must stay up", "too many crashes", "worst", scenario("kind = ring\nnodes = 5"), "--crash", 4)
 says(2, "either --crash K or --cut K", "no number of failures", "worst", "s.ini")
 says(2, "has no publications", "a scenario without publications", "worst",

@@ -6,8 +6,9 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "experiment/statistics.h"
 
-enum { RANDOM_RUNS = 20, FROM_CUTS = 8, EXCHANGES = 32 };
+enum { RANDOM_RUNS = 20, FROM_CUTS = 8, EXCHANGES = 32, NEW_SEEDS = 30 };
 enum { RECORDED_RUNS = 2 };     /* the run without added failures, and the run that shows the result */
 
 typedef struct {
@@ -134,17 +135,23 @@ static void propose_all(Search *search)
     } while (choice_next(chosen, size, search->spots->len));
 }
 
-static void propose_random(Search *search, uint32_t count)
+static Spot *spots_draw(Search *search)
 {
     uint32_t size = search->trials.size;
     g_autofree uint32_t *chosen = g_new(uint32_t, MAX(size, 2));
-    g_autofree Spot *spots = g_new(Spot, size);
+    Spot *spots = g_new(Spot, size);
+    if (search->spots) random_sample(&search->random, search->spots->len, size, chosen);
+    for (uint32_t i = 0; i < size; i++) {
+        if (!search->spots) random_sample(&search->random, search->nodes, 2, chosen);
+        spots[i] = search->spots ? g_array_index(search->spots, Spot, chosen[i]) : (Spot){ chosen[0], chosen[1] };
+    }
+    return spots;
+}
+
+static void propose_random(Search *search, uint32_t count)
+{
     for (uint32_t tries = 0; search->done->len < count && tries < 20 * count; tries++) {
-        if (search->spots) random_sample(&search->random, search->spots->len, size, chosen);
-        for (uint32_t i = 0; i < size; i++) {
-            if (!search->spots) random_sample(&search->random, search->nodes, 2, chosen);
-            spots[i] = search->spots ? g_array_index(search->spots, Spot, chosen[i]) : (Spot){ chosen[0], chosen[1] };
-        }
+        g_autofree Spot *spots = spots_draw(search);
         propose(search, spots);
     }
 }
@@ -203,7 +210,59 @@ static bool explore(Search *search, Worst *out, GError **error)
             improve(search, error));
 }
 
+/* ---- luck or structure ---- */
+
+static void trial_clear(gpointer trial) { g_free(((Trial *)trial)->spots); }
+
+/* Runs `count` new seeds, always the same, with these failures; NULL stands for random ones. */
+static bool seeds_run(Search *search, const Spot *spots, uint32_t count, double *ratios, GError **error)
+{
+    g_autoptr(GArray) list = g_array_new(FALSE, FALSE, sizeof(Trial));
+    g_array_set_clear_func(list, trial_clear);
+    Random seeds = random_stream(search->trials.seed, "search/confirm", 0);
+    for (uint32_t i = 0; i < count; i++) {
+        Trial trial = { .spots = spots ? g_memdup2(spots, search->trials.size * sizeof *spots) : spots_draw(search),
+                        .luck = random_bits(&seeds) | 1 };
+        g_array_append_val(list, trial);
+    }
+    search->trials.progress->total += count;
+    if (!trials_run(&search->trials, &g_array_index(list, Trial, 0), count, error)) return false;
+    for (uint32_t i = 0; i < count; i++) ratios[i] = g_array_index(list, Trial, i).ratio;
+    return true;
+}
+
+static bool confirm(Search *search, Worst *out, GError **error)
+{
+    double found[NEW_SEEDS], random[NEW_SEEDS];
+    uint32_t pairs = 0;
+    out->seeds = MIN(NEW_SEEDS, (search->budget + RECORDED_RUNS) / 2);
+    out->confirmed = out->confirmed_random = NAN;
+    if (isnan(out->ratio)) return true;
+    if (!seeds_run(search, out->spots, out->seeds, found, error)) return false;
+    Estimate again = statistics_mean(found, out->seeds, 0.95);
+    if (again.least == out->ratio && again.most == out->ratio) {
+        out->confirmed = out->ratio;
+        out->weak_spot = out->ratio < out->random - 1e-9;
+        return true;
+    }
+    out->confirmed = again.value;
+    if (!seeds_run(search, NULL, out->seeds, random, error)) return false;
+    for (uint32_t i = 0; i < out->seeds; i++)
+        if (!isnan(random[i])) found[pairs] = found[i], random[pairs++] = random[i];
+    out->confirmed_random = statistics_mean(random, pairs, 0.95).value;
+    out->weak_spot = statistics_paired(found, random, pairs, 0.95).difference.high < 0;
+    return true;
+}
+
 /* ---- the whole search ---- */
+
+/* A failure that is repaired before the first publication does no harm.  A repair needs a timer or a notification. */
+static SimTime time_to_strike(const Scenario *scenario, const RunResult *plain)
+{
+    const Protocol *protocol = scenario_protocol(scenario);
+    if (!scenario_overlay(scenario)->live && !protocol->timer && !protocol->neighbor_down) return 0;
+    return g_array_index(plain->publications, PublicationRow, 0).published;
+}
 
 static bool has_enough(const Search *search, GError **error)
 {
@@ -225,9 +284,7 @@ static bool search_all(Search *search, Worst *out, GError **error)
     if (isnan(out->plain) || !plain->publications->len)
         return error_set(error, SIM_ERROR_RESULT, "no publication of this run has a receiver, so no failure can hurt; "
                          "see what 'banyan run' says about the scenario");
-    if (search->trials.at < 0)
-        search->trials.at = scenario_overlay(search->trials.scenario)->live
-                                ? g_array_index(plain->publications, PublicationRow, 0).published : 0;
+    if (search->trials.at < 0) search->trials.at = time_to_strike(search->trials.scenario, plain);
     learn(search, plain);
     if (!has_enough(search, error) || !explore(search, out, error)) return false;
     const Trial *worst = trial_at(search, worst_of(search, NULL));
@@ -237,10 +294,8 @@ static bool search_all(Search *search, Worst *out, GError **error)
     out->at = search->trials.at;
     out->runs = search->ran + RECORDED_RUNS;
     out->result = trial_record(&search->trials, out->spots, error);
-    return out->result != NULL;
+    return out->result && confirm(search, out, error);
 }
-
-static void trial_clear(gpointer trial) { g_free(((Trial *)trial)->spots); }
 
 bool worst_search(const Trials *trials, uint32_t budget, Worst *out, GError **error)
 {

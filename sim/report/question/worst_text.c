@@ -56,6 +56,16 @@ static char *section_text(const WorstAnswer *answer, uint32_t variant)
 
 /* ---- text ---- */
 
+/* Says what the new seeds show, if they make a difference. */
+static void add_confirmation(GString *text, const Worst *worst)
+{
+    if (isnan(worst->confirmed_random)) return;
+    g_autofree char *same = measure_value("delivery_ratio", worst->confirmed);
+    g_autofree char *random = measure_value("delivery_ratio", worst->confirmed_random);
+    g_string_append_printf(text, "  With new seeds of the protocol, the two give %s and %s: %s.", same, random,
+                           worst->weak_spot ? "this is a weak spot" : "this may be only bad luck");
+}
+
 static void add_sentence(GString *text, const WorstAnswer *answer, uint32_t variant)
 {
     const Worst *worst = &answer->found[variant];
@@ -70,19 +80,22 @@ static void add_sentence(GString *text, const WorstAnswer *answer, uint32_t vari
     g_string_append_printf(text, ", %s reaches %s of the receivers that are up; with %s, %s.",
                            answer->plan->variant_count > 1 ? name : "a publication", ratio,
                            one ? "a random one" : "random ones", random);
+    if (answer->plan->variant_count < SENTENCES_MOST) add_confirmation(text, worst);
 }
 
 static Table *table_of(const WorstAnswer *answer)
 {
-    Table *table = table_new("lrrrrl");
+    Table *table = table_new("lrrrrrl");
     Scale scale = measure_scale("delivery_ratio", 1);
-    table_row(table, "reached (%)", "without", "random", "worst", "runs", answer->links ? "cut" : "crashed", NULL);
+    table_row(table, "reached (%)", "without", "random", "worst", "new seeds", "runs",
+              answer->links ? "cut" : "crashed", NULL);
     for (uint32_t v = 0; v < answer->plan->variant_count; v++) {
         const Worst *worst = &answer->found[v];
         table_take(table, layout_variant(answer->plan->variants[v], v));
         table_take(table, measure_number(worst->plain, scale));
         table_take(table, measure_number(worst->random, scale));
         table_take(table, measure_number(worst->ratio, scale));
+        table_take(table, measure_number(worst->confirmed, scale));
         table_take(table, g_strdup_printf("%u", worst->runs));
         table_take(table, spots_text(answer, worst, true));
     }
@@ -156,6 +169,10 @@ static void add_variant(JsonBuilder *json, const WorstAnswer *answer, uint32_t v
     g_autofree char *section = section_text(answer, variant);
     json_add(json, "delivery_ratio:"), json_add_number(json, worst->ratio);
     json_add(json, "random:"), json_add_number(json, worst->random);
+    json_add(json, "confirmed:"), json_add_number(json, worst->confirmed);
+    json_add(json, "confirmed_random:"), json_add_number(json, worst->confirmed_random);
+    json_add(json, "new_seeds: %d, weak_spot:", worst->seeds);
+    json_builder_add_boolean_value(json, worst->weak_spot);
     json_add(json, "without: %f, runs: %d, random_runs: %d, section: %s, tried_all:", worst->plain, worst->runs,
              worst->random_runs, section);
     json_builder_add_boolean_value(json, worst->complete);

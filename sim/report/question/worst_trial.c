@@ -31,19 +31,19 @@ static void added_plan(const void *config, FailureScope *scope)
 
 static const Failure added_failure = { .variant = { .name = "worst" }, .plan = added_plan };
 
-static RunResult *run_with(const Trials *trials, const Spot *spots, bool overlay, GError **error)
+static RunResult *run_with(const Trials *trials, const Trial *trial, bool overlay, GError **error)
 {
-    Added added = { trials, spots };
+    Added added = { trials, trial->spots };
     Part part = { "worst", &added_failure.variant, &added };
     Scenario scenario = *trials->scenario;
     g_autoptr(GPtrArray) parts = g_ptr_array_new();
     g_ptr_array_extend(parts, scenario.failures, NULL, NULL);
-    if (spots) g_ptr_array_add(parts, &part);
+    if (trial->spots) g_ptr_array_add(parts, &part);
     scenario.failures = parts;
     uint64_t bytes;
     double messages;
     world_estimate(trials->scenario, &bytes, &messages);
-    Recording recording = { .overlay = overlay,
+    Recording recording = { .overlay = overlay, .luck = trial->luck,
                             .deliveries = messages > DELIVERIES_MOST ? DELIVERIES_LAST : DELIVERIES_ALL };
     return world_run(&scenario, trials->seed, &recording, error);
 }
@@ -117,7 +117,7 @@ static void reduce(RunResult *result, uint32_t nodes, bool links)
 static RunResult *work(void *data, uint64_t job, GError **error)
 {
     const Batch *batch = data;
-    RunResult *result = run_with(batch->trials, batch->list[job].spots, batch->whole, error);
+    RunResult *result = run_with(batch->trials, &batch->list[job], batch->whole, error);
     if (result && !batch->whole) reduce(result, batch->trials->scenario->nodes, batch->trials->links);
     return result;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Trials: runs of one scenario and seed that differ only in which nodes crash, or which links are cut. */
+/* Trials: runs of one scenario and seed that differ in which nodes crash, or which links are cut. */
 #pragma once
 #include "experiment/progress.h"
 #include "graph/weak_spots.h"
@@ -19,6 +19,7 @@ typedef struct {
 
 typedef struct {
     Spot *spots;                /* what fails, in ascending order */
+    uint64_t luck;              /* for Recording.luck; 0 in the search */
     double ratio;               /* delivery_ratio; NaN if no node was expected to receive anything */
     double latency;             /* latency_mean_ms; 0 if no node was reached */
     /* The nodes or links through which the most first copies passed in this run, the busiest first. */
