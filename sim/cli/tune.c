@@ -49,10 +49,12 @@ const Command command_tune = {
     .summary = "find the cheapest setting that meets the expectations",
     .details = "Searches the variants and the [sweep].  A setting meets an [expect] section if its whole 95 % "
                "confidence interval does.  A goal of exactly 0 or 100 % is met if no run misses it.  An [expect] with "
-               "`of` or `where` applies only to these settings, and a setting without any goal cannot win.\n\n"
+               "`of` or `where` applies only to these settings, and a setting without any goal cannot win.  A goal on "
+               "a metric that counts only some cases, such as a latency, also needs 90 % of the cases, unless another "
+               "[expect] names their share.\n\n"
                "Each setting gets 3 runs; then only the cheapest that can still win get more, up to replications-max.  "
-               "The winner is confirmed with new seeds.  The runs are stored, so the same command continues after "
-               "Ctrl-C, and `banyan plot` draws benefit against cost.\n\n"
+               "The winner is confirmed with new seeds, and with enough crashes.  The runs are stored, so the same "
+               "command continues after Ctrl-C, and `banyan plot` draws benefit against cost.\n\n"
                "Exit status: 0 a setting was found; 3 no setting meets the goals; otherwise as for `run`.",
     .options = options, .least = 1, .most = 1, .run = run,
 };

@@ -5,6 +5,7 @@
 
 #include "core/error.h"
 #include "report/caution.h"
+#include "report/expectation.h"
 
 gboolean warnings_strict;
 static guint found;             /* number of warnings about results */
@@ -26,17 +27,23 @@ static void print_from(const GPtrArray *cautions, guint first)
     found += cautions->len;
 }
 
+static void print_notes(const GPtrArray *notes)
+{
+    for (guint i = 0; i < notes->len; i++) g_printerr("note: %s\n", (char *)notes->pdata[i]);
+}
+
 void warnings_of_results(const Samples *samples, guint shown)
 {
     g_autoptr(GPtrArray) cautions = caution_list(samples), notes = caution_notes(samples);
     print_from(cautions, shown);
-    for (guint i = 0; i < notes->len; i++) g_printerr("note: %s\n", (char *)notes->pdata[i]);
+    print_notes(notes);
 }
 
 void warnings_of_expectations(const Plan *plan, const Samples *samples)
 {
-    g_autoptr(GPtrArray) cautions = caution_expectations(plan, samples);
+    g_autoptr(GPtrArray) cautions = caution_expectations(plan, samples), notes = expectation_notes(plan, samples);
     print_from(cautions, 0);
+    print_notes(notes);
 }
 
 bool warnings_conclude(GError **error)

@@ -90,28 +90,33 @@ static double crashes_of(const Samples *samples, const GArray *downs, guint vari
     return crashes;
 }
 
-/* If the damage of a crash varies widely, a few crashes probably do not include the worst ones.  No interval can know
- * about these. */
+bool caution_counts_crashes(const char *metric)
+{
+    return g_str_has_prefix(metric, "failure_") && g_str_has_suffix(metric, "_downs");
+}
+
+bool caution_few_crashes(const Estimate *reached, double crashes)
+{
+    return sqrt(reached->variance) > 0.4 * (1 - reached->value) && reached->most - reached->least >= 0.002 &&
+           crashes > 0 && crashes < CAUTION_CRASHES;
+}
+
 static void add_rare_crashes(const Samples *samples, GPtrArray *cautions)
 {
-    enum { CRASHES_ENOUGH = 100 };
     int metric = samples_find(samples->metrics, "delivery_ratio");
     g_autoptr(GArray) downs = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint m = 0; m < samples->metrics->len; m++)
-        if (g_str_has_prefix(samples_metric(samples, m), "failure_") &&
-            g_str_has_suffix(samples_metric(samples, m), "_downs"))
-            g_array_append_val(downs, m);
+        if (caution_counts_crashes(samples_metric(samples, m))) g_array_append_val(downs, m);
     for (guint i = 0; metric >= 0 && downs->len && i < samples->variants->len * samples->points->len; i++) {
         guint v = i / samples->points->len, p = i % samples->points->len;
         Estimate reached = samples_mean(samples, v, p, (guint)metric);
-        if (!(sqrt(reached.variance) > 0.4 * (1 - reached.value)) || reached.most - reached.least < 0.002) continue;
         double crashes = crashes_of(samples, downs, v, p);
-        if (crashes == 0 || crashes >= CRASHES_ENOUGH) continue;
+        if (!caution_few_crashes(&reached, crashes)) continue;
         g_autofree char *setting = setting_text(samples, v, p);
         g_ptr_array_add(cautions, g_strdup_printf(
             "%zu runs are too few%s%s: they have only %.0f crash%s, and a rare one can cost far more than the interval "
             "shows.  Use at least %.0f replications.", reached.count, *setting ? " for " : "", setting, crashes,
-            crashes == 1 ? "" : "es", ceil(CRASHES_ENOUGH * (double)reached.count / crashes / 10) * 10));
+            crashes == 1 ? "" : "es", ceil(CAUTION_CRASHES * (double)reached.count / crashes / 10) * 10));
         return;
     }
 }

@@ -5,12 +5,20 @@
 #include "scenario/plan.h"
 
 enum { CAUTIONS_SHOWN = 2 };            /* number of warnings that the overview has room for */
+enum { CAUTION_CRASHES = 100 };         /* so many crashes in all runs of a setting are enough */
 
 /* Returns the warnings as sentences (char *).  Free the array with g_ptr_array_unref(). */
 GPtrArray *caution_list(const Samples *samples);
 
 /* Likewise the notes of the runs (world/remark/note.h), which are no warnings. */
 GPtrArray *caution_notes(const Samples *samples);
+
+/* True for the metric that counts the crashes of a [failure] section. */
+bool caution_counts_crashes(const char *metric);
+
+/* True if runs with this delivery ratio have too few crashes.  If the damage of a crash varies widely, a few crashes
+ * probably do not include the worst ones.  No interval can know about these. */
+bool caution_few_crashes(const Estimate *reached, double crashes);
 
 /* True if a run has a remark with this topic; NULL: with any topic. */
 bool caution_has_topic(const Samples *samples, const char *topic);

@@ -12,9 +12,10 @@
 /* Where a metric leaves out most. */
 typedef struct { const MetricCases *cases; double share; guint variant, point; } Worst;
 
-/* Returns the index of the share for the same section as `metric`, or else of the share for the whole run; or -1. */
-static int share_of(const Samples *samples, const char *metric, const MetricCases *cases)
+int caveat_share(const Samples *samples, const char *metric)
 {
+    const MetricCases *cases = metric_cases(measure_find(metric));
+    if (!cases) return -1;
     g_autofree char *own = g_strconcat(cases->share, strchr(metric, '['), NULL);
     int found = samples_find(samples->metrics, own);
     return found >= 0 ? found : samples_find(samples->metrics, cases->share);
@@ -25,7 +26,7 @@ static Worst worst_of(const Samples *samples, guint metric)
 {
     const char *name = samples_metric(samples, metric);
     Worst worst = { .cases = metric_cases(measure_find(name)), .share = 1 };
-    int share = worst.cases ? share_of(samples, name, worst.cases) : -1;
+    int share = caveat_share(samples, name);
     if (share < 0) worst.cases = NULL;
     for (guint v = 0; v < samples->variants->len; v++)
         for (guint p = 0; p < samples->points->len; p++) {
@@ -61,6 +62,17 @@ static char *text_of(const Samples *samples, guint metric, const Worst *worst)
     return g_string_free(out, FALSE);
 }
 
+/* True if the delivery ratio is much lower because of nodes that went down while a publication was under way. */
+static bool counts_late_crashes(const Samples *samples, guint metric)
+{
+    if (strcmp(samples_metric(samples, metric), "delivery_ratio") != 0) return false;
+    for (guint v = 0; v < samples->variants->len; v++)
+        for (guint p = 0; p < samples->points->len; p++)
+            if (samples_value(samples, v, p, "delivery_ratio_stayed") - samples_mean(samples, v, p, metric).value > 0.1)
+                return true;
+    return false;
+}
+
 char **caveat_list(const Samples *samples, const GArray *chosen)
 {
     g_autoptr(GStrvBuilder) list = g_strv_builder_new();
@@ -73,5 +85,8 @@ char **caveat_list(const Samples *samples, const GArray *chosen)
         g_autofree char *text = text_of(samples, metric, &worst);
         g_strv_builder_add(list, text);
     }
+    for (guint i = 0; i < chosen->len; i++)
+        if (counts_late_crashes(samples, g_array_index(chosen, guint, i)))
+            g_strv_builder_add(list, "A node counts if it was up at the publication, also if it crashed later.");
     return g_strv_builder_end(list);
 }

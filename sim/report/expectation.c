@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "report/caveat.h"
 #include "report/sweep.h"
 
 /* The name of each comparison in a scenario, and the sign that the results show for it. */
@@ -158,4 +159,53 @@ GError *expectation_error(const Plan *plan, const Samples *samples, const GArray
         if (verdict->variant) append_setting(text, samples, verdict);
     }
     return text->len ? g_error_new_literal(SIM_ERROR, SIM_ERROR_EXPECTATION, text->str) : NULL;
+}
+
+/* ---- metrics that count only some cases ---- */
+
+const char *expectation_share(const Expect *expect, const Plan *plan, const Samples *samples, uint32_t variant,
+                              uint32_t point)
+{
+    int found = caveat_share(samples, expect->metric);
+    const char *share = found < 0 ? NULL : samples_metric(samples, (guint)found);
+    for (guint i = 0; share && i < plan->expects->len; i++) {
+        const Expect *other = plan->expects->pdata[i];
+        if (strcmp(other->metric, share) == 0 && expectation_applies(other, plan, variant, point)) return NULL;
+    }
+    return share;
+}
+
+/* Returns the note for the setting that meets the expectation with the fewest cases; NULL if all have enough. */
+static char *cases_note(const Expect *expect, const Plan *plan, const Samples *samples)
+{
+    Verdict fewest = { .observed = EXPECTATION_CASES - 1e-9 };
+    const char *name = NULL;
+    for (uint32_t i = 0; i < plan->variant_count * plan->point_count; i++) {
+        uint32_t v = i / plan->point_count, p = i % plan->point_count;
+        const char *share = expectation_share(expect, plan, samples, v, p), *point = plan->points[p].json;
+        if (!share || !expectation_applies(expect, plan, v, p)) continue;
+        Estimate observed = observed_in(expect, samples, plan->variants[v], point);
+        double cases = observed_in(&(Expect){ .metric = (char *)share }, samples, plan->variants[v], point).value;
+        if (!is_met(expect, &observed) || !(cases < fewest.observed)) continue;
+        fewest = (Verdict){ .observed = cases, .variant = plan->variants[v], .point = point };
+        name = share;
+    }
+    if (!name) return NULL;
+    g_autofree char *percent = digits_format("%.3g", 100 * fewest.observed);
+    g_autoptr(GString) text = g_string_new("");
+    g_string_printf(text, "%s:%d: [expect %s] is met, but %s counts only %s %% of the cases", plan->path, expect->line,
+                    expect->name, expect->metric, percent);
+    if (plan->variant_count * plan->point_count > 1) append_setting(text, samples, &fewest);
+    g_string_append_printf(text, "; add an [expect] for %s", name);
+    return error_text(text->str);
+}
+
+GPtrArray *expectation_notes(const Plan *plan, const Samples *samples)
+{
+    GPtrArray *notes = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < plan->expects->len; i++) {
+        char *note = cases_note(plan->expects->pdata[i], plan, samples);
+        if (note) g_ptr_array_add(notes, note);
+    }
+    return notes;
 }

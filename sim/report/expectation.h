@@ -20,6 +20,17 @@ GArray *expectation_judge(const Plan *plan, const Samples *samples);
 /* True if the expectation is about this variant at this sweep point. */
 bool expectation_applies(const Expect *expect, const Plan *plan, uint32_t variant, uint32_t point);
 
+/* A goal on a metric that counts only some cases says little unless this share of the cases counts. */
+#define EXPECTATION_CASES 0.9
+
+/* Returns the metric that gives this share; it lives as long as `samples`.  Returns NULL if the metric counts all cases,
+ * or if another expectation for this variant and sweep point names the share. */
+const char *expectation_share(const Expect *expect, const Plan *plan, const Samples *samples, uint32_t variant,
+                              uint32_t point);
+
+/* Returns a note "FILE:LINE: …" (char *) for each expectation that a setting meets with too few of the cases. */
+GPtrArray *expectation_notes(const Plan *plan, const Samples *samples);
+
 /* True if the value meets the condition of the expectation. */
 bool expectation_holds(const Expect *expect, double value);
 

@@ -62,4 +62,43 @@ check(min(s["confirming_runs"] for s in nines["settings"] if s["variant"] == "ri
 with open(shapes, "a", encoding="utf-8") as longer:
     longer.write("of = all\n")
 equal(ask("tune", shapes)["best"]["variant"], "all", "a setting without a goal cannot win")
+
+# With the fanout 3, gossip reaches 94 % of the nodes, so hardly any publication reaches 99 %.  It does with 6: a node
+# is missed with the probability (1 - 6 / 99) ** 99 = 0.002, and 98 % of the publications miss at most one of 99.
+REACH = (NETWORK + "[overlay]\nkind = complete\nnodes = 100\n[protocol]\nkind = gossip\n[workload news]\n"
+         "kind = publish\npublications = 20\n[record]\nseries = no\n[sweep]\nprotocol.fanout = 3, 4, 7, 8\n"
+         "[expect goal]\nmetric = reach_99_ms\nop = le\nvalue = 400\n")
+reach = write("reach.ini", REACH)
+answer = ask("tune", reach)
+equal(answer["best"]["point"], {"protocol.fanout": 7}, "publications that never get so far count against the goal")
+check(answer["settings"][1]["cases"]["mean"] < 0.9, "the JSON gives their share", answer)
+says(0, "reach_99_ms counts only some cases, and its goal needs 90 % of them; fanout = 4 has", "the text, too",
+     "tune", reach)
+lenient = write("lenient.ini", REACH + "[expect share]\nmetric = reach_99_share\nop = ge\nvalue = 5 %\n")
+equal(ask("tune", lenient)["best"]["point"], {"protocol.fanout": 4}, "unless another goal names the share")
+for file, notes in (reach, 1), (lenient, 0):
+    with open(file, encoding="utf-8") as whole:
+        write(file, whole.read().replace("3, 4, 7, 8", "4, 7"))
+    done = banyan("run", file, "--strict", "--format", "json")
+    equal((done.returncode, done.stderr.count("is met, but reach_99_ms counts only")), (0, notes),
+          f"`run` keeps its verdict, with {notes} notes")
+
+# The mean of 0.998 ** (depth - 1) is 98.99 % for the arity 2, and 99.49 % for 4.  A run has half a crash.
+RARE = (NETWORK + "[overlay]\nkind = kary-tree\nnodes = 255\n[protocol]\nkind = tree\n[workload news]\n"
+        "kind = publish\npublications = 1\n[record]\nseries = no\n[failure crashes]\nkind = crash\n"
+        "probability = 0.2 %\nspare = source\n[sweep]\noverlay.arity = 2, 4, 16\n" + GOAL.replace("99", "99.3"))
+if SLOW:
+    answer = ask("tune", write("rare.ini", RARE), "--minimize", "load_max", "--seed", 8, "--set",
+                 "scenario.replications-max=5000")
+    equal(answer["best"]["point"], {"overlay.arity": 4}, "rare crashes decide if there are enough runs")
+done = banyan("tune", write("two.ini", RARE.replace("2, 4, 16", "2")), "--seed", 8, "--set",
+              "scenario.replications-max=60")
+check(done.returncode == 3, "six runs whose crashes hit only leaves confirm nothing", done.stdout)
+EASY = RARE.replace("2, 4, 16", "4").replace("99.3", "80").replace("255", "51").replace("0.2 %", "5 %")
+best = ask("tune", write("easy.ini", EASY), "-o", "easy")["settings"][0]
+crashes = query("easy")("SELECT sum(value) FROM metric JOIN run ON run.id = metric.run WHERE replication >= ? "
+                        "AND name = 'failure_crashes_downs'", best["runs"] - best["confirming_runs"])[0][0]
+check(crashes >= 100, "a winner is confirmed on 100 crashes", crashes)
+says(3, "too few crashes", "and not if replications-max forbids them", "tune",
+     write("few.ini", EASY), "--set", "scenario.replications-max=20")
 end()

@@ -147,4 +147,8 @@ for kind, cause in ("crash", "node_down"), ("pause", "pause"):
     equal(culprits(ask("why", file, "--plugin", "p.py")), [(cause, 1, 1)], f"a {kind} between arrival and delivery")
 file = scenario(*STAR, "deaf", "publications = 1")
 equal(ask("why", file, "--plugin", "p.py")["causes"], {"not_delivered": 3}, "copies that are never delivered")
+RUN = "run", "s.ini", "--plugin", "p.py", "--fresh", "--strict"
+says(0, "note: copies arrived, but no node delivered one", "and `run` says so", *RUN)
+scenario(*STAR, "slow", "publications = 1\nstart = 0 s", failure("one", "crash", "nodes = 1\nat = 50 ms"))
+says(0, "A node counts if it was up at the publication", "`run` says when the nodes were up", *RUN)
 end()

@@ -5,10 +5,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/declared.h"
 #include "core/error.h"
 #include "core/suggest.h"
 #include "experiment/numbering.h"
+#include "report/caution.h"
 #include "report/expectation.h"
+#include "scenario/effect/effects.h"
 #include "scenario/metrics.h"
 
 enum { FIRST_RUNS = 3, LEAST_RUNS = 6, EXACT_RUNS = 30 };
@@ -90,6 +93,75 @@ static CandidateState judge_goal(const Tuner *tuner, const Candidate *setting, c
     return excludes(goal, wide.low, wide.high) ? CANDIDATE_MISSES : CANDIDATE_OPEN;
 }
 
+/* Lets a verdict decide if it is worse than those before. */
+static bool decides(Candidate *setting, const Expect *goal, CandidateState state)
+{
+    if (state == setting->state || setting->state == CANDIDATE_MISSES ||
+        (state == CANDIDATE_MEETS && setting->state == CANDIDATE_OPEN)) return false;
+    setting->state = state;
+    setting->goal = goal;
+    setting->cases = (Estimate){ 0 };
+    return true;
+}
+
+static void judge_cases(const Tuner *tuner, Candidate *setting, const Expect *goal)
+{
+    const Tuning *tuning = tuner->tuning;
+    const char *share = expectation_share(goal, tuning->plan, tuning->samples, setting->variant, setting->point);
+    Expect enough = { .metric = (char *)share, .op = EXPECT_GE, .value = EXPECTATION_CASES };
+    if (share && decides(setting, goal, judge_goal(tuner, setting, &enough)))
+        setting->cases = estimate_of(tuning, setting, share, NULL, 0, SAMPLES_CONFIDENCE);
+}
+
+/* Returns the mean number of crashes in the replications from `from` on.  A run without a crash stores no number. */
+static Estimate crashes_of(const Tuning *tuning, const Candidate *setting, uint32_t from)
+{
+    const Samples *samples = tuning->samples;
+    int v = samples_find(samples->variants, tuning->plan->variants[setting->variant]);
+    int p = samples_find(samples->points, tuning->plan->points[setting->point].json);
+    g_autofree double *crashes = g_new0(double, setting->runs + 1);
+    for (guint m = 0, count; v >= 0 && p >= 0 && m < samples->metrics->len; m++) {
+        if (!caution_counts_crashes(samples_metric(samples, m))) continue;
+        const Sample *list = samples_of(samples, (guint)v, (guint)p, m, &count);
+        for (guint i = 0; i < count; i++)
+            crashes[MIN(list[i].replication - tuning->plan->first_replication, setting->runs)] += list[i].value;
+    }
+    return statistics_mean(crashes + from, setting->runs - from, SAMPLES_CONFIDENCE);
+}
+
+/* True if `run` would warn of too few crashes in the replications from `from` on. */
+static bool has_few_crashes(const Tuning *tuning, const Candidate *setting, uint32_t from)
+{
+    Estimate reached = estimate_of(tuning, setting, "delivery_ratio", NULL, from, SAMPLES_CONFIDENCE);
+    Estimate crashes = crashes_of(tuning, setting, from);
+    return caution_few_crashes(&reached, round(crashes.value * (double)crashes.count));
+}
+
+/* True if a failure can hit more in one run than in another. */
+static bool may_hit_rarely(const Plan *plan, const Candidate *setting)
+{
+    const Scenario *scenario = plan->scenarios[setting->variant * plan->point_count + setting->point];
+    for (guint i = 0; i < scenario->failures->len; i++) {
+        Subject subject = { .scenario = scenario, .part = scenario->failures->pdata[i] };
+        for (const Param *param = subject.part->variant->params; param && param->type; param++) {
+            g_autofree char *is_set = g_strconcat(param->name, " is set", NULL);
+            if (key_is(param, KEY_ROUGH_AMOUNT) && condition_holds(&subject, is_set)) return true;
+        }
+    }
+    return false;
+}
+
+/* Crashes that come by chance may have done no harm so far, and then nothing warns of them.  They get more runs while
+ * replications-max allows it. */
+static bool awaits_crashes(const Tuner *tuner, const Candidate *setting)
+{
+    Estimate crashes = crashes_of(tuner->tuning, setting, setting->unseen);
+    uint32_t runs = setting->runs - setting->unseen;
+    if (runs >= tuner->most) return false;
+    if (crashes.most == 0) return runs < tuner->exact_runs && may_hit_rarely(tuner->tuning->plan, setting);
+    return crashes.least < crashes.most && crashes.value * (double)crashes.count < CAUTION_CRASHES;
+}
+
 static void judge(const Tuner *tuner, Candidate *setting)
 {
     const Plan *plan = tuner->tuning->plan;
@@ -98,11 +170,13 @@ static void judge(const Tuner *tuner, Candidate *setting)
     for (guint i = 0; i < plan->expects->len && setting->state != CANDIDATE_MISSES; i++) {
         const Expect *goal = plan->expects->pdata[i];
         if (!expectation_applies(goal, plan, setting->variant, setting->point)) continue;
-        CandidateState state = judge_goal(tuner, setting, goal);
-        if (state == setting->state || (state == CANDIDATE_MEETS && setting->state == CANDIDATE_OPEN)) continue;
-        setting->state = state;
-        setting->goal = goal;
+        (void)decides(setting, goal, judge_goal(tuner, setting, goal));
+        judge_cases(tuner, setting, goal);
     }
+    bool meets = setting->state == CANDIDATE_MEETS;
+    setting->few_crashes = meets && (has_few_crashes(tuner->tuning, setting, setting->unseen) ||
+                                     has_few_crashes(tuner->tuning, setting, 0));
+    if (setting->few_crashes || (meets && awaits_crashes(tuner, setting))) setting->state = CANDIDATE_OPEN;
     if (setting->state == CANDIDATE_OPEN && setting->runs - setting->unseen >= tuner->most)
         setting->state = CANDIDATE_CLOSE;
     if (setting->goal)

@@ -4,6 +4,7 @@
  * Every setting gets a few runs.  After that only the cheapest settings that can still win get more, until their
  * confidence intervals lie on one side of each goal.  The winner must meet the goals again in replications that the
  * search has not seen.  Decisions depend only on the values of the runs, so a resumed search ends as an unbroken one.
+ * A goal on a metric that counts only some cases also needs enough of the cases (report/expectation.h).
  */
 #pragma once
 #include "experiment/experiment.h"
@@ -25,6 +26,9 @@ typedef struct {
     Estimate cost;
     const Expect *goal;         /* the goal that it misses; else one that is undecided; else its first; may be NULL */
     Estimate value;             /* its value for that goal, in all its runs */
+    Estimate cases;             /* the share of the cases that the metric of `goal` counts, if that is what decides;
+                                 * else its count is 0 */
+    bool few_crashes;           /* it meets its goals, but its runs have too few crashes to trust this */
 } Candidate;
 
 typedef struct {

@@ -97,6 +97,8 @@ static const char *verdict_of(const Tuning *tuning, const Candidate *setting)
 {
     static const char *const words[] = { "not needed", "meets", "misses", "too close", "has no goal" };
     if (isnan(setting->cost.value)) return "cost unknown";
+    if (setting->state == CANDIDATE_CLOSE && setting->few_crashes) return "too few crashes";
+    if (setting->state == CANDIDATE_MISSES && setting->cases.count) return "too few cases";
     return setting == tuning->best ? "best" : setting == tuning->second ? "runner-up" : words[setting->state];
 }
 
@@ -149,11 +151,25 @@ static bool has_exact_goal(const Tuning *tuning, const Candidate *setting)
     return false;
 }
 
+/* Names the last setting before the best for which the share of the cases decides. */
+static void add_cases(GString *text, const Tuning *tuning)
+{
+    const Candidate *last = NULL, *end = tuning->best ? tuning->best : tuning->settings + tuning->count;
+    for (const Candidate *s = tuning->settings; s < end; s++)
+        if (s->cases.count && s->state != CANDIDATE_OPEN) last = s;
+    if (!last) return;
+    g_autofree char *name = name_of(tuning, last), *share = measure_value("delivery_ratio", last->cases.value);
+    g_autofree char *metric = table_clean(last->goal->metric);
+    g_string_append_printf(text, "  %s counts only some cases, and its goal needs %.0f" NO_BREAK "%% of them; %s has %s.",
+                           metric, 100 * EXPECTATION_CASES, name, share);
+}
+
 static void add_method(GString *text, const Tuning *tuning)
 {
     const Candidate *best = tuning->best;
     g_string_append_printf(text, "%" G_GUINT64_FORMAT " runs in all.  A goal is met if the whole 95" NO_BREAK
                            "%% confidence interval meets it.", tuning->runs);
+    add_cases(text, tuning);
     if (!best) return;
     g_string_append_printf(text, "  The best setting was confirmed in %u runs with new seeds.",
                            best->runs - best->unseen);
@@ -217,6 +233,8 @@ static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate
                  setting->unseen ? setting->runs - setting->unseen : 0);
         add_estimate(json, &setting->cost);
         if (setting->goal) json_add(json, "goal: %s, value:", setting->goal->name), add_estimate(json, &setting->value);
+        if (setting->cases.count) json_add(json, "cases:"), add_estimate(json, &setting->cases);
+        if (setting->few_crashes) json_add(json, "too_few_crashes:"), json_builder_add_boolean_value(json, true);
     }
     json_add(json, "}");
 }
