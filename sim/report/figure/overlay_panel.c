@@ -37,13 +37,30 @@ static void add_source(const OverlayPanel *panel, double x, double y, double r)
 /* Where the next item of a legend stands, px from its start. */
 typedef struct { double x, y; } Pen;
 
+/* Moves the pen past an item of the legend, and returns where this item stands in the figure. */
+static Pen advance(const OverlayPanel *panel, Pen *pen, double width)
+{
+    if (pen->x > 0 && pen->x + width > panel->side + 8) *pen = (Pen){ 0, pen->y + OVERLAY_LINE };
+    Pen at = { panel->left + pen->x, panel->top - panel->legend - 16.2 + pen->y };
+    pen->x += width + 9;
+    return at;
+}
+
+static void add_failed_link(const OverlayPanel *panel, Pen *pen)
+{
+    static const char words[] = "failed link";
+    Pen at = advance(panel, pen, 17 + font_width(words, SMALL, false));
+    if (!panel->canvas) return;
+    canvas_layer(panel->canvas, &(CanvasLook){ .stroke = DOWN, .width = 1.5, .dashed = true });
+    canvas_line(panel->canvas, at.x, at.y, at.x + 14, at.y);
+    canvas_text(panel->canvas, at.x + 17, at.y + 3.5, &(CanvasFont){ .size = SMALL, .colour = INK }, words);
+}
+
 /* Draws one item of the legend: the mark of a state, and a text.  Without a canvas, only moves the pen. */
 static void add_count(const OverlayPanel *panel, Pen *pen, PictureState state, const char *colour, const char *words)
 {
-    double width = 10 + font_width(words, SMALL, false);
-    if (pen->x > 0 && pen->x + width > panel->side + 8) *pen = (Pen){ 0, pen->y + OVERLAY_LINE };
-    double x = panel->left + pen->x, y = panel->top - panel->legend - 16.2 + pen->y;
-    pen->x += width + 9;
+    Pen at = advance(panel, pen, 10 + font_width(words, SMALL, false));
+    double x = at.x, y = at.y;
     if (!panel->canvas) return;
     CanvasLook outline = { .stroke = colour, .fill = state == PICTURE_CUT_OFF ? "#ffffff" : NULL, .width = 1.7 };
     bool filled = state != PICTURE_DOWN && state != PICTURE_CUT_OFF;
@@ -73,6 +90,9 @@ static double add_counts(const OverlayPanel *panel)
         g_autofree char *words = g_strdup_printf("%u %s", nodes, i || picture->number >= 0 ? rows[i].words : "up");
         if (nodes || !i) add_count(panel, &pen, rows[i].state, rows[i].colour ? rows[i].colour : panel->colour, words);
     }
+    bool cut = false;
+    for (guint i = 0; i < picture->links->len; i++) cut |= g_array_index(picture->links, PictureLink, i).cut > 0;
+    if (cut && *panel->shaded_by) add_failed_link(panel, &pen);
     if (picture->source != NODE_NONE && pen.x + 12 + font_width("source", SMALL, false) <= panel->side)
         add_count(panel, &pen, PICTURE_SOURCE, INK, "source");
     return pen.y;
@@ -134,7 +154,7 @@ static void add_links(const OverlayPanel *panel)
         if (!link->cut && links <= MOST_LINKS) join(panel, link->a, link->b);
     }
     canvas_layer(panel->canvas, &(CanvasLook){ .stroke = panel->colour, .width = fmax(0.6, 0.32 * panel->dot),
-                                               .opacity = mesh && crowded ? 0.4 : 0.8 });
+                                               .opacity = 0.8 });
     for (guint i = 0; i < picture->nodes && !panel->values; i++)
         if (picture->node[i].sender != NODE_NONE && picture->node[i].state == PICTURE_REACHED)
             join(panel, picture->node[i].sender, i);

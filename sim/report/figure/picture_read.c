@@ -137,6 +137,18 @@ static void apply_event(Picture *picture, sqlite3_stmt *row)
 
 static bool is_departure(const char *kind) { return strcmp(kind, "down") == 0 || strcmp(kind, "leave") == 0; }
 
+/* True if the event cuts a link between a node that has the publication and one that is up and lacks it. */
+static bool cuts_way(const Picture *picture, sqlite3_stmt *row)
+{
+    guint end[2], has = 0;
+    if (strcmp(query_text(row, 0), "cut") != 0) return false;
+    for (int i = 0; i < 2; i++) {
+        if (!query_index(row, i + 1, picture->nodes, &end[i]) || picture->node[end[i]].failures) return false;
+        has += end[i] == picture->source || !isnan(picture->node[end[i]].latency);
+    }
+    return has == 1;
+}
+
 /* Sets the states of nodes and links at the time of the publication, or without one at the end of the run.  A node that
  * the publication did not reach is not cut off if it crashed while copies were under way. */
 static void read_failures(const Reader *reader)
@@ -152,7 +164,7 @@ static void read_failures(const Reader *reader)
         if (time <= reader->published) apply_event(picture, rows);
         else if (is_departure(query_text(rows, 0)) && query_index(rows, 1, picture->nodes, &node))
             picture->node[node].crashed_later = isnan(picture->node[node].latency) && !picture->node[node].failures;
-        else if (time <= reader->last && strcmp(query_text(rows, 0), "cut") == 0) apply_event(picture, rows);
+        else if (time <= reader->last && cuts_way(picture, rows)) apply_event(picture, rows);
     }
     for (guint i = 0; i < picture->nodes; i++) {
         PictureNode *node = &picture->node[i];

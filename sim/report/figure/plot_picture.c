@@ -140,12 +140,61 @@ static void place_ring(Picture *picture, Seat *seats, guint count, guint inner, 
     }
 }
 
+/* Moves two nodes apart if they are closer than `room`.  The source stays in the centre. */
+static void push_apart(Picture *picture, NodeId a, NodeId b, double room)
+{
+    PictureNode *first = &picture->node[a], *second = &picture->node[b];
+    double dx = second->x - first->x, dy = second->y - first->y;
+    if (dx == 0 && dy == 0) dx = room / 100;
+    double apart = sqrt(dx * dx + dy * dy), push = (room - apart) / apart / 2;
+    if (push > 0 && first->parent != NODE_NONE) first->x -= push * dx, first->y -= push * dy;
+    if (push > 0 && second->parent != NODE_NONE) second->x += push * dx, second->y += push * dy;
+}
+
+/* Moves each node towards its parent by the share `pull` of their distance, and then away from all that are near. */
+static void settle(Picture *picture, Seat *seats, double pull)
+{
+    double room = 0.86 / sqrt(picture->nodes);
+    for (guint i = 0; i < picture->nodes; i++) {
+        PictureNode *node = &picture->node[i];
+        if (node->parent != NODE_NONE && !node->unlinked) {
+            PictureNode *parent = &picture->node[node->parent];
+            double dx = pull * (parent->x - node->x), dy = pull * (parent->y - node->y);
+            node->x += dx, node->y += dy;
+            if (parent->parent != NODE_NONE) parent->x -= dx, parent->y -= dy;
+        }
+        seats[i] = (Seat){ i, node->x };
+    }
+    qsort(seats, picture->nodes, sizeof *seats, by_angle);          /* from left to right */
+    for (guint i = 0; i < picture->nodes; i++)
+        for (guint k = i + 1; k < picture->nodes && seats[k].angle - seats[i].angle < room; k++)
+            push_apart(picture, seats[i].node, seats[k].node, room);
+    for (guint i = 0; i < picture->nodes; i++) {
+        PictureNode *node = &picture->node[i];
+        double dx = node->x - 0.5, dy = node->y - 0.5, beyond = fmax(2 * sqrt(dx * dx + dy * dy), 1);
+        node->x = 0.5 + dx / beyond, node->y = 0.5 + dy / beyond;
+    }
+}
+
+/* True if the nodes that have links form nearly a tree. */
+static bool is_nearly_tree(const Picture *picture)
+{
+    g_autofree bool *linked = g_new0(bool, picture->nodes);
+    guint count = 0;
+    for (guint i = 0; i < picture->links->len; i++) {
+        const PictureLink *link = &g_array_index(picture->links, PictureLink, i);
+        count += (guint)!linked[link->a] + (guint)!linked[link->b];
+        linked[link->a] = linked[link->b] = true;
+    }
+    return picture->links->len < 1.25 * count;
+}
+
 void plot_picture_place(Picture *picture)
 {
+    enum { PULLS = 40, ROUNDS = 50 };
     if (!picture->nodes) return;
-    /* In an overlay that is nearly a tree, nodes move only a little along their ring, so that branches stay together.
-     * In a mesh, the rings follow the path of the publication, whose lines would otherwise cross. */
-    bool is_tree = picture->links->len < 1.5 * picture->nodes;
+    /* In a mesh, the rings follow the path of the publication, whose lines would otherwise cross. */
+    bool is_tree = is_nearly_tree(picture);
     g_autofree NodeId *order = tree_of(picture, !is_tree);
     g_autofree double *angle = angles_of(picture, order);
     g_autofree Seat *seats = g_new(Seat, picture->nodes);
@@ -156,14 +205,16 @@ void plot_picture_place(Picture *picture)
         guint count = 0;
         for (guint i = 1; i < picture->nodes; i++) {
             const PictureNode *node = &picture->node[order[i]];
-            if ((node->children ? node->depth : rim) == ring) seats[count++] = (Seat){ order[i], angle[order[i]] };
+            bool outermost = is_tree ? !node->children : is_alone(picture, order[i]);
+            if ((outermost ? rim : node->depth) == ring) seats[count++] = (Seat){ order[i], angle[order[i]] };
         }
-        if (count < 3) twist += sqrt(G_PI / picture->nodes) / (2 * G_PI * sqrt((inner + 0.5) / picture->nodes));
+        if (count < 3 && is_tree) twist += sqrt(G_PI / picture->nodes) / (2 * G_PI * sqrt((inner + 0.5) / picture->nodes));
         for (guint i = 0; i < count; i++) seats[i].angle += twist;
-        place_ring(picture, seats, count, inner, is_tree ? 0.02 : 1);
+        place_ring(picture, seats, count, inner, is_tree ? 0.02 : 0);
         inner += count;
     }
     picture->node[order[0]].x = picture->node[order[0]].y = 0.5;
+    for (int i = 0; i < ROUNDS && !is_tree; i++) settle(picture, seats, i < PULLS ? 0.08 * (PULLS - i) / PULLS : 0);
 }
 
 /* ---- a part of a large overlay ---- */

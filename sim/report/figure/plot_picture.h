@@ -51,8 +51,8 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(Picture, plot_picture_free)
  * Otherwise uses a typical publication, preferably one that was made during a failure. */
 Picture *plot_picture_read(Samples *samples, gint64 run, const Picture *like);
 
-/* Places the nodes in rings around the source, one ring per hop.  Leaves of the tree are in the outermost ring.  The
- * same links and source give the same positions; in a mesh, only with the same path of the publication. */
+/* Places the nodes in rings around the source, one ring per hop.  In a tree, the leaves are in the outermost ring,
+ * and the same links and source give the same positions.  In a mesh, they follow the path of the publication. */
 void plot_picture_place(Picture *picture);
 
 /* Removes all but the `most` nodes that are nearest to the source, and the links of the removed nodes. */

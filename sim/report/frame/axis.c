@@ -213,11 +213,23 @@ static bool log_ticks(GArray *ticks, const PlotAxis *axis, double length, bool h
     return false;
 }
 
+static bool step_ticks(GArray *ticks, const PlotAxis *axis, double length, bool horizontal)
+{
+    long steps = axis->step > 0 ? lround((axis->high - axis->low) / axis->step) : 0;
+    for (long stride = 1; stride <= steps; stride++) {
+        for (long k = 0; k <= steps && steps % stride == 0; k += stride)
+            add_tick(ticks, axis, axis->low + (double)k * axis->step);
+        if (accept(ticks, axis, length, horizontal)) return true;
+    }
+    return false;
+}
+
 GArray *axis_ticks(const PlotAxis *axis, double length, bool horizontal)
 {
     static const double factors[] = { 1, 2, 5, 10, 20, 50, 100 };
     GArray *ticks = g_array_new(FALSE, FALSE, sizeof(AxisTick));
-    if (key_ticks(ticks, axis, length, horizontal) || log_ticks(ticks, axis, length, horizontal)) return ticks;
+    if (key_ticks(ticks, axis, length, horizontal) || log_ticks(ticks, axis, length, horizontal) ||
+        step_ticks(ticks, axis, length, horizontal)) return ticks;
     double range = axis->high - axis->low, power = pow(10, floor(log10(range)) - 1);
     for (size_t i = 0; i < G_N_ELEMENTS(factors); i++) {
         double step = factors[i] * power, first = ceil(axis->low / step - 1e-6);

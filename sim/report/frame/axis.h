@@ -21,6 +21,7 @@ typedef struct {
     AxisWish wish;
     double low, high;           /* the ends, in the unit of the axis; set by axis_fit() or axis_span() */
     bool log;
+    double step;                /* both ends are multiples of it and get a tick; 0: they need none */
     bool missed;                /* the axis shows 100 % minus the share; set by axis_show_missed() */
     bool zero;                  /* the low end of this logarithmic axis stands for 0 */
 } PlotAxis;

@@ -22,6 +22,16 @@ guint grid_across(guint count, double most)
     return down ? MAX((count + down - 1) / down, 1) : 1;
 }
 
+/* True if two curves without marks end at the same height.  Only a legend with their dashes then tells them apart. */
+static bool ends_meet(const Grid *grid)
+{
+    for (guint a = 0; a < grid->names->len && !grid->marks; a++)
+        for (guint b = 0; b < a; b++)
+            if (fabs(axis_share(grid->y, g_array_index(grid->names, FrameName, a).end) -
+                     axis_share(grid->y, g_array_index(grid->names, FrameName, b).end)) < 0.015) return true;
+    return false;
+}
+
 /* True if all curves end in the last panel, and the panels and the names fit next to each other. */
 static bool ends_fit(const Placing *placing)
 {
@@ -39,7 +49,7 @@ static void divide_width(Placing *placing)
 {
     const Grid *grid = placing->grid;
     double paper = placing->sheet->width, least = NARROWEST;
-    placing->at_ends = ends_fit(placing);
+    placing->at_ends = ends_fit(placing) && !ends_meet(grid);
     for (guint i = 0; i < grid->panels->len; i++) least = fmax(least, fmin(frame_width(panel_at(grid, i)->title), 32));
     if (grid->names->len) least = fmax(least, 32);
     placing->across = placing->at_ends ? MAX(grid->panels->len, 1)

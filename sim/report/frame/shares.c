@@ -5,7 +5,8 @@
 
 #include "report/frame/axis.h"
 
-#define NEAR (100.0 / 3)        /* shares within this distance of 0 or 100 % get an axis of their own, % */
+#define NEAR 40.0               /* shares within this distance of 0 or 100 % get an axis of their own, % */
+#define MOST_STEPS 6            /* between the ends of an axis near 100 % */
 #define USED 0.45               /* such shares use at least this part of their axis */
 #define EQUAL 1e-7              /* shares that differ less are equal, % */
 #define ZERO_ROOM 4.0           /* on a logarithmic axis, 0 stands this factor below the lowest power of ten */
@@ -58,15 +59,22 @@ static void fit_missed(PlotAxis *axis, const Extent *means, const Extent *bands,
         plot_sheet_explain(sheet, "An interval that reaches the end of the axis goes further.");
 }
 
-/* Sets round ends around shares near 100 %.  The upper end is 100 unless the shares would then be too close. */
-static void ends_near_all(const Extent *bands, bool equal, double *low, double *high)
+/* Sets round ends around shares near 100 %, and returns the step between ticks.  The upper end is 100 unless the shares
+ * would then be too close. */
+static double ends_near_all(const Extent *bands, bool equal, double *low, double *high)
 {
+    static const double factors[] = { 1, 2, 5, 10, 20, 50, 100 };
     double most = fmin(bands->most, 100), used = most - bands->least;
     bool to_all = equal || used >= (USED + 0.2) * (100 - bands->least);
-    double range = fmax(to_all ? 100 - bands->least : used, equal ? 10 : 0), step = axis_step(range);
-    *low = fmax(floor((bands->least - 0.02 * range) / step) * step, 0);
-    *high = to_all ? 100 : fmin(ceil(most / step - 1e-9) * step, 100);
-    if (used >= USED * (100 - *low)) *high = 100;
+    double range = fmax(to_all ? 100 - bands->least : used, equal ? 10 : 0), step = 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(factors) && (!i || *high - *low > (MOST_STEPS + 0.5) * step); i++) {
+        step = factors[i] * pow(10, floor(log10(range)) - 1);
+        *low = fmax(floor((bands->least - 0.02 * range) / step) * step, 0);
+        *high = to_all ? 100 : fmin(ceil(most / step - 1e-9) * step, 100);
+        if (used >= USED * (100 - *low)) *high = 100;
+    }
+    if (*low < NEAR) *low = 0, *high = 100;         /* wide intervals: too little is gained */
+    return *low > 0 ? step : 0;
 }
 
 void axis_fit_marks(PlotAxis *axis, const Extent *means, const Extent *bands, bool prefers_log, PlotSheet *sheet,
@@ -78,7 +86,7 @@ void axis_fit_marks(PlotAxis *axis, const Extent *means, const Extent *bands, bo
     if (axis->missed) {
         fit_missed(axis, means, bands, sheet);
     } else if (shares && means->least >= 100 - NEAR) {
-        ends_near_all(bands, means->most - means->least <= EQUAL, &low, &high);
+        axis->step = ends_near_all(bands, means->most - means->least <= EQUAL, &low, &high);
         axis_span(axis, low, high, false, bands, sheet, samples);
         if (sheet && low > 0) plot_sheet_explain(sheet, "The axis of the shares does not begin at 0.");
     } else if (shares && means->most > 0 && means->most <= NEAR) {

@@ -1,0 +1,277 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Draws the default figures of seeded random scenarios, and checks their numbers against results.db.
+
+A text with a digit that no rule explains fails.  Means are computed here, from the values of the runs.
+SCENARIOS=N sets the number of scenarios."""
+import collections
+import html
+import json
+import math
+import os
+import pathlib
+import random
+import re
+import sqlite3
+import statistics
+import subprocess
+import sys
+import tempfile
+
+BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
+FILES = {
+    "nodes-reached": "delivery_ratio", "messages-per-node-reached": "all_messages_per_delivery",
+    "latency-p99": "latency_p99_ms", "control-messages-per-node-per-second": "control_per_node_s",
+    "publications-that-reached-every-node": "atomic_ratio", "time-to-recover": "recovery_ms", "messages": "messages",
+    "copies-per-node-reached": "messages_per_delivery", "hops": "hops_mean",
+}
+UNITS = {"%": 100, "ms": 1, "s": 1e-3, "thousand": 1e-3, None: 1}
+STUDENT = 3.182446          # the 97.5 % quantile with three degrees of freedom
+seen = collections.Counter()
+
+
+def scenario(rng, number):
+    """The number chooses the kind, so that a few scenarios have all kinds."""
+    silent, churn, live = number % 6 == 5, number % 3 == 1, number % 2 == 1
+    overlay = [rng.choice(["kind = hyparview", "kind = cyclon"])] if live else ["kind = random-regular", "degree = 6"]
+    lines = ["[scenario]", f"seed = {rng.randrange(1000)}", "replications = 4",
+             "duration = 14 s" if silent else "drain = 2 s",
+             "[network]", "latency = uniform(5 ms, 60 ms)", f"loss = {rng.choice([0, 1, 5])} %",
+             "[overlay]", f"nodes = {rng.choice([24, 40])}", *overlay]
+    if not silent:
+        lines += ["[workload w]", "kind = publish", "start = 8 s", "publications = 8", "interval = 500 ms"]
+    lines += ["[failure f]", "spare = source"]
+    lines += (["kind = churn", "at = 6 s", "session = exponential(20 s)", "downtime = exponential(3 s)"] if churn else
+              ["kind = crash", f"at = {rng.choice([7, 9.7])} s", f"fraction = {rng.choice([10, 25])} %"])
+    for name in "abc"[:rng.choice([2, 3])]:
+        kind = rng.choice(["flood", "plumtree", "gossip", "gossip"]) if name != "a" else "gossip"
+        lines += [f"[variant {name}]", f"protocol.kind = {kind}", f"network.jitter = {ord(name) - 97} ms"]
+        lines += [f"protocol.fanout = {rng.choice([3, 4, 5])}"] if kind == "gossip" else []
+    if number % 4 < 2:
+        lines += ["[sweep]", f"network.loss = 0 %, {rng.choice([1, 4])} %, {rng.choice([8, 15])} %"]
+    return "\n".join(lines) + "\n"
+
+
+def table(path):
+    return [line.split("\t") for line in path.read_text().splitlines() if line]
+
+
+def agrees(text, value):
+    """True if the text is the value to its last digit.  Shares may be rounded down, to stay below a round one."""
+    digits = text.replace(",", "").replace("−", "-").lstrip("<>+")
+    shown, unit = float(digits), 10.0 ** -len(digits.partition(".")[2])
+    if text[0] in "<>":
+        return value > shown if text[0] == ">" else value < shown
+    if abs(shown) >= 1000:
+        unit = max(unit, 10 ** (math.floor(math.log10(abs(shown))) - 2))
+    return -0.5001 * unit <= value - shown < 1.0001 * unit
+
+
+class Figure:
+    def __init__(self, svg, db):
+        self.name, self.db, self.data = svg.stem, db, svg.parent / "data" / svg.stem
+        self.texts = [html.unescape(text).replace("\xa0", " ")
+                      for text in re.findall(r"<text[^>]*>([^<]*)</text>", svg.read_text())]
+        self.open = [text for text in self.texts if re.search(r"\d", text.replace("p99", ""))]
+        self.points = [row[0] for row in db.execute("SELECT point FROM run GROUP BY 1 ORDER BY min(id)")]
+        self.variants = [row[0] for row in db.execute("SELECT variant FROM run GROUP BY 1 ORDER BY min(id)")]
+        self.point = self.points[0]
+        for text in list(self.open):
+            if found := re.fullmatch(r"messages lost: (\d+) %", text):
+                self.point = self.point_at(found[1])
+                self.open.remove(text)
+
+    def point_at(self, loss):
+        return next(p for p in self.points if math.isclose(100 * json.loads(p)["network.loss"], float(loss)))
+
+    def explain(self, text, true, kind):
+        assert true, f"{kind}: {text} is false"
+        assert text in self.texts, f"{kind}: {text} is not drawn"
+        if text in self.open:
+            self.open.remove(text)
+        seen[kind] += 1
+
+    def runs(self, variant, point, metric):
+        return [row[0] for row in self.db.execute(
+            "SELECT value FROM run JOIN metric ON run = id WHERE variant = ? AND point = ? AND name = ? "
+            "AND value NOT NULL ORDER BY replication", (variant, point, metric))]
+
+    def recorded(self, variant):
+        return self.db.execute("SELECT min(id) FROM run WHERE variant = ? AND point = ? AND id IN "
+                               "(SELECT run FROM node)", (variant, self.point)).fetchone()[0]
+
+    def read_frame(self):
+        self.labels = {row[0]: float(row[3]) for row in table(self.data.with_suffix(".labels.tsv")) if row[3]}
+        self.layout = [(row[0], *map(float, row[1:7]), html.unescape(row[7]).replace("\xa0", " "))
+                       for row in table(self.data.with_suffix(".layout.tsv"))]
+        self.header, *self.rows = (row for row in table(self.data.with_suffix(".tsv")) if len(row) > 1)
+
+    def place(self, axis, value):
+        low, high = self.labels[axis + "min"], self.labels[axis + "max"]
+        if axis + "log" in self.labels:
+            return math.log(max(value, low) / low) / math.log(high / low)
+        return (value - low) / (high - low)
+
+    def check_ticks(self):
+        """A number beside a panel stands where the axis has this value."""
+        for _, left, top, width, height, *_ in (row for row in self.layout if row[0] == "panel"):
+            for kind, x, y, *_, text in self.layout:
+                if kind != "text" or not re.fullmatch(r"−?[\d.]+(e[-+]\d+)?", text):
+                    continue
+                value = float(text.replace("−", "-"))
+                if abs(y - top - height - 2.9) < 0.01 and left - 0.01 <= x <= left + width + 0.01:
+                    self.explain(text, abs(self.place("x", value) - (x - left) / width) < 0.002, "tick")
+                elif abs(x - left + 1.5) < 0.01 and top - 0.01 <= y <= top + height + 0.01:
+                    self.explain(text, abs(self.place("y", value) - 1 + (y - top) / height) < 0.002, "tick")
+
+    def check_words(self, row, mean, values):
+        """The words right of a row are its mean, and its interval if they have one."""
+        _, _, top, _, height, *_ = next(item for item in self.layout if item[0] == "panel")
+        step = height / (self.labels["ymax"] - 0.5)
+        middle = top + height - (float(row[1]) - 0.5) * step
+        lines = [item[7] for item in self.layout
+                 if item[0] == "text" and item[1] > self.labels["width"] - 1 and abs(item[2] - middle) < step / 2]
+        if " ".join(lines) == "not significant":
+            return
+        found = re.fullmatch(r"(\S+)(?: ± (\S+)| \((\S+)–(\S+)\))?", " ".join(lines))
+        true = agrees(found[1], mean)
+        if found[2]:
+            half = STUDENT * statistics.stdev(values) / 2 if len(values) == 4 and not self.share else None
+            true &= agrees(found[2], half or (float(row[4]) - float(row[3])) / 2)
+        if found[3]:
+            true &= all(agrees(text, float(end)) or agrees(text, float(end) + 0.05)
+                        for text, end in ((found[3], row[3]), (found[4], row[4])))
+        for line in lines:
+            self.explain(line, true, "row")
+
+    def check_means(self):
+        difference = self.name.endswith("-difference")
+        metric = FILES[self.name.removesuffix("-difference")]
+        title = " ".join(text for text in self.texts if not text.startswith("messages lost"))
+        unit = re.search(r"\((%|ms|s|thousand)\)", title)
+        factor, missed = UNITS[unit and unit[1]], "missed (%)" in title or "100 minus" in title
+        self.share, in_rows = factor == 100, self.header[0] == "row"
+        shares = []
+        for row in self.rows:
+            if difference:
+                point = self.point_at(row[0].split()[0])
+                self.explain(row[0].replace("\xa0", " "), True, "setting")
+                pairs = zip(*(self.runs(variant, point, metric) for variant in self.variants))
+                values = [factor * (b - a) for a, b in pairs]
+            else:
+                point = self.point if in_rows else self.point_at(row[1])
+                values = [factor * (1 - value if missed else value) for value in self.runs(row[0], point, metric)]
+            if not values:
+                continue
+            mean = statistics.fmean(values)
+            assert math.isclose(float(row[2]), mean, abs_tol=1e-6), f"{row} is drawn, but the mean is {mean}"
+            seen["mean"] += 1
+            shares.append(100 - mean if missed else mean)
+            if in_rows:
+                self.check_words(row, mean, values)
+        if self.share and not difference and shares:
+            self.check_height("x" if in_rows else "y", shares)
+
+    def check_height(self, axis, shares):
+        """Holds for all shares that differ, and so for those that differ significantly."""
+        if min(shares) <= 80 or max(shares) - min(shares) < 1e-6:
+            return
+        columns = slice(2, 5 if axis == "x" or self.labels.get("bands") else 3)
+        places = [self.place(axis, float(text)) for row in self.rows for text in row[columns] if text != "NaN"]
+        used = min(max(places), 1) - max(min(places), 0)
+        assert used >= 1 / 3, f"the shares use {used:.0%} of the axis"
+        seen["height"] += 1
+
+    def check_time(self):
+        for variant in self.variants:
+            stored = [row[0] for row in self.db.execute(
+                "SELECT 100 * value FROM series JOIN run ON id = run WHERE variant = ? AND point = ? AND "
+                "name = 'delivery_ratio'", (variant, self.point))]
+            drawn = [float(row[2]) for row in self.rows if row[0] == variant]
+            assert min(stored) - 1e-6 <= min(drawn) and max(drawn) <= max(stored) + 1e-6, f"{variant} over time"
+        times = [self.place("x", float(row[1])) for row in self.rows]
+        assert min(times) > -1e-6 and max(times) < 1 + 1e-6 and max(times) - min(times) > 0.8, "the axis of time"
+        self.check_height("y", [float(row[2]) for row in self.rows])
+        crashed, = self.db.execute("SELECT count(DISTINCT node) FROM event WHERE run = ? AND kind = 'down'",
+                                   (self.recorded(self.variants[0]),)).fetchone()
+        for text in list(self.open):
+            if found := re.fullmatch(r"(?:red: )?(\d+) nodes crash", text):
+                self.explain(text, int(found[1]) == crashed, "failure")
+
+    def check_spread(self):
+        """A curve ends at the share of all expected deliveries that were made."""
+        for variant in self.variants:
+            share, = self.db.execute(
+                "SELECT 100.0 * sum(value * denominator) / sum(denominator) FROM metric JOIN run ON id = run "
+                "WHERE variant = ? AND point = ? AND name = 'delivery_ratio'", (variant, self.point)).fetchone()
+            last = [float(row[2]) for row in self.rows if row[0] == variant][-1]
+            assert -0.21 < last - share < 1e-6, f"{variant} ends at {last}, not at {share}"
+            seen["spread"] += 1
+
+    def fates(self, variant):
+        """For each publication: how many nodes it reached, were down when it was sent, or remain."""
+        run = self.recorded(variant)
+        nodes, = self.db.execute("SELECT count(*) FROM node WHERE run = ?", (run,)).fetchone()
+        for number, sent in self.db.execute("SELECT publication, published_s FROM publication WHERE run = ?", (run,)):
+            reached = {row[0] for row in self.db.execute(
+                "SELECT node FROM delivery WHERE run = ? AND publication = ?", (run, number))}
+            state = dict(self.db.execute("SELECT node, kind FROM event WHERE run = ? AND time_s <= ? "
+                                         "ORDER BY time_s", (run, sent)))
+            down = {node for node, kind in state.items() if kind == "down"}
+            yield number, (len(reached - down), len(down), nodes - 1 - len(reached | down))
+
+    def check_overlay(self):
+        panels = {}
+        for text in self.texts:
+            if text in self.variants:
+                counts = panels[text] = collections.Counter()
+            elif found := re.fullmatch(r"(\d+) (reached|down|cut off|crashed meanwhile)", text):
+                counts[found[2]] = int(found[1])
+                self.explain(text, True, "count")
+        moments = [{number for number, fate in self.fates(variant)
+                    if fate == (counts["reached"], counts["down"], counts["cut off"] + counts["crashed meanwhile"])}
+                   for variant, counts in panels.items()]
+        assert set.intersection(*moments), f"no publication has the counts {panels}"
+
+    def check(self):
+        if self.name == "overlay":
+            self.check_overlay()
+        else:
+            self.read_frame()
+            self.check_ticks()
+            {"time": self.check_time, "spread": self.check_spread}.get(self.name, self.check_means)()
+        left = [text for text in self.open if not re.fullmatch(r"Significance is corrected for 3 comparisons\.", text)]
+        assert not left, f"nothing explains {left}"
+
+
+def faults_of(text, work):
+    (work / "s.ini").write_text(text)
+    for command in (["run", "s.ini", "-j", "1", "--format", "none"], ["plot", "s.ini"]):
+        done = subprocess.run([BANYAN, *command], cwd=work, capture_output=True, text=True, check=False)
+        if done.returncode:
+            return [done.stderr]
+    db = sqlite3.connect(work / "results/s/results.db")
+    faults = []
+    for path in done.stdout.split():
+        try:
+            Figure(work / path, db).check()
+        except AssertionError as fault:
+            faults.append(f"{path}: {fault}")
+    db.close()
+    return faults
+
+
+def main():
+    count = int(os.environ.get("SCENARIOS", "120" if "slow" in sys.argv else "12"))
+    for number in range(count):
+        text = scenario(random.Random(number), number)
+        with tempfile.TemporaryDirectory() as work:
+            faults = faults_of(text, pathlib.Path(work))
+        for line in "\n".join([*faults, text] if faults else []).splitlines():
+            print("#", line)
+        print("not ok" if faults else "ok", number + 1, "- scenario", number)
+    kinds = ("tick", "row", "mean", "height", "failure", "spread", "count")
+    print("ok" if all(seen[kind] for kind in kinds) else "not ok", count + 1, "- every rule was used:", dict(seen))
+    print(f"1..{count + 1}")
+
+
+main()
