@@ -159,7 +159,8 @@ static void settle(Picture *picture, Seat *seats, double pull)
         PictureNode *node = &picture->node[i];
         if (node->parent != NODE_NONE && !node->unlinked) {
             PictureNode *parent = &picture->node[node->parent];
-            double dx = pull * (parent->x - node->x), dy = pull * (parent->y - node->y);
+            double share = pull * fmin(4.0 / parent->children, 1);      /* the children of a hub need room */
+            double dx = share * (parent->x - node->x), dy = share * (parent->y - node->y);
             node->x += dx, node->y += dy;
             if (parent->parent != NODE_NONE) parent->x -= dx, parent->y -= dy;
         }

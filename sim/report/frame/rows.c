@@ -77,9 +77,9 @@ void rows_place(PlotSheet *sheet, const FrameRows *rows)
     double below = box.top + box.height + FRAME_TICKS;
     for (int i = 0; i < 2 && rows->sides[0]; i++) {
         double reach = fmax(box.width / 2, fmin(frame_width(rows->sides[i]), half) + 1.5);
-        double center = reach - fmin(frame_width(rows->sides[i]), half) / 2;
+        double inner = reach - 0.75 * fmin(frame_width(rows->sides[i]), half);
         double zero = box.left + box.width * axis_share(&rows->axis, 0);
-        if (i ? middle + center < zero : middle - center > zero) continue;      /* it would stand on the wrong side */
+        if (i ? middle + inner < zero : middle - inner > zero) continue;        /* it would stand on the wrong side */
         frame_text(sheet, i ? middle + reach : middle - reach, below, half, i ? FRAME_RIGHT : FRAME_LEFT, FRAME_SOFT,
                    rows->sides[i]);
     }

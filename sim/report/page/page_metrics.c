@@ -81,8 +81,20 @@ static PlotAxis axis_of(const View *view, guint metric, const PlotAsk *ask, bool
     return axis;
 }
 
-/* The mean with its unit.  Shares on an axis near 100 % have the digits that tell them apart.  Free the text. */
-static char *value_text(const char *metric, const PlotAxis *axis, double value)
+/* Returns the texts of the means of all variants at a sweep point, with the same unit and digits.  Free them. */
+static char **compared_texts(const Samples *samples, guint point, guint metric)
+{
+    g_autofree Estimate *means = g_new(Estimate, samples->variants->len);
+    for (guint v = 0; v < samples->variants->len; v++) {
+        Estimate mean = samples_mean(samples, v, point, metric);
+        means[v] = (Estimate){ .count = 1, .value = mean.count ? mean.value : 0, .low = NAN, .high = NAN };
+    }
+    return measure_texts(samples_metric(samples, metric), means, samples->variants->len);
+}
+
+/* The mean with its unit: `text`, unless it is a share on an axis near 100 %.  Such shares have the digits that tell
+ * them apart.  Free the result. */
+static char *value_text(const char *text, const PlotAxis *axis, double value)
 {
     g_autofree char *interval = NULL, *number = NULL;
     if (axis->missed) number = measure_number(value, (Scale){ 100, "", false });
@@ -90,14 +102,13 @@ static char *value_text(const char *metric, const PlotAxis *axis, double value)
         number = measure_aligned(&(Estimate){ .value = value, .low = NAN, .high = NAN }, axis->scale, axis_places(axis),
                                  &interval);
     if (number) return g_strconcat(number, "\u00a0%", NULL);
-    g_autofree char *text = measure_value(metric, value);
     GString *brief = g_string_new(text);                        /* small figures have no room for "more than" */
     g_string_replace(brief, "more than ", ">", 1);
     return g_string_free(brief, FALSE);
 }
 
 static void add_cell(JsonBuilder *json, const Samples *samples, guint cell, guint metric, const PlotAxis *axis,
-                     const Finding *findings)
+                     const Finding *findings, const char *compared)
 {
     guint variant = cell / samples->points->len, point = cell % samples->points->len;
     Estimate mean = axis_estimate(axis, samples_mean(samples, variant, point, metric));
@@ -107,7 +118,7 @@ static void add_cell(JsonBuilder *json, const Samples *samples, guint cell, guin
     }
     bool exact = !isfinite(mean.low);
     double low = exact ? mean.value : mean.low, high = exact ? mean.value : mean.high, f = axis->scale.factor;
-    g_autofree char *text = value_text(samples_metric(samples, metric), axis, mean.value);
+    g_autofree char *text = value_text(compared, axis, mean.value);
     json_add(json, "[%f, %f, %f, %s", mean.value * f, (mean.value >= 0 ? fmax(low, 0) : low) * f, high * f, text);
     if (variant && findings) {
         g_autofree char *verdict = finding_verdict(&findings[cell]);
@@ -121,8 +132,12 @@ static void add_metric(JsonBuilder *json, const Samples *samples, guint metric, 
     json_add(json, "{ label: %s, unit: %s, scale: { low: %f, high: %f, log: %d, zero: %d, cut: %d }, cells: [",
              axis->title, axis->scale.unit, axis->low, axis->high, axis->log, axis->zero, cut);
     g_autofree Finding *findings = samples->variants->len == 2 ? comparison_findings(samples, 0, metric) : NULL;
-    for (guint cell = 0; cell < samples->variants->len * samples->points->len; cell++)
-        add_cell(json, samples, cell, metric, axis, findings);
+    guint points = samples->points->len;
+    g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func((GDestroyNotify)g_strfreev);
+    for (guint p = 0; p < points; p++) g_ptr_array_add(texts, compared_texts(samples, p, metric));
+    for (guint v = 0; v < samples->variants->len; v++)
+        for (guint p = 0; p < points; p++)
+            add_cell(json, samples, v * points + p, metric, axis, findings, ((char **)texts->pdata[p])[v]);
     json_add(json, "]}");
 }
 

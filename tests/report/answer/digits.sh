@@ -34,9 +34,9 @@ variants() {
     printf '%s\n' "${base[@]}" '[scenario]' 'replications = 2' '[overlay]' 'kind = ring' 'nodes = 10'
     for i in $(seq "$1"); do printf '[variant v%d]\nnetwork.latency = %d ms\n' "$i" "$i"; done
 }
-variants 12 > twelve.ini
+variants 14 > some.ini
 equals() { [ "$1" = "$2" ]; outcome $? "$3: $1"; }
-equals "$("$BANYAN" run twelve.ini -j 1 | grep -cE '^v[0-9]+  ')" 12 "twelve variants have room"
+equals "$("$BANYAN" run some.ini -j 1 | grep -cE '^v[0-9]+  ')" 14 "14 variants have room"
 variants 24 > many.ini
 equals "$("$BANYAN" run many.ini -j 1 | sed -n '/^v[0-9]*  /,$p' | grep -oE 'v[0-9]+' | sort -u | wc -l)" 24 \
     "variants without a row are named"

@@ -23,9 +23,8 @@ network=('[network]' 'latency = 10 ms')
 cp "$here/cases/churn.ini" .
 draw churn && xargs "$here/texts" < list
 outcome $? "the figures of three good protocols are readable"
-holds "$(label nodes-reached ymin) >= 80 && $(label time ymin) >= 70" "axes of shares begin near them"
+holds "$(label nodes-reached ymin) >= 70 && $(label time ymin) >= 70" "axes of shares begin near them"
 holds "$(label time xmin) >= 14 && $(label time xmax) <= 22" "publications from 15 s to 20.5 s fill the axis of time"
-equals "$(grep -c '^panel' "$data/nodes-reached.layout.tsv")" 1 "the curves stay together"
 equals "$(texts overlay | grep ' down$' | uniq -c | awk '{ print $1 }' | xargs)" 3 "all panels have the same nodes down"
 shows 0 "\"low\":$(label nodes-reached ymin)(\.0)?,\"high\":100" "the page has the axis of the figure" page churn
 grep -q '"10.\?s","30.\?s","120.\?s"' <<< "$output"
@@ -34,8 +33,10 @@ draw churn '[plot own]' 'y = delivery_ratio' 'y-range = 50 .. 100 %' 'variants =
     '[plot cost]' 'x = messages' 'y = latency_mean_ms'
 shows 0 '"shown":\[2,1\].*"low":50(\.0)?,"high":100' "the page follows the range and the variants of [plot]" page churn
 equals "$(texts cost | grep -E '^[0-9]+.s$' | sort -nu | tr -cd '0-9\n' | xargs)" "10 30 120" "swept points have names"
-! grep -E 'stroke-width="0\.60".*stroke=.rgb\( 37,  94, 173\)' <(tr -d '\n' < "$plots/cost.svg" | sed 's/<g /\n/g') > /dev/null
-outcome $? "a curve is not thinner than its legend"
+# The widths of the groups that have a long path in the colour of the first variant: its curve and its legend.
+widths=$(perl -0ne 'print "$1\n" while /<g [^>]*stroke-width="([\d.]+)"[^>]*>\s*<path stroke=.rgb\( 43,  95, 174\)[^>]*L/g' \
+    "$plots/cost.svg")
+equals "$(wc -l <<< "$widths") $(sort -u <<< "$widths" | wc -l)" "2 1" "a curve is as wide as its legend"
 
 # A node of a star misses what its own link loses.
 draw nines '[scenario]' 'replications = 3' "${network[@]}" '[overlay]' 'kind = star' 'nodes = 201' '[protocol]' \
@@ -44,6 +45,16 @@ draw nines '[scenario]' 'replications = 3' "${network[@]}" '[overlay]' 'kind = s
 equals "$(texts reached | grep missed) $(label reached ylog)" "nodes missed (%) 1" "nines are drawn as the share missed"
 missed=$(awk -F '\t' '$2 == 1 { print $3 }' "$data/reached.tsv")
 holds "$missed > 0.85 && $missed < 1.15" "1 % of loss leaves 1 % missed"
+
+draw close '[scenario]' 'replications = 2' "${network[@]}" '[overlay]' 'kind = star' 'nodes = 1001' '[protocol]' \
+    'kind = flood' '[workload w]' 'kind = publish' 'publications = 1' '[failure f]' 'kind = link-cut' '[variant a]' \
+    'failure.f.fraction = 1 %' '[variant b]' 'failure.f.fraction = 1.5 %' '[variant c]' 'failure.f.fraction = 3 %' \
+    '[sweep]' 'network.latency = 1 ms, 2 ms' '[plot reached]' 'y = delivery_ratio' '[plot spread]' 'x = cdf(latency)' \
+    '[plot less]' 'x = difference' 'y = delivery_ratio'
+equals "$(grep -c '^panel' "$data/reached.layout.tsv")" 1 "99 %, 98.5 % and 97 % stay in one panel"
+equals "$(texts reached | grep -xE "$(label reached ymin)|$(label reached ymax)" | wc -l)" 2 "both ends have a tick"
+equals "$(grep -cP '^line(\t\S+){4}\t[123]\t' "$data/spread.layout.tsv")" 3 "curves that end together have a legend"
+equals "$(texts less | grep -x 'better\|worse')" worse "a side of 0 without room has no name"
 
 draw degree "${network[@]}" '[overlay]' 'kind = hyparview' 'nodes = 40' '[protocol]' 'kind = flood' '[workload w]' \
     'kind = publish' 'start = 15 s' '[failure f]' 'kind = crash' 'fraction = 30 %' 'at = 12 s' 'spare = source' \

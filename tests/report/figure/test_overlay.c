@@ -83,6 +83,26 @@ static void equal_links_have_equal_places(Made *made, gconstpointer unused)
     g_assert_cmpfloat(before->node[0].x, ==, 0.5);                       /* the source is in the middle */
 }
 
+/* A torus of 12 x 12 nodes, in which the publication takes one path through 30 nodes.  A dot is 0.55 / 12 wide. */
+static void the_nodes_of_a_mesh_do_not_touch(Made *made, gconstpointer unused)
+{
+    (void)made;
+    (void)unused;
+    g_autoptr(Picture) picture = plot_picture_new(144);
+    picture->source = 0;
+    for (NodeId i = 0; i < 144; i++) {
+        PictureLink links[] = { { i, i / 12 * 12 + (i + 1) % 12, 0 }, { i, (i + 12) % 144, 0 } };
+        g_array_append_vals(picture->links, links, 2);
+        if (i && i < 30) picture->node[i].sender = i - 1;
+    }
+    plot_picture_place(picture);
+    for (const PictureNode *a = picture->node; a < picture->node + 144; a++) {
+        g_assert_cmpfloat(hypot(a->x - 0.5, a->y - 0.5), <=, 0.5 + 1e-9);
+        for (const PictureNode *b = picture->node; b < a; b++)
+            g_assert_cmpfloat(hypot(a->x - b->x, a->y - b->y), >, 0.55 / 12);
+    }
+}
+
 /* A binary tree of 6,000 nodes: the 2,000 nearest to the root stay. */
 static void a_large_overlay_is_drawn_in_part(Made *made, gconstpointer unused)
 {
@@ -155,6 +175,7 @@ int main(int argc, char **argv)
     CASE(the_state_is_that_of_the_publication);
     CASE(a_node_that_crashes_on_the_way_is_down);
     CASE(equal_links_have_equal_places);
+    CASE(the_nodes_of_a_mesh_do_not_touch);
     CASE(a_large_overlay_is_drawn_in_part);
     CASE(names_neither_touch_nor_leave_the_picture);
     CASE(a_topology_is_drawn_into_one_file);
