@@ -151,10 +151,10 @@ static void push_apart(Picture *picture, NodeId a, NodeId b, double room)
     if (push > 0 && second->parent != NODE_NONE) second->x += push * dx, second->y += push * dy;
 }
 
-/* Moves each node towards its parent by the share `pull` of their distance, and then away from all that are near. */
-static void settle(Picture *picture, Seat *seats, double pull)
+/* Moves each node towards its parent by the share `pull` of their distance, and then away from all that are
+ * nearer than `room`. */
+static void settle(Picture *picture, Seat *seats, double pull, double room)
 {
-    double room = 0.86 / sqrt(picture->nodes);
     for (guint i = 0; i < picture->nodes; i++) {
         PictureNode *node = &picture->node[i];
         if (node->parent != NODE_NONE && !node->unlinked) {
@@ -215,7 +215,9 @@ void plot_picture_place(Picture *picture)
         inner += count;
     }
     picture->node[order[0]].x = picture->node[order[0]].y = 0.5;
-    for (int i = 0; i < ROUNDS && !is_tree; i++) settle(picture, seats, i < PULLS ? 0.08 * (PULLS - i) / PULLS : 0);
+    /* Many nodes that pull would crush each other.  In a tree, only nodes that touch move. */
+    double pull = is_tree ? 0 : fmin(0.08, 10.0 / picture->nodes), room = (is_tree ? 0.66 : 0.86) / sqrt(picture->nodes);
+    for (int i = 0; i < ROUNDS; i++) settle(picture, seats, pull * MAX(PULLS - i, 0) / PULLS, room);
 }
 
 /* ---- a part of a large overlay ---- */
