@@ -44,7 +44,7 @@ KEY_CONDITIONS(params,
     { "by adaptive", "overlay.kind != complete" },
     { "every", "count != 1" })
 
-KEY_FACTS(params, { "budget count", KEY_AMOUNT, NULL })
+KEY_FACTS(params, { "budget count", KEY_AMOUNT, NULL }, { "budget count", KEY_HEADING, "nodes attacked" })
 
 static void check(void *data, const Keys *keys)
 {

@@ -87,7 +87,9 @@ static double add_counts(const OverlayPanel *panel)
     Pen pen = { 0, 0 };
     for (size_t i = 0; i < G_N_ELEMENTS(rows) && *panel->shaded_by; i++) {
         guint nodes = count[rows[i].state][rows[i].later];
-        g_autofree char *words = g_strdup_printf("%u %s", nodes, i || picture->number >= 0 ? rows[i].words : "up");
+        bool unknown = rows[i].state == PICTURE_ASIDE && picture->members_unknown;
+        const char *state = unknown ? "cut off or not taking part" : i || picture->number >= 0 ? rows[i].words : "up";
+        g_autofree char *words = g_strdup_printf("%u %s", nodes, state);
         if (nodes || !i) add_count(panel, &pen, rows[i].state, rows[i].colour ? rows[i].colour : panel->colour, words);
     }
     bool cut = false;

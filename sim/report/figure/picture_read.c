@@ -19,6 +19,7 @@ typedef struct {
     double published;           /* time of the publication, s; infinite if there is none */
     double last;                /* time of its last delivery, s */
     double slowest;             /* greatest latency of a link, s */
+    gint64 expected;            /* number of the members that were up at the publication, without the source */
 } Reader;
 
 /* Makes the picture, and reads the names of its nodes.  The nodes of a run have the numbers 0 to count - 1.  Any other
@@ -59,7 +60,7 @@ static void read_links(Reader *reader)
  * - only the recorded publication, if the run recorded the deliveries of just one. */
 static const char typical[] =
     "WITH hits AS (SELECT workload, publication, count(*) AS reached FROM delivery WHERE run = ?1 GROUP BY 1, 2), "
-    "made AS (SELECT p.workload, p.publication, published_s, source, coalesce(reached, 0) AS reached, "
+    "made AS (SELECT p.workload, p.publication, published_s, source, expected, coalesce(reached, 0) AS reached, "
     "  (SELECT sum(CASE WHEN kind IN ('down', 'leave', 'cut', 'part') THEN 1 "
     "  WHEN kind IN ('up', 'restart', 'mend', 'heal') THEN -1 ELSE 0 END) "
     "  FROM event e WHERE e.run = ?1 AND e.time_s <= published_s) > 0 AS failed "
@@ -67,8 +68,8 @@ static const char typical[] =
     "  WHERE p.run = ?1 AND published_s >= (SELECT min(published_s) FROM delivery WHERE run = ?1) "
     "  AND (reached > 0 OR (SELECT count(*) FROM hits) > 1)), "
     "chosen AS (SELECT * FROM made WHERE coalesce(failed, 0) = (SELECT max(coalesce(failed, 0)) FROM made)) "
-    "SELECT workload, publication, published_s, source FROM chosen ORDER BY reached, published_s, publication "
-    "LIMIT 1 OFFSET (SELECT count(*) / 2 FROM chosen)";
+    "SELECT workload, publication, published_s, source, expected FROM chosen "
+    "ORDER BY reached, published_s, publication LIMIT 1 OFFSET (SELECT count(*) / 2 FROM chosen)";
 
 /* Chooses the publication that the picture shows.  Uses the publication of the picture `like` if this run has
  * recorded it. */
@@ -76,9 +77,10 @@ static void choose_publication(Reader *reader, const Picture *like)
 {
     Samples *samples = reader->samples;
     g_autoptr(sqlite3_stmt) same = query_new(
-        samples, "SELECT workload, publication, published_s, source FROM publication WHERE run = ? AND workload IS ? "
-        "AND publication = ? AND (delivered = 0 OR EXISTS (SELECT 1 FROM delivery WHERE run = ?1 AND workload IS ?2 "
-        "AND publication = ?3))", "isi", reader->run, like ? like->workload : NULL, like ? like->number : -1);
+        samples, "SELECT workload, publication, published_s, source, expected FROM publication WHERE run = ? AND "
+        "workload IS ? AND publication = ? AND (delivered = 0 OR EXISTS (SELECT 1 FROM delivery WHERE run = ?1 AND "
+        "workload IS ?2 AND publication = ?3))",
+        "isi", reader->run, like ? like->workload : NULL, like ? like->number : -1);
     bool has_same = query_next(samples, same);
     g_autoptr(sqlite3_stmt) any = has_same ? NULL : query_new(samples, typical, "i", reader->run);
     sqlite3_stmt *row = has_same ? same : query_next(samples, any) ? any : NULL;
@@ -89,6 +91,7 @@ static void choose_publication(Reader *reader, const Picture *like)
     if (!row) return;
     reader->picture->workload = query_copy(row, 0);
     reader->picture->number = sqlite3_column_int64(row, 1);
+    reader->expected = sqlite3_column_int64(row, 4);
     reader->picture->published = reader->published = reader->last = sqlite3_column_double(row, 2);
     (void)query_index(row, 3, reader->picture->nodes, &reader->picture->source);
 }
@@ -192,19 +195,35 @@ static char *workload_key(const Reader *reader, const char *key)
     return value ? value : g_key_file_get_value(samples->scenario, section, key, NULL);
 }
 
-/* Sets the state of nodes outside the group of the workload to PICTURE_ASIDE.  The results do not list the members of a
- * group, so each node that received any publication of the workload counts as a member. */
+/* Selects the nodes that received a publication of the workload: in this run, or in another variant that has the same
+ * random numbers and expects as many deliveries. */
+static const char members[] =
+    "SELECT DISTINCT node FROM delivery WHERE workload IS ?2 AND run IN (SELECT other.id FROM run own "
+    "JOIN run other ON other.seed = own.seed AND other.point = own.point "
+    "JOIN publication p ON p.run = other.id AND p.workload IS ?2 AND p.publication = ?3 "
+    "WHERE own.id = ?1 AND p.expected = ?4 UNION SELECT ?1)";
+
+/* Sets the state of nodes outside the group of the workload to PICTURE_ASIDE.  The results list only the number of the
+ * members, so each node that received any publication of the workload counts as one. */
 static void set_members(const Reader *reader)
 {
     g_autofree char *group = reader->picture->workload ? workload_key(reader, "group") : NULL;
     if (!group || strcmp(g_strstrip(group), "all") == 0) return;
     Picture *picture = reader->picture;
-    g_autoptr(sqlite3_stmt) rows = query_new(
-        reader->samples, "SELECT DISTINCT node FROM delivery WHERE run = ? AND workload IS ?", "is", reader->run,
-        picture->workload);
+    g_autoptr(sqlite3_stmt) rows = query_new(reader->samples, members, "isii", reader->run, picture->workload,
+                                             picture->number, reader->expected);
     g_autofree bool *member = g_new0(bool, picture->nodes);
     for (guint node; query_next(reader->samples, rows); )
         if (query_index(rows, 0, picture->nodes, &node)) member[node] = true;
+    gint64 unknown = reader->expected, others = 0;      /* members that are not found; nodes that could be them */
+    for (guint i = 0; i < picture->nodes; i++) {
+        const PictureNode *node = &picture->node[i];
+        if (node->state != PICTURE_REACHED && node->state != PICTURE_CUT_OFF && !node->crashed_later) continue;
+        if (member[i]) unknown--;
+        else others++;
+    }
+    if (others && unknown >= others) return;
+    picture->members_unknown = unknown > 0;
     for (guint i = 0; i < picture->nodes; i++)
         if (picture->node[i].state == PICTURE_CUT_OFF && !member[i]) picture->node[i].state = PICTURE_ASIDE;
 }

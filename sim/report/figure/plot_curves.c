@@ -103,7 +103,7 @@ PlotSheet *plot_curves_sheet(PlotCurves *chart)
 {
     static const char *const scripts[] = { "sweep.gp", "time.gp", "spread.gp", "panels.gp", "tradeoff.gp" };
     chart->split = needs_split(chart);
-    bool wide = chart->split ? chart->curves->len == 3 || chart->curves->len > 4 : chart->roles->titles->len > 1;
+    bool wide = chart->split ? chart->curves->len > 2 : chart->roles->titles->len > 1;
     double width = chart->ask->width > 0 ? chart->ask->width : wide ? PLOT_TWO_COLUMNS : PLOT_ONE_COLUMN;
     return plot_sheet_new(chart->split ? "panels.gp" : scripts[chart->kind], width, chart->ask->height,
                           "curve\tx\tmean\tlow\thigh\tpanel");

@@ -83,12 +83,19 @@ static char *remarks_of(const GPtrArray *pictures, const PlotRoles *roles)
     return g_strchug(g_string_free(text, FALSE));
 }
 
+/* The name of a panel.  A swept value alone, such as "3", gets the name of its key.  Free it. */
+static char *panel_name(const PlotRoles *roles, guint i)
+{
+    g_autofree char *name = plot_picture_name(roles, plot_cell(roles, i));
+    return g_strconcat(roles->by, *roles->by ? ": " : "", name, NULL);
+}
+
 /* The height of the names of the panels above their usual heading, px. */
 static double names_height(const PlotRoles *roles, double side)
 {
     guint most = 1;
     for (guint i = 0; i < roles->cells->len; i++) {
-        g_autofree char *name = plot_picture_name(roles, plot_cell(roles, i)), *clean = font_printable(name);
+        g_autofree char *name = panel_name(roles, i), *clean = font_printable(name);
         g_auto(GStrv) lines = font_wrap(clean, side, BIG, true);
         most = MAX(most, g_strv_length(lines));
     }
@@ -113,9 +120,9 @@ PlotSheet *plot_overlay(Samples *samples, const PlotAsk *ask)
     for (guint i = 0; i < pictures->len; i++)
         legend = fmax(legend, overlay_legend_height(&(OverlayPanel){ .picture = pictures->pdata[i], .side = side,
                                                                      .shaded_by = ask->y }));
-    double top = add_title(canvas, ask, where, width), step = names + OVERLAY_HEAD + legend + side;
+    double top = add_title(canvas, ask, roles->where, width), step = names + OVERLAY_HEAD + legend + side;
     for (guint i = 0; i < pictures->len; i++) {
-        g_autofree char *name = plot_picture_name(roles, plot_cell(roles, i));
+        g_autofree char *name = panel_name(roles, i);
         guint row = i / across;
         OverlayPanel panel = { .picture = pictures->pdata[i], .name = name, .shaded_by = ask->y, .side = side,
                                .paint = paint_of_variant(samples, plot_cell(roles, i)->variant),

@@ -38,6 +38,7 @@ typedef struct {
     gint64 number;              /* number of the publication in its workload; -1: no publication was made */
     double published;           /* time of the publication, s */
     bool unpublished;           /* the scenario has a workload, but its source was down for every publication */
+    bool members_unknown;       /* some nodes in the state PICTURE_ASIDE are members that were cut off */
     NodeId source;              /* node that published; NODE_NONE: no publication was made */
     GArray *links;              /* array of PictureLink */
 } Picture;

@@ -106,6 +106,19 @@ static void fix_free_keys(Casting *casting)
         if (casting->of_keys[k] == ROLE_FREE) fix(casting, k, sweep_key(casting->samples, k)->places[point]);
 }
 
+/* If several keys give too many curves, only the first varies; the others keep their values of the worst point. */
+static void vary_one_key(Casting *casting)
+{
+    if (!casting->rules->most_settings || casting->points->len <= casting->rules->most_settings) return;
+    guint worst = plot_worst_point(casting->samples, casting->points, index_at(casting->variants, 0)), varied = 0;
+    for (guint k = 0; k < casting->samples->keys->len; k++) {
+        if (casting->of_keys[k] != ROLE_CURVES || !varied++) continue;
+        guint place = sweep_key(casting->samples, k)->places[worst], same = 0;
+        for (guint i = 0; i < casting->points->len; i++) same += place_of(casting, k, i) == place;
+        if (same > 1) fix(casting, k, place);           /* not a key that changes together with the first */
+    }
+}
+
 static void take_defaults(Casting *casting)
 {
     const RoleRules *rules = casting->rules;
@@ -120,6 +133,7 @@ static void take_defaults(Casting *casting)
         else if (is_determined(casting)) casting->of_keys[k] = ROLE_FOLLOWS;
         else if (rules->all) casting->of_keys[k] = open && !has_curves(casting) ? ROLE_CURVES : ROLE_PANELS;
     }
+    if (!rules->all && open) vary_one_key(casting);
     if (has_key_with(casting, ROLE_FREE)) fix_free_keys(casting);
     if (rules->x_names_rows) casting->of_keys[rules->x[0]] = has_curves(casting) ? ROLE_PANELS : ROLE_CURVES;
 }

@@ -3,13 +3,13 @@
  *
  * "worlds":  [{ "nodes": N, "source", "links": [a, b, a, b, …], "names": [text or null, …] or null, "of": N }]
  * "spreads": [null or { "world", "at": [µs, …], "by": [node, …], "down": [node, …], "aside": [node, …],
- *                       "later": N, "cuts": [a, b, …], "why": see page_why() }]
+ *                       "later": N, "unsure": 0 or 1, "cuts": [a, b, …], "why": see page_why() }]
  * "drawn":   [index of the drawn run among the replications, …]
  *
  * Nodes are indices from 0.  `at` (time of the delivery) and `by` (sender) are -1 for a node that was not reached.
  * `later` of the nodes in `down` crashed after the publication was made.
- * `aside` lists the nodes that are not members.  A large overlay shows only the `nodes` nodes nearest to the source;
- * `of` is its full size.
+ * `aside` lists the nodes that are not members; with `unsure`, some of them are members that were cut off.
+ * A large overlay shows only the `nodes` nodes nearest to the source; `of` is its full size.
  */
 #include <math.h>
 
@@ -94,7 +94,7 @@ static void add_spread(JsonBuilder *json, const Picture *picture, guint world)
     add_state(json, picture, PICTURE_DOWN);
     guint later = 0;
     for (guint i = 0; i < picture->nodes; i++) later += picture->node[i].crashed_later;
-    json_add(json, "], later: %d, aside: [", later);
+    json_add(json, "], later: %d, unsure: %d, aside: [", later, picture->members_unknown);
     add_state(json, picture, PICTURE_ASIDE);
     json_add(json, "], cuts: [");
     for (guint i = 0; i < picture->links->len; i++) {

@@ -233,7 +233,7 @@ function ask(node, from) {
     const when = (o) => o.at[node] < 0 ? "not reached" : `after ${duration(o.at[node])}`;
     if (node === source) words.push("publishes");
     else if (down.has(node)) words.push("down");
-    else if (from.aside.has(node)) words.push("does not take part");
+    else if (from.aside.has(node)) words.push(from.unsure ? "is cut off or does not take part" : "does not take part");
     else if (at[node] < 0) words.push("up, but not reached", ...from.why ? from.story(node) : ["banyan why tells the reason"]);
     else {
         words.push(`reached after ${duration(at[node])}${by[node] >= 0 ? ` by ${from.name(by[node])}` : ""}`);

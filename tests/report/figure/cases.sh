@@ -72,6 +72,22 @@ equals "$(texts asked | grep -E '^[0-9]+ ' | xargs)" "7 up 3 down" "on request i
     [ -s "$plots/last.svg" ] && grep -q latency said
 outcome $? "a figure without data is reported, and the next is drawn"
 
+# Of the members 1 to 5 in a chain, a cut behind node 2 leaves out three; 6 to 9 are no members.
+chain=('[scenario]' 'replications = 1' "${network[@]}" '[overlay]' 'kind = chain' 'nodes = 10' '[protocol]' 'kind = flood'
+       '[group g]' 'members = 0..5' '[workload w]' 'kind = publish' 'group = g' 'publications = 1' '[plot o]' 'x = overlay'
+       '[variant cut]' 'failure.f.kind = link-cut' 'failure.f.links = 2-3')
+draw alone "${chain[@]}"
+equals "$(texts o | grep -E '^[0-9]+ ' | xargs)" "2 reached 7 cut off or not taking part" "unknown members are not denied"
+draw pair "${chain[@]}" '[variant whole]' 'network.loss = 0 %'
+equals "$(texts o | grep -E '^[0-9]+ ' | head -3 | xargs)" "2 reached 3 cut off 4 not taking part" \
+    "another variant tells the members"
+
+draw keys '[scenario]' 'replications = 1' "${network[@]}" '[overlay]' 'kind = star' '[protocol]' 'kind = flood' \
+    '[workload w]' 'kind = publish' '[sweep]' 'overlay.nodes = 20, 30, 40' 'network.loss = 0 %, 10 %, 60 %' \
+    '[plot s]' 'x = cdf(latency)'
+equals "$(cut -f 1 "$data/s.tsv" | tail -n +2 | uniq | xargs) $(texts s | grep -o 'lost: [0-9]*')" "20 30 40 lost: 60" \
+    "of too many settings, one key varies"
+
 draw sizes '[scenario]' 'replications = 1' 'answer = reach_90_ms' "${network[@]}" '[overlay]' 'kind = ring' \
     '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' '[sweep]' 'overlay.nodes = 10, 20'
 [ -s "$plots/time-to-reach-90-of-the-nodes.svg" ]; outcome $? "the name of a file has single hyphens"
