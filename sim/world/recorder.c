@@ -151,7 +151,8 @@ static void histograms_write(World *world)
         const NodeLoad *load = &world->load[v];
         histogram_add(&of_nodes[0], load->messages);
         histogram_add(&of_nodes[1], load->bytes);
-        if (bit_get(world->up, v)) histogram_add(&of_nodes[2], node_degree(world_node(world, v)));
+        /* A live overlay forgets a node that is down; it would seem isolated. */
+        if (!world->live || bit_get(world->up, v)) histogram_add(&of_nodes[2], node_degree(world_node(world, v)));
         if (publications) histogram_add(&of_nodes[3], (load->payload + publications / 2) / publications);
     }
     histogram_write(world, "latency", &world->seen.all.latency);

@@ -150,7 +150,7 @@ static void explain_degree(PlotSheet *sheet, const Samples *samples)
     g_autofree char *version = database_meta(samples->db, "version");
     plot_sheet_explain(sheet, version && strverscmp(version, "0.4") < 0
                        ? "These results of an earlier version also count the nodes that are down."
-                       : "Only the nodes that are up at the end of a run count.");
+                       : "In a live overlay, only the nodes that are up at the end of a run count.");
 }
 
 PlotSheet *plot_distribution(Samples *samples, const PlotAsk *ask)
