@@ -52,7 +52,7 @@ draw close '[scenario]' 'replications = 2' "${network[@]}" '[overlay]' 'kind = s
     '[sweep]' 'network.latency = 1 ms, 2 ms' '[plot reached]' 'y = delivery_ratio' '[plot spread]' 'x = cdf(latency)' \
     '[plot less]' 'x = difference' 'y = delivery_ratio'
 equals "$(grep -c '^panel' "$data/reached.layout.tsv")" 1 "99 %, 98.5 % and 97 % stay in one panel"
-equals "$(texts reached | grep -xE "$(label reached ymin)|$(label reached ymax)" | wc -l)" 2 "both ends have a tick"
+equals "$(texts reached | grep -cxE "$(label reached ymin)|$(label reached ymax)")" 2 "both ends have a tick"
 equals "$(grep -cP '^line(\t\S+){4}\t[123]\t' "$data/spread.layout.tsv")" 3 "curves that end together have a legend"
 equals "$(texts less | grep -x 'better\|worse')" worse "a side of 0 without room has no name"
 
