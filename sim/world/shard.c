@@ -109,7 +109,10 @@ World *shard_of(World *world, NodeId node)
 
 void shard_publish(World *world, uint32_t index)
 {
-    if (world->publications[index].seen) publication_send(world, index);
+    PublicationState *own = &world->publications[index];
+    /* The publication began before this time window.  If the source has restarted since then, it still has it. */
+    own->restarts = world->publishing->restarts->len;
+    if (own->seen) publication_send(world, index);
 }
 
 void shards_begin(World *world, uint32_t index)

@@ -160,6 +160,18 @@ static void lost_publications(gconstpointer protocol)
     }
 }
 
+/* The source restarts less than one latency before it publishes, and its neighbors announce the publication to it. */
+static void restart_before_publishing(void)
+{
+    g_autoptr(Plan) plan = plan_text("[network]\nlatency = 5 ms\n[overlay]\nkind = complete\nnodes = 8\n"
+                                     "[protocol]\nkind = mesh-pull\nannounce = periodic\n"
+                                     "[workload w]\nkind = publish\npublications = 1\nstart = 3 s\n"
+                                     "[failure f]\nkind = crash\nnodes = 0\nat = 2 s\nrecover-after = 999999 us\n");
+    g_autoptr(RunResult) one = run_with(plan, 1), several = run_with(plan, 2);
+    g_assert_cmpfloat(metric_value(several, "deliveries"), ==, 7);
+    assert_same_rows(one, several);
+}
+
 /* The run itself aborts if the messages of a model do not add up. */
 static void models_run(gconstpointer outline)
 {
@@ -194,6 +206,7 @@ int main(int argc, char **argv)
     g_test_add_data_func("/random/lost-publications/mesh-pull", "mesh-pull", lost_publications);
     g_test_add_data_func("/random/lost-publications/plumtree", "plumtree", lost_publications);
     g_test_add_data_func("/random/lost-publications/gossipsub", "gossipsub", lost_publications);
+    g_test_add_func("/random/restart-before-publishing", restart_before_publishing);
     const char *asked = g_getenv("SCENARIOS");
     scenarios_per_kind = g_test_slow() ? 3000 / MAX(kinds, 1) + 1 : 3;
     if (asked) scenarios_per_kind = (uint32_t)g_ascii_strtoull(asked, NULL, 10);
