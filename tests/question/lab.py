@@ -8,6 +8,7 @@ import sys
 import tempfile
 
 BANYAN = os.path.abspath(os.environ.get("BANYAN", "banyan"))
+HERE = os.path.dirname(os.path.abspath(__file__))
 SLOW = "slow" in sys.argv
 NETWORK = "[network]\nlatency = 50 ms\n"
 IDLE = NETWORK + "[scenario]\nduration = 1 s\n[overlay]\nkind = ring\nnodes = 5\n[protocol]\nkind = flood\n"

@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`banyan why` blames only what did harm.  The right answers come from runs without the disturbance, or by hand."""
-from lab import ask, check, end, equal, run, says, text, write
+import os
+import subprocess
+
+from lab import HERE, ask, check, end, equal, run, says, text, write
 
 VARYING = "latency = uniform(10 ms, 100 ms)\n"
 
@@ -64,6 +67,13 @@ with open("out/report.html", encoding="utf-8") as page:
     html = page.read()
 check("13 was cut" in html and "node 1 was down" not in html, "the report page gives the same reason")
 
+file = scenario("latency = 10 ms\nconnection-timeout = 3 s", "star\nnodes = 41", "flood\nover = connection",
+                "publications = 1\nstart = 1 s", failure("split", "partition", "fraction = 50 %") +
+                failure("noise", "loss", "loss = 50 %"))
+got = ask("why", file)
+check(got["causes"]["partition"] == table(got)["failure.split"][2] > 15 and got["disturbances"][0]["indirect"] == 0,
+      "a connection that gives up behind a partition is charged to it, also if its last attempt was lost", got)
+
 # ---- disturbances that need each other, or stand in for each other ----
 
 RING = "latency = 10 ms", "ring\nnodes = 10", "flood", "publications = 1"
@@ -116,6 +126,14 @@ says(0, "[protocol] availability was too small", "the story names the key", "why
 file = scenario("latency = 10 ms", "chain\nnodes = 4", "mesh-pull", "publications = 3",
                 failure("c", "crash", "nodes = 2"))
 equal(list(table(ask("why", file))), ["failure.c"], "a store that is large enough is not listed")
+
+flags = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], encoding="utf-8").split()
+subprocess.run([os.environ.get("CC", "cc"), "-std=gnu11", "-fPIC", "-shared", f"-I{HERE}/../../sim", *flags, "-o",
+                "quota.so", f"{HERE}/quota.c"], check=True)
+got = ask("why", scenario("latency = 10 ms", "chain\nnodes = 4", "quota\nquota = 3", "publications = 5"), "--plugin",
+          "./quota.so")
+equal((table(got), culprits(got)), ({"protocol.quota": (6, 0, 6)}, [("limit", 1, 6)]),
+      "a plug-in discards two of five publications at the first of three receivers")
 
 # ---- pauses: node n of this chain is reached after n * 100 ms ----
 

@@ -73,6 +73,8 @@ void leads_list(Lab *lab)
         Lead *lead = lead_add(lab, blamable_at(lab->real->world.witness->blamables, i)->name, CAUSE_OTHER);
         lead->failure = scenario->failures->pdata[i];
         lead->public.kind = lead->failure->variant->name;
+        if (lead->public.cause == CAUSE_OTHER && part_has_trait(scenario, lead->failure, TRAIT_HITS_LINKS))
+            lead->public.cause = DROP_LINK_CUT;
     }
     if (has_loss(&scenario->network)) (void)lead_add(lab, BLAMABLE_LOSS, DROP_LOSS);
     if (joins_late(lab)) (void)lead_add(lab, BLAMABLE_JOIN, DROP_NODE_DOWN);

@@ -95,6 +95,17 @@ static void charge_attempt(const Falling *falling)
     else charge(falling, g_array_index(witness->blamables->of_disturbances, uint32_t, *number - 1), node, 0);
 }
 
+/* A connection gives a copy up after many attempts.  A random loss of the last one can hide what stopped them all. */
+static void charge_hidden(const Falling *last)
+{
+    Falling falling = *last;
+    if (last->cause != DROP_LOSS || !(last->message->flags & MESSAGE_CONNECTED)) return;
+    falling.cause = DROP_PARTITION, charge_partition(&falling);
+    falling.cause = DROP_LINK_CUT, charge_cut(&falling);
+    falling.cause = DROP_NODE_DOWN;
+    if (!bit_get(last->world->up, last->hop.to)) charge_down(&falling);
+}
+
 /* If a connection has both limits, both are charged, and the trials decide. */
 static void charge_queue(const Falling *falling)
 {
@@ -124,7 +135,7 @@ void witness_dropped(World *world, NodeId from, NodeId to, const Message *messag
     case DROP_NODE_DOWN: charge_down(&falling); break;
     case DROP_LINK_CUT: charge_cut(&falling); break;
     case DROP_PARTITION: charge_partition(&falling); break;
-    case DROP_LOSS: case DROP_WITHHELD: charge_attempt(&falling); break;
+    case DROP_LOSS: case DROP_WITHHELD: charge_attempt(&falling), charge_hidden(&falling); break;
     case DROP_QUEUE_FULL: charge_queue(&falling); break;
     case CAUSE_NEVER_SENT: break;
     default: charge(&falling, BLAMABLE_NONE, NODE_NONE, 0);

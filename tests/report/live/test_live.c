@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The world of the live page, without a server. */
+#include <glib/gstdio.h>
 #include <json-glib/json-glib.h>
 #include <string.h>
 
@@ -51,6 +52,22 @@ static void a_crash_during_the_replay_keeps_the_past(void)
     LiveWorld *world = live_world_open(NULL, NULL);
     g_autoptr(GPtrArray) late = ask(world, "{\"do\":\"fail\",\"nodes\":[1],\"at\":100000}");
     g_assert_cmpuint(reached(said(late, "spread")), ==, 121);       /* the publication was over */
+    live_world_free(world);
+}
+
+/* The tree has repaired the crash of node 1 when the publication comes.  The link to node 13 breaks just then. */
+static void the_reason_is_the_failure_that_did_harm(void)
+{
+    g_autofree char *path = NULL;
+    g_assert_true(g_close(g_file_open_tmp("live-XXXXXX.ini", &path, NULL), NULL));
+    g_assert_true(g_file_set_contents(path, "[network]\nlatency = 10 ms\n[overlay]\nkind = kary-tree\nnodes = 40\n"
+                                      "arity = 3\n[protocol]\nkind = tree\nrepair = grandparent\nheartbeat = 100 ms\n"
+                                      "[workload news]\nkind = publish\n", -1, NULL));
+    LiveWorld *world = live_world_open(path, NULL);
+    g_assert_cmpint(g_unlink(path), ==, 0);
+    g_autoptr(GPtrArray) crash = ask(world, "{\"do\":\"fail\",\"nodes\":[1],\"at\":0}");
+    g_autoptr(GPtrArray) cut = ask(world, "{\"do\":\"fail\",\"link\":[4,13],\"at\":1}");
+    g_assert_nonnull(strstr(said(cut, "spread"), "\"reasons\":[\"link 4–13 was cut\"]"));
     live_world_free(world);
 }
 
@@ -190,6 +207,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/live/a_crash_cuts_a_branch_of_the_tree", a_crash_cuts_a_branch_of_the_tree);
     g_test_add_func("/live/a_crash_during_the_replay_keeps_the_past", a_crash_during_the_replay_keeps_the_past);
+    g_test_add_func("/live/the_reason_is_the_failure_that_did_harm", the_reason_is_the_failure_that_did_harm);
     g_test_add_func("/live/the_lesson_shows_what_it_says", the_lesson_shows_what_it_says);
     g_test_add_func("/live/choices_are_checked", choices_are_checked);
     g_test_add_func("/live/a_scenario_without_variants_has_choices", a_scenario_without_variants_has_choices);
