@@ -229,7 +229,8 @@ static bool run(char **arguments, GError **error)
     g_strchomp(name);
     /* A name can have the form SECTION.KEY or SECTION.NAME.KEY. */
     const char *dot = strrchr(name, '.');
-    g_autofree char *section = dot ? g_strndup(name, strcspn(name, ".")) : NULL;
+    const char *of = dot != path_key_dot(name) ? path_key_dot(name) + 1 : name;     /* nodes.NAME.protocol.fanout */
+    g_autofree char *section = dot ? g_strndup(of, strcspn(of, ".")) : NULL;
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     Search search = { .name = name, .section = section, .key = dot ? dot + 1 : name, .names = names };
     search_sections(&search);

@@ -13,6 +13,7 @@ const ValueForm node_set_forms[] = {
     { "all", "all", "all nodes" },
     { "random", "random(5)", "5 different nodes, drawn at random for each run" },
     { "members", "members(GROUP)", "the members of [group GROUP]" },
+    { "nodes", "nodes(NAME)", "the members of [nodes NAME]; nodes(others): the nodes in no such section" },
     { NULL, NULL, NULL },
 };
 

@@ -47,6 +47,8 @@ typedef struct {
 
 typedef enum {
     METRIC_OF_TRIALS = 1,       /* a share of trials, from report_ratio(); without a miss, it still has a bound */
+    METRIC_OF_SETS,             /* also exists for each set of nodes.  Metric.report() is then called with `nodes`,
+                                 * `start`, `end`, `all`, `load`, `false_victims` and the sent messages of the set */
 } MetricFactKind;
 
 typedef struct {

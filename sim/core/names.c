@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/name_list.h"
 #include "core/nodes.h"
 #include "core/spelling.h"
 #include "core/suggest.h"
@@ -39,6 +40,12 @@ void names_free(Names *names)
     g_hash_table_unref(names->nodes);
     g_hash_table_unref(names->untidy);
     g_free(names);
+}
+
+char *const *names_list(const Names *names, uint32_t *count)
+{
+    *count = names->count;
+    return names->list;
 }
 
 static bool is_number(const char *word) { return *word && !word[strspn(word, "0123456789")]; }

@@ -7,7 +7,7 @@
 #include "core/compare.h"
 #include "core/error.h"
 
-#define FORMS "use 3, 10..19, all, random(5) or members(GROUP)"
+#define FORMS "use 3, 10..19, all, random(5), members(GROUP) or nodes(NAME)"
 
 static bool node_parse(const char *text, NodeId *out, GError **error)
 {
@@ -40,6 +40,10 @@ static bool call_parse(const char *name, const char *inner, Nodes *out, GError *
     }
     if (strcmp(name, "members") == 0 && *inner) {
         *out = (Nodes){ .kind = NODES_MEMBERS, .group = g_strdup(inner) };
+        return true;
+    }
+    if (strcmp(name, "nodes") == 0 && *inner) {
+        *out = (Nodes){ .kind = NODES_SET, .group = g_strdup(inner) };
         return true;
     }
     return error_set(error, SIM_ERROR_SYNTAX, "unknown set of nodes '%s(%s)'; " FORMS, name, inner);

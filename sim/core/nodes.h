@@ -2,7 +2,7 @@
 /* Sets of nodes in a scenario:
  *
  *     3          10..19          1, 5, 10..19          all
- *     random(5)  members(GROUP)  random (a new random node at each use)
+ *     random(5)  members(GROUP)  nodes(NAME)           random (a new random node at each use)
  */
 #pragma once
 #include "core/random.h"
@@ -17,6 +17,7 @@ typedef enum {
     NODES_MEMBERS,          /* the members of `group` */
     NODES_COUNT,            /* defines a group by its number of nodes; each run chooses the nodes */
     NODES_SHARE,            /* defines a group by its share of all nodes; each run chooses the nodes */
+    NODES_SET,              /* the members of the section [nodes `group`]; in a run, the key has NODES_LISTED instead */
 } NodesKind;
 
 typedef struct { NodeId first, last; } NodeRange;

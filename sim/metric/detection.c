@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Detection: time until neighbors detect a crash, false suspicions, and repairs. */
 #include "core/facts.h"
+#include "core/metric_since.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -18,6 +19,8 @@ static const MetricName names[] = {
       "number of times that a node detected the crash of a neighbor" },
     { "false_suspicions", "suspicions", "false suspicions", BETTER_LOWER, 4,
       "number of times that a node declared a neighbor failed although it was up" },
+    { "false_victims", "nodes", "nodes wrongly declared failed", BETTER_LOWER, 0,
+      "number of nodes that another node declared failed although they were up; each counts once" },
     { "repairs", "repairs", "repairs", BETTER_NEITHER, 0,
       "number of times that a node replaced a neighbor that was down" },
     { "repair_ms", "ms", "time to repair", BETTER_LOWER, 0, "mean time until a crashed neighbor is replaced" },
@@ -36,7 +39,9 @@ METRIC_CASES(names,
     { "detection_ms detection_min_ms detection_max_ms detection_first_ms", "detected_share", 0.9,
       "Time to detect counts only the crashes that were detected." })
 
-METRIC_FACTS(names, { "detected_share", METRIC_OF_TRIALS })
+METRIC_FACTS(names, { "detected_share", METRIC_OF_TRIALS }, { "false_victims", METRIC_OF_SETS })
+
+METRICS_SINCE(names, { "false_victims", "0.4.0" })
 
 static void report(const Observation *seen, Report *out)
 {
@@ -52,6 +57,7 @@ static void report(const Observation *seen, Report *out)
     report_ratio(out, "detected_share", (double)d->detected, (double)d->crashes);
     report_value(out, "detections", (double)d->detections);
     report_value(out, "false_suspicions", (double)d->wrong);
+    report_value(out, "false_victims", seen->false_victims);
     if (d->by == DETECTED_BY_PROTOCOL) report_value(out, "repairs", (double)d->repairs);
     if (d->repairs) {
         report_value(out, "repair_ms", (double)d->repair_time / (double)d->repairs / 1e6);

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "core/compare.h"
+#include "core/facts.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -23,6 +24,9 @@ static const MetricName names[] = {
       "payload messages that a node sends per publication, largest value of all nodes" },
     METRIC_END
 };
+
+METRIC_FACTS(names, { "load_mean load_max load_gini load_jain load_bytes_mean load_bytes_max out_degree_mean "
+                      "out_degree_max", METRIC_OF_SETS })
 
 /* Returns the messages of each node in ascending order.  `most` is the largest of these numbers. */
 static uint32_t *loads_sorted(const NodeLoad *load, uint32_t nodes, uint32_t most)

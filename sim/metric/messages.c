@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Costs: messages, bytes and duplicates. */
+#include "core/facts.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -32,6 +33,8 @@ static const MetricName names[] = {
       "events of the simulation: messages and packets that reached a node, timers that fired, and publications" },
     METRIC_END
 };
+
+METRIC_FACTS(names, { "messages_per_node_s control_per_node_s control_bytes_per_node_s", METRIC_OF_SETS })
 
 static void deliveries(const Deliveries *part, Report *out)
 {

@@ -39,12 +39,12 @@ typedef struct { uint32_t messages, payload; uint64_t bytes; } NodeLoad;
 
 enum { REACH_50, REACH_90, REACH_99, REACHES };
 
-/* Deliveries and costs of publications.  A run has one such struct for its totals, and one for each group, workload
- * and class of nodes.  Publications before the end of the warm-up do not count.
+/* Deliveries and costs of publications.  A run has one such struct for its totals, and one for each group, workload,
+ * class and set of nodes.  Publications before the end of the warm-up do not count.
  *
  * The source does not count as a member.  "In time" means within [scenario] deadline, if there is one. */
 typedef struct {
-    bool of_class;                      /* true if these are the counts of one class of nodes */
+    bool of_class;                      /* true if these are the counts of one class or set of nodes */
     uint64_t publications;
     uint64_t skipped;                   /* number of publications that were not made, because their source was down */
     uint64_t expected;                  /* number of members that were up when the publication was made */
@@ -152,6 +152,7 @@ typedef struct {
         uint64_t reached;               /* those that reached two thirds of the weight of all members */
         unsigned __int128 reach_time;   /* sum of the times until they did, ns */
     } weights;
+    uint32_t false_victims;             /* number of nodes that were declared failed while they were up */
 } Observation;
 
 typedef struct Report Report;           /* collects the metrics of a run */
@@ -170,7 +171,7 @@ typedef struct {
     void (*report)(const Observation *seen, Report *report);
 
     /* (optional) Reports metrics that also exist for parts of a run, such as delivery_ratio[group.NAME]. It is called
-     * once for the totals, and once for each group, workload and class of nodes. */
+     * once for the totals, and once for each group, workload, class and set of nodes. */
     void (*deliveries)(const Deliveries *part, Report *report);
 } Metric;
 

@@ -136,6 +136,8 @@ void model_value(ModelScope *scope, const char *metric, double value);
 void model_ratio(ModelScope *scope, const char *metric, double numerator, double denominator);
 /* Like model_value(), but without a total.  For values that cannot be added, such as quantiles. */
 void model_own(ModelScope *scope, const char *metric, double value);
+/* Like model_value(), but `pick`, such as fmax, makes the total.  Ignores NaN. */
+void model_extreme(ModelScope *scope, const char *metric, double value, double (*pick)(double, double));
 /* These functions store the mean or a quantile of `times` (in ns) as ms.  They ignore an empty histogram. */
 void model_mean_ms(ModelScope *scope, const char *metric, const Histogram *times);
 void model_quantile_ms(ModelScope *scope, const char *metric, const Histogram *times, double share);

@@ -6,8 +6,10 @@
 #include "core/facts.h"
 #include "model/keys.h"
 #include "core/hash.h"
+#include "core/metric_since.h"
 #include "model/zeromq_sections.h"
 
+#include <math.h>
 #include <string.h>
 
 #define RETRY (100 * SIM_MS)    /* delay before a failed open or receive is tried again */
@@ -133,8 +135,11 @@ static void producer_check(void *data, const Keys *keys)
 
 static void producer_clear(void *data) { g_clear_pointer(&((ProducerConfig *)data)->choice, g_array_unref); }
 
+typedef struct Worker Worker;
+
 /* A [producer NAME] or [consumer NAME] section. */
 typedef struct {
+    const Worker *workers;              /* the first in a list */
     const void *config;                 /* ProducerConfig or ConsumerConfig */
     Outlet outlet;                      /* destination: value of the key `to` or `forward` */
     Inlet inlet;                        /* source: value of the key `from` */
@@ -144,13 +149,16 @@ typedef struct {
 } Traffic;
 
 /* One process of a producer or consumer. */
-typedef struct {
+struct Worker {
     Traffic *traffic;
+    const Worker *next;
+    uint64_t firsts;                    /* messages that this consumer was the first to receive, */
+    unsigned __int128 latency;          /* and the sum of their latencies, ns */
     uint32_t number;                    /* unique in the run; part of the message ids */
     uint32_t made;                      /* messages created so far, including those before a restart */
     GHashTable *seen;                   /* set of received message ids; consumers that compete for messages share it */
     Random random;
-} Worker;
+};
 
 static IpcMessage *message_make(Worker *worker, SimTime now)
 {
@@ -201,7 +209,7 @@ static void produce(Process *self, void *argument)
     }
 }
 
-static void count_taken(const Worker *worker, const Taken *taken, SimTime now)
+static void count_taken(Worker *worker, const Taken *taken, SimTime now)
 {
     Traffic *traffic = worker->traffic;
     const IpcMessage *message = taken->message;
@@ -209,9 +217,13 @@ static void count_taken(const Worker *worker, const Taken *taken, SimTime now)
     traffic->last = now;
     traffic->redelivered += taken->redelivered;
     if (!message->id) return;
-    bool first = g_hash_table_add(worker->seen, g_memdup2(&message->id, sizeof message->id));
-    if (first) histogram_add(traffic->latency, (uint64_t)(now - message->created));
-    else traffic->duplicates++;
+    if (!g_hash_table_add(worker->seen, g_memdup2(&message->id, sizeof message->id))) {
+        traffic->duplicates++;
+        return;
+    }
+    histogram_add(traffic->latency, (uint64_t)(now - message->created));
+    worker->firsts++;
+    worker->latency += (uint64_t)(now - message->created);
 }
 
 static void consume(Process *self, void *argument)
@@ -297,8 +309,9 @@ static Traffic *traffic_new(ModelScope *scope, const char *processes, const char
             seen = ipc_adopt(model_ipc(scope), g_hash_table_new_full(hash_u64, g_int64_equal, g_free, NULL),
                              (GDestroyNotify)g_hash_table_unref);
         Worker *worker = model_new0(scope, Worker);
-        *worker = (Worker){ .traffic = traffic, .number = model_serial(scope), .seen = seen,
+        *worker = (Worker){ .traffic = traffic, .next = traffic->workers, .number = model_serial(scope), .seen = seen,
                             .random = model_process_random(scope, i) };
+        traffic->workers = worker;
         program_thread(programs->pdata[i], section->name, from ? consume : produce, worker);
     }
     return traffic;
@@ -316,7 +329,7 @@ static void *build_consumer(const ModelSection *section, ModelScope *scope)
     return traffic_new(scope, config->processes, config->from, config->forward);
 }
 
-static const MetricName metrics[] = {
+static const MetricName names[] = {
     { "producer_sent", "messages", "sent", BETTER_NEITHER, 2, "messages that the producers sent without an error" },
     { "producer_failed", "messages", "refused", BETTER_LOWER, 4, "messages that the producers could not send" },
     { "producer_blocked_ms", "ms", "time blocked", BETTER_LOWER, 0, "mean time that a producer was blocked by a send" },
@@ -333,6 +346,10 @@ static const MetricName metrics[] = {
       "time within which 95 % of the messages are received" },
     { "consumer_latency_p99_ms", "ms", "message latency p99", BETTER_LOWER, 0,
       "time within which 99 % of the messages are received" },
+    { "consumer_latency_slowest_ms", "ms", "latency of the slowest consumer", BETTER_LOWER, 0,
+      "mean latency of the consumer or subscriber for which it is largest; only those that received a message" },
+    { "consumer_latency_fastest_ms", "ms", "latency of the fastest consumer", BETTER_LOWER, 0,
+      "mean latency of the consumer or subscriber for which it is smallest" },
     { "consumer_duplicates", "messages", "duplicates", BETTER_LOWER, 5,
       "messages that a consumer of the section had received before" },
     { "consumer_redelivered", "messages", "redelivered", BETTER_LOWER, 6,
@@ -341,6 +358,8 @@ static const MetricName metrics[] = {
     { "consumer_last_s", "s", "last message received", BETTER_NEITHER, 0, "time of the last message received" },
     METRIC_END
 };
+
+METRICS_SINCE(names, { "consumer_latency_slowest_ms consumer_latency_fastest_ms", "0.4.0" })
 
 static void report_producer(void *built, ModelScope *scope)
 {
@@ -360,6 +379,14 @@ static void report_consumer(void *built, ModelScope *scope)
     model_quantile_ms(scope, "consumer_latency_p50_ms", traffic->latency, 0.5);
     model_quantile_ms(scope, "consumer_latency_p95_ms", traffic->latency, 0.95);
     model_quantile_ms(scope, "consumer_latency_p99_ms", traffic->latency, 0.99);
+    double slowest = NAN, fastest = NAN;
+    for (const Worker *worker = traffic->workers; worker; worker = worker->next) {
+        double mean = worker->firsts ? (double)worker->latency / (double)worker->firsts / SIM_MS : NAN;
+        slowest = fmax(slowest, mean);
+        fastest = fmin(fastest, mean);
+    }
+    model_extreme(scope, "consumer_latency_slowest_ms", slowest, fmax);
+    model_extreme(scope, "consumer_latency_fastest_ms", fastest, fmin);
     model_value(scope, "consumer_duplicates", (double)traffic->duplicates);
     model_value(scope, "consumer_redelivered", (double)traffic->redelivered);
     model_value(scope, "consumer_rejected", (double)traffic->rejected);
@@ -384,5 +411,5 @@ static const Variant *const sections[] = { &producer.variant, &consumer.variant,
 const Model model_traffic = {
     .variant = { .name = "traffic", .summary = "producers and consumers of messages",
                  .source = "open-loop workload model" },
-    .sections = sections, .metrics = metrics,
+    .sections = sections, .metrics = names,
 };

@@ -82,7 +82,8 @@ KEY_FACTS(network_params,
     { "loss", KEY_TRY, "1 %" },
     { "jitter", KEY_TRY, "uniform(0 ms, 10 ms)" },
     { "upload download", KEY_TRY, "100 Mbit/s" },
-    { "processing", KEY_TRY, "100 us" })
+    { "processing", KEY_TRY, "100 us" },
+    { "access upload download processing", KEY_MAY_DIFFER, NULL })
 
 /* Places each node at random.  Each node has its own random numbers, so additional nodes do not move the others. */
 static void place_random(const Network *network, const void *config, const NetworkScope *scope, uint32_t *out)

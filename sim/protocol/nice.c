@@ -54,6 +54,8 @@ static const Param params[] = {
     PARAM_END
 };
 
+KEY_FACTS(params, { "random probability discover walk wait keep", KEY_MAY_DIFFER, NULL })
+
 KEY_CONDITIONS(params,
     { "random discover walk", "probability is set" },
     { "probability discover walk", "random is set" },

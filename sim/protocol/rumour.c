@@ -49,6 +49,9 @@ static const Param params[] = {
     PARAM_END
 };
 
+/* The receiver of a copy answers by its own value. */
+KEY_FACTS(params, { "interest", KEY_MAY_NOT_DIFFER, NULL })
+
 KEY_FACTS(params, { "synchronous", KEY_ASSUMPTION, NULL })
 
 KEY_FACTS(params, { "interval", KEY_PERIOD, NULL })

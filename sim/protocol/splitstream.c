@@ -35,7 +35,7 @@ static const Param params[] = {
     PARAM_END
 };
 
-KEY_FACTS(params, { "heartbeat", KEY_PERIOD, NULL })
+KEY_FACTS(params, { "heartbeat", KEY_PERIOD, NULL }, { "stripes", KEY_MAY_NOT_DIFFER, NULL })
 
 static void check(void *data, const Keys *keys)
 {

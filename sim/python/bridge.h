@@ -17,6 +17,7 @@ typedef struct {
     uint64_t serial;            /* differs for each run of this process; 0: prepare() has not been called */
     PyObject *session;          /* a Session of _loader.py */
     PyObject *class;            /* the user's class, from a module that belongs to this run alone */
+    const void *config;         /* the configuration whose keys the class has; a set of nodes can have another */
     PyObject *counters;         /* dict: name of a counter -> its index */
     PyObject *measures;         /* dict: name of a measure -> its index */
     PyObject *random;           /* the value of self.random */

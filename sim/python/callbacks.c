@@ -23,8 +23,8 @@ static PyObject *value_of(ParamType type, const Value *value)
     Py_RETURN_NONE;
 }
 
-/* Executes the user's file again, so that this run has its own globals. */
-static bool session_begin(Run *run, const UserConfig *config, uint64_t seed)
+/* Returns a list with the value of each key. */
+static PyObject *values_of(const UserConfig *config)
 {
     const Param *params = config->definition->protocol.variant.params;
     PyObject *values = PyList_New(0);
@@ -33,7 +33,14 @@ static bool session_begin(Run *run, const UserConfig *config, uint64_t seed)
         if (!value || PyList_Append(values, value)) Py_CLEAR(values);
         Py_XDECREF(value);
     }
-    run->session = PyObject_CallMethod(loader, "Session", "ONK", config->definition->description, values,
+    return values;
+}
+
+/* Executes the user's file again, so that this run has its own globals. */
+static bool session_begin(Run *run, const UserConfig *config, uint64_t seed)
+{
+    run->config = config;
+    run->session = PyObject_CallMethod(loader, "Session", "ONK", config->definition->description, values_of(config),
                                        (unsigned long long)seed);
     if (!run->session || !(run->class = PyObject_GetAttrString(run->session, "protocol")) ||
         !(run->counters = PyObject_GetAttrString(run->session, "counters")) ||
@@ -131,6 +138,9 @@ static void start(Node *self)
     NodeTurn before = enter(self);
     if (turn.run->problem) fail(turn.run->problem);
     else if (!(turn.state->object = node_object_new())) conclude(NULL);
+    else if (node_config(self) != turn.run->config)
+        conclude(PyObject_CallMethod(turn.run->session, "equip", "ON", turn.state->object,
+                                     values_of(node_config(self))));
     if (turn.state->object && Py_TYPE(turn.state->object)->tp_init != PyBaseObject_Type.tp_init)
         call(names.init, NULL, NULL, 0);
     call(names.start, NULL, NULL, 0);

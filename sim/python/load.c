@@ -4,6 +4,8 @@
 
 #include <math.h>
 
+#include "core/facts.h"
+
 #ifdef __SANITIZE_ADDRESS__
 #include <sanitizer/lsan_interface.h>
 #endif
@@ -85,6 +87,9 @@ static const Protocol *define(PyObject *row)
     if (!has_at_end) protocol->at_end = NULL;
     for (size_t i = 0; i < key_count; i++)
         if (!read_param(PyTuple_GET_ITEM(keys, i), i, &params[i])) return NULL;
+    KeyFact *facts = g_new0(KeyFact, key_count + 1);    /* prepare() keeps no node from having its own keys */
+    for (size_t i = 0; i < key_count; i++) facts[i] = (KeyFact){ params[i].name, KEY_MAY_DIFFER, NULL };
+    key_facts_add(params, facts, key_count);
     if (PyTuple_GET_SIZE(measures) && !read_metrics(measures, MEASURE_RANK, &protocol->measures)) return NULL;
     return read_metrics(counters, 0, &protocol->counters) ? protocol : NULL;
 }

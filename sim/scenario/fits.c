@@ -8,6 +8,7 @@
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
 #include "scenario/make.h"
+#include "scenario/sets/sets.h"
 
 static const Keys *overlay_keys(const Making *making) { return making_keys(making, "overlay", NULL); }
 
@@ -68,6 +69,13 @@ void fits_nodes(Making *making)
     }
     const Part *const parts[] = { &scenario->overlay, &scenario->mesh };
     uint32_t nodes = group ? members_count(&group->members, scenario->nodes) : scenario->nodes;
+    if (group && group->members.kind == NODES_SET) {
+        nodes = making_set_size(making, group->members.group);
+        if (nodes == SET_SIZE_UNKNOWN && node_set_index(scenario->sets, group->members.group) >= 0)
+            keys_fault(making_keys(making, "group", group->name), "overlay", "'members' needs a known number of nodes, "
+                       "but that of the set '%s' can differ between runs; use 'all'", group->members.group);
+        if (nodes == SET_SIZE_UNKNOWN || !nodes) return;
+    }
     for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) {
         const Overlay *kind = (const Overlay *)parts[i]->variant;
         if (parts[i]->config && kind->fits) kind->fits(parts[i]->config, nodes, keys);
@@ -93,6 +101,7 @@ static void check_nodes(const Making *making, const Keys *keys, const char *key,
     NodeId largest = nodes_largest(nodes);
     bool drawn = nodes->kind == NODES_RANDOM || nodes->kind == NODES_COUNT;
     if (nodes->kind == NODES_MEMBERS) check_group_name(making, keys, key, nodes->group);
+    fits_set_named(making, keys, key, nodes, false);
     if (!total) return;
     if (largest != NODE_NONE && largest >= total)
         keys_fault(keys, key, "unknown node %u; use 0 to %u", largest, total - 1);
@@ -110,6 +119,7 @@ static void check_group(const Making *making, const Group *group)
                    keys_value(keys, "members"));
     else
         check_nodes(making, keys, "members", &group->members);
+    fits_set_named(making, keys, "members", &group->members, true);
     fits_topics(making, group);
     if (group->all_topics.kind != NODES_MEMBERS) check_nodes(making, keys, "all-topics", &group->all_topics);
     if (total && group->members.kind == NODES_SHARE && !members_count(&group->members, total))
@@ -132,25 +142,42 @@ static void check_names(const Making *making, const char *section, const Part *p
     }
 }
 
-/* A plug-in decides itself what the nodes in its keys mean. */
-static void check_protocol_nodes(const Making *making, const Part *part)
+/* Checks the sets that the keys of a section name. */
+static void check_sets(const Making *making, const Keys *keys, const Part *part, bool needs_nodes)
 {
-    if (!part->config || registry_is_added(part->variant)) return;
-    for (const Param *p = part->variant->params; p && p->type; p++)
+    for (const Param *p = part->config ? part->variant->params : NULL; p && p->type; p++)
+        if (p->type == PARAM_NODES || p->type == PARAM_MEMBERS)
+            fits_set_named(making, keys, p->name, (const void *)((const char *)part->config + p->offset), needs_nodes);
+}
+
+void fits_protocol_nodes(const Making *making, const Part *protocol, const Keys *keys)
+{
+    check_sets(making, keys, protocol, false);
+    /* A plug-in decides itself what the other nodes in its keys mean. */
+    if (!protocol->config || registry_is_added(protocol->variant)) return;
+    for (const Param *p = protocol->variant->params; p && p->type; p++)
         if (p->type == PARAM_NODES)
-            check_nodes(making, making_keys(making, "protocol", NULL), p->name,
-                        (const void *)((const char *)part->config + p->offset));
+            check_nodes(making, keys, p->name, (const void *)((const char *)protocol->config + p->offset));
 }
 
 void fits_members(Making *making)
 {
     const Scenario *scenario = making->scenario;
-    check_protocol_nodes(making, &scenario->protocol);
+    fits_protocol_nodes(making, &scenario->protocol, making_keys(making, "protocol", NULL));
     for (guint i = 0; i < scenario->groups->len; i++) check_group(making, scenario->groups->pdata[i]);
-    for (guint i = 0; i < scenario->workloads->len; i++) check_names(making, "workload", scenario->workloads->pdata[i]);
+    for (guint i = 0; i < scenario->workloads->len; i++) {
+        const Part *workload = scenario->workloads->pdata[i];
+        check_names(making, "workload", workload);
+        check_sets(making, making_keys(making, "workload", workload->name), workload, true);
+    }
+    for (guint i = 0; i < scenario->models->len; i++) {
+        const Part *model = scenario->models->pdata[i];
+        check_sets(making, making_keys(making, model->variant->name, model->name), model, true);
+    }
     for (guint i = 0; i < scenario->failures->len; i++) {
         const Part *failure = scenario->failures->pdata[i];
         check_names(making, "failure", failure);
+        check_sets(making, making_keys(making, "failure", failure->name), failure, false);
         if (failure->config && ((const Failure *)failure->variant)->target) fits_target(making, failure);
     }
 }

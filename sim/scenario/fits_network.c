@@ -2,7 +2,7 @@
 /* Checks of the sections [network] and [link] that need more than one key. */
 #include "scenario/make.h"
 
-static void check_rate(const Keys *keys, const char *key, const Distribution *rate)
+void fits_rate(const Keys *keys, const char *key, const Distribution *rate)
 {
     if (rate->kind == LAW_CONSTANT && rate->a < 1)
         keys_fault(keys, key, "'%s' is out of range; use 1 bit/s or more, or unlimited", keys_value(keys, key));
@@ -43,9 +43,9 @@ void fits_network(Making *making)
     NetworkSettings *network = &making->scenario->network;
     const Keys *keys = making_keys(making, "network", NULL);
     if (!keys) return;
-    check_rate(keys, "upload", &network->upload);
-    check_rate(keys, "download", &network->download);
-    check_rate(keys, "rate", &network->rate);
+    fits_rate(keys, "upload", &network->upload);
+    fits_rate(keys, "download", &network->download);
+    fits_rate(keys, "rate", &network->rate);
     check_classes(keys, network);
     uint32_t nodes = making->scenario->nodes;
     g_autoptr(GError) error = NULL;

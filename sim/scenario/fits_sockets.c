@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Reports settings that a run on sockets does not support. */
 #include "scenario/make.h"
+#include "scenario/sets/sets.h"
 
 static void refuse(const Making *making, const Keys *keys, const char *key, const char *what)
 {
@@ -44,6 +45,10 @@ void fits_sockets(const Making *making)
     if (protocol && g_strcmp0(keys_value(protocol, "clock"), "synchronous") == 0)
         refuse(making, protocol, "clock", "synchronous rounds");
     refuse_key(making, making_keys(making, "record", NULL), "trace", "off", "a trace");
+    if (scenario->record.nodes) refuse(making, making_keys(making, "record", NULL), "nodes", "results per node");
+    if (scenario->sets)
+        keys_fault(making_keys(making, "nodes", scenario->sets->list[0].name), NULL,
+                   "run-on = sockets does not support sets of nodes; remove this section or use run-on = simulator");
     if (scenario->settings.warmup) refuse(making, making_keys(making, "scenario", NULL), "warmup", "a warm-up");
     for (guint i = 0; i < scenario->workloads->len; i++) check_workload(making, scenario->workloads->pdata[i]);
     if (!scenario->models->len) return;

@@ -89,6 +89,11 @@ Section *ini_section(const Ini *text, const SectionKind *type, const char *name)
 Vocabulary section_vocabulary(const Section *section)
 {
     Vocabulary words = { .kind = section->type };
+    if (section_borrows(section->type)) {
+        const Section *protocol = g_hash_table_lookup(section->index, &(Section){ .type = section_kind("protocol") });
+        const Entry *kind = protocol ? section_entry(protocol, "kind") : NULL;
+        if (kind) words.variant = category_find(category_of("protocol"), kind->value, NULL);
+    }
     if (!section->type->kind) return words;
     const Category *category = category_of(section->type->name);
     const Entry *kind = section_entry(section, "kind"), *mesh = section_entry(section, "mesh");

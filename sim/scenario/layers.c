@@ -101,7 +101,7 @@ static char *misplaced(const Section *section, const Entry *entry)
  * If the entry is invalid, reports an error in the section `title` (NULL: no section) and returns NULL. */
 static Section *add_entry(Ini *to, Layer layer, const Entry *entry, const char *title, Faults *faults)
 {
-    const char *first = strchr(entry->key, '.'), *last = strrchr(entry->key, '.');
+    const char *first = strchr(entry->key, '.'), *last = path_key_dot(entry->key);
     if (!first || first == entry->key || !last[1]) {
         faults_add(faults, entry->line, title, entry->key, "section missing; write section.key or section.NAME.key");
         return NULL;
@@ -268,11 +268,13 @@ void layers_free(Layers *layers)
 /* ---- merging ---- */
 
 /* If `layer` changed the kind of a section, removes the keys of earlier layers that the new kind does not have. */
-static void prune(Section *section, Layer layer)
+static void prune(const Ini *setting, Section *section, Layer layer)
 {
-    const Entry *kind = section_entry(section, "kind"), *mesh = section_entry(section, "mesh");
-    bool changed = (kind && kind->layer == layer) || (mesh && mesh->layer == layer);
-    if (!section->type->kind || !changed) return;
+    bool borrows = section_borrows(section->type);
+    const Section *own = borrows ? ini_section(setting, section_kind("protocol"), NULL) : section;
+    if (!own || !own->type->kind) return;
+    const Entry *kind = section_entry(own, "kind"), *mesh = section_entry(own, "mesh");
+    if (!(kind && kind->layer == layer) && !(mesh && mesh->layer == layer)) return;
     Vocabulary words = section_vocabulary(section);
     for (guint i = words.variant ? section->entries->len : 0; i-- > 0;) {
         const Entry *entry = &g_array_index(section->entries, Entry, i);
@@ -332,7 +334,7 @@ Ini *layers_merge(const Layers *layers, uint32_t variant, char *const *values, F
         for (guint i = 0; i < sections->len; i++)
             if (layer != LAYER_SWEEP || has_section(setting, layers, sections->pdata[i]))
                 merge_section(setting, sections->pdata[i]);
-        for (guint i = 0; i < setting->sections->len && layer; i++) prune(setting->sections->pdata[i], layer);
+        for (guint i = 0; i < setting->sections->len && layer; i++) prune(setting, setting->sections->pdata[i], layer);
     }
     for (guint i = 0; i < setting->sections->len; i++) check_merged(layers, setting->sections->pdata[i], faults);
     return setting;

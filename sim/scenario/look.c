@@ -96,3 +96,20 @@ bool look_size(const char *text, double *width, double *height, GError **error)
     return error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use %d x %d mm to %d x %d mm", text, NARROWEST,
                      LOWEST, LARGEST, LARGEST);
 }
+
+const LookColumn look_columns[] = {
+    { "expected", "publications for a node", "deliveries", 1, true },
+    { "delivered", "publications that a node received", "deliveries", 1, true },
+    { "latency_mean_ms", "mean latency of a node", "latency_mean_ms", 1, false },
+    { "messages", "messages that a node sent", "messages", 1, true },
+    { "bytes", "bytes that a node sent", "bytes", 1, false },
+    { "down_s", "time that a node was down", "latency_mean_ms", 1000, false },
+    { 0 },
+};
+
+const LookColumn *look_column(const char *name)
+{
+    for (const LookColumn *column = look_columns; column->name; column++)
+        if (g_strcmp0(column->name, name) == 0) return column;
+    return NULL;
+}

@@ -16,3 +16,16 @@ bool look_range(const char *text, LookRange *range, GError **error);
 
 /* Reads a size such as "120 x 60 mm", "12 cm x 6 cm", "3.3 in" or "2 columns", in mm.  Without a height, *height is 0. */
 bool look_size(const char *text, double *width, double *height, GError **error);
+
+/* A column of the table node_result, whose distribution over the nodes a figure can show. */
+typedef struct {
+    const char *name;
+    const char *label;
+    const char *like;           /* a metric with the unit that the values have after they are multiplied by `factor` */
+    double factor;
+    bool whole;
+} LookColumn;
+
+extern const LookColumn look_columns[];         /* the last element has the name NULL */
+
+const LookColumn *look_column(const char *name);        /* NULL: there is no such column */

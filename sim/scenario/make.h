@@ -58,8 +58,18 @@ void fits_live(Making *making);
 void fits_times(Making *making);
 void fits_network(Making *making);
 void fits_models(Making *making);
+void fits_rate(const Keys *keys, const char *key, const Distribution *rate);
+void fits_protocol_nodes(const Making *making, const Part *protocol, const Keys *keys);
 void fits_sockets(const Making *making);
 void fits_target(const Making *making, const Part *failure);    /* checks that the target of the failure exists */
+
+/* sets/sets.c: the sections [nodes NAME].  Call fits_sets() when the number of nodes is known. */
+void making_set(Making *making, const Section *section);
+void fits_sets(Making *making);
+uint32_t making_set_size(const Making *making, const char *name);       /* UINT32_MAX: only a run can tell */
+void sets_check_requests(const Plan *plan, Faults *faults);             /* call it for a plan without errors */
+/* If `nodes` is nodes(NAME), checks that this set exists, and with `needs_nodes` that it is not empty. */
+void fits_set_named(const Making *making, const Keys *keys, const char *key, const Nodes *nodes, bool needs_nodes);
 
 /* Names the live overlays that have one of the abilities, and then `last` unless it is NULL: "a, b or c".  Free it. */
 enum { ROUTES_BY_KEY = 1, NEXT_HOPS = 2, CLUSTERS = 4 };

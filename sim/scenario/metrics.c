@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/declared.h"
 #include "core/metric_since.h"
 #include "core/suggest.h"
 #include "registry/plugins.h"
@@ -177,6 +178,24 @@ bool metric_is_reserved(const char *name)
     return found && !*metric_since(found);
 }
 
+/* Finds a metric of a set of nodes, such as load_max[nodes.NAME]. */
+static const MetricName *find_of_set(const char *name)
+{
+    const char *part = strstr(name, "[nodes.");
+    if (!part || g_str_has_prefix(name, "link_")) return NULL;
+    g_autofree char *plain = g_strndup(name, (gsize)(part - name));
+    const MetricName *found = find_added(plain);
+    for (guint i = 0; !found && metrics[i]; i++) {
+        found = find_in(metrics[i]->names, plain);
+        if (found && !metrics[i]->deliveries && !metric_is(found, METRIC_OF_SETS)) found = NULL;
+    }
+    for (guint i = 0; !found && protocols[i]; i++) {
+        found = find_in(protocols[i]->counters, plain);
+        if (!found) found = find_in(protocols[i]->values, plain);
+    }
+    return found;
+}
+
 const MetricName *metric_find(const char *name)
 {
     const MetricName *found = own_metric_find(name);
@@ -185,6 +204,7 @@ const MetricName *metric_find(const char *name)
     found = find_added(name);
     if (!found) found = metric_of_communication(name);
     if (!found) found = find_of_part(name);
+    if (!found) found = find_of_set(name);
     for (guint i = 0; metrics[i] && !found; i++) found = find_in(metrics[i]->names, name);
     if (!found) found = find_in(run_metrics, name);
     for (guint i = 0; protocols[i] && !found; i++) {

@@ -16,8 +16,11 @@ static void name_keys(const Names *names, const Section *section)
         /* In the keys `links` and `target`, an unknown name is not an error here, because it can name a process. */
         bool place = param && param->type == PARAM_TEXT && (strcmp(key, "links") == 0 || strcmp(key, "target") == 0);
         if (!nodes && !place) continue;
+        /* In `members`, the number of a single node would be a count; [nodes NAME] reads such a name as a place. */
+        const char *value = keys_value(keys, key);
+        if (param == nodes_params && !strchr(value, ',') && !strstr(value, "..")) continue;
         g_autoptr(GError) error = NULL;
-        g_autofree char *numbers = names_replace(names, keys_value(keys, key), &error);
+        g_autofree char *numbers = names_replace(names, value, &error);
         if (!numbers && nodes) keys_fault(keys, key, "%s", error->message);
         /* After an unknown name, use the valid value "0" to avoid a second error for the same key. */
         if (numbers || nodes) keys_replace(keys, key, numbers ? numbers : "0");

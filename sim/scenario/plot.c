@@ -21,7 +21,7 @@ const Param plot_params[] = {
       "x axis: one or two keys of [sweep]; the name of a metric; a distribution such as cdf(latency); or one of the "
       "words 'time', 'variant', 'section', 'difference', 'overlay', 'sequence'", NULL },
     { "curves", PARAM_TEXT, FIELD(curves), "", 0, 0,
-      "what distinguishes the curves: 'variant' or a key of [sweep]; default: the variants", NULL },
+      "what distinguishes the curves: 'variant', a key of [sweep], or 'sets' of nodes; default: the variants", NULL },
     { "panels", PARAM_TEXT, FIELD(panels), "", 0, 0,
       "what distinguishes the panels, which share their axes: 'variant' or a key of [sweep]; default: all that varies "
       "and has no other role", NULL },
@@ -75,18 +75,27 @@ static void check_y(const Keys *keys, const Config *plot)
     if (plot->y && !in_time && !of_overlay) metric_check(keys, "y", plot->y);
 }
 
+/* Checks the name in a distribution such as cdf(latency). */
+static void check_distributed(const Keys *keys, const char *name)
+{
+    g_autoptr(GStrvBuilder) all = g_strv_builder_new();
+    g_strv_builder_add_many(all, "latency", "hops", "degree", "load", NULL);
+    for (const LookColumn *column = look_columns; column->name; column++) g_strv_builder_add(all, column->name);
+    g_auto(GStrv) names = g_strv_builder_end(all);
+    check_choice(keys, "x", name, (const char *const *)names);
+}
+
 static void check_x(const Keys *keys, const Config *plot, const Plan *plan)
 {
     static const char *const others[] = {
         "time", "variant", "section", "difference", "overlay", "sequence", "cdf(latency)"
     };
     static const char *const functions[] = { "cdf", "ccdf", "histogram", "box", NULL };
-    static const char *const histograms[] = { "latency", "hops", "degree", "load", NULL };
     if (!plot->x) return;
     g_autofree char *inner = NULL, *function = parse_call(plot->x, &inner);
     if (function) {                     /* a distribution such as cdf(latency) */
         check_choice(keys, "x", function, functions);
-        check_choice(keys, "x", inner, histograms);
+        check_distributed(keys, inner);
         return;
     }
     g_autoptr(GPtrArray) names = g_ptr_array_new();
@@ -131,6 +140,11 @@ static void check_roles(const Keys *keys, const Config *plot, const Plan *plan)
     const char *const roles[][2] = { { "curves", plot->curves }, { "panels", plot->panels } };
     for (size_t i = 0; i < G_N_ELEMENTS(roles); i++) {
         if (!roles[i][1]) continue;
+        if (!i && strcmp(plot->curves, "sets") == 0) {
+            if (!plan->axis_count || (plot->x && !g_strv_contains((const char *const *)names->pdata + 1, plot->x)))
+                keys_fault(keys, "curves", "'sets' needs a key of [sweep] as 'x'; without one, use x = section");
+            continue;
+        }
         check_choice(keys, roles[i][0], roles[i][1], (const char *const *)names->pdata);
         bool twice = i && g_strcmp0(plot->curves, plot->panels) == 0;
         if (twice || (strcmp(roles[i][1], "variant") != 0 && lists(plot->x, roles[i][1])))

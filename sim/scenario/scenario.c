@@ -8,6 +8,7 @@
 #include "scenario/make.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
+#include "scenario/sets/sets.h"
 
 #define STORED_SETTINGS (settings_params + 1)       /* all keys of [scenario] except `answer` */
 
@@ -32,6 +33,7 @@ void scenario_free(Scenario *scenario)
     params_clear(overlay_params, &scenario->overlay_settings);
     params_clear(protocol_params, &scenario->protocol_settings);
     g_free(scenario->weights);
+    node_sets_free(scenario->sets);
     g_ptr_array_unref(scenario->groups);
     g_ptr_array_unref(scenario->workloads);
     g_ptr_array_unref(scenario->models);
@@ -206,6 +208,7 @@ static void fill_section(Making *making, const Section *section)
 {
     Scenario *scenario = making->scenario;
     if (strcmp(section->kind, "protocol") == 0) fill_kind(making, &scenario->protocol, section, "kind");
+    if (strcmp(section->kind, "nodes") == 0) making_set(making, section);
     if (strcmp(section->kind, "group") == 0) fill_group(making, section);
     if (strcmp(section->kind, "link") == 0) fill_link(making, section);
     if (strcmp(section->kind, "metric") == 0) ratio_fill(making, section);
@@ -271,6 +274,7 @@ Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const 
     fits_nodes(&making);
     making_weights(&making);
     fits_members(&making);
+    fits_sets(&making);
     fits_places(&making);
     fits_live(&making);
     fits_times(&making);

@@ -58,6 +58,7 @@ typedef struct {
     int deliveries;             /* a value of RecordDeliveries */
     int sequence;               /* when to store packets for sequence charts; a value of RecordWhen */
     bool series;
+    bool nodes;                 /* true: store a row for each node, and for each verdict of a failure detector */
     char *trace;                /* file in the results directory with one line per event; NULL: off */
     bool guarantees;
     bool counters;              /* not a key: a figure needs the series of the counters of a built-in protocol */
@@ -90,7 +91,9 @@ typedef struct {
     double *weights;            /* the weight of each node, from a file; owned; may be NULL */
     const Distribution *weight_law;     /* each run draws the weights from this distribution; may be NULL */
     ProtocolSettings protocol_settings;
-    Part protocol;              /* protocol.variant points to a Protocol */
+    Part protocol;              /* protocol.variant points to a Protocol; with sets, one of the configurations */
+    struct NodeSets *sets;      /* the sections [nodes NAME] (sets/sets.h); NULL if there are none */
+    bool mixes_versions;        /* true if Protocol.work() chooses different versions for the sets of nodes */
     GPtrArray *groups;          /* array of Group *, in the order of the file */
     GPtrArray *workloads;       /* array of Part *; each Part.variant points to a Workload */
     GPtrArray *models;          /* array of Part *: the sections of communication models, in the order of building */
@@ -112,5 +115,6 @@ static inline const Overlay  *scenario_overlay(const Scenario *s)  { return (con
 static inline const Protocol *scenario_protocol(const Scenario *s)
 {
     const Protocol *named = (const Protocol *)s->protocol.variant;
-    return named && named->work && s->protocol.config ? descriptor_work(named, s->protocol.config) : named;
+    bool chooses = named && named->work && s->protocol.config && !s->mixes_versions;
+    return chooses ? descriptor_work(named, s->protocol.config) : named;
 }

@@ -92,6 +92,9 @@ const Param record_params[] = {
       "at most 10,000 nodes",
       "auto|yes|no" },
     { "series", PARAM_BOOL, offsetof(Record, series), "yes", 0, 0, "store values over time: 100 points per run", NULL },
+    { "nodes", PARAM_BOOL, offsetof(Record, nodes), "no", 0, 0,
+      "store the deliveries, latency and load of each node (table node_result), and each time that a node declares "
+      "another failed (table verdict)", NULL },
     { "sequence", PARAM_CHOICE, offsetof(Record, sequence), "auto", 0, 0,
       "store packets and events of the communication models for figures; auto: store at most 2,000 "
       "packets", "auto|yes|no" },
@@ -107,6 +110,8 @@ KEY_CONDITIONS(record_params,
     { "deliveries stretch guarantees", "the scenario has publications" })
 
 KEY_FACTS(record_params, { "deliveries stretch stress series guarantees sequence", KEY_NEVER_VARIED, NULL })
+
+KEY_FACTS(record_params, { "nodes", KEY_NEVER_VARIED, NULL })
 
 const Param protocol_params[] = {
     { "over", PARAM_CHOICE, offsetof(ProtocolSettings, over), "datagram", 0, 0,
@@ -195,6 +200,8 @@ static const SectionKind own_kinds[] = {
       true, true, link_params, NULL, NULL },
     { "overlay", "which nodes are neighbors", false, true, overlay_params, &overlay_kind, NULL },
     { "protocol", "how publications are forwarded to all members", false, true, protocol_params, &protocol_kind, NULL },
+    { "nodes", "a set of nodes with its own metrics and keys: protocol.KEY, network.upload, network.download, "
+      "network.access, network.processing", true, true, nodes_params, NULL, NULL },
     { "group", "a set of nodes that receives publications", true, true, group_params, NULL, NULL },
     { "workload", "which nodes publish, and when", true, true, NULL, &workload_kind, NULL },
     { "failure", "faults to inject, and when", true, true, NULL, &failure_kind, NULL },
@@ -274,16 +281,46 @@ static GPtrArray *all_keys(const Vocabulary *words)
     return keys;
 }
 
+const char *vocabulary_enter(Vocabulary *words, const char *key)
+{
+    const char *dot = section_borrows(words->kind) ? strchr(key, '.') : NULL;
+    g_autofree char *section = dot ? g_strndup(key, (gsize)(dot - key)) : NULL;
+    if (g_strcmp0(section, "protocol") == 0) words->kind = section_kind(section);
+    else if (g_strcmp0(section, "network") == 0) *words = (Vocabulary){ .kind = section_kind(section) };
+    else return key;
+    return dot + 1;
+}
+
+const char *path_key_dot(const char *path)
+{
+    const char *first = strchr(path, '.'), *second = first ? strchr(first + 1, '.') : NULL;
+    return second && g_ascii_strncasecmp(path, "nodes.", strlen("nodes.")) == 0 ? second : strrchr(path, '.');
+}
+
 const Param *vocabulary_find(const Vocabulary *words, const char *key)
 {
-    g_autoptr(GPtrArray) keys = all_keys(words);
+    Vocabulary own = *words;
+    key = vocabulary_enter(&own, key);
+    g_autoptr(GPtrArray) keys = all_keys(&own);
     for (guint i = 0; i < keys->len; i++)
         if (strcmp(((const Param *)keys->pdata[i])->name, key) == 0) return keys->pdata[i];
     return NULL;
 }
 
-char *vocabulary_fault(const Vocabulary *words, const char *key)
+/* The error for a key of [nodes NAME] that does not begin with a section. */
+static char *borrowed_fault(const Vocabulary *words, const char *key)
 {
+    g_autofree char *protocol = g_strconcat("protocol.", key, NULL), *network = g_strconcat("network.", key, NULL);
+    const char *meant = vocabulary_find(words, protocol) ? protocol : vocabulary_find(words, network) ? network : NULL;
+    if (meant) return g_strdup_printf("unknown key; did you mean '%s'?", meant);
+    return g_strdup("unknown key; use members, protocol.KEY or network.KEY");
+}
+
+char *vocabulary_fault(const Vocabulary *outer, const char *key)
+{
+    Vocabulary own = *outer, *words = &own;
+    key = vocabulary_enter(words, key);
+    if (section_borrows(words->kind)) return borrowed_fault(words, key);
     g_autoptr(GPtrArray) keys = all_keys(words), names = g_ptr_array_new();
     for (guint i = 0; i < keys->len; i++) {
         const char *name = ((const Param *)keys->pdata[i])->name;

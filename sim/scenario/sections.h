@@ -30,6 +30,7 @@ extern const Param record_params[];     /* keys of [record], stored in Record */
 extern const Param protocol_params[];   /* keys of [protocol], stored in ProtocolSettings */
 extern const Param group_params[];      /* keys of [group NAME], stored in Group */
 extern const Param ratio_params[];      /* keys of [metric NAME], stored in Ratio */
+extern const Param nodes_params[];      /* keys of [nodes NAME], besides those of other sections */
 extern const Param plot_params[];       /* keys of [plot NAME] */
 extern const Param variant_params[];    /* keys of [variant NAME] that change only its look */
 extern const Param expect_params[];     /* keys of [expect NAME], stored in Expect */
@@ -38,12 +39,22 @@ extern const Param expect_params[];     /* keys of [expect NAME], stored in Expe
  * `kind` and `mesh`.  If `variant` or `mesh` is NULL, the keys of all kinds are allowed. */
 typedef struct {
     const SectionKind *kind;
-    const Variant *variant;     /* the kind that the key `kind` selects */
+    const Variant *variant;     /* the kind that the key `kind` selects; for [nodes NAME], that of [protocol] */
     const Variant *mesh;        /* the overlay that the key `mesh` selects; only some overlays have this key */
 } Vocabulary;
 
 const Param *vocabulary_find(const Vocabulary *words, const char *key);
-char *vocabulary_fault(const Vocabulary *words, const char *key);
+char *vocabulary_fault(const Vocabulary *outer, const char *key);
+
+/* True for [nodes NAME], which has keys of other sections, such as protocol.fanout. */
+static inline bool section_borrows(const SectionKind *kind) { return kind && kind->params == nodes_params; }
+
+/* If `key` is such a key, returns the part after the dot, and makes *words those of its section.  Else returns key. */
+const char *vocabulary_enter(Vocabulary *words, const char *key);
+
+/* Returns the dot before the key in a path such as overlay.degree, failure.NAME.at or nodes.NAME.protocol.fanout; NULL
+ * if there is none. */
+const char *path_key_dot(const char *path);
 
 /* True if this key of [scenario] applies to the whole experiment, so that variants and the sweep cannot set it. */
 bool settings_are_common(const char *key);

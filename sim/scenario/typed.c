@@ -19,6 +19,14 @@ static const Param *find_key(const Vocabulary *words, const char *key)
     return param ? param : vocabulary_find(words, usual);
 }
 
+/* Returns the usual spelling of `key`, which find_key() has found as `param`; free it. */
+static char *key_spelled(const SectionKind *type, const char *key, const Param *param)
+{
+    const char *dot = section_borrows(type) ? strchr(key, '.') : NULL;
+    g_autofree char *section = g_strndup(key, dot ? (gsize)(dot + 1 - key) : 0), *usual = typed_word(section);
+    return g_strconcat(usual, param->name, NULL);
+}
+
 static Typed typed_of(const SectionKind *type, const Param *param, const Section *section, const Entry *entry,
                       Faults *faults)
 {
@@ -48,6 +56,7 @@ static void rename_key(const Ini *file, const Section *section, Entry *entry, co
 /* Returns the kind that a section of the scenario has in a variant, else in the file; or NULL. */
 static const Variant *kind_of(const Ini *file, const Section *variant, const SectionKind *type, const char *name)
 {
+    if (section_borrows(type)) type = section_kind("protocol"), name = NULL;
     if (!type->kind) return NULL;
     g_autofree char *path = g_strdup_printf("%s%s%s.kind", type->name, name ? "." : "", name ? name : "");
     const Section *own = ini_section(file, type, name);
@@ -61,15 +70,16 @@ static const Variant *kind_of(const Ini *file, const Section *variant, const Sec
 static char *find_path(const Ini *file, const Section *variant, const char *path, const SectionKind **type,
                        const Param **param)
 {
-    const char *first = strchr(path, '.'), *last = strrchr(path, '.');
+    const char *first = strchr(path, '.'), *last = path_key_dot(path);
     g_autofree char *word = g_strndup(path, first ? (gsize)(first - path) : 0), *usual = typed_word(word);
     g_autofree char *name = last > first ? g_strndup(first + 1, (gsize)(last - first - 1)) : NULL;
     *type = section_kind(usual);
     *param = NULL;
-    if (!*type) return g_strdup(path);
+    if (!*type || !last) return g_strdup(path);
     *param = find_key(&(Vocabulary){ .kind = *type, .variant = kind_of(file, variant, *type, name) }, last + 1);
     if (!*param) *param = find_key(&(Vocabulary){ .kind = *type }, last + 1);
-    return g_strdup_printf("%s%.*s.%s", usual, (int)(last - first), first, *param ? (*param)->name : last + 1);
+    g_autofree char *key = *param ? key_spelled(*type, last + 1, *param) : g_strdup(last + 1);
+    return g_strdup_printf("%s%.*s.%s", usual, (int)(last - first), first, key);
 }
 
 /* True if kinds have this key with different types, and the key does not belong to one known kind.  Then a value such
@@ -77,6 +87,7 @@ static char *find_path(const Ini *file, const Section *variant, const char *path
 static bool has_other_type(const Ini *file, const Section *section, const SectionKind *type, const Param *param)
 {
     bool sweep = !section || !section->name;
+    if (section_borrows(type) && !params_find(type->params, param->name)) type = section_kind("protocol");
     const Category *category = type->kind ? category_of(type->name) : NULL;
     for (guint i = 0; category && sweep && i < file->sections->len; i++) {
         const Section *other = file->sections->pdata[i];
@@ -122,7 +133,7 @@ static const char *rewrite_references(const Ini *file, const char *value)
 {
     g_autofree char *plain = typed_plain(value);
     if (!strchr(plain, '.')) return stored(file, g_steal_pointer(&plain));
-    g_autoptr(GRegex) paths = g_regex_new("(?<![\\w\\[.-])[A-Za-z]+(\\.[^\\s=,.\\[\\]]+){1,2}", 0, 0, NULL);
+    g_autoptr(GRegex) paths = g_regex_new("(?<![\\w\\[.-])[A-Za-z]+(\\.[^\\s=,.\\[\\]]+){1,3}", 0, 0, NULL);
     char *usual = g_regex_replace_eval(paths, plain, -1, 0, 0, replace_path, (gpointer)file, NULL);
     return usual ? stored(file, usual) : value;
 }
@@ -153,14 +164,14 @@ static void rewrite_entry(const Ini *file, const Section *section, Entry *entry,
     if (kinds != (strcmp(usual, "kind") == 0 || strcmp(usual, "mesh") == 0)) return;
     const Param *param = find_key(&words, entry->key);
     if (!param) return;
-    rename_key(file, section, entry, param->name, faults);
+    g_autofree char *key = key_spelled(section->type, entry->key, param);
+    rename_key(file, section, entry, key, faults);
     Typed typed = typed_of(section->type, param, section, entry, faults);
     bool own = !section->type->affects_runs || strcmp(section->kind, "scenario") == 0;
     if (own && param->type == PARAM_TEXT && g_strv_contains(references, param->name))
         entry->value = rewrite_references(file, entry->value);
     else if (own && param->type == PARAM_TEXT) entry->value = stored(file, quotes_removed(entry->value));
-    else if (!words.variant && section->type->kind && !kinds &&
-             has_other_type(file, NULL, section->type, param)) return;
+    else if (!words.variant && !kinds && has_other_type(file, NULL, section->type, param)) return;
     else entry->value = stored(file, typed_value(&typed, entry->value));
 }
 

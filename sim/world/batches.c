@@ -97,7 +97,7 @@ void batch_count_sent(World *world, NodeId from, const Message *message, int cop
     }
     if (!first) return;
     first->traffic.sent[1] += copies;
-    if (world->class_of) world->subtotals->classes[world->class_of[from]].payload += copies;
+    if (world->tallies) tally_batch_sent(world, from, copies);
 }
 
 void batch_count_arrived(World *world, NodeId to, const Message *message)

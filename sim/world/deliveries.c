@@ -13,7 +13,6 @@
 #include "world/real/real.h"
 #include "world/recorder.h"
 #include "world/recording.h"
-#include "world/stress.h"
 #include "world/topics.h"
 #include "world/why/witness.h"
 
@@ -32,10 +31,9 @@ static void deliveries_prepare(World *world)
     subtotals->cells = g_new0(Deliveries *, (size_t)subtotals->workloads * world->group_count + 1);
     for (uint32_t i = 0; i < world->publication_count; i++)
         world->publications[i].part = deliveries_part(world, &world->publications[i]);
-    if (world->class_of) subtotals->classes = g_new0(Deliveries, world->scenario->network.class_count);
 }
 
-static void clear(Deliveries *part)
+void deliveries_clear(Deliveries *part)
 {
     histogram_clear(&part->latency);
     histogram_clear(&part->hops);
@@ -47,32 +45,13 @@ static void deliveries_free(World *world)
     Subtotals *subtotals = world->subtotals;
     if (!subtotals) return;
     for (size_t i = 0; i < (size_t)subtotals->workloads * world->group_count; i++) {
-        if (subtotals->cells[i]) clear(subtotals->cells[i]);
+        if (subtotals->cells[i]) deliveries_clear(subtotals->cells[i]);
         free(subtotals->cells[i]);
     }
-    for (uint32_t c = 0; subtotals->classes && c < world->scenario->network.class_count; c++)
-        clear(&subtotals->classes[c]);
-    clear(&world->seen.all);
+    deliveries_clear(&world->seen.all);
     histogram_clear(&subtotals->completion);
     g_free(subtotals->cells);
-    g_free(subtotals->classes);
     g_free(subtotals);
-}
-
-void class_count_sent(World *world, NodeId from, const Message *message, int copies, uint64_t bytes)
-{
-    Deliveries *class = &world->subtotals->classes[world->class_of[from]];
-    uint32_t payload = message->flags & MESSAGE_PAYLOAD;
-    if (world->now >= world->warmup) class->sent[payload] += copies, class->bytes[payload] += bytes;
-    if (payload && message->publication != PUBLICATION_NONE && world->publications[message->publication].counted)
-        class->payload += copies;
-}
-
-void class_count_arrived(World *world, NodeId to, const PublicationState *publication, bool duplicate)
-{
-    Deliveries *class = &world->subtotals->classes[world->class_of[to]];
-    class->arrived += publication->counted;
-    class->duplicates += publication->counted && duplicate;
 }
 
 static bool is_overtaken(World *world, const PublicationState *publication, NodeId node)
@@ -84,37 +63,6 @@ static bool is_overtaken(World *world, const PublicationState *publication, Node
     return false;
 }
 
-/* The first delivery of a publication at a member. */
-typedef struct {
-    NodeId node;
-    SimTime latency;
-    uint32_t hops;
-    bool expected;              /* the node was up when the publication was made */
-    bool stayed;                /* the node has been up since the publication was made */
-    bool overtaken;             /* the node has already received a later publication of the same source */
-} Delivery;
-
-static ALWAYS_INLINE void delivery_add(World *world, Deliveries *part, const Publication *publication,
-                                       const Delivery *delivery)
-{
-    part->deliveries++;
-    part->delivered += delivery->expected;
-    part->out_of_order += delivery->overtaken;
-    part->useful += publication->size;
-    histogram_add(&part->hops, delivery->hops);
-    stretch_count(world, part, publication->source, delivery->node, delivery->latency);
-    if (delivery->stayed) return;
-    part->caught_up++;
-    part->catch_up_time += (uint64_t)delivery->latency;
-}
-
-static void class_add(World *world, const Publication *publication, const Delivery *delivery)
-{
-    Deliveries *class = &world->subtotals->classes[world->class_of[delivery->node]];
-    delivery_add(world, class, publication, delivery);
-    if (delivery->stayed) histogram_add(&class->latency, (uint64_t)delivery->latency);
-}
-
 /* Counts a delivery after the deadline, if the node was up until the deadline.  The metric delivery_ratio_stayed needs
  * this count. */
 static void count_late(World *world, PublicationState *publication, NodeId node)
@@ -122,7 +70,7 @@ static void count_late(World *world, PublicationState *publication, NodeId node)
     SimTime published = publication->public.published;
     if (!up_during(world, node, published, published + world->scenario->settings.deadline)) return;
     publication->late_stayed++;
-    if (world->class_of && publication->counted) world->subtotals->classes[world->class_of[node]].delivered_stayed--;
+    if (world->tallies && publication->counted) tally_late(world, publication, node);
 }
 
 static void count(World *world, PublicationState *publication, NodeId node, const Message *message)
@@ -148,7 +96,7 @@ static void count(World *world, PublicationState *publication, NodeId node, cons
     if (delivery.stayed) histogram_add(&publication->latency[0], (uint64_t)delivery.latency);
     else if (delivery.expected) histogram_add(&publication->latency[1], (uint64_t)delivery.latency);
     delivery_add(world, publication->part, &publication->public, &delivery);
-    if (G_UNLIKELY(world->class_of != NULL)) class_add(world, &publication->public, &delivery);
+    if (G_UNLIKELY(world->tallies != NULL)) tally_delivered(world, publication, delivery);
     if (G_UNLIKELY(world->real != NULL)) real_delivered(world, publication, node, message->hops);
     if (world->recording.deliveries) recording_delivery(world, publication, node, message->hops);
 }
@@ -182,38 +130,27 @@ bool node_deliver(Node *self, const Message *message)
     return true;
 }
 
-/* Counts in *stayed the members that stayed up until the deadline or the end of the run.  Counts in *reached how many
- * of them received the publication in time.  Also updates these counts for each class of nodes. */
-static void members_count(World *world, const PublicationState *publication, uint64_t *stayed, uint64_t *reached)
+/* Counts the members that stayed up until the deadline or the end of the run, and how many of them received the
+ * publication in time. */
+static void stayed_count(const World *world, const PublicationState *publication, Outcome *outcome)
 {
-    SimTime deadline = world->scenario->settings.deadline, published = publication->public.published;
-    SimTime until = deadline >= 0 ? MIN(published + deadline, world->end) : world->end;
+    SimTime published = publication->public.published, until = publication_until(world, publication);
     const Members *members = &world->groups[publication->public.group];
-    *stayed = publication->expected;
-    *reached = publication->delivered;
-    if (!availability_changes(world) && !world->class_of) return;
-    *stayed = *reached = 0;
+    outcome->stayed = outcome->reached = 0;
     for (uint32_t i = 0; i < members->count; i++) {
         NodeId node = members->members ? members->members[i] : i;
-        if (node == publication->public.source) continue;
-        bool stays = up_during(world, node, published, until), had = bit_get(publication->had, node);
-        *stayed += stays;
-        *reached += stays && had;
-        if (!world->class_of) continue;
-        Deliveries *class = &world->subtotals->classes[world->class_of[node]];
-        class->members++;
-        class->expected += up_at(world, node, published);
-        class->expected_stayed += stays;
-        class->delivered_stayed += stays && had;
+        if (node == publication->public.source || !up_during(world, node, published, until)) continue;
+        outcome->stayed++;
+        outcome->reached += bit_get(publication->had, node);
     }
-    *reached -= publication->late_stayed;
+    outcome->reached -= publication->late_stayed;
 }
 
-static void reach_count(Deliveries *part, const PublicationState *publication)
+static void reach_count(Deliveries *part, const Outcome *outcome)
 {
     static const double shares[REACHES] = { 0.5, 0.9, 0.99 };
     Histogram all = { 0 };
-    const Histogram *latency = publication->latency;
+    const Histogram *latency = outcome->latency;
     if (latency[1].count) {
         histogram_merge(&all, &latency[0]);
         histogram_merge(&all, &latency[1]);
@@ -221,37 +158,44 @@ static void reach_count(Deliveries *part, const PublicationState *publication)
     }
     part->with_expected++;
     for (int r = 0; r < REACHES; r++) {
-        uint64_t rank = (uint64_t)ceil(shares[r] * (double)publication->expected * (1 - 1e-12));
-        if (publication->delivered < rank) continue;
+        uint64_t rank = (uint64_t)ceil(shares[r] * (double)outcome->expected * (1 - 1e-12));
+        if (outcome->delivered < rank) continue;
         part->reached[r]++;
         part->reach_time[r] += (uint64_t)llround(histogram_rank(latency, rank));
     }
     histogram_clear(&all);
 }
 
-void deliveries_evaluate(World *world, const PublicationState *publication)
+void outcome_add(Deliveries *part, Histogram *completion, const Outcome *outcome)
 {
-    Deliveries *part = publication->part;
-    uint64_t stayed, reached;
-    if (publication->skipped) {
-        part->skipped++;
-        return;
-    }
-    members_count(world, publication, &stayed, &reached);
     part->publications++;
-    part->expected += publication->expected;
-    part->expected_stayed += stayed;
-    part->delivered_stayed += reached;
-    part->members += publication->members;
-    part->with_stayed += stayed > 0;
-    part->complete += stayed > 0 && reached == stayed;
-    if (publication->expected) reach_count(part, publication);
-    if (publication->expected && publication->delivered == publication->expected)
-        histogram_add(&world->subtotals->completion, MAX(publication->latency[0].most, publication->latency[1].most));
-    histogram_merge(&part->latency, publication->latency);
+    part->expected += outcome->expected;
+    part->expected_stayed += outcome->stayed;
+    part->delivered_stayed += outcome->reached;
+    part->members += outcome->members;
+    part->with_stayed += outcome->stayed > 0;
+    part->complete += outcome->stayed > 0 && outcome->reached == outcome->stayed;
+    if (outcome->expected) reach_count(part, outcome);
+    if (outcome->expected && outcome->delivered == outcome->expected)
+        histogram_add(completion, MAX(outcome->latency[0].most, outcome->latency[1].most));
+    histogram_merge(&part->latency, outcome->latency);
 }
 
-static void add(Deliveries *to, const Deliveries *from)
+void deliveries_evaluate(World *world, const PublicationState *publication)
+{
+    if (publication->skipped) {
+        publication->part->skipped++;
+        return;
+    }
+    Outcome outcome = { .members = publication->members, .expected = publication->expected,
+                        .delivered = publication->delivered, .stayed = publication->expected,
+                        .reached = publication->delivered, .latency = publication->latency };
+    if (availability_changes(world)) stayed_count(world, publication, &outcome);
+    outcome_add(publication->part, &world->subtotals->completion, &outcome);
+    if (world->tallies) tallies_evaluate(world, publication);
+}
+
+void deliveries_sum(Deliveries *to, const Deliveries *from)
 {
 #define SUM(field) to->field += from->field
     SUM(publications), SUM(skipped), SUM(expected), SUM(delivered), SUM(expected_stayed), SUM(delivered_stayed);
@@ -271,9 +215,7 @@ static void deliveries_add(World *world, const World *shard)
     Subtotals *subtotals = world->subtotals;
     histogram_merge(&subtotals->completion, &shard->subtotals->completion);
     for (size_t i = 0; i < (size_t)subtotals->workloads * world->group_count; i++)
-        if (subtotals->cells[i]) add(subtotals->cells[i], shard->subtotals->cells[i]);
-    for (uint32_t c = 0; subtotals->classes && c < world->scenario->network.class_count; c++)
-        add(&subtotals->classes[c], &shard->subtotals->classes[c]);
+        if (subtotals->cells[i]) deliveries_sum(subtotals->cells[i], shard->subtotals->cells[i]);
 }
 
 void traffic_add(Traffic *sum, const Traffic *more)
@@ -303,12 +245,7 @@ void deliveries_end(World *world)
         if (publication->counted) costs_add(publication->part, &publication->traffic);
     }
     for (size_t i = 0; i < (size_t)subtotals->workloads * world->group_count; i++)
-        if (subtotals->cells[i]) add(all, subtotals->cells[i]);
-    for (uint32_t c = 0; subtotals->classes && c < world->scenario->network.class_count; c++) {
-        subtotals->classes[c].of_class = true;
-        subtotals->classes[c].publications = all->publications;
-        subtotals->classes[c].skipped = all->skipped;
-    }
+        if (subtotals->cells[i]) deliveries_sum(all, subtotals->cells[i]);
     topics_end(world);
     /* The totals of the run also include messages that belong to no publication. */
     memcpy(all->sent, world->seen.counters.sent, sizeof all->sent);
@@ -320,16 +257,16 @@ void deliveries_end(World *world)
 static void part_report(World *world, Deliveries *const *cells, uint32_t count, uint32_t step, const char *kind,
                         const char *name)
 {
-    Deliveries sum = { .of_class = cells[0] && cells[0]->of_class };
+    Deliveries sum = { 0 };
     bool any = false;
     for (uint32_t i = 0; i < count; i++) {
         if (!cells[i * step]) continue;
-        add(&sum, cells[i * step]);
+        deliveries_sum(&sum, cells[i * step]);
         any = true;
     }
     g_autofree char *full = g_strdup_printf("%s.%s", kind, name);
     if (any) recorder_deliveries(world, &sum, full);
-    clear(&sum);
+    deliveries_clear(&sum);
 }
 
 void deliveries_report(World *world)
@@ -343,10 +280,6 @@ void deliveries_report(World *world)
         const Part *section = planned ? world->scenario->workloads->pdata[w] : &world->scenario->protocol;
         const char *name = planned ? section->name : section->variant->name;
         part_report(world, &subtotals->cells[w * groups], groups, 1, planned ? "workload" : "protocol", name);
-    }
-    for (uint32_t c = 0; subtotals->classes && c < world->scenario->network.class_count; c++) {
-        Deliveries *class = &subtotals->classes[c];
-        part_report(world, &class, 1, 1, "class", world->scenario->network.class_list[c].name);
     }
 }
 

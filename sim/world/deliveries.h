@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Counts deliveries and messages per workload, group and class of nodes. */
+/* Counts deliveries and messages per workload and group.  sets/tallies.h counts them by node. */
 #pragma once
 #include "world/publications.h"
+#include "world/sets/tallies.h"
+#include "world/stress.h"
 
 typedef struct Subtotals {
     Deliveries **cells;         /* counts for each pair of workload and group; NULL for a pair without publications */
     uint32_t workloads;         /* number of workloads in the scenario, plus 1 if the protocol creates publications */
-    Deliveries *classes;        /* counts for each class of nodes; NULL if the network has no classes */
     Histogram completion;       /* for each publication that reached all expected members: its largest latency, ns */
 } Subtotals;
 
@@ -20,13 +21,40 @@ void deliveries_evaluate(World *world, const PublicationState *publication);
 /* Adds up the deliveries of the whole run in world->seen.all.  Call it after world->seen.counters is set. */
 void deliveries_end(World *world);
 
-void deliveries_report(World *world);                       /* adds the metrics of each group, workload and class */
+void deliveries_report(World *world);                       /* adds the metrics of each group and workload */
 
-/* Adds sent messages to the counters of the sender's class of nodes. */
-void class_count_sent(World *world, NodeId from, const Message *message, int copies, uint64_t bytes);
+void deliveries_sum(Deliveries *to, const Deliveries *from);
+void deliveries_clear(Deliveries *part);                    /* frees the histograms */
 
-/* Adds a received payload message to the counters of the receiver's class of nodes. */
-void class_count_arrived(World *world, NodeId to, const PublicationState *publication, bool duplicate);
+/* How far one publication has come among some of its members.  The counts mean the same as in Deliveries. */
+typedef struct {
+    uint64_t members, expected, delivered, stayed, reached;
+    const Histogram *latency;   /* two histograms, as in PublicationState */
+} Outcome;
+
+/* Adds the publication to `part`.  If it has reached all expected members, adds this time to `completion`. */
+void outcome_add(Deliveries *part, Histogram *completion, const Outcome *outcome);
+
+/* Returns the time until which a member must be up to count as one that stayed. */
+static inline SimTime publication_until(const World *world, const PublicationState *publication)
+{
+    SimTime deadline = world->scenario->settings.deadline;
+    return deadline >= 0 ? MIN(publication->public.published + deadline, world->end) : world->end;
+}
+
+static ALWAYS_INLINE void delivery_add(World *world, Deliveries *part, const Publication *publication,
+                                       const Delivery *delivery)
+{
+    part->deliveries++;
+    part->delivered += delivery->expected;
+    part->out_of_order += delivery->overtaken;
+    part->useful += publication->size;
+    histogram_add(&part->hops, delivery->hops);
+    stretch_count(world, part, publication->source, delivery->node, delivery->latency);
+    if (delivery->stayed) return;
+    part->caught_up++;
+    part->catch_up_time += (uint64_t)delivery->latency;
+}
 
 /* Counts the copies of a message that a node sends.  A negative `copies` undoes an earlier count. */
 static ALWAYS_INLINE void count_sent(World *world, NodeId from, const Message *message, int copies)
@@ -51,7 +79,7 @@ static ALWAYS_INLINE void count_sent(World *world, NodeId from, const Message *m
     } else if (may_be_batch(message)) {
         batch_count_sent(world, from, message, copies, bytes);
     }
-    if (G_UNLIKELY(world->class_of != NULL)) class_count_sent(world, from, message, copies, bytes);
+    if (G_UNLIKELY(world->tallies != NULL)) tally_sent(world, from, message, copies, bytes);
 }
 
 /* Counts a payload message that arrives at a node that is up. */
@@ -61,7 +89,7 @@ static inline void count_payload(World *world, NodeId to, PublicationState *publ
     world->counters.duplicates += duplicate;
     publication->traffic.firsts += !duplicate;
     publication->traffic.duplicates += duplicate;
-    if (G_UNLIKELY(world->class_of != NULL)) class_count_arrived(world, to, publication, duplicate);
+    if (G_UNLIKELY(world->tallies != NULL)) tally_arrived(world, to, publication, duplicate);
 }
 
 /* Counts any message that arrives at a node that is up. */

@@ -2,7 +2,7 @@
 #include "world/ignored.h"
 
 #include "core/memory.h"
-#include "world/publications.h"
+#include "world/sets/tallies.h"
 
 bool ignored_can_remove(const World *world)
 {
@@ -39,9 +39,10 @@ static GArray *changing_nodes(const World *world, const Chunk *events)
 }
 
 /* Copies the events in `chunk` to `kept`, except the messages that the protocol ignores.  Returns a pointer to the end
- * of the copied events.  `up` has one bit per running node, or is NULL if all nodes run.  `once` is Protocol.once. */
+ * of the copied events.  `up` has one bit per running node, or is NULL if all nodes run.  `once` is Protocol.once.
+ * `duplicates` has a count for each node, or is NULL. */
 static ALWAYS_INLINE Pending *chunk_filter(World *world, const Chunk *chunk, const uint64_t *up, bool once,
-                                           Pending *kept)
+                                           uint32_t *duplicates, Pending *kept)
 {
     Body *bodies = world->bodies.list;
     PublicationState *publications = world->publications;
@@ -62,6 +63,7 @@ static ALWAYS_INLINE Pending *chunk_filter(World *world, const Chunk *chunk, con
         body->copies -= ignored;
         kept -= ignored;
         if (once) publication->traffic.duplicates += ignored;
+        if (duplicates) duplicates[event.to] += ignored & publication->counted;
     }
     return kept;
 }
@@ -76,9 +78,10 @@ uint32_t ignored_remove(void *data, const Chunk *events, Pending *kept)
     Pending *end = kept;
     uint32_t count = 0;
     for (const Chunk *chunk = events; chunk; chunk = chunk->next) {
-        if (!world->protocol->once) end = chunk_filter(world, chunk, world->up, false, end);
-        else if (changing) end = chunk_filter(world, chunk, world->up, true, end);
-        else end = chunk_filter(world, chunk, NULL, true, end);
+        if (!world->protocol->once) end = chunk_filter(world, chunk, world->up, false, NULL, end);
+        else if (world->tallies) end = chunk_filter(world, chunk, world->up, true, world->tallies->duplicates, end);
+        else if (changing) end = chunk_filter(world, chunk, world->up, true, NULL, end);
+        else end = chunk_filter(world, chunk, NULL, true, NULL, end);
         count += chunk->count;
     }
     for (guint i = 0; changing && i < changing->len; i++) bit_set(world->up, g_array_index(changing, NodeId, i));

@@ -29,6 +29,7 @@ typedef struct {
 
 /* A module can use those before it. */
 #define MODULES(X) \
+    X(sets) \
     X(halt) \
     X(recorder) \
     X(changes) \
@@ -38,6 +39,7 @@ typedef struct {
     X(recording) \
     X(access) \
     X(deliveries) \
+    X(tallies) \
     X(stress) \
     X(topics) \
     X(weights) \

@@ -9,6 +9,7 @@
 #include "world/measure/measures.h"
 #include "world/modules.h"
 #include "world/recorder.h"
+#include "world/sets/sets.h"
 
 uint32_t protocol_metrics_count(const MetricName *names)
 {
@@ -17,9 +18,21 @@ uint32_t protocol_metrics_count(const MetricName *names)
     return count;
 }
 
+/* Each counter has its total, and later in the array one value for each set of nodes. */
+static size_t counters_length(const World *world)
+{
+    return (size_t)protocol_metrics_count(world->protocol->counters) * (1 + sets_count(world));
+}
+
+static size_t counter_of_set(const World *world, uint32_t i, uint32_t set)
+{
+    return world->sets->counters + (size_t)i * sets_count(world) + set;
+}
+
 static void protocol_metrics_prepare(World *world)
 {
-    world->protocol_counters = g_new0(uint64_t, protocol_metrics_count(world->protocol->counters));
+    if (world->sets) world->sets->counters = protocol_metrics_count(world->protocol->counters);
+    world->protocol_counters = g_new0(uint64_t, counters_length(world));
     world->protocol_values = g_new0(double, protocol_metrics_count(world->protocol->values));
 }
 
@@ -31,21 +44,24 @@ static void protocol_metrics_free(World *world)
 
 void protocol_metrics_warmup(World *world)
 {
-    uint32_t count = protocol_metrics_count(world->protocol->counters);
+    size_t count = counters_length(world);
     if (count) memset(world->protocol_counters, 0, count * sizeof *world->protocol_counters);
 }
 
 static void protocol_metrics_add(World *world, World *shard)
 {
-    uint32_t count = protocol_metrics_count(world->protocol->counters);
-    for (uint32_t i = 0; i < count; i++) world->protocol_counters[i] += shard->protocol_counters[i];
+    for (size_t i = 0, count = counters_length(world); i < count; i++)
+        world->protocol_counters[i] += shard->protocol_counters[i];
     protocol_metrics_warmup(shard);
 }
 
 void node_counter_add(Node *self, uint32_t i, uint64_t amount)
 {
-    self->world->protocol_counters[i] += amount;
-    if (G_UNLIKELY(self->world->measures != NULL)) measures_count(self, i, amount);
+    World *world = self->world;
+    world->protocol_counters[i] += amount;
+    for (uint64_t in = G_UNLIKELY(world->sets != NULL) ? sets_of(world, self->id) : 0; in; in &= in - 1)
+        world->protocol_counters[counter_of_set(world, i, (uint32_t)__builtin_ctzll(in))] += amount;
+    if (G_UNLIKELY(world->measures != NULL)) measures_count(self, i, amount);
 }
 
 void protocol_values_add(World *world)
@@ -73,6 +89,21 @@ void protocol_metrics_report(World *world, Report *report)
     double up = protocol->values ? members_up(world, 0, world->up) : 0;
     for (uint32_t i = 0; up > 0 && i < protocol_metrics_count(protocol->values); i++)
         report_own(world, report, &protocol->values[i], world->protocol_values[i], up);
+}
+
+void protocol_metrics_of_set(World *world, uint32_t set, Report *report)
+{
+    const Protocol *protocol = world->protocol;
+    const uint64_t *is_member = world->sets->list[set].is_member;
+    for (uint32_t i = 0; i < world->sets->counters; i++)
+        report_value(report, protocol->counters[i].name,
+                     (double)world->protocol_counters[counter_of_set(world, i, set)]);
+    for (uint32_t i = 0; i < protocol_metrics_count(protocol->values); i++) {
+        double sum = 0, up = 0;
+        for (NodeId v = 0; v < world->nodes; v++)
+            if (bit_get(world->up, v) && bit_get(is_member, v)) sum += protocol->value(world_node(world, v), i), up++;
+        report_ratio(report, protocol->values[i].name, sum, up);
+    }
 }
 
 static bool declares(const MetricName *names, const char *name)

@@ -5,6 +5,7 @@
 
 void protocol_metrics_warmup(World *world);                 /* the warm-up ends now: sets the counters to 0 */
 void protocol_metrics_report(World *world, Report *report);
+void protocol_metrics_of_set(World *world, uint32_t set, Report *report);      /* for the nodes of one set */
 
 /* Returns the length of a list of metric names.  The list may be NULL. */
 uint32_t protocol_metrics_count(const MetricName *names);

@@ -15,6 +15,7 @@
 #include "world/protocol_metrics.h"
 #include "world/recording.h"
 #include "world/remarks.h"
+#include "world/sets/tallies.h"
 #include "world/shard.h"
 #include "world/transport/access.h"
 #include "world/transport/link_rules.h"
@@ -42,6 +43,8 @@ void report_ratio(Report *report, const char *name, double numerator, double den
     if (denominator != 0)
         metric_add(report, name, (MetricRow){ NULL, numerator / denominator, numerator, denominator });
 }
+
+void report_part(Report *report, const char *part) { report->part = part; }
 
 static void note_add(Report report, const char *name, double value, double denominator)
 {
@@ -217,17 +220,15 @@ void recorder_deliveries(World *world, const Deliveries *deliveries, const char 
     }
 }
 
-/* Reports the time until all members have a publication.  Deliveries is frozen, and has no place for its histogram. */
-static void completion_report(World *world, Report *report)
+void recorder_completion(World *world, const Histogram *times, const Deliveries *part, Report *report)
 {
     extern const Metric metric_reach;
-    const Histogram *times = &world->subtotals->completion;
     guint before = report->rows->len;
     if (times->count) {
         report_value(report, "reach_all_p50_ms", histogram_quantile(times, 0.5) / 1e6);
         report_value(report, "reach_all_max_ms", (double)times->most / 1e6);
     }
-    report_ratio(report, "reach_all_share", (double)times->count, (double)world->seen.all.with_expected);
+    report_ratio(report, "reach_all_share", (double)times->count, (double)part->with_expected);
     metric_rows_yield(world, &metric_reach, before);
 }
 
@@ -266,13 +267,14 @@ void recorder_end(World *world)
     histograms_write(world);
     Report report = { world->result, world->result->metrics, NULL };
     recorder_deliveries(world, &seen->all, NULL);
-    completion_report(world, &report);
+    recorder_completion(world, &world->subtotals->completion, &seen->all, &report);
     for (int i = 0; metrics[i]; i++) {
         guint before = report.rows->len;
         if (metrics[i]->report) metrics[i]->report(seen, &report);
         metric_rows_yield(world, metrics[i], before);
     }
     deliveries_report(world);
+    if (world->tallies) tallies_report(world, &report);
     protocol_metrics_report(world, &report);
     g_array_append_vals(report.rows, world->recorder->notes->data, world->recorder->notes->len);
     g_array_append_vals(report.rows, world->recorder->late->data, world->recorder->late->len);

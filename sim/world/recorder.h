@@ -44,6 +44,12 @@ void counters_add(Counters *sum, const Counters *more, int times);
  * the metrics of the whole run. */
 void recorder_deliveries(World *world, const Deliveries *deliveries, const char *part);
 
+/* Reports the time until all members have a publication.  Deliveries is frozen, and has no place for its histogram. */
+void recorder_completion(World *world, const Histogram *times, const Deliveries *part, Report *report);
+
+/* Gives the next metrics of `report` a suffix such as "nodes.NAME"; NULL: none. */
+void report_part(Report *report, const char *part);
+
 /* Adds a metric of a failure or a communication model: value / denominator, or only value if denominator is 0. */
 void recorder_note(World *world, const char *name, double value, double denominator);
 

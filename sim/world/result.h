@@ -92,6 +92,21 @@
     X(Row, TEXT, topic) \
     X(Row, TEXT, text)
 
+#define NODE_RESULT_COLUMNS(X, Row)     /* what each node received and sent after the warm-up */ \
+    X(Row, NODE, node) \
+    X(Row, COUNT, expected)             /* publications of others to its groups, made while it was up */ \
+    X(Row, COUNT, delivered)            /* those of them that it received in time */ \
+    X(Row, REAL, latency_mean_ms)       /* NaN: it has received none without a restart in between */ \
+    X(Row, WHOLE, messages) \
+    X(Row, WHOLE, bytes) \
+    X(Row, TIME, down)                  /* how long it was down */
+
+#define VERDICT_COLUMNS(X, Row)         /* `observer` has declared `node` failed, after the warm-up */ \
+    X(Row, TIME, time) \
+    X(Row, NODE, observer) \
+    X(Row, NODE, node) \
+    X(Row, COUNT, was_down)             /* 1: the verdict was right; 0: the node was up */
+
 /* The tables of results.db.  The arguments of X are: name of the table, name of its array in RunResult, type of a row,
  * list of columns, and the columns that form a unique key within one run ("": none). */
 #define RESULT_TABLES(X) \
@@ -105,7 +120,9 @@
     X(delivery, deliveries, DeliveryRow, DELIVERY_COLUMNS, "") \
     X(packet, packets, PacketRow, PACKET_COLUMNS, "") \
     X(step, steps, StepRow, STEP_COLUMNS, "") \
-    X(remark, remarks, RemarkRow, REMARK_COLUMNS, "")
+    X(remark, remarks, RemarkRow, REMARK_COLUMNS, "") \
+    X(node_result, node_results, NodeResultRow, NODE_RESULT_COLUMNS, "node") \
+    X(verdict, verdicts, VerdictRow, VERDICT_COLUMNS, "")
 
 /* The C type of the values in each type of column. */
 typedef const char *ResultTEXT;         /* a NULL pointer is stored as the SQL value NULL */

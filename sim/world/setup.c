@@ -6,6 +6,7 @@
 #include "core/memory.h"
 #include "graph/analyse.h"
 #include "graph/tree.h"
+#include "world/sets/sets.h"
 #include "world/start/start.h"
 #include "world/topics.h"
 #include "world/weights.h"
@@ -29,6 +30,27 @@ static void groups_draw(World *world)
     topics_draw(world);
 }
 
+static void access_latencies_draw(World *world)
+{
+    const NetworkSettings *settings = &world->scenario->network;
+    if (!scenario_link_is_set(world->scenario, LINK_FIELD(access))) return;
+    world->access_latency = g_renew(SimTime, world->access_latency, world->nodes);
+    uint64_t key = random_key(seed_of(world, settings->seed), "network/access");
+    for (NodeId v = 0; v < world->nodes; v++) {
+        const Distribution *own = node_own_law(world, v, LINK_FIELD(access));
+        Random random = random_keyed(key, v);
+        world->access_latency[v] = distribution_time(own ? own : &settings->access, &random);
+    }
+}
+
+/* Draws the sets of nodes, and what depends on them in the network. */
+static bool nodes_equip(World *world, GError **error)
+{
+    if (!sets_draw(world, error)) return false;
+    access_latencies_draw(world);
+    return true;
+}
+
 static bool network_build(World *world, GError **error)
 {
     const NetworkSettings *settings = &world->scenario->network;
@@ -40,14 +62,7 @@ static bool network_build(World *world, GError **error)
     world->network_state = reuse_network(world, &scope, error);
     if (!world->network_state) return false;
     world->place = network_place(world->network, config, &scope);
-    if (is_always_zero(&settings->access)) return true;
-    world->access_latency = g_new(SimTime, world->nodes);
-    uint64_t key = random_key(scope.seed, "network/access");
-    for (NodeId v = 0; v < world->nodes; v++) {
-        Random random = random_keyed(key, v);
-        world->access_latency[v] = distribution_time(&settings->access, &random);
-    }
-    return true;
+    return nodes_equip(world, error);
 }
 
 /* A complete graph normally stores no links.  Creates these links, because the algorithms that build trees need
@@ -169,12 +184,13 @@ bool world_build(World *world, GError **error)
     world->words = (world->nodes + 63) / 64;
     RunCost *cost = &world->result->cost;
     gint64 since = g_get_monotonic_time();
-    if (members_only) groups_draw(world);
     if (!world->network->after_overlay && !network_build(world, error)) return false;
+    if (members_only) groups_draw(world);
     cost->network_s = world_lap(&since);
     if (!overlay_make(world, members_only ? &world->groups[1] : NULL, error)) return false;
     cost->overlay_s = world_lap(&since);
     if (world->network->after_overlay && !network_build(world, error)) return false;
+    if (world->sets && world->sets->nodes != world->nodes && !nodes_equip(world, error)) return false;
     if (world->graph) reuse_latencies(world, world->topology->graph);
     cost->network_s += world_lap(&since);
     if (!members_only) groups_draw(world);

@@ -11,18 +11,24 @@
 
 double node_weight(const Node *self, NodeId node) { return self->world->weights ? self->world->weights[node] : 1; }
 
-bool weights_draw(World *world, GError **error)
+double *weights_new(const World *world, uint32_t nodes)
 {
     const Scenario *scenario = world->scenario;
-    if (!scenario->weights && !scenario->weight_law) return true;
     uint64_t key = random_key(seed_of(world, scenario->overlay_settings.seed), "overlay/weights");
-    double total = 0;
-    world->weights = g_new(double, world->nodes);
-    for (NodeId v = 0; v < world->nodes; v++) {
+    double *weights = g_new(double, nodes);
+    for (NodeId v = 0; v < nodes; v++) {
         Random random = random_keyed(key, v);
-        world->weights[v] = scenario->weights ? scenario->weights[v] : distribution_draw(scenario->weight_law, &random);
-        total += world->weights[v];
+        weights[v] = scenario->weights ? scenario->weights[v] : distribution_draw(scenario->weight_law, &random);
     }
+    return weights;
+}
+
+bool weights_draw(World *world, GError **error)
+{
+    if (!world->scenario->weights && !world->scenario->weight_law) return true;
+    double total = 0;
+    world->weights = weights_new(world, world->nodes);
+    for (NodeId v = 0; v < world->nodes; v++) total += world->weights[v];
     if (!(total >= 1e-200))
         return error_set(error, SIM_ERROR_RANGE, "[overlay] weights: all nodes drew the weight 0; use larger weights");
     world->weight_scale = ldexp(1, 60 - ilogb(total));

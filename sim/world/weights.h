@@ -7,5 +7,8 @@
 
 bool weights_draw(World *world, GError **error);        /* sets World.weights, if the scenario has weights */
 
+/* Returns a new array with the weights of the first `nodes` nodes.  The scenario must have weights. */
+double *weights_new(const World *world, uint32_t nodes);
+
 /* Adds a publication that can reach no more members to Observation.weights. */
 void weights_evaluate(World *world, const PublicationState *publication);

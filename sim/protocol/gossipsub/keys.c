@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The keys of GossipSub, and its presets. */
+#include <stdlib.h>
+
+#include "core/compare.h"
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/preset.h"
@@ -183,6 +186,18 @@ KEY_FACTS(gossipsub_params, { "heartbeat score-interval", KEY_PERIOD, NULL })
 
 KEY_FACTS(gossipsub_params, { "send-queue", KEY_CAPACITY, "unlimited" }, { "mcache-len", KEY_CAPACITY, "255" })
 
+KEY_FACTS(gossipsub_params,
+    { "d d-low d-high d-lazy gossip-factor heartbeat mcache-len mcache-gossip fanout-ttl prune-backoff flood-publish "
+      "preset subscribe graft-at-once full-mesh-refuses prune-at-d-high d-out publish-to-d validation real-sizes "
+      "ihave-messages ihave-ids iwant-answers idontwant idontwant-size idontwant-heartbeats idontwant-publish "
+      "idontwant-asked idontwant-take-back send-queue control-first publish-expiry forward-expiry scores d-score "
+      "gossip-threshold publish-threshold graylist-threshold opportunistic-threshold opportunistic-heartbeats "
+      "opportunistic-peers score-interval score-zero score-retain topic-weight topic-cap score-many-topics p1-weight "
+      "p1-quantum p1-cap p2-weight p2-decay p2-cap p3-weight p3-decay p3-cap p3-threshold p3-window p3-activation "
+      "p3b-weight p3b-decay p4-weight p4-decay p6-weight p6-threshold p7-weight p7-decay p7-threshold iwant-followup",
+      KEY_MAY_DIFFER, NULL },
+    { "sybils invalid-sources same-address", KEY_MAY_NOT_DIFFER, NULL })
+
 #define WIRE "subscribe = 0 s, real-sizes = yes, d-out = 2, idontwant = yes"
 #define LIMITS "ihave-messages = 10, ihave-ids = 5000, iwant-answers = 3"
 #define THRESHOLDS "gossip-threshold = -10, publish-threshold = -50, graylist-threshold = -80, " \
@@ -227,10 +242,21 @@ static void check_order(const Keys *keys, const char *key, double value, const c
                    key);
 }
 
-static void check_listed(const Keys *keys, const char *key, const Nodes *nodes)
+/* Also sorts the ranges, and joins those that overlap. */
+static void check_listed(const Keys *keys, const char *key, Nodes *nodes)
 {
-    if (nodes->kind != NODES_ABSENT && nodes->kind != NODES_LISTED)
-        keys_fault(keys, key, "'%s' is not supported here; list the nodes, such as 100..199", keys_value(keys, key));
+    if (nodes->kind != NODES_ABSENT && nodes->kind != NODES_LISTED && nodes->kind != NODES_SET)
+        keys_fault(keys, key, "'%s' is not supported here; list the nodes, such as 100..199, or write nodes(NAME)",
+                   keys_value(keys, key));
+    if (nodes->kind != NODES_LISTED) return;
+    NodeRange *ranges = nodes->ranges;
+    uint32_t last = 0;
+    qsort(ranges, nodes->count, sizeof *ranges, compare_u32);
+    for (uint32_t i = 1; i < nodes->count; i++) {
+        if (ranges[i].first > ranges[last].last) ranges[++last] = ranges[i];
+        else ranges[last].last = MAX(ranges[last].last, ranges[i].last);
+    }
+    nodes->count = last + 1;
 }
 
 /* True if the values ask for a rule that basic.c lacks.  Each key that is missing here has an effect only together

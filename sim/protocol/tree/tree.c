@@ -56,6 +56,8 @@ KEY_CONDITIONS(params,
 
 KEY_FACTS(params, { "clock", KEY_ASSUMPTION, NULL })
 
+KEY_FACTS(params, { "heartbeat timeout clock retry max-degree improve buffer", KEY_MAY_DIFFER, NULL })
+
 KEY_FACTS(params, { "heartbeat improve", KEY_PERIOD, NULL }, { "buffer", KEY_CAPACITY, "65536" })
 
 static void check(void *data, const Keys *keys)

@@ -5,6 +5,7 @@
  * Heavy nodes are roots more often.  A crashed node costs each node only some packets, which the code makes up for.
  * Nodes send directly to each other, so the links of the overlay are not used. */
 #include "core/condition.h"
+#include "core/facts.h"
 #include "protocol/turbine/plan.h"
 
 typedef struct {
@@ -23,6 +24,8 @@ static const Param params[] = {
       "packets of a group are the data", NULL },
     PARAM_END
 };
+
+KEY_FACTS(params, { "resend", KEY_MAY_DIFFER, NULL })
 
 KEY_CONDITIONS(params, { "resend", "workload.packets != 1" })
 

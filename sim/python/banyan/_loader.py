@@ -174,6 +174,12 @@ class Session(Plain):
         self.counters = {name: index for index, name in enumerate(description.counters)}
         self.measures = {name: index for index, name in enumerate(description.measures)}
         self.random = NodeRandom.__new__(NodeRandom)
+        self.keys = description.keys
+
+    def equip(self, node: object, values: list[Any]) -> None:
+        """Give a node the keys of its set, which hide those of the class."""
+        for key, value in zip(self.keys, values):
+            object.__setattr__(node, key.attribute, key.value(value))
 
 
 def explain(error: BaseException) -> bytes:

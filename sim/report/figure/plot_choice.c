@@ -90,7 +90,7 @@ static bool choose_distribution(PlotAsk *ask, Samples *samples, const char *sect
     g_auto(GStrv) names = plot_names(samples, "histogram");
     for (guint i = 0; i < G_N_ELEMENTS(forms); i++) {
         if (strcmp(function, forms[i]) != 0) continue;
-        if (!plot_has(names, inner)) return unknown(samples, section, "x", inner, names);
+        if (!plot_has(names, inner) && !look_column(inner)) return unknown(samples, section, "x", inner, names);
         ask->make = i == PLOT_BOX ? plot_box : plot_distribution;
         ask->x = g_intern_string(inner);
         ask->form = i;

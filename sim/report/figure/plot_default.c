@@ -83,6 +83,8 @@ static void add_metrics(GPtrArray *requests, Samples *samples, const GPtrArray *
         if (both) add(requests, samples, chosen->pdata[i], "", plot_heat, both);
         else if (first) add(requests, samples, chosen->pdata[i], "", plot_sweep, first->key);
         else if (samples->variants->len > 1) add(requests, samples, chosen->pdata[i], "", plot_variants, "variant");
+        else if (plot_has_sets(samples, chosen->pdata[i]))
+            add(requests, samples, chosen->pdata[i], "", plot_sections, "variant");
     }
     bool pair = samples->variants->len == 2 && samples->points->len > 1 && samples->points->len <= MOST_ROWS;
     if (pair && chosen->len > 1) add(requests, samples, chosen->pdata[1], "-difference", plot_differences, "difference");
@@ -151,5 +153,7 @@ void plot_choice_default(GPtrArray *requests, Samples *samples)
     if (plot_has(series, "delivery_ratio") && changes_in_time(samples, "delivery_ratio"))
         plot_choice_add(requests, "time", plot_time, "delivery_ratio", "time");
     if (plot_has(histograms, "latency")) plot_choice_add(requests, "spread", plot_distribution, "", "latency");
+    g_autoptr(sqlite3_stmt) timed = query_new(samples, "SELECT 1 FROM node_result WHERE latency_mean_ms >= 0", "");
+    if (query_next(samples, timed)) plot_choice_add(requests, "nodes", plot_distribution, "", "latency_mean_ms");
     if (has_overlay(samples)) plot_choice_add(requests, "overlay", plot_overlay, "state", "overlay");
 }

@@ -13,17 +13,35 @@ enum { MOST_SETTINGS = 8, MOST_BINS = 40 };
 
 /* ---- histograms ---- */
 
+/* Returns rows with a value and its count, in ascending order.  A bin ends before `high`. */
+static sqlite3_stmt *counts_query(Samples *samples, const PlotCell *cell, const char *name)
+{
+    const LookColumn *column = look_column(name);
+    g_autofree char *of_nodes = !column ? NULL : g_strdup_printf(
+        "SELECT n.%s AS value, count(*) FROM node_result n JOIN run r ON r.id = n.run WHERE r.variant = ? AND "
+        "r.point = ? AND ? IS NOT NULL AND value IS NOT NULL GROUP BY value ORDER BY value", column->name);
+    return plot_cell_query(samples, cell->variant, cell->point, column ? of_nodes :
+                           "SELECT h.high - 1, sum(h.count) FROM histogram h JOIN run r ON r.id = h.run "
+                           "WHERE r.variant = ? AND r.point = ? AND h.name = ? GROUP BY h.high ORDER BY h.high", name);
+}
+
+PlotAxis plot_histogram_axis(const char *name, double most, const AxisWish *wish)
+{
+    const LookColumn *column = look_column(name);
+    if (!column) return axis_of_metric(name, most, wish);
+    Scale scale = measure_scale(column->like, most);
+    g_autofree char *title = *scale.unit ? g_strdup_printf("%s (%s)", column->label, scale.unit) : NULL;
+    return axis_new(title ? title : column->label, scale, wish);
+}
+
 PlotHistogram *plot_histogram_read(Samples *samples, const PlotCell *cell, const char *name)
 {
-    g_autoptr(sqlite3_stmt) rows = plot_cell_query(
-        samples, cell->variant, cell->point,
-        "SELECT h.high, sum(h.count) FROM histogram h JOIN run r ON r.id = h.run "
-        "WHERE r.variant = ? AND r.point = ? AND h.name = ? GROUP BY h.high ORDER BY h.high", name);
+    g_autoptr(sqlite3_stmt) rows = counts_query(samples, cell, name);
     PlotHistogram *histogram = g_new0(PlotHistogram, 1);
     histogram->steps = g_array_new(FALSE, FALSE, sizeof(PlotStep));
-    double factor = strcmp(name, "latency") == 0 ? 1e-6 : 1;
-    while (query_next(samples, rows)) {             /* a bin ends before `high`, so its greatest value is high - 1 */
-        PlotStep step = { factor * (sqlite3_column_double(rows, 0) - 1), sqlite3_column_double(rows, 1) };
+    double factor = strcmp(name, "latency") == 0 ? 1e-6 : look_column(name) ? look_column(name)->factor : 1;
+    while (query_next(samples, rows)) {
+        PlotStep step = { factor * sqlite3_column_double(rows, 0), sqlite3_column_double(rows, 1) };
         if (!(step.value >= 0 && isfinite(step.value) && step.count > 0 && isfinite(step.count))) continue;
         g_array_append_val(histogram->steps, step);
         histogram->total += step.count;
@@ -107,7 +125,7 @@ static void add_bins(PlotCurve *curve, const PlotHistogram *histogram, double en
 /* The label of the y axis, such as "nodes reached (%)". */
 static const char *share_words(const PlotAsk *ask)
 {
-    bool of_nodes = strcmp(ask->x, "load") == 0 || strcmp(ask->x, "degree") == 0;
+    bool of_nodes = strcmp(ask->x, "load") == 0 || strcmp(ask->x, "degree") == 0 || look_column(ask->x);
     if (ask->form == PLOT_CCDF) return of_nodes ? "nodes above this value (%)" : "deliveries that took longer (%)";
     if (ask->form == PLOT_HISTOGRAM) return of_nodes ? "nodes (%)" : "deliveries (%)";
     return of_nodes ? "nodes up to this value (%)" : "nodes reached (%)";
@@ -128,9 +146,9 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const GPtrArray *histogra
     }
     bool cut = ask->form != PLOT_CCDF && all.most > 2 * tail && tail > 0 && !ask->x_axis.range_key;
     double last = cut ? tail : all.most;
-    chart->x = axis_of_metric(ask->x, last, &ask->x_axis);
+    chart->x = plot_histogram_axis(ask->x, last, &ask->x_axis);
     double f = chart->x.scale.factor, end = last > 0 ? last * f * 1.05 : 1;
-    bool whole = strcmp(ask->x, "latency") != 0;
+    bool whole = look_column(ask->x) ? look_column(ask->x)->whole : strcmp(ask->x, "latency") != 0;
     bool log = ask->x_axis.scale == AXIS_LOG ||
                (ask->form == PLOT_CDF && !whole && all.least > 0 && last > MUCH * median);
     chart->x.scale.whole = whole;
@@ -177,6 +195,7 @@ PlotSheet *plot_distribution(Samples *samples, const PlotAsk *ask)
         plot_sheet_explain(
             sheet, "Each curve shows which share of the nodes that are up has received the message by a given time.");
     if (strcmp(ask->x, "degree") == 0) explain_degree(sheet, samples);
+    if (look_column(ask->x)) plot_sheet_explain(sheet, "Each node that has a value counts once in each run.");
     if (samples->replications > 1) plot_sheet_explain(sheet, "All %u runs together.", samples->replications);
     set_x(&chart, sheet, histograms);
     double start = chart.x.low / chart.x.scale.factor, end = chart.x.high / chart.x.scale.factor;

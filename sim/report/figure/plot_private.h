@@ -95,6 +95,9 @@ void plot_curves_finish(PlotCurves *chart, PlotSheet *sheet);
 /* Sets the ends of an axis that covers the `times` that have data. */
 void plot_time_ends(const Extent *times, double *first, double *last);
 
+/* True if the results have this metric for sets of nodes. */
+bool plot_has_sets(const Samples *samples, const char *metric);
+
 /* The name of a swept value next to a point or below an axis: "10 s" for "exponential(10 s)". */
 const char *plot_value_name(const SweepKey *key, const SweepValue *value);
 
@@ -111,7 +114,10 @@ typedef struct {
     double expected;            /* number of expected deliveries, including those that did not happen */
 } PlotHistogram;
 
-/* Reads the histogram `name`.  If no run recorded it, the result is empty. */
+/* Makes the axis for the values of a histogram. */
+PlotAxis plot_histogram_axis(const char *name, double most, const AxisWish *wish);
+
+/* Reads the histogram `name`, or a column of node_result.  If no run recorded it, the result is empty. */
 PlotHistogram *plot_histogram_read(Samples *samples, const PlotCell *cell, const char *name);
 void plot_histogram_free(PlotHistogram *histogram);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(PlotHistogram, plot_histogram_free)

@@ -51,7 +51,7 @@ static void set_axis(Rows *rows, const char *name, double most, bool by_x)
     AxisWish wish = *own;
     if (!wish.range_key) wish.range_key = other->range_key, wish.range = other->range;
     if (!wish.scale) wish.scale = other->scale;
-    rows->frame.axis = axis_of_metric(name, most, &wish);
+    rows->frame.axis = (by_x ? plot_histogram_axis : axis_of_metric)(name, most, &wish);
     rows->frame.heading = other->label ? other->label : rows->roles->by;
     rows->frame.where = rows->roles->where;
 }

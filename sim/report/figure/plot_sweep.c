@@ -5,11 +5,56 @@
 
 #include "report/figure/plot_private.h"
 
+static bool asks_for_sets(const PlotAsk *ask) { return g_strcmp0(ask->curves, "sets") == 0; }
+
 static PlotRoles *roles_along(Samples *samples, const PlotAsk *ask, int key)
 {
     RoleRules rules = { .x = { (guint)MAX(key, 0) }, .x_count = key >= 0, .all = true, .most_curves = PLOT_MOST_CURVES,
-                        .most_panels = PLOT_MOST_PANELS, .most_parts = PLOT_MOST_PARTS };
+                        .most_panels = PLOT_MOST_PANELS, .most_parts = PLOT_MOST_PARTS,
+                        .no_curves = asks_for_sets(ask) };
     return plot_roles(samples, ask, &rules);
+}
+
+/* Returns the indices of a metric and of this metric for each set of nodes, in the order of the results. */
+static GArray *metrics_of_sets(const Samples *samples, const char *metric)
+{
+    GArray *found = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_autofree char *start = g_strconcat(metric, "[nodes.", NULL);
+    for (guint m = 0; m < samples->metrics->len; m++) {
+        if (strcmp(samples_metric(samples, m), metric) == 0) g_array_prepend_val(found, m);
+        else if (g_str_has_prefix(samples_metric(samples, m), start)) g_array_append_val(found, m);
+    }
+    return found;
+}
+
+bool plot_has_sets(const Samples *samples, const char *metric)
+{
+    g_autoptr(GArray) found = metrics_of_sets(samples, metric);
+    return found->len > 1;
+}
+
+/* Replaces the only curve of each panel by one for each of the metrics `shown`. */
+static void roles_split(PlotRoles *roles, const Samples *samples, GArray *shown)
+{
+    g_autoptr(GArray) cells = roles->cells;
+    if (shown->len > PLOT_MOST_CURVES) {
+        g_string_append_printf(roles->omitted, "%sOnly %d sets are shown.", roles->omitted->len ? " " : "",
+                               PLOT_MOST_CURVES - 1);
+        g_array_set_size(shown, PLOT_MOST_CURVES);
+    }
+    roles->cells = g_array_new(FALSE, FALSE, sizeof(PlotCell));
+    roles->curves_are_keys = true;
+    g_ptr_array_set_size(roles->names, 0);
+    for (guint curve = 0; curve < shown->len; curve++) {
+        g_autofree char *set = measure_object(samples_metric(samples, g_array_index(shown, guint, curve)));
+        g_ptr_array_add(roles->names, g_strdup(set ? set + strlen("nodes.") : "all nodes"));
+    }
+    for (guint part = 0; part < roles->titles->len * shown->len; part++)
+        for (guint i = 0; i < cells->len; i++) {
+            PlotCell cell = g_array_index(cells, PlotCell, i);
+            cell.curve = part % shown->len;
+            if (cell.panel == part / shown->len) g_array_append_val(roles->cells, cell);
+        }
 }
 
 /* Sets the x axis, with a little room so that the first marks do not touch the numbers of the y axis. */
@@ -31,13 +76,20 @@ PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
     int key = sweep_find(samples, ask->x), metric = plot_metric(samples, ask->y);
     if (metric < 0) return NULL;
     const SweepKey *axis = sweep_key(samples, (guint)key);
+    g_autoptr(GArray) shown = metrics_of_sets(samples, ask->y);
+    if (asks_for_sets(ask) && (shown->len < 2 || plot_key_is_names(axis)))
+        return query_fail(samples, SIM_ERROR_RESULT, "curves = sets needs a metric that exists for sets of nodes, "
+                          "and a swept key with numbers; use other keys for 'y' or 'x'"), NULL;
     if (plot_key_is_names(axis)) return plot_names_of_key(samples, ask, (guint)key);
     g_autoptr(PlotRoles) roles = roles_along(samples, ask, key);
     if (!roles) return NULL;
+    bool by_sets = asks_for_sets(ask) || (!ask->curves && roles->names->len == 1 && shown->len > 1);
+    if (by_sets) roles_split(roles, samples, shown);
     g_autoptr(GPtrArray) curves = plot_curves_new();
     for (guint i = 0; i < roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(roles, i);
-        Estimate mean = samples_mean(samples, cell->variant, cell->point, (guint)metric);
+        guint drawn = by_sets ? g_array_index(shown, guint, cell->curve) : (guint)metric;
+        Estimate mean = samples_mean(samples, cell->variant, cell->point, drawn);
         plot_curve_point(plot_curves_of(curves, cell), sweep_value(samples, cell->point, (guint)key)->at, &mean);
     }
     PlotCurves chart = { .samples = samples, .ask = ask, .roles = roles, .kind = CURVES_SWEEP, .curves = curves };

@@ -5,6 +5,7 @@
 
 #include "registry/plugins.h"
 #include "scenario/effect/effects.h"
+#include "scenario/sets/sets.h"
 
 static Setting setting_in(const Param *params, const void *config, const char *key)
 {
@@ -85,10 +86,8 @@ static char *word_of(Setting setting)
     return g_strndup(choice, strcspn(choice, "("));
 }
 
-/* Applies `test`, such as "= a|b" or "is set", to a key of one section. */
-static bool key_meets(const Subject *subject, const char *key, const char *test)
+static bool setting_meets(const Subject *subject, Setting setting, const char *key, const char *test)
 {
-    Setting setting = subject_setting(subject, key);
     if (strcmp(test, "is set") == 0) return setting.param && is_set(setting);
     if (strcmp(test, "is not set") == 0) return !setting.param || !is_set(setting);
     if (strcmp(test, "is random") == 0) return setting.param && is_random(setting);
@@ -98,10 +97,28 @@ static bool key_meets(const Subject *subject, const char *key, const char *test)
     return equal == (word && g_strv_contains((const char *const *)words, word));
 }
 
+/* Applies `test`, such as "= a|b" or "is set", to a key of one section.  If sets of nodes have their own values of a
+ * key of [network], one value must pass. */
+static bool key_meets(const Subject *subject, const char *key, const char *test)
+{
+    Setting setting = subject_setting(subject, key);
+    if (subject->params != network_params || !setting.param || !key_is(setting.param, KEY_MAY_DIFFER))
+        return setting_meets(subject, setting, key, test);
+    for (guint i = 0; (setting.field = scenario_link_law(subject->scenario, setting.param->offset, i)); i++)
+        if (setting_meets(subject, setting, key, test)) return true;
+    return false;
+}
+
 static bool any_section_meets(const Scenario *scenario, const char *section, const char *key, const char *test)
 {
     Subject subject = { .scenario = scenario };
-    if (subject_unnamed(scenario, section, &subject)) return key_meets(&subject, key, test);
+    if (subject_unnamed(scenario, section, &subject) && subject.part != &scenario->protocol)
+        return key_meets(&subject, key, test);
+    if (subject.part) {
+        for (guint i = 0; (subject.part = scenario_protocol_part(scenario, i)); i++)
+            if (key_meets(&subject, key, test)) return true;
+        return false;
+    }
     const SectionKind *kind = section_kind(section);
     const GPtrArray *parts = kind->model ? scenario->models
                            : strcmp(section, "failure") == 0 ? scenario->failures : scenario->workloads;

@@ -5,6 +5,7 @@
 
 #include "core/condition.h"
 #include "core/warning.h"
+#include "scenario/sets/sets.h"
 
 /* A line of the scenario, or an option --set, that may have no effect. */
 typedef struct {
@@ -78,11 +79,58 @@ static char *after_the_end(const Subject *subject, Setting at)
                            "or a longer duration", end);
 }
 
+#define REPLACED "has no effect, because all %s take this key from a %ssection [nodes]"
+
+/* Says why a key of the protocol has no effect on the nodes that take it from the set `giver` (-1: from [protocol]). */
+static char *protocol_key_doubt(const Scenario *scenario, const Param *param, int giver)
+{
+    Subject subject;
+    char *why = NULL;
+    (void)subject_unnamed(scenario, "protocol", &subject);
+    for (guint i = 0; (subject.part = scenario_protocol_part(scenario, i)); i++) {
+        if (scenario_key_giver(scenario, i, param) != giver) continue;
+        g_free(why);
+        if (!(why = unmet_condition(&subject, param))) return NULL;
+    }
+    return why ? why : g_strdup_printf(REPLACED, giver < 0 ? "nodes" : "nodes of the set", giver < 0 ? "" : "later ");
+}
+
+/* The same for a key of the access link.  `giver` is the section that has it. */
+static char *link_key_doubt(const Scenario *scenario, const Param *param, const NetworkSettings *giver)
+{
+    const void *own = (const char *)giver + param->offset, *law;
+    for (guint i = 0; (law = scenario_link_law(scenario, param->offset, i)); i++)
+        if (law == own) return NULL;
+    bool base = giver == &scenario->network;
+    return g_strdup_printf(REPLACED, base ? "nodes" : "nodes of the set", base ? "" : "later ");
+}
+
+/* Checks a key that sets of nodes can have, in whichever section it stands.  Returns false for other keys. */
+static bool check_key_of_sets(Doubts *doubts, const Subject *subject, const Entry *entry)
+{
+    const Scenario *scenario = subject->scenario;
+    Vocabulary words = section_vocabulary(subject->section);
+    int giver = section_borrows(words.kind) ? node_set_index(scenario->sets, subject->section->name) : -1;
+    const char *key = vocabulary_enter(&words, entry->key);
+    bool of_link = words.kind->params == network_params, of_protocol = words.kind->params == protocol_params;
+    const Param *param = params_find(of_link ? network_params : scenario->protocol.variant->params, key);
+    if (!param || !(of_protocol || (of_link && key_is(param, KEY_MAY_DIFFER)))) return false;
+    const NodeSet *set = giver < 0 ? NULL : &scenario->sets->list[giver];
+    Doubt line = { entry->line, subject->section->title, entry->key, NULL };
+    if (has_effect(doubts, &line)) return true;
+    if (set && !set->size) line.why = g_strdup("has no effect, because the set has no nodes");
+    else if (of_link) line.why = link_key_doubt(scenario, param, set ? &set->network : &scenario->network);
+    else line.why = protocol_key_doubt(scenario, param, giver);
+    record(doubts, line);
+    return true;
+}
+
 static void check_keys(Doubts *doubts, const Subject *subject)
 {
     const Section *section = subject->section;
     for (guint i = 0; i < section->entries->len; i++) {
         const Entry *entry = &g_array_index(section->entries, Entry, i);
+        if (check_key_of_sets(doubts, subject, entry)) continue;
         Setting setting = subject_setting(subject, entry->key);
         bool begins = setting.param && strcmp(section->kind, "failure") == 0 && strcmp(entry->key, "at") == 0;
         Doubt line = { entry->line, section->title, entry->key, NULL };
@@ -99,7 +147,8 @@ static void groups_collect(const GPtrArray *parts, GHashTable *used)
         const Part *part = parts->pdata[i];
         for (const Param *p = part->variant->params; p && p->type; p++) {
             const void *field = (const char *)part->config + p->offset;
-            char *group = p->type == PARAM_NODES ? ((const Nodes *)field)->group
+            char *group = p->type == PARAM_NODES && ((const Nodes *)field)->kind == NODES_MEMBERS
+                        ? ((const Nodes *)field)->group
                         : p->type == PARAM_TEXT && strcmp(p->name, "group") == 0 ? *(char *const *)field : NULL;
             if (group) g_hash_table_add(used, group);
         }

@@ -77,6 +77,16 @@ static void add_keys(GArray *keys, Key key, const Param *params)
     }
 }
 
+/* A set of nodes is varied only in the keys that it has; the others follow [protocol] and [network]. */
+static void add_borrowed_keys(GArray *keys, Key key, const Vocabulary *words)
+{
+    for (guint i = 0; i < key.section->entries->len; i++) {
+        key.name = g_array_index(key.section->entries, Entry, i).key;
+        key.param = vocabulary_find(words, key.name);
+        if (key.param && !key_is(key.param, KEY_NEVER_VARIED)) g_array_append_val(keys, key);
+    }
+}
+
 /* Returns an array of Key: those of all sections of a variant that may be varied. */
 static GArray *keys_of(const Ini *setting, uint32_t variant)
 {
@@ -84,6 +94,10 @@ static GArray *keys_of(const Ini *setting, uint32_t variant)
     for (guint i = 0; i < setting->sections->len; i++) {
         Key key = { .variant = variant, .section = setting->sections->pdata[i] };
         Vocabulary words = section_vocabulary(key.section);
+        if (section_borrows(words.kind)) {
+            add_borrowed_keys(keys, key, &words);
+            continue;
+        }
         add_keys(keys, key, words.kind->params);
         if (words.variant) add_keys(keys, key, words.variant->params);
         if (words.mesh && words.mesh != words.variant) add_keys(keys, key, words.mesh->params);
@@ -202,7 +216,8 @@ static void propose_values(Search *search, Key key)
 {
     const Scenario *scenario = scenario_of(search, key.variant);
     const void *field = field_of(scenario, &key);
-    g_autofree char *from = variation_present(key.section, key.param, field);
+    const Entry *entry = section_entry(key.section, key.name);
+    g_autofree char *from = entry ? g_strdup(entry->value) : variation_present(key.section, key.param, field);
     ParamType type = key.param->type;
     key.filed = filed_of(scenario, &key, field, from);
     if (type == PARAM_NODES) {

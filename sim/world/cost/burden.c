@@ -6,6 +6,7 @@
 
 #include "core/condition.h"
 #include "scenario/effect/effects.h"
+#include "scenario/sets/sets.h"
 
 #define SHORT_NS 1000.0
 
@@ -132,11 +133,22 @@ static Cycle timer_cycle(const Scenario *scenario, const Part *part, double span
 }
 
 /* If idle() says that nothing is sent while nothing is published, the timers end, like the rounds of push gossip. */
-static Cycle protocol_cycle(const Scenario *scenario, const RunSize *run)
+static Cycle protocol_cycle(const Scenario *scenario, guint profile, const RunSize *run, const char **set)
 {
     const Protocol *protocol = scenario_protocol(scenario);
-    if (protocol->idle && !(protocol->idle(scenario->protocol.config, run) > 0)) return (Cycle){ 0 };
-    return timer_cycle(scenario, &scenario->protocol, run->nodes * run->seconds * SIM_S);
+    Scenario alike = *scenario;
+    alike.protocol = *scenario_protocol_part(scenario, profile);
+    *set = NULL;
+    if (protocol->idle && !(protocol->idle(alike.protocol.config, run) > 0)) return (Cycle){ 0 };
+    double nodes = run->nodes * scenario_protocol_share(scenario, profile);
+    Cycle cycle = timer_cycle(&alike, &alike.protocol, nodes * run->seconds * SIM_S);
+    const Param *key = cycle.key ? params_find(alike.protocol.variant->params, cycle.key) : NULL;
+    int giver = key ? scenario_key_giver(scenario, profile, key) : -1;
+    if (giver < 0) return cycle;
+    g_autofree char *written = g_strconcat("protocol.", cycle.key, NULL);
+    cycle.key = g_intern_string(written);
+    *set = scenario->sets->list[giver].name;
+    return cycle;
 }
 
 static Cycle detector_cycle(const Scenario *scenario, const RunSize *run)
@@ -166,7 +178,10 @@ static double cycles(const Scenario *scenario, const RunSize *run, Burden *short
         sum += cycle.events; \
         if (cycle.period < SHORT_NS) burden_keep(shortest, (Burden){ cycle.events, section, name, cycle.key, NULL }); \
     } while (0)
-    ADD("protocol", NULL, protocol_cycle(scenario, run));
+    for (guint i = 0; scenario_protocol_part(scenario, i); i++) {
+        const char *set;
+        ADD(set ? "nodes" : "protocol", set, protocol_cycle(scenario, i, run, &set));
+    }
     ADD("overlay", NULL, detector_cycle(scenario, run));
     if (scenario_overlay(scenario)->live)
         ADD("overlay", NULL, timer_cycle(scenario, &scenario->overlay, run->nodes * run->seconds * SIM_S));

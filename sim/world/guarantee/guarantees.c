@@ -7,10 +7,10 @@
 #include "protocol/fail.h"
 #include "protocol/repeat.h"
 #include "world/guarantee/history.h"
-#include "world/measure/parts.h"
 #include "world/measure/rows.h"
 #include "world/modules.h"
 #include "world/protocol_metrics.h"
+#include "world/sets/sets.h"
 
 typedef struct Guarantees {
     NodeLog *logs;

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "world/guarantee/history.h"
-#include "world/measure/parts.h"
+#include "world/sets/sets.h"
 
 /* Up to 64 publications: the bits of one word of a set of ranks. */
 typedef struct { uint64_t bits; uint32_t word; } Piece;

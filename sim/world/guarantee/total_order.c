@@ -5,7 +5,7 @@
  * Source: R. Tarjan, SIAM Journal on Computing 1972 (strongly connected components). */
 #include "core/memory.h"
 #include "world/guarantee/history.h"
-#include "world/measure/parts.h"
+#include "world/sets/sets.h"
 
 enum { NONE = UINT32_MAX, STEPS_TOLD = 4 };
 

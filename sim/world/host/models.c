@@ -2,6 +2,7 @@
 /* Builds the objects of the communication models, and defines functions of model/model.h that these models call. */
 #include "world/host/models.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "core/hash.h"
@@ -177,14 +178,21 @@ void models_control(World *world, const Change *change)
     if (world->ipc) ipc_settle(world->ipc);
 }
 
-static void sum_add(World *world, const char *name, double numerator, double denominator)
+/* Returns the total of a metric; a new one has the value `first`. */
+static Sum *sum_of(World *world, const char *name, double first)
 {
     GArray *sums = world->models->sums;
     guint i = 0;
     while (i < sums->len && strcmp(g_array_index(sums, Sum, i).name, name) != 0) i++;
-    if (i == sums->len) g_array_append_vals(sums, &(Sum){ .name = result_text(world->result, name) }, 1);
-    g_array_index(sums, Sum, i).numerator += numerator;
-    g_array_index(sums, Sum, i).denominator += denominator;
+    if (i == sums->len) g_array_append_vals(sums, &(Sum){ result_text(world->result, name), first, 0 }, 1);
+    return &g_array_index(sums, Sum, i);
+}
+
+static void sum_add(World *world, const char *name, double numerator, double denominator)
+{
+    Sum *sum = sum_of(world, name, 0);
+    sum->numerator += numerator;
+    sum->denominator += denominator;
 }
 
 /* Adds a metric of one object, with a name such as rpc_calls[client]. */
@@ -203,6 +211,14 @@ void model_value(ModelScope *scope, const char *metric, double value)
 {
     model_own(scope, metric, value);
     sum_add(scope->world, metric, value, 0);
+}
+
+void model_extreme(ModelScope *scope, const char *metric, double value, double (*pick)(double, double))
+{
+    if (isnan(value)) return;
+    model_own(scope, metric, value);
+    Sum *total = sum_of(scope->world, metric, value);
+    total->numerator = pick(total->numerator, value);
 }
 
 void model_ratio(ModelScope *scope, const char *metric, double numerator, double denominator)

@@ -18,6 +18,8 @@ typedef struct Detection {
     SimTime *first;             /* for each outage: time from the crash to its first detection; SIM_NEVER: not detected
                                  * yet.  The array is NULL if detections are not measured. */
     GArray *found;              /* array of Found: new detections of this thread; NULL in the World of the whole run */
+    GArray *verdicts;           /* array of VerdictRow: new verdicts of this thread that are wrong or are recorded */
+    uint64_t *wronged;          /* one bit per node: set if it was declared failed while it was up; may be NULL */
 } Detection;
 
 /* One detection of a crash.  `outage` is an index in Availability.outages.  `took` is the time since the crash, ns. */
@@ -49,15 +51,18 @@ static void detection_divide(World *whole, World *shard)
     if (shard->detector) node_streams_reserve(shard, &shard->detection->randoms);
     shard->detection = g_memdup2(shard->detection, sizeof *shard->detection);
     shard->detection->found = g_array_new(FALSE, FALSE, sizeof(Found));
+    shard->detection->verdicts = g_array_new(FALSE, FALSE, sizeof(VerdictRow));
 }
 
 static void detection_free(World *world)
 {
     Detection *detection = world->detection;
     if (!detection) return;
-    if (detection->found) {             /* a thread owns only its array of new detections */
+    if (detection->found) {             /* a thread owns only its arrays of new detections and verdicts */
         g_array_unref(detection->found);
+        g_array_unref(detection->verdicts);
     } else {
+        g_free(detection->wronged);
         g_free(detection->first);
         big_free(detection->states, world->nodes, detection->state_size);
         node_streams_free(world, &detection->randoms);
@@ -99,11 +104,32 @@ static void count(World *world, Found found)
     *first = found.took;
 }
 
-void detection_count(World *world, NodeId other)
+bool detection_has_wronged(const World *world, NodeId node)
+{
+    return world->detection->wronged && bit_get(world->detection->wronged, node);
+}
+
+static void verdict_add(World *world, VerdictRow verdict)
+{
+    Detection *detection = world->detection;
+    bool recorded = world->scenario->record.nodes;
+    if (detection->verdicts) {
+        if (recorded || !verdict.was_down) g_array_append_val(detection->verdicts, verdict);
+        return;
+    }
+    if (recorded) g_array_append_val(world->result->verdicts, verdict);
+    if (verdict.was_down || detection_has_wronged(world, verdict.node)) return;
+    if (!detection->wronged) detection->wronged = g_new0(uint64_t, world->words);
+    bit_set(detection->wronged, verdict.node);
+    world->seen.false_victims++;
+}
+
+void detection_count(World *world, NodeId observer, NodeId other)
 {
     if (world->real) real_detected(world, other);
     if (world->now < world->warmup || !world->detection->first) return;
     const Outage *outage = outage_at(world, other, world->now);
+    verdict_add(world, (VerdictRow){ world->now, observer, other, outage != NULL });
     if (!outage) {
         world->seen.detections.wrong++;
         return;
@@ -129,6 +155,9 @@ static void detection_add(World *whole, World *shard)
     GArray *found = shard->detection->found;
     for (guint i = 0; i < found->len; i++) count(whole, g_array_index(found, Found, i));
     g_array_set_size(found, 0);
+    GArray *verdicts = shard->detection->verdicts;
+    for (guint i = 0; i < verdicts->len; i++) verdict_add(whole, g_array_index(verdicts, VerdictRow, i));
+    g_array_set_size(verdicts, 0);
     to->crashes += from->crashes;
     to->wrong += from->wrong;
     detections_add(to, from);
@@ -138,7 +167,7 @@ static void detection_add(World *whole, World *shard)
 void node_found_down(Node *self, NodeId other)
 {
     World *world = self->world;
-    if (world->seen.detections.by == DETECTED_BY_PROTOCOL) detection_count(world, other);
+    if (world->seen.detections.by == DETECTED_BY_PROTOCOL) detection_count(world, self->id, other);
 }
 
 void node_replaced(Node *self, NodeId other)
@@ -207,7 +236,7 @@ void detector_down(Node *self, NodeId other)
 {
     World *world = self->world;
     Message nothing = { .publication = PUBLICATION_NONE, .kind = OVERLAY_SUSPECTED, .flags = MESSAGE_OVERLAY };
-    detection_count(world, other);
+    detection_count(world, self->id, other);
     if (world->live && world->live->unreachable) world->live->unreachable(self, other, &nothing);
 }
 

@@ -10,13 +10,13 @@
 #include "registry/plugins.h"
 #include "scenario/own/own.h"
 #include "world/halt.h"
-#include "world/measure/parts.h"
 #include "world/measure/percentiles.h"
 #include "world/measure/rows.h"
 #include "world/measure/sum.h"
 #include "world/modules.h"
 #include "world/protocol_metrics.h"
 #include "world/recorder.h"
+#include "world/sets/sets.h"
 #include "world/shard.h"
 
 /* The values of a measure in some time.  A counter uses only `count`. */

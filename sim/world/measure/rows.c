@@ -5,7 +5,7 @@
 
 #include "world/guarantee/guarantees.h"
 #include "world/measure/measures.h"
-#include "world/measure/parts.h"
+#include "world/sets/sets.h"
 
 const char *metric_in_part(const World *world, const char *name, uint32_t part)
 {

@@ -265,7 +265,7 @@ static void replay(World *world, GArray *notes)
         world->now = MIN(row->time, world->end);
         world->sender = row->sender;
         if (row->publication == PUBLICATION_NONE) {
-            detection_count(world, row->node);
+            detection_count(world, NODE_NONE, row->node);
             continue;
         }
         Message message = { .publication = row->publication, .hops = (uint16_t)row->hops, .flags = MESSAGE_PAYLOAD };

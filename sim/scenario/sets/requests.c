@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Checks that the runs will have the sets and the results per node that answers, expectations and figures name. */
+#include <string.h>
+
+#include "scenario/look.h"
+#include "scenario/sets/sets_private.h"
+
+#define SUFFIX "[nodes."
+
+static bool any_has_set(const Plan *plan, const char *name)
+{
+    for (uint32_t i = 0; plan->scenarios[i]; i++)
+        if (node_set_index(plan->scenarios[i]->sets, name) >= 0) return true;
+    return false;
+}
+
+static void check_metrics(const Plan *plan, const Section *section, const Entry *entry, Faults *faults)
+{
+    for (const char *at = entry->value; (at = strstr(at, SUFFIX));) {
+        at += strlen(SUFFIX);
+        g_autofree char *name = g_strndup(at, strcspn(at, "]"));
+        if (any_has_set(plan, name)) continue;
+        g_autofree char *hint = node_set_hint(plan->scenarios[0]->sets, name);
+        faults_add(faults, entry->line, section->title, entry->key, "unknown set of nodes '%s'%s", name, hint);
+    }
+}
+
+static void check_distribution(const Plan *plan, const Section *section, const Entry *entry, Faults *faults)
+{
+    g_autofree char *inner = NULL, *function = parse_call(entry->value, &inner);
+    if (!function || !look_column(inner)) return;
+    for (uint32_t i = 0; plan->scenarios[i]; i++)
+        if (plan->scenarios[i]->record.nodes) return;
+    faults_add(faults, entry->line, section->title, entry->key,
+               "'%s' is a result per node; add nodes = yes to [record]", inner);
+}
+
+void sets_check_requests(const Plan *plan, Faults *faults)
+{
+    static const char *const keys[] = { "answer", "precision-metric", "metric", "x", "y", "of", "per", NULL };
+    const GPtrArray *sections = plan->layers->file->sections;
+    for (guint s = 0; s < sections->len; s++) {
+        const Section *section = sections->pdata[s];
+        for (guint i = 0; !section->type->kind && i < section->entries->len; i++) {
+            const Entry *entry = &g_array_index(section->entries, Entry, i);
+            if (g_strv_contains(keys, entry->key)) check_metrics(plan, section, entry, faults);
+            if (section->type->params == plot_params && strcmp(entry->key, "x") == 0)
+                check_distribution(plan, section, entry, faults);
+        }
+    }
+}

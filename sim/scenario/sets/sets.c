@@ -1,0 +1,217 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Reads and checks the members of the sections [nodes NAME], and the keys that name such a set. */
+#include <math.h>
+#include <string.h>
+
+#include "core/name_list.h"
+#include "core/spelling.h"
+#include "core/suggest.h"
+#include "scenario/sets/sets_private.h"
+
+#define FORMS "use a share, a number, a range, all, heaviest(10 %%) or place(NAME)"
+
+const Param nodes_params[] = {
+    { "members", PARAM_MEMBERS, offsetof(NodeSet, members), NULL, 0, 0,
+      "nodes of the set; a larger share has the same nodes and some more; heaviest(10 %) or heaviest(5): the nodes "
+      "with the largest weights; place(NAME, …): the nodes at these places, where `*` at the end matches any text",
+      NULL },
+    PARAM_END
+};
+
+const char *key_of_section(const char *key, const char *section)
+{
+    return g_str_has_prefix(key, section) && key[strlen(section)] == '.' ? key + strlen(section) + 1 : NULL;
+}
+
+void node_sets_free(NodeSets *sets)
+{
+    if (!sets) return;
+    for (NodeSet *set = sets->list; set < sets->list + sets->count; set++) {
+        nodes_clear(&set->members);
+        g_strfreev(set->places);
+        params_clear((const Param *)(void *)set->network_keys->data, &set->network);
+        g_array_unref(set->network_keys);
+    }
+    g_array_unref(sets->givers);
+    g_free(sets->profiles);
+    g_free(sets);
+}
+
+int node_set_index(const NodeSets *sets, const char *name)
+{
+    for (uint32_t s = 0; sets && s < sets->count; s++)
+        if (strcmp(sets->list[s].name, name) == 0) return (int)s;
+    return sets && strcmp(name, SET_OTHERS) == 0 ? (int)sets->count : -1;
+}
+
+char *node_set_hint(const NodeSets *sets, const char *name)
+{
+    if (!sets) return g_strdup("; add a section [nodes NAME]");
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    for (uint32_t s = 0; s < sets->count; s++) g_ptr_array_add(names, (gpointer)sets->list[s].name);
+    g_ptr_array_add(names, SET_OTHERS);
+    return suggest_from(name, names);
+}
+
+uint32_t node_set_size(const NodeSet *set, uint32_t nodes)
+{
+    uint32_t count = set->members.count;
+    switch (set->members.kind) {
+    case NODES_ALL: return nodes;
+    case NODES_COUNT: case NODES_RANDOM: return MIN(count, nodes);
+    case NODES_SHARE: return (uint32_t)floor(set->members.share * nodes + 0.5);
+    case NODES_LISTED: g_free(nodes_resolve(&set->members, nodes, NULL, 0, NULL, &count)); return count;
+    default: return SET_SIZE_UNKNOWN;
+    }
+}
+
+static bool place_matches(const char *pattern, const char *place)
+{
+    if (!g_str_has_suffix(pattern, "*")) return strcmp(pattern, place) == 0;
+    return strncmp(pattern, place, strlen(pattern) - 1) == 0;
+}
+
+bool node_set_has_place(const NodeSet *set, const char *place)
+{
+    for (char **pattern = set->places; place && *pattern; pattern++)
+        if (place_matches(*pattern, place)) return true;
+    return false;
+}
+
+char *const *scenario_node_names(const Scenario *scenario, uint32_t *count)
+{
+    const Part *graph = scenario->mesh.variant ? &scenario->mesh : &scenario->overlay;
+    const Overlay *overlay = (const Overlay *)graph->variant;
+    const Names *names = graph->config && overlay->names ? overlay->names(graph->config) : NULL;
+    *count = 0;
+    return names ? names_list(names, count) : NULL;
+}
+
+/* Returns the names of the places: those in the overlay's file, or else those of the network.  Free the array. */
+static GPtrArray *places_known(const Making *making)
+{
+    const Scenario *scenario = making->scenario;
+    const Network *network = scenario_network(scenario);
+    uint32_t named;
+    char *const *names = scenario_node_names(scenario, &named);
+    GPtrArray *known = g_ptr_array_new();
+    for (uint32_t v = 0; v < named; v++) g_ptr_array_add(known, names[v]);
+    if (names || !scenario->latency.config || !network->places || !network->place_name) return known;
+    for (uint32_t p = 0, count = network->places(scenario->latency.config); p < count; p++) {
+        const char *name = network->place_name(scenario->latency.config, p);
+        if (name) g_ptr_array_add(known, (gpointer)name);
+    }
+    return known;
+}
+
+static void places_read(NodeSet *set, const Keys *keys, const char *text, const GPtrArray *known)
+{
+    /* The name of a place can contain a comma. */
+    bool whole = g_ptr_array_find_with_equal_func((GPtrArray *)known, text, g_str_equal, NULL);
+    set->places = whole ? g_strdupv((char *[]){ (char *)text, NULL }) : parse_list(text);
+    if (!*set->places) keys_fault(keys, "members", "place missing; write place(NAME)");
+    for (char **place = set->places; *place; place++) {
+        g_autofree char *quoted = *place;
+        *place = quotes_removed(quoted);
+        guint i = 0;
+        while (i < known->len && !place_matches(*place, known->pdata[i])) i++;
+        if (i < known->len) continue;
+        g_autofree char *hint = known->len ? suggest_from(*place, known) : NULL;
+        keys_fault(keys, "members", "unknown place '%s'%s", *place, hint ? hint : ", because no place has a name; use "
+                   "latency = cities(FILE), a matrix with names, or an overlay file with names");
+    }
+}
+
+static void heaviest_read(const Making *making, NodeSet *set, const Keys *keys, const char *text)
+{
+    set->heaviest = true;
+    bool read = nodes_parse_members(text, &set->members, NULL);
+    if (!read || (set->members.kind != NODES_SHARE && set->members.kind != NODES_COUNT))
+        keys_fault(keys, "members", "'%s' is neither a share nor a number; write heaviest(10 %%) or heaviest(5)", text);
+    else if (!making->scenario->overlay_settings.weights)
+        keys_fault(keys, "members", "the nodes have no weights; add 'weights' to [overlay]");
+}
+
+static void members_read(const Making *making, NodeSet *set, const Keys *keys)
+{
+    const char *text = keys_value(keys, "members");
+    g_autofree char *inner = NULL, *call = text ? parse_call(text, &inner) : NULL;
+    bool word = text && !call && g_unichar_isalpha(g_utf8_get_char(text)) && g_ascii_strcasecmp(text, "all") != 0;
+    bool place = g_strcmp0(call, "place") == 0;
+    if ((word || place) && !making->scenario->latency.config) return;      /* the error in [network] is reported */
+    g_autoptr(GPtrArray) known = word || place ? places_known(making) : NULL;
+    if (place || (word && known->len)) places_read(set, keys, place ? inner : text, known);
+    else if (g_strcmp0(call, "heaviest") == 0) heaviest_read(making, set, keys, inner);
+    else if (word || (call && strcmp(call, "random") != 0))
+        keys_fault(keys, "members", "'%s' is not supported here; " FORMS, text);
+    else params_fill(nodes_params, keys, set);
+}
+
+void making_set(Making *making, const Section *section)
+{
+    NodeSets *sets = making->scenario->sets;
+    if (!sets) {
+        sets = making->scenario->sets = g_new0(NodeSets, 1);
+        sets->givers = g_array_new(FALSE, TRUE, sizeof(uint64_t));
+    }
+    if (sets->count == SETS_MOST) {
+        keys_fault(section->keys, NULL, "more than %d sets of nodes; use fewer", SETS_MOST);
+        return;
+    }
+    if (strcmp(section->name, SET_OTHERS) == 0)
+        keys_fault(section->keys, NULL, "'" SET_OTHERS "' is reserved for the nodes in no set; use another name, or "
+                   "write the keys of these nodes in [protocol] and [network]");
+    if (strchr(section->name, '.'))
+        keys_fault(section->keys, NULL, "the name has a dot, which separates the parts of keys; use a hyphen");
+    NodeSet *set = &sets->list[sets->count++];
+    set->name = section->name;
+    members_read(making, set, section->keys);
+    set_link_fill(set, section->keys);
+}
+
+static void members_check(const NodeSet *set, const Keys *keys, uint32_t total)
+{
+    const Nodes *members = &set->members;
+    NodeId largest = nodes_largest(members);
+    if (largest != NODE_NONE && largest >= total)
+        keys_fault(keys, "members", "unknown node %u; use 0 to %u", largest, total - 1);
+    if ((members->kind == NODES_RANDOM || members->kind == NODES_COUNT) && members->count > total)
+        keys_fault(keys, "members", "%u nodes selected, but there are only %u; use fewer", members->count, total);
+    if (members->kind == NODES_SHARE && members->share > 0 && !node_set_size(set, total))
+        keys_fault(keys, "members", "%s of %u nodes selects no node; use 0 %%, or %g %% or more",
+                   keys_value(keys, "members"), total, ceil(1e4 / total) / 100);
+}
+
+void fits_sets(Making *making)
+{
+    NodeSets *sets = making->scenario->sets;
+    uint32_t nodes = making->scenario->nodes;
+    if (!sets) return;
+    for (NodeSet *set = sets->list; nodes && set < sets->list + sets->count; set++) {
+        members_check(set, making_keys(making, "nodes", set->name), nodes);
+        set->size = node_set_size(set, nodes);
+    }
+    profiles_make(making);
+}
+
+uint32_t making_set_size(const Making *making, const char *name)
+{
+    const NodeSets *sets = making->scenario->sets;
+    int index = node_set_index(sets, name);
+    uint32_t total = making->scenario->nodes;
+    if (index < 0 || !total) return SET_SIZE_UNKNOWN;
+    if ((uint32_t)index < sets->count) return node_set_size(&sets->list[index], total);
+    uint32_t first = node_set_size(sets->list, total);
+    return sets->count == 1 && first != SET_SIZE_UNKNOWN ? total - first : SET_SIZE_UNKNOWN;
+}
+
+void fits_set_named(const Making *making, const Keys *keys, const char *key, const Nodes *nodes, bool needs_nodes)
+{
+    const NodeSets *sets = making->scenario->sets;
+    if (nodes->kind != NODES_SET) return;
+    if (needs_nodes && !making_set_size(making, nodes->group))
+        keys_fault(keys, key, "the set '%s' has no nodes; give it at least one member", nodes->group);
+    if (node_set_index(sets, nodes->group) >= 0) return;
+    g_autofree char *hint = node_set_hint(sets, nodes->group);
+    keys_fault(keys, key, "unknown set of nodes '%s'%s", nodes->group, hint);
+}

@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The sections [nodes NAME]: sets of nodes with their own keys of the protocol and of the access link.
+ *
+ * A combination of sets is a mask with one bit per section, in the order of the file.  If a node is in several sets,
+ * the key of the later section wins. */
+#pragma once
+#include "scenario/scenario.h"
+
+enum { SETS_MOST = 63 };                /* a run needs one more bit, for the nodes in no set */
+#define SET_OTHERS "others"             /* the name of the nodes in no set */
+#define SET_SIZE_UNKNOWN UINT32_MAX
+
+typedef struct {
+    const char *name;
+    Nodes members;
+    uint32_t size;              /* the result of node_set_size() for all nodes of the scenario */
+    bool heaviest;              /* true if the share or count in `members` takes the nodes with the largest weights */
+    char **places;              /* the members are the nodes at these places; NULL: `members` selects them */
+    NetworkSettings network;    /* only the keys in `network_keys` are filled */
+    GArray *network_keys;       /* array of Param, with PARAM_END after the last */
+} NodeSet;
+
+/* The configuration of the protocol for some of the nodes. */
+typedef struct {
+    uint64_t sets;              /* the sets from which it has a key */
+    Part part;
+    double share;               /* of all nodes; an estimate */
+} ProtocolProfile;
+
+typedef struct NodeSets {
+    NodeSet list[SETS_MOST];
+    uint32_t count;
+    GArray *givers;             /* array of uint64_t: for each key of the protocol, the sets that have it */
+    ProtocolProfile *profiles;  /* all that a node can have, sorted by `sets` */
+    guint profile_count;
+} NodeSets;
+
+void node_sets_free(NodeSets *sets);
+
+/* Returns the index of the set with this name; sets->count for SET_OTHERS, and -1 if there is none. */
+int node_set_index(const NodeSets *sets, const char *name);
+
+/* Returns the number of members among `nodes` nodes; SET_SIZE_UNKNOWN if only a run can tell. */
+uint32_t node_set_size(const NodeSet *set, uint32_t nodes);
+
+/* True if `place` is one of the places of the set.  A `*` at the end of one of them matches any text. */
+bool node_set_has_place(const NodeSet *set, const char *place);
+
+/* Returns the names of the nodes in the overlay's file, and sets *count to their number; NULL if there are none. */
+char *const *scenario_node_names(const Scenario *scenario, uint32_t *count);
+
+/* ---- the protocol (profiles.c) ---- */
+
+/* Returns the index of the profile of a node that is in these sets. */
+guint profile_index(const NodeSets *sets, uint64_t in);
+
+/* Returns configuration number i of those that the nodes of a scenario can have, also without sets; NULL after the
+ * last.  Number 0 is Scenario.protocol. */
+const Part *scenario_protocol_part(const Scenario *scenario, guint i);
+
+/* Returns the index of the set from which configuration number i has a key of the protocol; -1: from no set. */
+int scenario_key_giver(const Scenario *scenario, guint i, const Param *param);
+
+/* Estimates the share of the nodes that have configuration number i. */
+double scenario_protocol_share(const Scenario *scenario, guint i);
+
+/* ---- the access link (links.c); `field` is an offset in NetworkSettings ---- */
+
+#define LINK_FIELD(name) offsetof(NetworkSettings, name)
+
+/* Returns the value that the last of these sets with this key gives; NULL if none has the key. */
+const Distribution *sets_link_law(const NodeSets *sets, uint64_t in, size_t field);
+
+/* Returns number i of the values that the nodes of a scenario can have, also without sets; NULL after the last. */
+const Distribution *scenario_link_law(const Scenario *scenario, size_t field, guint i);
+
+/* True if some node can have a value other than 0 or unlimited. */
+bool scenario_link_is_set(const Scenario *scenario, size_t field);

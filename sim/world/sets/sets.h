@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The sets of nodes of one run ([nodes NAME]): their members, and what each node gets from its sets.
+ *
+ * The sets are numbered in the order of the file.  The last one is `others`, with the nodes that are in no section. */
+#pragma once
+#include "scenario/sets/sets.h"
+#include "world/world_private.h"
+
+/* The nodes that are in the same sets. */
+typedef struct {
+    uint64_t sets;              /* one bit per set */
+    const void *config;         /* configuration of the protocol */
+    const Distribution *processing;
+} Cohort;
+
+typedef struct Sets {
+    uint32_t count;
+    uint32_t nodes;             /* number of nodes among which the members were drawn */
+    uint32_t *cohort_of;        /* for each node: an index in `cohorts` */
+    Cohort *cohorts;
+    uint32_t counters;          /* number of counters that the protocol has */
+    struct { char *part; uint32_t size; uint64_t *is_member; } list[SETS_MOST + 1];
+    const Scenario *written;    /* World.scenario is a copy of this one in which nodes(NAME) is a list of nodes */
+    GPtrArray *copies[2];       /* own what that copy needs: [0] blocks of memory, [1] arrays */
+} Sets;
+
+/* Returns 0 if the scenario has no section [nodes]. */
+static inline uint32_t sets_count(const World *world) { return world->sets ? world->sets->count : 0; }
+
+/* The next three functions need sets_count() > 0. */
+static inline const Cohort *cohort_of(const World *world, NodeId node)
+{
+    return &world->sets->cohorts[world->sets->cohort_of[node]];
+}
+
+/* Returns one bit for each set that has the node; never 0. */
+static inline uint64_t sets_of(const World *world, NodeId node) { return cohort_of(world, node)->sets; }
+
+/* Returns the suffix of the metrics of a set, such as "nodes.upgraded". */
+static inline const char *sets_part(const World *world, uint32_t set) { return world->sets->list[set].part; }
+
+/* Returns the value that a set gives to a key of the node's access link; NULL if [network] decides. */
+static inline const Distribution *node_own_law(const World *world, NodeId node, size_t field)
+{
+    return world->sets ? sets_link_law(world->scenario->sets, sets_of(world, node), field) : NULL;
+}
+
+/* Draws the members, unless this is done for the present number of nodes.  The nodes must have their places.  Fails if
+ * a key needs nodes of a set that has none. */
+bool sets_draw(World *world, GError **error);
+
+/* named.c: replaces World.scenario by a copy in which each nodes(NAME) is the list of these nodes. */
+bool sets_substitute(World *world, GError **error);

@@ -1,0 +1,227 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/sets/tallies.h"
+
+#include <stdlib.h>
+
+#include "core/memory.h"
+#include "world/availability.h"
+#include "world/deliveries.h"
+#include "world/modules.h"
+#include "world/sets/sets.h"
+#include "world/shard.h"
+
+/* The deliveries of one publication in one set; the members mean the same as in PublicationState. */
+typedef struct { Histogram latency[2]; uint64_t late_stayed; } SetArrivals;
+
+/* The members of one set for one publication. */
+typedef struct { uint64_t all, expected, stayed, reached; } SetMembers;
+
+static uint32_t part_count(const World *world) { return sets_count(world) + world->scenario->network.class_count; }
+static uint64_t sets_if_any(const World *world, NodeId node) { return world->sets ? sets_of(world, node) : 0; }
+
+static Deliveries *class_part(const World *world, NodeId node)
+{
+    return &world->tallies->parts[sets_count(world) + world->class_of[node]];
+}
+
+static void own_new(World *world, const Tallies *shared)
+{
+    Tallies *tallies = world->tallies = own_lines_new(sizeof *tallies);
+    *tallies = *shared;
+    tallies->parts = own_lines_new((part_count(world) + 1) * sizeof(Deliveries));
+    tallies->completion = g_new0(Histogram, sets_count(world));
+    tallies->arrivals = g_ptr_array_new();
+    if (world->sets) g_ptr_array_set_size(tallies->arrivals, (gint)world->publication_count);
+}
+
+static void tallies_prepare(World *world)
+{
+    bool nodes = world->scenario->record.nodes;
+    if (!part_count(world) && !nodes) return;
+    own_new(world, &(Tallies){ .firsts = big_new(world->nodes, sizeof(uint32_t)),
+                               .duplicates = big_new(world->nodes, sizeof(uint32_t)),
+                               .nodes = nodes ? big_new(world->nodes, sizeof(NodeTally)) : NULL });
+}
+
+static void arrivals_free(const World *world, SetArrivals *arrivals)
+{
+    for (uint32_t s = 0; arrivals && s < sets_count(world); s++)
+        for (int i = 0; i < 2; i++) histogram_clear(&arrivals[s].latency[i]);
+    g_free(arrivals);
+}
+
+static void own_free(World *world)
+{
+    Tallies *tallies = world->tallies;
+    if (!tallies) return;
+    for (uint32_t p = 0; p < part_count(world); p++) deliveries_clear(&tallies->parts[p]);
+    for (uint32_t s = 0; s < sets_count(world); s++) histogram_clear(&tallies->completion[s]);
+    for (guint i = 0; i < tallies->arrivals->len; i++) arrivals_free(world, tallies->arrivals->pdata[i]);
+    g_ptr_array_unref(tallies->arrivals);
+    g_free(tallies->completion);
+    free(tallies->parts);
+    free(tallies);
+}
+
+static void tallies_free(World *world)
+{
+    if (!world->tallies) return;
+    big_free(world->tallies->firsts, world->nodes, sizeof(uint32_t));
+    big_free(world->tallies->duplicates, world->nodes, sizeof(uint32_t));
+    big_free(world->tallies->nodes, world->nodes, sizeof(NodeTally));
+    own_free(world);
+}
+
+static inline void sent_add(Deliveries *part, uint32_t payload, int64_t sent, uint64_t bytes, int64_t counted)
+{
+    part->sent[payload] += (uint64_t)sent;
+    part->bytes[payload] += bytes;
+    part->payload += (uint64_t)counted;
+}
+
+static inline void sent_count(World *world, NodeId from, uint32_t payload, int sent, uint64_t bytes, int counted)
+{
+    for (uint64_t in = sets_if_any(world, from); in; in &= in - 1)
+        sent_add(&world->tallies->parts[__builtin_ctzll(in)], payload, sent, bytes, counted);
+    if (world->class_of) sent_add(class_part(world, from), payload, sent, bytes, counted);
+}
+
+void tally_sent(World *world, NodeId from, const Message *message, int copies, uint64_t bytes)
+{
+    uint32_t payload = message->flags & MESSAGE_PAYLOAD;
+    bool measured = world->now >= world->warmup;
+    bool counted = payload && message->publication != PUBLICATION_NONE &&
+                   world->publications[message->publication].counted;
+    sent_count(world, from, payload, measured ? copies : 0, measured ? bytes : 0, counted ? copies : 0);
+}
+
+void tally_batch_sent(World *world, NodeId from, int copies) { sent_count(world, from, MESSAGE_PAYLOAD, 0, 0, copies); }
+
+static inline SetArrivals *arrivals_of(const World *world, const PublicationState *publication)
+{
+    GPtrArray *all = world->tallies->arrivals;
+    guint index = (guint)(publication - world->publications);
+    if (G_UNLIKELY(index >= all->len)) g_ptr_array_set_size(all, (gint)index + 1);
+    if (G_UNLIKELY(!all->pdata[index])) all->pdata[index] = g_new0(SetArrivals, sets_count(world));
+    return all->pdata[index];
+}
+
+void tally_delivered(World *world, const PublicationState *publication, Delivery delivery)
+{
+    const Tallies *tallies = world->tallies;
+    uint64_t latency = (uint64_t)delivery.latency;
+    SetArrivals *arrivals = world->sets ? arrivals_of(world, publication) : NULL;
+    for (uint64_t in = arrivals ? sets_of(world, delivery.node) : 0; in; in &= in - 1) {
+        int set = __builtin_ctzll(in);
+        delivery_add(world, &tallies->parts[set], &publication->public, &delivery);
+        if (delivery.expected) histogram_add(&arrivals[set].latency[!delivery.stayed], latency);
+    }
+    if (world->class_of) {
+        Deliveries *class = class_part(world, delivery.node);
+        delivery_add(world, class, &publication->public, &delivery);
+        if (delivery.stayed) histogram_add(&class->latency, latency);
+    }
+    if (!tallies->nodes) return;
+    NodeTally *node = &tallies->nodes[delivery.node];
+    node->delivered += delivery.expected;
+    node->timed += delivery.stayed;
+    node->latency += delivery.stayed ? latency : 0;
+}
+
+void tally_late(World *world, const PublicationState *publication, NodeId node)
+{
+    for (uint64_t in = sets_if_any(world, node); in; in &= in - 1)
+        arrivals_of(world, publication)[__builtin_ctzll(in)].late_stayed++;
+    if (world->class_of) class_part(world, node)->delivered_stayed--;
+}
+
+/* Moves the deliveries of a publication from the threads to the World of the whole run. */
+static void arrivals_collect(World *world, const PublicationState *publication)
+{
+    SetArrivals *sum = arrivals_of(world, publication);
+    for (uint32_t t = 0; world->division && t < shard_count(world); t++) {
+        GPtrArray *all = shard_at(world, t)->tallies->arrivals;
+        SetArrivals *own = g_steal_pointer(&all->pdata[publication - world->publications]);
+        for (uint32_t s = 0; own && s < sets_count(world); s++) {
+            for (int i = 0; i < 2; i++) histogram_merge(&sum[s].latency[i], &own[s].latency[i]);
+            sum[s].late_stayed += own[s].late_stayed;
+        }
+        arrivals_free(world, own);
+    }
+}
+
+/* Counts the members of each set, 64 nodes at a time.  Only for runs in which all nodes stay up. */
+static void members_count_quickly(const World *world, const PublicationState *publication, SetMembers *of_sets)
+{
+    const uint64_t *group = world->groups[publication->public.group].is_member;
+    NodeId source = publication->public.source;
+    for (uint32_t s = 0; s < sets_count(world); s++) {
+        const uint64_t *set = world->sets->list[s].is_member;
+        uint64_t all = 0, reached = 0, own = bit_get(set, source) && (!group || bit_get(group, source));
+        for (uint32_t w = 0; w < world->words; w++) {
+            uint64_t members = group ? set[w] & group[w] : set[w];
+            all += (uint64_t)__builtin_popcountll(members);
+            reached += (uint64_t)__builtin_popcountll(members & publication->had[w]);
+        }
+        all -= own;
+        of_sets[s] = (SetMembers){ all, all, all, reached - (own && bit_get(publication->had, source)) };
+    }
+}
+
+/* Counts the members of each set and class, and tells each node whether it is expected. */
+static void members_count(const World *world, const PublicationState *publication, SetMembers *of_sets)
+{
+    SimTime published = publication->public.published, until = publication_until(world, publication);
+    const Members *members = &world->groups[publication->public.group];
+    for (uint32_t i = 0; i < members->count; i++) {
+        NodeId node = members->members ? members->members[i] : i;
+        if (node == publication->public.source) continue;
+        bool stays = up_during(world, node, published, until), expected = stays || up_at(world, node, published);
+        bool reached = stays && bit_get(publication->had, node);
+        for (uint64_t in = sets_if_any(world, node); in; in &= in - 1) {
+            SetMembers *set = &of_sets[__builtin_ctzll(in)];
+            set->all++, set->expected += expected, set->stayed += stays, set->reached += reached;
+        }
+        if (world->tallies->nodes) world->tallies->nodes[node].expected += expected;
+        if (!world->class_of) continue;
+        Deliveries *class = class_part(world, node);
+        class->members++;
+        class->expected += expected;
+        class->expected_stayed += stays;
+        class->delivered_stayed += reached;
+    }
+}
+
+void tallies_evaluate(World *world, const PublicationState *publication)
+{
+    Tallies *tallies = world->tallies;
+    SetMembers of_sets[SETS_MOST + 1] = { 0 };
+    bool simple = !availability_changes(world) && !world->class_of && !tallies->nodes;
+    (simple ? members_count_quickly : members_count)(world, publication, of_sets);
+    if (!world->sets) return;
+    arrivals_collect(world, publication);
+    SetArrivals *arrivals = g_steal_pointer(&tallies->arrivals->pdata[publication - world->publications]);
+    for (uint32_t s = 0; s < sets_count(world); s++) {
+        const Histogram *latency = arrivals[s].latency;
+        Outcome outcome = { .members = of_sets[s].all, .expected = of_sets[s].expected, .stayed = of_sets[s].stayed,
+                            .delivered = latency[0].count + latency[1].count, .latency = latency,
+                            .reached = of_sets[s].reached - arrivals[s].late_stayed };
+        outcome_add(&tallies->parts[s], &tallies->completion[s], &outcome);
+    }
+    arrivals_free(world, arrivals);
+}
+
+static void tallies_divide(World *whole, World *shard)
+{
+    if (whole->tallies) own_new(shard, whole->tallies);
+}
+
+static void tallies_add(World *whole, const World *shard)
+{
+    if (!whole->tallies) return;
+    for (uint32_t p = 0; p < part_count(whole); p++)
+        deliveries_sum(&whole->tallies->parts[p], &shard->tallies->parts[p]);
+}
+
+const Module module_tallies = { .prepare = tallies_prepare, .divide = tallies_divide, .add_last = tallies_add,
+                                .free_shard = own_free, .free = tallies_free };

@@ -1,0 +1,86 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Sets of nodes and results per node, as a user meets them: sweeps, warnings, figures, merged and old results.
+set -u
+here=$(cd "$(dirname "$0")" && pwd)
+# shellcheck source=tests/cli/functions
+. "$here/functions"
+
+cat > a.ini << 'END'
+[scenario]
+replications = 2
+[record]
+nodes = yes
+[network]
+latency = uniform(10 ms, 50 ms)
+[overlay]
+kind = random-regular
+nodes = 40
+degree = 8
+detector = heartbeat
+[protocol]
+kind = gossip
+fanout = 1
+[nodes new]
+members = 50 %
+protocol.fanout = 6
+[workload w]
+kind = publish
+[failure cut]
+kind = partition
+nodes = 7
+at = 12 s
+END
+{ cat a.ini; cat << 'END'; } > swept.ini
+[sweep]
+nodes.new.members = 0 %, 50 %, 100 %
+[expect six-each]
+metric = out_degree_max[nodes.new]
+where = nodes.new.members=100 %
+op = le
+value = 6
+[plot sets]
+y = messages
+[plot each]
+x = cdf(delivered)
+[plot box]
+x = box(bytes)
+END
+
+shows 0 'expectation holds' "a share is swept from 0 to 100 % without a warning" "$BANYAN" run swept.ini -o swept --strict
+"$BANYAN" plot swept > /dev/null
+grep -q '>others<' swept/plots/sets.svg && grep -q '>new<' swept/plots/sets.svg
+outcome $? "a figure along a sweep has a curve for each set"
+grep -q 'publications that a node received' swept/plots/each.svg && grep -q 'bytes that a node sent' swept/plots/box.svg
+outcome $? "figures show the distribution over the nodes"
+grep -q 'delivery_ratio\[nodes.others\]' swept/runs.csv
+outcome $? "the metrics of sets are exported"
+
+tables() { sqlite3 "$1/results.db" 'SELECT * FROM node_result ORDER BY 1, 2; SELECT * FROM verdict ORDER BY 1, 2, 3, 4'; }
+"$BANYAN" run a.ini -o whole --format none --jobs 2 2> /dev/null
+for i in 0 1; do
+    "$BANYAN" run a.ini -o part$i --format none --replications 1 --set scenario.first-replication=$i 2> /dev/null
+done
+"$BANYAN" merge part0 part1 -o merged > /dev/null 2>&1
+[ "$(sqlite3 merged/results.db 'SELECT count(*), (SELECT count(*) FROM verdict) FROM node_result')" = '80|32' ] &&
+    cmp -s <(tables whole) <(tables merged)
+outcome $? "merged results have the rows of all nodes and verdicts"
+
+mkdir old
+gzip -dc "$here/../released/0.3.0/file/results.db.gz" > old/results.db
+"$BANYAN" run "$here/../released/0.3.0/file.ini" -o old --replications 3 --format none 2> /dev/null
+[ "$(sqlite3 old/results.db 'PRAGMA user_version; SELECT count(*) FROM node_result, verdict' | xargs)" = '6 0' ]
+outcome $? "continued results of schema 5 get the new tables"
+
+warns() { shows 0 "$1" "$2" "$BANYAN" check a.ini --set "$3"; }
+warns 'a.ini:17: .*protocol.fanout: has no effect, because the set has no nodes' "an empty set" 'nodes.new.members=0 %'
+warns 'a.ini:14: .*fanout: has no effect, because all nodes take' "a key that all nodes replace" nodes.new.members=all
+warns 'interval: has no effect; it applies only if' "a condition of a set's key" 'nodes.new.protocol.interval=2 s'
+shows 0 . "a key of [protocol] that only a set uses" "$BANYAN" check a.ini --strict --set nodes.new.protocol.mode=pull \
+    --set 'protocol.interval=2 s'
+shows 0 . "a key of [network] that only a set uses" "$BANYAN" check a.ini --strict --set network.sharing=equal \
+    --set 'nodes.new.network.upload=1 Mbit/s'
+shows 2 'protocol.interval' "a period of a set has the usual limit" "$BANYAN" check a.ini \
+    --set nodes.new.protocol.mode=pull --set 'nodes.new.protocol.interval=1 ns'
+shows 0 'number of neighbors' "explain finds a key of a set" "$BANYAN" explain nodes.new.protocol.fanout
+echo "1..$n"
