@@ -74,6 +74,7 @@ typedef enum {
     TRAIT_KEEPS_STRIKING,       /* it hits again and again, so there is no single moment to recover from */
     /* protocols */
     TRAIT_NEEDS_ALL_LINKED,     /* it runs only on an overlay in which all nodes are neighbors */
+    TRAIT_LEARNS_NOTHING,       /* earlier publications do not change how it forwards a later one */
 } Trait;
 
 typedef struct {

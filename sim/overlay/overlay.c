@@ -66,6 +66,7 @@ KEY_CONDITIONS(overlay_params,
       "detector = swim" })
 
 KEY_FACTS(overlay_params, { "disconnected seed", KEY_NEVER_VARIED, NULL }, { "detector", KEY_ASSUMPTION, NULL })
+KEY_FACTS(overlay_params, { "detector-period", KEY_PERIOD, NULL })
 
 Topology *overlay_new(const Overlay *overlay, const void *config, const OverlayScope *scope, GError **error)
 {

@@ -405,3 +405,5 @@ const Protocol protocol_gossip = {
     },
     LIMITED, .work = work, .repeats = true,
 };
+
+KIND_TRAITS(protocol_gossip, { TRAIT_LEARNS_NOTHING, NULL })

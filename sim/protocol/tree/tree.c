@@ -252,3 +252,5 @@ const Protocol protocol_tree = {
     .counters = tree_counters,
     .prepare = tree_prepare, .release = tree_release, .publish = publish, .receive = receive,
 };
+
+KIND_TRAITS(protocol_tree, { TRAIT_LEARNS_NOTHING, NULL })

@@ -6,6 +6,7 @@
 
 #include "experiment/budget.h"
 #include "report/live/live_private.h"
+#include "scenario/effect/effects.h"
 
 enum { MOST_NODES = 5000, MOST_FAILURES = 20000, MOST_REPEATS = 100 };
 static const double MOST_MESSAGES = 5e6;                /* limit per run, so that a run takes only a few seconds */
@@ -46,12 +47,11 @@ static Plan *plan_of(const LiveWorld *world, double share, uint64_t seed, GError
 /* Sets the time of the publication: after live overlays have formed, and after protocols have had time to learn. */
 static void set_start(LiveWorld *world, const Plan *plan)
 {
-    static const char *const simple[] = { "tree", "flood", "gossip", NULL };
     world->start = 2 * SIM_S;
     world->learns = false;
     for (uint32_t i = 0; i < plan->variant_count; i++) {
         if (scenario_overlay(plan->scenarios[i])->live) world->start = 30 * SIM_S;
-        if (!g_strv_contains(simple, plan->scenarios[i]->protocol.variant->name)) world->learns = true;
+        world->learns |= !part_has_trait(plan->scenarios[i], &plan->scenarios[i]->protocol, TRAIT_LEARNS_NOTHING);
     }
     if (world->learns) world->start += SIM_S * LIVE_EARLIER * LIVE_PAUSE_S;
 }

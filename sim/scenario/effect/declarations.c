@@ -20,6 +20,7 @@ static const struct { const char *section; Trait trait; const char *text; } trai
     { "overlay", TRAIT_ALL_LINKED, "links all nodes" },
     { "protocol", TRAIT_SOURCE_SENDS_ALL, "sends all copies from the source" },
     { "protocol", TRAIT_NEEDS_ALL_LINKED, "needs a complete overlay" },
+    { "protocol", TRAIT_LEARNS_NOTHING, "learns nothing from earlier publications" },
     { "failure", TRAIT_NOT_RANDOM, "does not miss by chance" },
     { "failure", TRAIT_HITS_LINKS, "hits links" },
     { "failure", TRAIT_HITS_ALL_AT_ONCE, "hits all its nodes at once" },
