@@ -129,13 +129,6 @@ char *measure_heading(const char *metric, Scale scale)
     return *scale.unit ? g_strdup_printf("%s (%s)", noun, scale.unit) : g_steal_pointer(&noun);
 }
 
-/* Formats a number with `places` decimal places.  If `places` is negative, works like digits_number(). */
-static char *digits_fixed(double value, int places)
-{
-    g_autofree char *format = g_strdup_printf("%%.%df", places);
-    return places < 0 ? digits_number(value) : digits_format(format, value);
-}
-
 /* Formats a number with commas between thousands: "1,100". */
 static char *fixed(double value, int places)
 {
@@ -183,9 +176,16 @@ static int places_of(double value, double half, Scale scale)
     return places;
 }
 
+/* True for a value that is easier to read with an exponent. */
+static bool is_tiny(double value, Scale scale)
+{
+    return value != 0 && fabs(value) < 1e-6 && strcmp(scale.unit, "%") != 0;
+}
+
 static char *mean_text(double value, double half, Scale scale)
 {
     if (isnan(value)) return g_strdup("–");
+    if (is_tiny(value, scale)) return digits_format("%.2g", value);
     return strcmp(scale.unit, "%") == 0 ? percent(value, 0) : fixed(value, places_of(value, half, scale));
 }
 
@@ -194,35 +194,43 @@ char *measure_number(double value, Scale scale) { return mean_text(value * scale
 char *measure_count(double count) { return measure_number(count, (Scale){ 1, "", true }); }
 
 /* Formats a confidence interval as "± 6".  Gives its limits instead, as in "(0–100)", if it is not symmetric, or if it
- * would include values below 0 or above 100 %. */
+ * would include values above 100 %, or below 0 although no run has one. */
 static char *interval_text(const Estimate *estimate, Scale scale, int places)
 {
     double low = estimate->low * scale.factor, high = estimate->high * scale.factor;
     double most = strcmp(scale.unit, "%") == 0 ? 100 : INFINITY;
     g_autofree char *half = fixed(estimate_half_width(estimate) * scale.factor, places);
-    if (estimate->value < 0 || (!estimate->lopsided && low >= 0 && high <= most))
+    if (estimate->value < 0 || estimate->least < 0 || (!estimate->lopsided && low >= 0 && high <= most))
         return g_strconcat("±" NO_BREAK, half, NULL);
     g_autofree char *from = fixed(fmax(low, 0), low > 0 ? places : 0), *to = fixed(fmin(high, most), places);
     return g_strdup_printf("(%s–%s)", from, to);
 }
 
+static char *tiny_interval(double half)
+{
+    g_autofree char *number = digits_format("%.2g", half);
+    return g_strconcat("±" NO_BREAK, number, NULL);
+}
+
 static int places_in(const char *number)
 {
     const char *point = strchr(number, '.');
-    return point ? (int)strlen(point + 1) : 0;
+    return point && !strchr(point, 'e') ? (int)strlen(point + 1) : 0;
 }
 
 char *measure_aligned(const Estimate *estimate, Scale scale, int places, char **half_text)
 {
     double half = estimate_half_width(estimate) * scale.factor, value = estimate->value * scale.factor;
     double small = (places ? 0.95 : 9.5) * pow(10, -places);
-    bool own = places < 0 || isnan(value) || (fabs(value) < small && value != round(value));
+    bool own = places < 0 || isnan(value) || is_tiny(value, scale) ||
+               (fabs(value) < small && value != round(value));
     own = own && !(places > 1 && !isnan(value) && strcmp(scale.unit, "%") == 0);
     char *number = own ? mean_text(value, half, scale) :
                    strcmp(scale.unit, "%") == 0 ? percent(value, places) : fixed(value, places);
     places = places_in(number);
-    bool shown = isfinite(half) && half > 0.05 * fabs(value) && half >= 0.5 * pow(10, -places);
-    *half_text = shown ? interval_text(estimate, scale, places) : g_strdup("");
+    bool wide = isfinite(half) && half > 0.05 * fabs(value);
+    if (wide && is_tiny(value, scale)) *half_text = tiny_interval(half);
+    else *half_text = wide && half >= 0.5 * pow(10, -places) ? interval_text(estimate, scale, places) : g_strdup("");
     return number;
 }
 
@@ -342,55 +350,4 @@ char **measure_texts(const char *metric, const Estimate *estimates, guint count)
 char *measure_value(const char *metric, double value)
 {
     return measure_text(metric, &(Estimate){ .count = 1, .value = value, .low = NAN, .high = NAN });
-}
-
-/* ---- plain numbers, rounded to suit their confidence interval ---- */
-
-enum { DIGITS_MOST = 6 };           /* maximum number of significant digits of a mean */
-
-char *digits_format(const char *format, double value)
-{
-    char text[400];                     /* a double has at most 309 digits before the decimal point */
-    return g_strdup(g_ascii_formatd(text, sizeof text, format, value));
-}
-
-char *digits_number(double value)
-{
-    if (isnan(value)) return g_strdup("–");
-    return digits_format(value == floor(value) && fabs(value) < 1e15 ? "%.0f" : "%.6g", value);
-}
-
-Estimate digits_scaled(Estimate estimate, double factor)
-{
-    double low = estimate.low * factor, high = estimate.high * factor;
-    estimate.value *= factor;
-    estimate.low = fmin(low, high);
-    estimate.high = fmax(low, high);
-    return estimate;
-}
-
-char *digits_estimate(const Estimate *estimate)
-{
-    double half = estimate_half_width(estimate);
-    if (!isfinite(half) || half == 0) return digits_number(estimate->value);
-    /* The factor 1 + 1e-9 corrects rounding errors: a half-width of 0.0999… counts as 0.1. */
-    int decimals = 1 - (int)floor(log10(half * (1 + 1e-9)));
-    int before = estimate->value ? (int)floor(log10(fabs(estimate->value))) + 1 : 0;
-    bool many = decimals > DIGITS_MOST - MIN(before, DIGITS_MOST) && decimals > 0;
-    int places = many ? -1 : MAX(0, decimals);
-    g_autofree char *value = digits_fixed(estimate->value, places);
-    g_autofree char *low = digits_fixed(estimate->low, places), *high = digits_fixed(estimate->high, places);
-    if (estimate->lopsided && estimate->high == estimate->value)        /* no miss was seen */
-        return g_strdup_printf("%.0f (%s to %.0f)", estimate->value, low, estimate->high);
-    if (estimate->lopsided) return g_strdup_printf("%s (%s to %s)", value, low, high);
-    g_autofree char *reach = many ? digits_format("%.2g", half) : digits_fixed(half, places);
-    return g_strdup_printf("%s ± %s", value, reach);
-}
-
-char *digits_difference(const Estimate *estimate)
-{
-    g_autofree char *text = digits_estimate(estimate);
-    if (estimate->value > 0) return g_strconcat("+", text, NULL);
-    if (*text == '-') return g_strconcat("−", text + 1, NULL);
-    return g_steal_pointer(&text);
 }

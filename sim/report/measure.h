@@ -82,6 +82,9 @@ char *measure_duration(double seconds);
  * text. */
 char *digits_format(const char *format, double value);
 
+/* Formats a number with `places` decimal places.  If `places` is negative, works like digits_number(). */
+char *digits_fixed(double value, int places);
+
 /* Formats a number with up to six significant digits, "–" for NaN.  Free the result. */
 char *digits_number(double value);
 

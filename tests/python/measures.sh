@@ -45,6 +45,8 @@ if command -v gnuplot > /dev/null; then
     shows 0 'errors.svg' "a measure over time" "$BANYAN" plot ring.ini --plugin mine.py
     shows 0 'hits' "a counter over time" ls results/ring/plots
 fi
+shows 0 'Mean error: 3e-12' "a tiny value is not shown as 0" \
+    "$BANYAN" run ring.ini --plugin mine.py --fresh --set protocol.scale=1e-12
 shows 3 'error_p50 is 0.78' "an expectation fails" ring --set protocol.scale=0.26
 
 printf '%s\n' '[sweep]' 'protocol.scale = 0.1, 0.2, 0.5' >> ring.ini

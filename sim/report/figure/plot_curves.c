@@ -40,7 +40,7 @@ PlotCurvePoint *plot_curve_point(PlotCurve *curve, double x, const Estimate *mea
 {
     PlotCurvePoint point = { x, mean->value, isfinite(mean->low) ? mean->low : mean->value,
                              isfinite(mean->high) ? mean->high : mean->value, NULL };
-    if (point.value >= 0) point.low = fmax(point.low, 0);       /* no metric with a positive mean can be negative */
+    if (point.value >= 0 && !(mean->least < 0)) point.low = fmax(point.low, 0);         /* no run is below 0 */
     g_array_append_val(curve->points, point);
     return &g_array_index(curve->points, PlotCurvePoint, curve->points->len - 1);
 }

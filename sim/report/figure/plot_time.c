@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "report/figure/plot_private.h"
+#include "scenario/metrics.h"
 
 #define ROUNDING 0.08           /* the axis grows by at most this share to end at a round time */
 
@@ -155,6 +156,8 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
     PlotSheet *sheet = plot_curves_of_metric(&chart, ask->y, reached ? "nodes reached, even if late (%)" : NULL);
     if (reached) plot_sheet_explain(sheet,
         "A message that arrives late also counts; it is shown at the time when it was sent.");
+    g_autofree char *base = measure_base(ask->y), *counted_by = metric_protocols(base);
+    if (counted_by) plot_sheet_explain(sheet, "Each point counts one hundredth of the run.");
     chart.x = axis_new(reached ? "time at which a message was sent (s)" : "time (s)",
                        (Scale){ .factor = 1, .unit = "s" }, &ask->x_axis);
     Extent times = plot_curves_extent(curves, EXTENT_X, chart.x.scale.factor);

@@ -2,6 +2,7 @@
 /* Reads the sections [metric NAME], each of which divides one metric by another. */
 #include <string.h>
 
+#include "core/facts.h"
 #include "registry/plugins.h"
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
@@ -14,6 +15,8 @@ const Param ratio_params[] = {
       "metric by which it is divided; a run in which it is 0 has no value", NULL },
     PARAM_END
 };
+
+KEY_FACTS(ratio_params, { "of per", KEY_NEVER_VARIED, NULL })
 
 typedef struct {
     MetricName metric;
