@@ -11,7 +11,9 @@
 #include "experiment/budget.h"
 #include "experiment/numbering.h"
 #include "experiment/ranks.h"
+#include "report/answer/violation.h"
 #include "report/export.h"
+#include "report/layout.h"
 
 static char **sets, *seed, *replications, *directory, *only, *trace, *jobs, *threads;
 static gboolean trace_drops;
@@ -70,6 +72,28 @@ static void print_effort(const Outcome *outcome, const char *place)
     g_printerr("\n");
 }
 
+static void answer_from_options(Samples *samples)
+{
+    for (char **set = sets; set && *set; set++)
+        if (g_str_has_prefix(*set, "scenario.answer="))
+            g_key_file_set_value(samples->scenario, "scenario", "answer", strchr(*set, '=') + 1);
+}
+
+/* Tells the first violations of guarantees.  In a format for programs, they go to standard error. */
+static void print_violations(Samples *samples, const Plan *plan, const GArray *verdicts)
+{
+    g_autoptr(GPtrArray) texts = violation_texts(samples, plan, verdicts);
+    bool for_people = !order.format || strcmp(order.format, "table") == 0;
+    (void)fflush(stdout);
+    for (guint i = 0; i < texts->len; i++) {
+        g_autoptr(GString) lines = g_string_new("\n");
+        layout_paragraph(lines, texts->pdata[i], print_width());
+        g_autofree char *text = layout_print(lines->str, false);
+        if (for_people) (void)fputs(text, stdout);
+        else g_printerr("note: %s\n", (char *)texts->pdata[i]);
+    }
+}
+
 /* Exports and prints all results; with --only, prints only the selected run. */
 static bool report(const Plan *plan, const char *place, const Outcome *outcome, GError **error)
 {
@@ -78,18 +102,21 @@ static bool report(const Plan *plan, const char *place, const Outcome *outcome, 
     if (!samples) return false;
     g_autoptr(GArray) verdicts = expectation_judge(plan, samples);
     order.results = place;
-    for (char **set = sets; set && *set; set++)
-        if (g_str_has_prefix(*set, "scenario.answer="))
-            g_key_file_set_value(samples->scenario, "scenario", "answer", strchr(*set, '=') + 1);
+    answer_from_options(samples);
     if (!export_write(samples, place, only ? NULL : verdicts, error)) return false;
     if (only) {
         uint64_t run;
         if (!numbering_find(plan, only, &run, error)) return false;
         range.run = numbering_key(plan, run).id;
         g_autoptr(Samples) alone = samples_read(place, range, error);
-        return alone && print_results(alone, NULL, &order, error);
+        if (!alone) return false;
+        answer_from_options(alone);
+        if (!print_results(alone, NULL, &order, error)) return false;
+        print_violations(alone, plan, NULL);
+        return true;
     }
     if (!print_results(samples, verdicts, &order, error)) return false;
+    print_violations(samples, plan, verdicts);
     warnings_of_expectations(plan, samples);
     GError *broken = expectation_error(plan, samples, verdicts);
     if (!broken) return true;

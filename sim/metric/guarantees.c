@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Guarantees of a broadcast: order, agreement, and no duplication.  world/guarantee/ counts and reports them. */
+#include "core/facts.h"
 #include "core/metric_since.h"
 #include "metric/metric.h"
 
@@ -26,6 +27,9 @@ static const MetricName names[] = {
 };
 
 METRICS_SINCE(names, { "*", "0.4.0" })
+
+METRIC_FACTS(names, { "fifo_violations causal_violations total_order_violations agreement_violations "
+                      "uniform_agreement_violations repeated_deliveries", METRIC_OF_SETS })
 
 const Metric metric_guarantees = {
     .variant = { .name = "guarantees", .summary = "violations of FIFO, causal and total order, and of agreement",

@@ -107,6 +107,12 @@
     X(Row, NODE, node) \
     X(Row, COUNT, was_down)             /* 1: the verdict was right; 0: the node was up */
 
+#define VIOLATION_COLUMNS(X, Row)       /* the first violation of each guarantee */ \
+    X(Row, TEXT, metric) \
+    X(Row, REAL, time_s) \
+    X(Row, NODE, node) \
+    X(Row, TEXT, text)
+
 /* The tables of results.db.  The arguments of X are: name of the table, name of its array in RunResult, type of a row,
  * list of columns, and the columns that form a unique key within one run ("": none). */
 #define RESULT_TABLES(X) \
@@ -122,7 +128,8 @@
     X(step, steps, StepRow, STEP_COLUMNS, "") \
     X(remark, remarks, RemarkRow, REMARK_COLUMNS, "") \
     X(node_result, node_results, NodeResultRow, NODE_RESULT_COLUMNS, "node") \
-    X(verdict, verdicts, VerdictRow, VERDICT_COLUMNS, "")
+    X(verdict, verdicts, VerdictRow, VERDICT_COLUMNS, "") \
+    X(violation, violations, ViolationRow, VIOLATION_COLUMNS, "")
 
 /* The C type of the values in each type of column. */
 typedef const char *ResultTEXT;         /* a NULL pointer is stored as the SQL value NULL */

@@ -5,6 +5,7 @@
 
 #include "core/suggest.h"
 #include "report/comment.h"
+#include "scenario/metrics.h"
 
 static bool taken(const GPtrArray *requests, const char *name)
 {
@@ -117,6 +118,11 @@ static bool choose_maker(PlotAsk *ask, Samples *samples, const char *section)
         return unknown(samples, section, "x", ask->x, all);
     }
     g_auto(GStrv) known = table ? plot_names(samples, table) : NULL;
+    if (ask->make == plot_time && !plot_has(known, ask->y) && plot_has(measured, ask->y)) {
+        g_autofree char *hint = suggest(ask->y, (const char *const *)known), *by = metric_protocols(ask->y);
+        return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] y: the results have no values of '%s' over time%s", section,
+                          ask->y, by ? "; if it is a counter, run the scenario again with this section" : hint);
+    }
     return !known || plot_has(known, ask->y) || unknown(samples, section, "y", ask->y, known);
 }
 

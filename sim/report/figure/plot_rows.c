@@ -119,13 +119,13 @@ static char *estimate_text(const PlotAxis *axis, const Estimate *mean, int place
     return g_strdup_printf("%s%s%s%s", sign, digits, *half ? " " : "", half);
 }
 
-/* Adds a row with the mean of a metric.  Its confidence interval is not drawn below 0, because no metric is negative.
+/* Adds a row with the mean of a metric.  Its confidence interval is not drawn below 0, unless a run is negative.
  * An interval of length 0 is not drawn at all. */
 static void add_mean(Rows *rows, FrameRow row, const Estimate *mean)
 {
     double f = rows->frame.axis.scale.factor;
     row.value = mean->value * f;
-    row.low = mean->low < 0 && mean->value >= 0 ? 0 : mean->low * f;
+    row.low = mean->low < 0 && mean->value >= 0 && !(mean->least < 0) ? 0 : mean->low * f;
     row.high = rows->frame.axis.is_share && mean->value <= 1 && mean->high > 1 ? 100 : mean->high * f;
     if (row.low == row.high) row.low = row.high = NAN;
     row.words = "";

@@ -148,9 +148,9 @@ PlotSheet *plot_time(Samples *samples, const PlotAsk *ask)
     for (guint i = 0; i < roles->cells->len; i++)
         last = fmax(last, add_curve(curves, samples, plot_cell(roles, i), ask->y));
     if (last <= 0) return query_fail(samples, SIM_ERROR_RESULT, "no run recorded the series '%s'", ask->y), NULL;
-    g_autoptr(GArray) failures = g_array_new(FALSE, FALSE, sizeof(GridFailure));
+    g_autoptr(GArray) marks = g_array_new(FALSE, FALSE, sizeof(GridFailure));
     PlotCurves chart = { .samples = samples, .ask = ask, .roles = roles, .kind = CURVES_TIME, .curves = curves,
-                         .failures = failures };
+                         .failures = marks };
     /* Over time, "delivery_ratio" includes late deliveries, so it needs other titles. */
     bool reached = strcmp(ask->y, "delivery_ratio") == 0;
     PlotSheet *sheet = plot_curves_of_metric(&chart, ask->y, reached ? "nodes reached, even if late (%)" : NULL);

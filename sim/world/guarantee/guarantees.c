@@ -207,6 +207,8 @@ void guarantees_report(World *world)
             MetricRow count = { metric_in_part(world, name, part), (double)found->counts[part], NAN, NAN };
             g_array_append_val(world->result->metrics, count);
         }
+        ViolationRow row = { name, (double)found->time / SIM_S, found->node, result_text(world->result, found->text) };
+        if (found->text) g_array_append_val(world->result->violations, row);
         g_free(found->text);
     }
     metric_rows_yield(world, &metric_guarantees, before);

@@ -4,11 +4,11 @@
 #include "protocol/repeat.h"
 #include "run_text.h"
 
-enum { NODES_MOST = 200, PUBLICATIONS_MOST = 100, GUARANTEES = 6, PARTS = 1 };
+enum { NODES_MOST = 200, PUBLICATIONS_MOST = 100, GUARANTEES = 6, PARTS = 3 };
 
 static const char *const names[GUARANTEES] = { "fifo_violations", "causal_violations", "total_order_violations",
     "agreement_violations", "uniform_agreement_violations", "repeated_deliveries" };
-static const char *const parts[PARTS] = { "" };
+static const char *const parts[PARTS] = { "", "[nodes.low]", "[nodes.others]" };
 
 /* ---- the protocol ---- */
 
@@ -244,7 +244,7 @@ static char *scenario_drawn(GRand *rand, uint32_t nodes)
     g_string_append_printf(text, "again = %s\n", ONE_OF("0 s", "700 ms"));
     g_string_append_printf(text, "relay = %s\n", ONE_OF("100 %", "100 %", "70 %"));
     g_string_append_printf(text, "forgets = %s\n", book.once ? "no" : ONE_OF("no", "no", "no", "yes"));
-    g_string_append(text, "[record]\nguarantees = yes\n");
+    g_string_append_printf(text, "[record]\nguarantees = yes\n[nodes low]\nmembers = 0..%u\n", book.low - 1);
     for (int w = g_rand_int_range(rand, 0, 3); w < 3; w++) {
         g_string_append_printf(text, "[workload w%d]\nkind = publish\npublications = %d\n", w, g_rand_int_range(rand, 2, 33));
         g_string_append_printf(text, "source = %s\n", ONE_OF("random", "0", "1"));
@@ -255,6 +255,14 @@ static char *scenario_drawn(GRand *rand, uint32_t nodes)
                                  "[failure f]\nkind = crash\nfraction = 30 %\nat = 280 ms\nrecover-after = 280 ms\n",
                                  "[failure f]\nkind = churn\nsession = exponential(1 s)\ndowntime = exponential(200 ms)\n"));
     return g_string_free(text, FALSE);
+}
+
+static const ViolationRow *violation_of(const RunResult *result, const char *metric)
+{
+    for (guint i = 0; i < result->violations->len; i++)
+        if (strcmp(g_array_index(result->violations, ViolationRow, i).metric, metric) == 0)
+            return &g_array_index(result->violations, ViolationRow, i);
+    return NULL;
 }
 
 /* Returns one bit for each guarantee that the run breaks. */
@@ -268,7 +276,10 @@ static unsigned compare(const RunResult *result, const char *text)
             if (metric_value(result, name) != o->counts[g])
                 g_error("%s is %g, but the log gives %g\n%s", name, metric_value(result, name), o->counts[g], text);
             if (part) continue;
-            broken |= (unsigned)(o->counts[g] > 0) << g;
+            const ViolationRow *told = violation_of(result, name);
+            g_assert_cmpint(told != NULL, ==, o->counts[g] > 0);
+            if (told && (g < 2 || g == 5)) g_assert_cmpfloat(told->time_s, ==, (double)o->first[g] / SIM_S);
+            broken |= (unsigned)(told != NULL) << g;
         }
     }
     return broken;
@@ -329,6 +340,10 @@ static void test_cycle_of_three(void)
     g_autoptr(RunResult) result = run_text(text, 0);
     g_assert_cmpfloat(metric_value(result, "total_order_violations"), ==, 3);
     g_assert_cmpfloat(metric_value(result, "causal_violations"), ==, 0);
+    g_assert_cmpstr(violation_of(result, "total_order_violations")->text, ==,
+                    "Node 3 delivers publication 0 of a at 10 ms, and then publication 0 of c at 40 ms.  "
+                    "Node 5 delivers publication 0 of c at 10 ms, and then publication 0 of b at 30 ms.  "
+                    "Node 4 delivers publication 0 of b at 10 ms, and then publication 0 of a at 20 ms.");
 }
 
 /* A coded publication is delivered once, when its last needed packet arrives.  Node 2 is cut off for the first. */

@@ -120,12 +120,41 @@ static void test_warmup_and_crash(void)
 static void test_sets_and_ratios(void)
 {
     g_autoptr(RunResult) result = run_text(
-        "[scenario]\nduration = 4 s\n" TEN_NODES
+        "[scenario]\nduration = 4 s\n" TEN_NODES "[nodes low]\nmembers = 0..3\n[nodes middle]\nmembers = 3..5\n"
         "[metric each]\nof = ticks\nper = linked\n[metric twice]\nof = level_max\nper = each\n"
+        "[metric gain]\nof = level_max[nodes.others]\nper = level_max[nodes.middle]\n"
         "[metric none]\nof = ticks\nper = duplicates\n[metric peak]\nof = level_max\nper = ticks\n", 0);
+    IS("level_mean[nodes.low]", -1.5 * 2.5);
+    IS("level_max[nodes.low]", 0);
+    IS("level_mean[nodes.middle]", 2.5);
+    IS("level_min[nodes.others]", 3);
+    IS("linked[nodes.middle]", 6);
     IS("each", 1040.0 / 18);
+    IS("each[nodes.middle]", 312.0 / 6);
+    IS("twice[nodes.middle]", 8 / 52.0);
+    IS("gain", 3);
     g_assert_null(metric_row(result, "none"));
+    g_assert_cmpfloat(series_at(result, "level_mean[nodes.others]", 2), ==, 9);
     g_assert_cmpfloat(series_at(result, "peak", 2), ==, 1.2);
+    g_assert_cmpfloat(series_at(result, "peak[nodes.middle]", 3), ==, 2);
+}
+
+#define PLUMTREE "[network]\nlatency = 10 ms\n[overlay]\nkind = ring\nnodes = 10\n[protocol]\nkind = plumtree\n" \
+                 "[workload news]\nkind = publish\npublications = 1\n"
+
+/* The two waves on the ring meet once, so one link is pruned from both sides. */
+static void test_built_in_counter(void)
+{
+    g_autoptr(RunResult) plain = run_text(PLUMTREE, 0);
+    g_autoptr(RunResult) drawn = run_text(PLUMTREE "[plot p]\nx = time\ny = prunes\n", 0);
+    g_autofree char *rows = result_rows(plain);
+    g_assert_null(strstr(rows, "series prunes"));
+    double sum = 0;
+    for (guint i = 0; i < drawn->series->len; i++) {
+        const SeriesRow *row = &g_array_index(drawn->series, SeriesRow, i);
+        if (strcmp(row->name, "prunes") == 0) sum += row->value;
+    }
+    g_assert_cmpfloat(sum, ==, 2);
 }
 
 /* A sum of doubles would depend on the order of the values of `noise`. */
@@ -136,10 +165,10 @@ static void test_threads(void)
         "[overlay]\nkind = random-regular\nnodes = 400\ndegree = 6\n[protocol]\nkind = meter\n"
         "[workload news]\nkind = publish\npublications = 8\ninterval = 300 ms\nsource = random\n"
         "[failure f]\nkind = churn\nsession = exponential(5 s)\ndowntime = exponential(1 s)\n"
-        "[metric m]\nof = noise_mean\nper = ticks\n[plot p]\nx = time\ny = m\n";
+        "[nodes some]\nmembers = 30 %\n[metric m]\nof = noise_mean\nper = ticks\n[plot p]\nx = time\ny = m\n";
     g_autoptr(RunResult) one = run_threads(text, 0, 1);
     g_autofree char *expected = result_rows(one);
-    g_assert_nonnull(strstr(expected, "series m"));
+    g_assert_nonnull(strstr(expected, "series m[nodes.some]"));
     threads_busy_from = 1;
     for (uint32_t threads = 2; threads <= 3; threads++) {
         g_autoptr(RunResult) several = run_threads(text, 0, threads);
@@ -157,6 +186,7 @@ int main(int argc, char **argv)
     g_test_add_func("/measures/by-hand", test_by_hand);
     g_test_add_func("/measures/warmup-and-crash", test_warmup_and_crash);
     g_test_add_func("/measures/sets-and-ratios", test_sets_and_ratios);
+    g_test_add_func("/measures/built-in-counter", test_built_in_counter);
     g_test_add_func("/measures/threads", test_threads);
     return g_test_run();
 }

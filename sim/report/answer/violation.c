@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/answer/violation.h"
+
+#include <string.h>
+
+#include "report/layout.h"
+#include "report/query.h"
+#include "scenario/own/own.h"
+
+/* A NULL for the variant or the point selects all. */
+static const char first_run[] =
+    "SELECT text, variant, point, replication FROM violation JOIN run ON run.id = violation.run "
+    "WHERE status = 'done' AND replication BETWEEN ?1 AND ?2 AND (?3 = 0 OR run.id = ?3) AND metric = ?4 "
+    "AND variant = coalesce(?5, variant) AND point = coalesce(?6, point) ORDER BY run.id LIMIT 1";
+
+/* Returns NULL if no such run violates the guarantee.  Free the text. */
+static char *text_of(Samples *samples, const Plan *plan, const MetricName *metric, const char *variant,
+                     const char *point)
+{
+    const SampleRange *range = &samples->range;
+    g_autoptr(sqlite3_stmt) row = query_new(samples, first_run, "iiisss", (gint64)range->first, (gint64)range->last,
+                                            (gint64)range->run, metric->name, variant, point);
+    if (!query_next(samples, row)) return NULL;
+    g_autoptr(GString) text = g_string_new("");
+    g_string_printf(text, "First of the %s (", metric->label);
+    if (plan->variant_count > 1) g_string_append_printf(text, "%s, ", query_text(row, 1));
+    for (uint32_t p = 0; plan->point_count > 1 && p < plan->point_count; p++)
+        if (strcmp(plan->points[p].json, query_text(row, 2)) == 0)
+            g_string_append_printf(text, "%s, ", plan->points[p].label);
+    g_string_append_printf(text, "replication %lld): %s", sqlite3_column_int64(row, 3), query_text(row, 0));
+    g_autofree char *valid = g_utf8_make_valid(text->str, -1);
+    return error_text(valid);
+}
+
+typedef struct {
+    Samples *samples;
+    const Plan *plan;
+    GPtrArray *told;            /* array of const MetricName * */
+    GPtrArray *texts;
+} Telling;
+
+static void tell(Telling *telling, const char *name, const char *variant, const char *point)
+{
+    const MetricName *metric = guarantee_find(name);
+    if (!metric || samples_find(telling->samples->metrics, metric->name) < 0) return;
+    if (g_ptr_array_find(telling->told, metric, NULL)) return;
+    char *text = text_of(telling->samples, telling->plan, metric, variant, point);
+    if (!text) return;
+    g_ptr_array_add(telling->told, (gpointer)metric);
+    g_ptr_array_add(telling->texts, text);
+}
+
+GPtrArray *violation_texts(Samples *samples, const Plan *plan, const GArray *verdicts)
+{
+    g_autoptr(GPtrArray) told = g_ptr_array_new();
+    Telling telling = { samples, plan, told, g_ptr_array_new_with_free_func(g_free) };
+    for (guint i = 0; verdicts && i < verdicts->len; i++) {
+        const Verdict *verdict = &g_array_index(verdicts, Verdict, i);
+        if (!verdict->holds) tell(&telling, verdict->expect->metric, verdict->variant, verdict->point);
+    }
+    g_autofree char *answer = g_key_file_get_value(samples->scenario, "scenario", "answer", NULL);
+    g_auto(GStrv) names = parse_list(answer ? answer : "");
+    for (char **name = names; *name; name++) tell(&telling, *name, NULL, NULL);
+    for (guint i = 0; i < plan->expects->len; i++) {
+        const Expect *expect = plan->expects->pdata[i];
+        tell(&telling, expect->metric, expect->of, NULL);
+    }
+    return telling.texts;
+}
