@@ -119,7 +119,8 @@ static void add_cell(JsonBuilder *json, const Samples *samples, guint cell, guin
     bool exact = !isfinite(mean.low);
     double low = exact ? mean.value : mean.low, high = exact ? mean.value : mean.high, f = axis->scale.factor;
     g_autofree char *text = value_text(compared, axis, mean.value);
-    json_add(json, "[%f, %f, %f, %s", mean.value * f, (mean.value >= 0 ? fmax(low, 0) : low) * f, high * f, text);
+    if (mean.value >= 0 && !(mean.least < 0)) low = fmax(low, 0);
+    json_add(json, "[%f, %f, %f, %s", mean.value * f, low * f, high * f, text);
     if (variant && findings) {
         g_autofree char *verdict = finding_verdict(&findings[cell]);
         json_add(json, "%s", verdict);
