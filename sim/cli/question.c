@@ -2,6 +2,7 @@
 #include "cli/question.h"
 
 #include <stdio.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "core/suggest.h"
@@ -21,9 +22,27 @@ bool question_begin(Experiment *experiment, char ***overrides, GError **error)
     return option_count("-j", given->jobs, 1, 4096, &experiment->workers, error) && plugins_load(error);
 }
 
+/* Removes the warnings that a key has no effect. */
+static void key_excuse(Plan *plan, const char *key)
+{
+    g_autofree char *text = g_strconcat(key, ": has no effect", NULL);
+    char **kept = plan->warnings;
+    for (char **warning = plan->warnings; *warning; warning++) {
+        if (strstr(*warning, text)) g_free(*warning);
+        else *kept++ = *warning;
+    }
+    *kept = NULL;
+}
+
 Plan *question_plan(Experiment *experiment, const char *path, GError **error)
 {
+    return question_plan_using(experiment, path, NULL, error);
+}
+
+Plan *question_plan_using(Experiment *experiment, const char *path, const char *key, GError **error)
+{
     g_autoptr(Plan) plan = plan_read(path, experiment->overrides, error);
+    if (plan && key) key_excuse(plan, key);
     if (!plan || !warnings_of_plan(plan, error)) return NULL;
     for (guint i = 0; i < plan->notes->len; i++) g_printerr("note: %s\n", (char *)plan->notes->pdata[i]);
     experiment->plan = plan;

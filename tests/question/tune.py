@@ -94,6 +94,7 @@ if SLOW:
 done = banyan("tune", write("two.ini", RARE.replace("2, 4, 16", "2")), "--seed", 8, "--set",
               "scenario.replications-max=60")
 check(done.returncode == 3, "six runs whose crashes hit only leaves confirm nothing", done.stdout)
+check("no effect" not in done.stderr, "replications-max has an effect here", done.stderr)
 EASY = RARE.replace("2, 4, 16", "4").replace("99.3", "80").replace("255", "51").replace("0.2 %", "5 %")
 best = ask("tune", write("easy.ini", EASY), "-o", "easy")["settings"][0]
 crashes = query("easy")("SELECT sum(value) FROM metric JOIN run ON run.id = metric.run WHERE replication >= ? "
