@@ -55,7 +55,7 @@ static const struct { const char *kind, *one, *many; } words[] = {
     { "cut", "a link is cut", "links cut" },     { "part", "network partitioned", NULL },
 };
 
-/* `count` is 0 if it differs between the curves. */
+/* `count` is 0 if it differs between the curves or their runs. */
 static char *words_of(const char *kind, int count)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(words); i++) {
@@ -79,6 +79,16 @@ static const char spans[] =
 
 typedef struct { double from, until; const char *kind; int count; } Span;
 
+/* True if events of this kind hit more nodes or links in some runs of the cell than in others. */
+static bool count_varies(Samples *samples, const PlotCell *cell, const char *kind)
+{
+    g_autoptr(sqlite3_stmt) row = plot_cell_query(
+        samples, cell->variant, cell->point,
+        "SELECT min(n) < max(n) FROM (SELECT count(DISTINCT coalesce(node, 0) || ' ' || coalesce(other, '')) AS n "
+        "FROM event WHERE run IN (SELECT id FROM run WHERE variant = ? AND point = ?) AND kind = ? GROUP BY run)", kind);
+    return query_next(samples, row) && sqlite3_column_int(row, 0);
+}
+
 /* Returns the failures of a cell that begin before the time `last`.  Sets *many if others are too many to mark. */
 static GArray *spans_of(Samples *samples, const PlotCell *cell, double last, bool *many)
 {
@@ -92,6 +102,13 @@ static GArray *spans_of(Samples *samples, const PlotCell *cell, double last, boo
                       g_intern_string(query_text(row, 3)), sqlite3_column_int(row, 4) };
         if (sqlite3_column_int(row, 5) > MOST_BEGINNINGS) *many = true;
         else if (from >= 0 && from <= last) g_array_append_val(found, span);
+    }
+    const char *kind = NULL;
+    bool varies = false;
+    for (guint i = 0; i < found->len; i++) {
+        Span *span = &g_array_index(found, Span, i);
+        if (span->kind != kind) varies = count_varies(samples, cell, kind = span->kind);
+        if (varies) span->count = 0;
     }
     return found;
 }

@@ -87,6 +87,13 @@ draw keys '[scenario]' 'replications = 1' "${network[@]}" '[overlay]' 'kind = st
     '[plot s]' 'x = cdf(latency)'
 equals "$(cut -f 1 "$data/s.tsv" | tail -n +2 | uniq | xargs) $(texts s | grep -o 'lost: [0-9]*')" "20 30 40 lost: 60" \
     "of too many settings, one key varies"
+draw keys '[plot near]' 'x = hops_mean' 'y = hops_max' 'at = 0 %'
+equals "$(texts near | grep ' to ')" "20 to 40" "points that cover each other share a name"
+
+draw few '[scenario]' 'replications = 4' "${network[@]}" '[overlay]' 'kind = complete' 'nodes = 20' '[protocol]' \
+    'kind = flood' '[workload w]' 'kind = publish' 'publications = 10' '[failure f]' 'kind = crash' 'at = 5 s' \
+    'probability = 30 %' 'spare = source' '[plot t]' 'x = time'
+equals "$(texts t | grep crash)" "nodes crash" "the count of one run does not stand for all"
 
 draw sizes '[scenario]' 'replications = 1' 'answer = reach_90_ms' "${network[@]}" '[overlay]' 'kind = ring' \
     '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' '[sweep]' 'overlay.nodes = 10, 20'

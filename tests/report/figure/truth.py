@@ -23,6 +23,7 @@ FILES = {
     "latency-p99": "latency_p99_ms", "control-messages-per-node-per-second": "control_per_node_s",
     "publications-that-reached-every-node": "atomic_ratio", "time-to-recover": "recovery_ms", "messages": "messages",
     "copies-per-node-reached": "messages_per_delivery", "hops": "hops_mean",
+    "time-to-detect-a-crash": "detection_ms", "false-suspicions": "false_suspicions",
 }
 UNITS = {"%": 100, "ms": 1, "s": 1e-3, "thousand": 1e-3, None: 1}
 STUDENT = 3.182446          # the 97.5 % quantile with three degrees of freedom
@@ -191,17 +192,19 @@ class Figure:
         times = [self.place("x", float(row[1])) for row in self.rows]
         assert min(times) > -1e-6 and max(times) < 1 + 1e-6 and max(times) - min(times) > 0.8, "the axis of time"
         self.check_height("y", [float(row[2]) for row in self.rows])
-        crashed, = self.db.execute("SELECT count(DISTINCT node) FROM event WHERE run = ? AND kind = 'down'",
-                                   (self.recorded(self.variants[0]),)).fetchone()
+        crashed = {row[0] for row in self.db.execute(
+            "SELECT count(DISTINCT node) FROM event JOIN run ON id = run WHERE point = ? AND kind = 'down' "
+            "GROUP BY run", (self.point,))}
         for text in list(self.open):
             if found := re.fullmatch(r"(?:red: )?(\d+) nodes crash", text):
-                self.explain(text, int(found[1]) == crashed, "failure")
+                self.explain(text, {int(found[1])} == crashed, "failure")
 
     def check_spread(self):
-        """A curve ends at the share of all expected deliveries that were made."""
+        """A curve ends at the share of all expected deliveries that have a latency."""
         for variant in self.variants:
             share, = self.db.execute(
-                "SELECT 100.0 * sum(value * denominator) / sum(denominator) FROM metric JOIN run ON id = run "
+                "SELECT 100.0 * sum((SELECT sum(count) FROM histogram h WHERE h.run = id AND h.name = 'latency')) / "
+                "sum(denominator) FROM metric JOIN run ON id = metric.run "
                 "WHERE variant = ? AND point = ? AND name = 'delivery_ratio'", (variant, self.point)).fetchone()
             last = [float(row[2]) for row in self.rows if row[0] == variant][-1]
             assert -0.21 < last - share < 1e-6, f"{variant} ends at {last}, not at {share}"
