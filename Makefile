@@ -22,6 +22,10 @@ STRICT  := -std=c11 -Wall -Wextra -Wshadow -Wmissing-prototypes -Wstrict-prototy
 STRICT  += -Wno-unused-parameter        # a callback does not need every parameter of its contract
 STRICT  += $(if $(CLANG),-Wno-unused-variable)  # clang does not see that g_auto variables are used
 FLAGS   := -Isim -Itests -D_GNU_SOURCE -DGLIB_VERSION_MIN_REQUIRED=GLIB_VERSION_2_68 $(CPPFLAGS) -MMD -MP $(shell $(PKG_CONFIG) --cflags $(PKGS) 2>/dev/null)
+# From version 2.76 on, macros of GLib cause warnings in our code, unless its headers count as those of the system.
+ifeq ($(shell $(PKG_CONFIG) --atleast-version=2.76 glib-2.0 2>/dev/null && echo new),new)
+FLAGS   += $(patsubst -I%,-isystem%,$(filter -I%/glib-2.0,$(FLAGS)))
+endif
 LDLIBS  := $(shell $(PKG_CONFIG) --libs $(PKGS) 2>/dev/null) -lm -ldl -pthread
 # Runs on several machines if mpicc is installed; `make MPI=` builds without it.
 MPI     := $(if $(OWN_CONDA),,$(wordlist 2,99,$(shell mpicc -show 2>/dev/null)))

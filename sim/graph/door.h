@@ -28,7 +28,7 @@ static inline igraph_vector_t door_view(const igraph_real_t *values, igraph_inte
 #if IGRAPH_VERSION_MAJOR >= 1
     return igraph_vector_view(values, count);
 #else
-    igraph_vector_t view;
+    igraph_vector_t view = { 0 };
     return *igraph_vector_view(&view, values, count);
 #endif
 }

@@ -19,7 +19,7 @@ $(BUILD)/library.symbols: $(BUILD)/plugin.symbols
 
 $(LIBRARY): $(OBJ) $(BUILD)/library.symbols
 	$(if $(V),,@echo "  LINK  $@")
-	$(Q)$(CC) $(LINK) $(CFLAGS) $(LDFLAGS) -shared -s -o $@ $(OBJ) \
+	$(Q)$(CC) $(LINK) $(CFLAGS) $(LDFLAGS) $(LIBRARY_LDFLAGS) -shared -s -o $@ $(OBJ) \
 	    -Wl,-soname,$(@F),--version-script=$(BUILD)/library.symbols,-Bsymbolic,--gc-sections,--as-needed $(LDLIBS)
 
 $(BUILD)/python-bridge.%.so: $(sort $(wildcard sim/python/*.[ch])) $(BUILD)/python-sources.c $(LIBRARY)

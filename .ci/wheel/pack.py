@@ -1,0 +1,96 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Puts what .ci/wheel/build has compiled into a wheel, with the libraries that it needs and their licences.
+
+usage: pack.py DIRECTORY TAG.  `auditwheel repair` cannot do this: it expects GLib on every system.
+"""
+from __future__ import annotations
+
+import json
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+from typing import Any
+
+import backend
+
+ON_EVERY_SYSTEM = "libgcc_s.so.1"       # and those of glibc, which are not in the environment
+LINKED_STATICALLY = "libgsl.a"
+SOURCES = """The wheel contains these programs and libraries, whose source is unchanged.
+Their licences are in the directories here.  .ci/wheel/ in the source of Banyan builds the wheel from them.
+
+"""
+
+
+def _patchelf(*words: str | Path) -> list[str]:
+    return subprocess.run(["patchelf", *words], check=True, stdout=subprocess.PIPE, text=True).stdout.split()
+
+
+def _licence_texts(package: dict[str, Any]) -> list[Path]:
+    unpacked = Path(package["extracted_package_dir"])
+    paths = [*unpacked.glob("info/licenses/**/*"), *unpacked.glob("share/doc/*/LICEN[CS]E*")]
+    return sorted(path for path in paths if path.is_file())
+
+
+class Bundle:
+    """The directories bin/ and lib/ of the wheel, and its licences."""
+
+    def __init__(self, work: Path, into: Path) -> None:
+        self.work, self.built, self.licences = work, into / "built", into / "licenses"
+        self.packages = [json.loads(path.read_text()) for path in sorted(work.glob("tools/conda-meta/*.json"))]
+        shutil.copytree(work / "parts/licenses", self.licences)
+        self.origins = {f"{path.name}: the source package of Debian" for path in self.licences.iterdir()}
+        for directory in "bin", "lib":
+            (self.built / directory).mkdir(parents=True)
+
+    def credit(self, name: str) -> Path:
+        """Add the licence of the package that has this library, and return the library as the package has it.
+
+        The copy in the environment would contain paths of this machine.
+        """
+        path = f"lib/{(self.work / 'tools/lib' / name).resolve().name}"
+        package = next(package for package in self.packages if path in package["files"])
+        unpacked, title = Path(package["extracted_package_dir"]), f"{package['name']}_{package['version']}"
+        texts = _licence_texts(package)
+        if not texts and "GPL" in package["license"]:       # json-glib has only a dead link; the text is that of GLib
+            same = (_licence_texts(other) for other in self.packages if other["license"] == package["license"])
+            texts = next(filter(None, same), [])
+        if not texts and package["license"] not in ("blessing", "Unlicense"):       # SQLite is in the public domain
+            sys.exit(f"{unpacked} has no licence")
+        for text in texts:
+            (self.licences / title).mkdir(exist_ok=True)
+            shutil.copy(text, self.licences / title)
+        self.origins.add(f"{title}: build {package['build']} of conda-forge; {package['license']}")
+        return unpacked / path
+
+    def add(self, source: Path, target: Path) -> None:
+        """Copy a file and the libraries that it needs.  They get new names, so that no other package uses them."""
+        shutil.copy(source, target)
+        target.chmod(0o755)
+        subprocess.run(["strip", "--strip-unneeded", target], check=True)
+        for name in _patchelf("--print-needed", target):
+            own, library = self.work / "parts/lib" / name, self.work / "tools/lib" / name
+            if name == ON_EVERY_SYSTEM or not library.exists():
+                continue
+            copy = self.built / "lib" / f"libbanyan-{library.resolve().name[3:]}"
+            if not copy.exists():
+                self.add(own if own.exists() else self.credit(name), copy)
+                _patchelf("--set-soname", copy.name, copy)
+            _patchelf("--replace-needed", name, copy.name, target)
+        _patchelf("--remove-rpath", target)
+        _patchelf("--force-rpath", "--set-rpath", "$ORIGIN/../lib:$ORIGIN", target)
+
+
+def main(work: Path, tag: str) -> None:
+    with tempfile.TemporaryDirectory() as directory:
+        bundle = Bundle(work, Path(directory))
+        for program in *sorted(work.glob("objects/*.so")), work / "parts/bin/gnuplot":
+            bundle.add(program, bundle.built / "bin" / program.name)
+        bundle.credit(LINKED_STATICALLY)
+        (bundle.licences / "BUNDLED.txt").write_text(SOURCES + "\n".join(sorted(bundle.origins)) + "\n")
+        print(work / backend.write_with_program(str(work), bundle.built, tag, bundle.licences))
+
+
+if __name__ == "__main__":
+    main(Path(sys.argv[1]), sys.argv[2])
