@@ -58,6 +58,7 @@ static void a_forgotten_publication_circles(void)
 
 static const char *const forgetful[] = {
     "flood", "gossip\nfanout = 6", "gossip\nfanout = 6\ninfect = forever\nrounds = 2\nround-bytes = 3 kB",
+    "gossipsub\npreset = js\nover = connection", "gossipsub\npreset = go\nvalidation = 20 ms\nmcache-len = 60",
 };
 
 static RunResult *with_slow_nodes(const char *protocol, const char *memory)

@@ -30,7 +30,7 @@ typedef struct {
     uint32_t idontwant_beats;
     uint32_t send_queue;
     int control_first;          /* a value of ControlFirst */
-    SimTime publish_expiry, forward_expiry;
+    SimTime publish_expiry, forward_expiry, forget_after;
     Nodes sybils, same_address, invalid_sources;
 
     bool scores, score_many_topics;

@@ -8,6 +8,7 @@
 #include "core/preset.h"
 #include "core/warning.h"
 #include "protocol/gossipsub/config.h"
+#include "protocol/seen.h"
 
 #define RULE(field) offsetof(Config, rules.field)
 #define MOST 1e12
@@ -63,6 +64,7 @@ const Param gossipsub_params[] = {
       "number of publications per heartbeat that a node requests from one neighbor, or lists in one IHAVE", NULL },
     { "iwant-answers", PARAM_COUNT, FIELD(iwant_answers), "unlimited", 1, 65535,
       "number of requests (IWANT) of one neighbor for one publication that a node answers", NULL },
+    FORGET_AFTER_PARAM(forget_after),
 
     { "idontwant", PARAM_BOOL, FIELD(idontwant), "no", 0, 0,
       "a node that receives a large publication tells its mesh at once not to send it (version 1.2)", NULL },
@@ -194,7 +196,8 @@ KEY_FACTS(gossipsub_params,
       "gossip-threshold publish-threshold graylist-threshold opportunistic-threshold opportunistic-heartbeats "
       "opportunistic-peers score-interval score-zero score-retain topic-weight topic-cap score-many-topics p1-weight "
       "p1-quantum p1-cap p2-weight p2-decay p2-cap p3-weight p3-decay p3-cap p3-threshold p3-window p3-activation "
-      "p3b-weight p3b-decay p4-weight p4-decay p6-weight p6-threshold p7-weight p7-decay p7-threshold iwant-followup",
+      "p3b-weight p3b-decay p4-weight p4-decay p6-weight p6-threshold p7-weight p7-decay p7-threshold iwant-followup "
+      "forget-after",
       KEY_MAY_DIFFER, NULL },
     { "sybils invalid-sources same-address", KEY_MAY_NOT_DIFFER, NULL })
 
@@ -266,7 +269,7 @@ static bool needs_deployed(const Config *c, bool connections)
     bool mesh = c->subscribe.kind != LAW_ABSENT || !c->full_mesh_refuses || c->prune_at_d_high || c->d_out;
     bool relay = (c->publish_to_d && !c->flood_publish) || c->validation.kind != LAW_ABSENT || c->idontwant;
     bool limits = c->ihave_messages != PARAM_NO_COUNT || c->ihave_ids != PARAM_NO_COUNT ||
-                  c->iwant_answers != PARAM_NO_COUNT;
+                  c->iwant_answers != PARAM_NO_COUNT || c->forget_after >= 0;
     bool queues = c->send_queue != PARAM_NO_COUNT || c->control_first != FIRST_IDONTWANT || c->publish_expiry > 0 ||
                   c->forward_expiry > 0;
     bool attackers = c->sybils.kind != NODES_ABSENT || c->invalid_sources.kind != NODES_ABSENT;
