@@ -7,12 +7,17 @@
  * `-p /keys/protocol/flood` tests one kind, `-p /keys/protocol/flood/hop-limit` one key. */
 #include "combinations/models.h"
 
+#define WORKLOAD_BURSTS "workload.w.publications=5;workload.w.interval=10 ms;workload.w.burst=2;workload.w.burst-every=1 s"
+#define PRODUCER_BURSTS "producer.p.count=5;producer.p.arrivals=10 ms;producer.p.burst=2;producer.p.burst-every=1 s"
+
 /* Settings without which a key acts too rarely to be found by chance: the end of the test's path, and the settings. */
 static const char *const hints[][2] = {
     { "protocol/over-idle", "protocol.over=connection;workload.w.size=100 kB;workload.w.interval=1500 ms;"
                             "workload.w.publications=3" },
     { "network/connection-timeout", "protocol.over=connection;failure.p.kind=partition;failure.p.until=6 s" },
     { "turbine/resend", "protocol.fanout=2;workload.w.packets=8;workload.w.needed=3;network.loss=20 %" },
+    { "publish/burst", WORKLOAD_BURSTS }, { "publish/burst-every", WORKLOAD_BURSTS },
+    { "producer/burst", PRODUCER_BURSTS }, { "producer/burst-every", PRODUCER_BURSTS },
     { "crash/pick", "overlay.weights=pareto(1, 1.5)" },
     { "record/stress", "network.latency=waxman(20, 20 ms)" },
     { "zmq/verbose", "zmq.a.type=XPUB;zmq.b.type=SUB;zmq.b.processes=s, m;zmq.a.connect=s.b, m.b;zmq.b.bind=s.b, m.b;"
