@@ -42,11 +42,12 @@ static GArray *changing_nodes(const World *world, const Chunk *events)
  * of the copied events.  `up` has one bit per running node, or is NULL if all nodes run.  `once` is Protocol.once.
  * `duplicates` has a count for each node, or is NULL. */
 static ALWAYS_INLINE Pending *chunk_filter(World *world, const Chunk *chunk, const uint64_t *up, bool once,
-                                           uint32_t *duplicates, Pending *kept)
+                                           const NodeCounts *duplicates, Pending *kept)
 {
     Body *bodies = world->bodies.list;
     PublicationState *publications = world->publications;
     const uint32_t announcements = world->protocol->announcements;
+    const NodeCounts counts = duplicates ? *duplicates : (NodeCounts){ 0 };
     for (uint32_t i = 0, count = chunk->count; i < count; i++) {
         const Pending event = chunk->near[i];
         chunk_fetch_next(chunk, i);
@@ -63,7 +64,7 @@ static ALWAYS_INLINE Pending *chunk_filter(World *world, const Chunk *chunk, con
         body->copies -= ignored;
         kept -= ignored;
         if (once) publication->traffic.duplicates += ignored;
-        if (duplicates) duplicates[event.to] += ignored & publication->counted;
+        if (duplicates) node_counts_add(counts, event.to, ignored & publication->counted);
     }
     return kept;
 }
@@ -75,11 +76,13 @@ uint32_t ignored_remove(void *data, const Chunk *events, Pending *kept)
     /* Do not remove messages to a node that crashes or restarts in `events`.  The events are not sorted yet, so it is
      * unknown whether the node is up when the message arrives. */
     g_autoptr(GArray) changing = world->incarnations ? changing_nodes(world, events) : NULL;
+    const Tallies *tallies = world->tallies;
     Pending *end = kept;
     uint32_t count = 0;
     for (const Chunk *chunk = events; chunk; chunk = chunk->next) {
         if (!world->protocol->once) end = chunk_filter(world, chunk, world->up, false, NULL, end);
-        else if (world->tallies) end = chunk_filter(world, chunk, world->up, true, world->tallies->duplicates, end);
+        else if (tallies && changing) end = chunk_filter(world, chunk, world->up, true, &tallies->duplicates, end);
+        else if (tallies) end = chunk_filter(world, chunk, NULL, true, &tallies->duplicates, end);
         else if (changing) end = chunk_filter(world, chunk, world->up, true, NULL, end);
         else end = chunk_filter(world, chunk, NULL, true, NULL, end);
         count += chunk->count;

@@ -11,19 +11,32 @@
 #include "world/sets/sets.h"
 #include "world/sets/tallies.h"
 
-static void copies_add(Deliveries *part, const Tallies *tallies, NodeId node)
+/* Adds the messages that a node has sent and received. */
+static void copies_add(Deliveries *part, const World *world, NodeId node)
 {
-    part->arrived += (uint64_t)tallies->firsts[node] + tallies->duplicates[node];
-    part->duplicates += tallies->duplicates[node];
+    const Tallies *tallies = world->tallies;
+    const NodeLoad *load = &world->load[node];
+    uint64_t duplicates = node_counts_get(tallies->duplicates, node);
+    part->arrived += node_counts_get(tallies->firsts, node) + duplicates;
+    part->duplicates += duplicates;
+    part->sent[0] += load->messages - load->payload;
+    part->sent[1] += load->payload;
+    part->bytes[0] += tallies->sent[node].control_bytes;
+    part->bytes[1] += load->bytes - tallies->sent[node].control_bytes;
+    part->payload += (uint64_t)(load->payload - tallies->sent[node].uncounted);
 }
 
 static void parts_complete(const World *world)
 {
     const Tallies *tallies = world->tallies;
+    const Deliveries *cells = &tallies->parts[sets_count(world) + world->scenario->network.class_count];
+    for (uint32_t c = 0; world->sets && c < world->sets->cell_count; c++)
+        for (uint64_t in = world->sets->cell_sets[c]; in; in &= in - 1)
+            deliveries_sum(&tallies->parts[__builtin_ctzll(in)], &cells[c]);
     for (NodeId v = 0; v < world->nodes; v++) {
         for (uint64_t in = world->sets ? sets_of(world, v) : 0; in; in &= in - 1)
-            copies_add(&tallies->parts[__builtin_ctzll(in)], tallies, v);
-        if (world->class_of) copies_add(&tallies->parts[sets_count(world) + world->class_of[v]], tallies, v);
+            copies_add(&tallies->parts[__builtin_ctzll(in)], world, v);
+        if (world->class_of) copies_add(&tallies->parts[sets_count(world) + world->class_of[v]], world, v);
     }
     for (uint32_t p = 0; p < sets_count(world) + world->scenario->network.class_count; p++) {
         tallies->parts[p].of_class = true;

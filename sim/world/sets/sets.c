@@ -94,6 +94,18 @@ static void cohorts_fill(const World *world)
     }
 }
 
+static void cells_choose(Sets *sets, uint32_t cohorts)
+{
+    enum { NODES_PER_CELL = 16 };       /* with fewer, adding the cells takes longer than it saves */
+    bool few = cohorts <= G_N_ELEMENTS(sets->cell_sets) && cohorts <= sets->nodes / NODES_PER_CELL;
+    sets->cell_count = few ? cohorts : sets->count;
+    for (uint32_t c = 0; c < cohorts; c++) sets->cohorts[c].cells = few ? UINT64_C(1) << c : sets->cohorts[c].sets;
+    for (uint32_t c = 0; c < sets->cell_count; c++) sets->cell_sets[c] = few ? sets->cohorts[c].sets : UINT64_C(1) << c;
+    if (cohorts > UINT8_MAX) return;
+    sets->short_cohort_of = g_new(uint8_t, sets->nodes);
+    for (NodeId v = 0; v < sets->nodes; v++) sets->short_cohort_of[v] = (uint8_t)sets->cohort_of[v];
+}
+
 static void sets_free(World *world)
 {
     Sets *sets = g_steal_pointer(&world->sets);
@@ -106,6 +118,7 @@ static void sets_free(World *world)
     g_ptr_array_unref(sets->copies[0]);
     g_ptr_array_unref(sets->copies[1]);
     g_free(sets->cohort_of);
+    g_free(sets->short_cohort_of);
     g_free(sets->cohorts);
     g_free(sets);
 }
@@ -132,8 +145,10 @@ bool sets_draw(World *world, GError **error)
     }
     for (NodeId v = 0; v < nodes; v++)
         if (!sets->cohort_of[v]) bit_set(sets->list[others].is_member, v), sets->list[others].size++;
+    uint32_t cohort_count = cohorts->len;
     sets->cohorts = (Cohort *)(void *)g_array_free(cohorts, FALSE);
     sets->cohorts[0].sets = UINT64_C(1) << others;
+    cells_choose(sets, cohort_count);
     if (!sets_substitute(world, error)) return false;
     cohorts_fill(world);
     return true;

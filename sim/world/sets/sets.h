@@ -9,6 +9,7 @@
 /* The nodes that are in the same sets. */
 typedef struct {
     uint64_t sets;              /* one bit per set */
+    uint64_t cells;             /* one bit for each cell in which its deliveries are counted */
     const void *config;         /* configuration of the protocol */
     const Distribution *processing;
 } Cohort;
@@ -17,7 +18,12 @@ typedef struct Sets {
     uint32_t count;
     uint32_t nodes;             /* number of nodes among which the members were drawn */
     uint32_t *cohort_of;        /* for each node: an index in `cohorts` */
+    uint8_t *short_cohort_of;   /* the same, which stays in the cache; NULL if there are too many cohorts */
     Cohort *cohorts;
+    /* Deliveries are counted in cells, which are later added to their sets.  If there are few cohorts, each is a cell,
+     * so that a delivery is counted only once.  Otherwise each set is one. */
+    uint32_t cell_count;
+    uint64_t cell_sets[SETS_MOST + 1];
     uint32_t counters;          /* number of counters that the protocol has */
     struct { char *part; uint32_t size; uint64_t *is_member; } list[SETS_MOST + 1];
     const Scenario *written;    /* World.scenario is a copy of this one in which nodes(NAME) is a list of nodes */
@@ -30,7 +36,8 @@ static inline uint32_t sets_count(const World *world) { return world->sets ? wor
 /* The next three functions need sets_count() > 0. */
 static inline const Cohort *cohort_of(const World *world, NodeId node)
 {
-    return &world->sets->cohorts[world->sets->cohort_of[node]];
+    const Sets *sets = world->sets;
+    return &sets->cohorts[sets->short_cohort_of ? sets->short_cohort_of[node] : sets->cohort_of[node]];
 }
 
 /* Returns one bit for each set that has the node; never 0. */

@@ -10,13 +10,15 @@
 #include "world/sets/sets.h"
 #include "world/shard.h"
 
-/* The deliveries of one publication in one set; the members mean the same as in PublicationState. */
-typedef struct { Histogram latency[2]; uint64_t late_stayed; } SetArrivals;
+/* The deliveries of one publication in one cell or set; the members mean the same as in PublicationState. */
+typedef struct { Histogram latency[2]; uint64_t late_stayed; } Arrivals;
 
 /* The members of one set for one publication. */
 typedef struct { uint64_t all, expected, stayed, reached; } SetMembers;
 
-static uint32_t part_count(const World *world) { return sets_count(world) + world->scenario->network.class_count; }
+static uint32_t cell_count(const World *world) { return world->sets ? world->sets->cell_count : 0; }
+static uint32_t first_cell(const World *world) { return sets_count(world) + world->scenario->network.class_count; }
+static uint32_t part_count(const World *world) { return first_cell(world) + cell_count(world); }
 static uint64_t sets_if_any(const World *world, NodeId node) { return world->sets ? sets_of(world, node) : 0; }
 
 static Deliveries *class_part(const World *world, NodeId node)
@@ -34,19 +36,40 @@ static void own_new(World *world, const Tallies *shared)
     if (world->sets) g_ptr_array_set_size(tallies->arrivals, (gint)world->publication_count);
 }
 
+static NodeCounts node_counts_new(uint32_t nodes)
+{
+    return (NodeCounts){ big_new(nodes, sizeof(uint8_t)), big_new(nodes, sizeof(uint32_t)) };
+}
+
+static void node_counts_free(NodeCounts counts, uint32_t nodes)
+{
+    big_free(counts.low, nodes, sizeof(uint8_t));
+    big_free(counts.high, nodes, sizeof(uint32_t));
+}
+
 static void tallies_prepare(World *world)
 {
     bool nodes = world->scenario->record.nodes;
     if (!part_count(world) && !nodes) return;
-    own_new(world, &(Tallies){ .firsts = big_new(world->nodes, sizeof(uint32_t)),
-                               .duplicates = big_new(world->nodes, sizeof(uint32_t)),
+    own_new(world, &(Tallies){ .firsts = node_counts_new(world->nodes), .duplicates = node_counts_new(world->nodes),
+                               .sent = big_new(world->nodes, sizeof(NodeSent)),
                                .nodes = nodes ? big_new(world->nodes, sizeof(NodeTally)) : NULL });
 }
 
-static void arrivals_free(const World *world, SetArrivals *arrivals)
+static void arrivals_add(Arrivals *sum, const Arrivals *more)
 {
-    for (uint32_t s = 0; arrivals && s < sets_count(world); s++)
-        for (int i = 0; i < 2; i++) histogram_clear(&arrivals[s].latency[i]);
+    for (int i = 0; i < 2; i++) histogram_merge(&sum->latency[i], &more->latency[i]);
+    sum->late_stayed += more->late_stayed;
+}
+
+static void arrivals_clear(Arrivals *arrivals)
+{
+    for (int i = 0; i < 2; i++) histogram_clear(&arrivals->latency[i]);
+}
+
+static void arrivals_free(const World *world, Arrivals *arrivals)
+{
+    for (uint32_t c = 0; arrivals && c < cell_count(world); c++) arrivals_clear(&arrivals[c]);
     g_free(arrivals);
 }
 
@@ -66,43 +89,19 @@ static void own_free(World *world)
 static void tallies_free(World *world)
 {
     if (!world->tallies) return;
-    big_free(world->tallies->firsts, world->nodes, sizeof(uint32_t));
-    big_free(world->tallies->duplicates, world->nodes, sizeof(uint32_t));
+    node_counts_free(world->tallies->firsts, world->nodes);
+    node_counts_free(world->tallies->duplicates, world->nodes);
+    big_free(world->tallies->sent, world->nodes, sizeof(NodeSent));
     big_free(world->tallies->nodes, world->nodes, sizeof(NodeTally));
     own_free(world);
 }
 
-static inline void sent_add(Deliveries *part, uint32_t payload, int64_t sent, uint64_t bytes, int64_t counted)
-{
-    part->sent[payload] += (uint64_t)sent;
-    part->bytes[payload] += bytes;
-    part->payload += (uint64_t)counted;
-}
-
-static inline void sent_count(World *world, NodeId from, uint32_t payload, int sent, uint64_t bytes, int counted)
-{
-    for (uint64_t in = sets_if_any(world, from); in; in &= in - 1)
-        sent_add(&world->tallies->parts[__builtin_ctzll(in)], payload, sent, bytes, counted);
-    if (world->class_of) sent_add(class_part(world, from), payload, sent, bytes, counted);
-}
-
-void tally_sent(World *world, NodeId from, const Message *message, int copies, uint64_t bytes)
-{
-    uint32_t payload = message->flags & MESSAGE_PAYLOAD;
-    bool measured = world->now >= world->warmup;
-    bool counted = payload && message->publication != PUBLICATION_NONE &&
-                   world->publications[message->publication].counted;
-    sent_count(world, from, payload, measured ? copies : 0, measured ? bytes : 0, counted ? copies : 0);
-}
-
-void tally_batch_sent(World *world, NodeId from, int copies) { sent_count(world, from, MESSAGE_PAYLOAD, 0, 0, copies); }
-
-static inline SetArrivals *arrivals_of(const World *world, const PublicationState *publication)
+static inline Arrivals *arrivals_of(const World *world, const PublicationState *publication)
 {
     GPtrArray *all = world->tallies->arrivals;
     guint index = (guint)(publication - world->publications);
     if (G_UNLIKELY(index >= all->len)) g_ptr_array_set_size(all, (gint)index + 1);
-    if (G_UNLIKELY(!all->pdata[index])) all->pdata[index] = g_new0(SetArrivals, sets_count(world));
+    if (G_UNLIKELY(!all->pdata[index])) all->pdata[index] = g_new0(Arrivals, cell_count(world));
     return all->pdata[index];
 }
 
@@ -110,11 +109,11 @@ void tally_delivered(World *world, const PublicationState *publication, Delivery
 {
     const Tallies *tallies = world->tallies;
     uint64_t latency = (uint64_t)delivery.latency;
-    SetArrivals *arrivals = world->sets ? arrivals_of(world, publication) : NULL;
-    for (uint64_t in = arrivals ? sets_of(world, delivery.node) : 0; in; in &= in - 1) {
-        int set = __builtin_ctzll(in);
-        delivery_add(world, &tallies->parts[set], &publication->public, &delivery);
-        if (delivery.expected) histogram_add(&arrivals[set].latency[!delivery.stayed], latency);
+    Arrivals *arrivals = world->sets ? arrivals_of(world, publication) : NULL;
+    for (uint64_t in = arrivals ? cohort_of(world, delivery.node)->cells : 0; in; in &= in - 1) {
+        uint32_t cell = (uint32_t)__builtin_ctzll(in);
+        delivery_add(world, &tallies->parts[first_cell(world) + cell], &publication->public, &delivery);
+        if (delivery.expected) histogram_add(&arrivals[cell].latency[!delivery.stayed], latency);
     }
     if (world->class_of) {
         Deliveries *class = class_part(world, delivery.node);
@@ -130,7 +129,7 @@ void tally_delivered(World *world, const PublicationState *publication, Delivery
 
 void tally_late(World *world, const PublicationState *publication, NodeId node)
 {
-    for (uint64_t in = sets_if_any(world, node); in; in &= in - 1)
+    for (uint64_t in = world->sets ? cohort_of(world, node)->cells : 0; in; in &= in - 1)
         arrivals_of(world, publication)[__builtin_ctzll(in)].late_stayed++;
     if (world->class_of) class_part(world, node)->delivered_stayed--;
 }
@@ -138,14 +137,11 @@ void tally_late(World *world, const PublicationState *publication, NodeId node)
 /* Moves the deliveries of a publication from the threads to the World of the whole run. */
 static void arrivals_collect(World *world, const PublicationState *publication)
 {
-    SetArrivals *sum = arrivals_of(world, publication);
+    Arrivals *sum = arrivals_of(world, publication);
     for (uint32_t t = 0; world->division && t < shard_count(world); t++) {
         GPtrArray *all = shard_at(world, t)->tallies->arrivals;
-        SetArrivals *own = g_steal_pointer(&all->pdata[publication - world->publications]);
-        for (uint32_t s = 0; own && s < sets_count(world); s++) {
-            for (int i = 0; i < 2; i++) histogram_merge(&sum[s].latency[i], &own[s].latency[i]);
-            sum[s].late_stayed += own[s].late_stayed;
-        }
+        Arrivals *own = g_steal_pointer(&all->pdata[publication - world->publications]);
+        for (uint32_t c = 0; own && c < cell_count(world); c++) arrivals_add(&sum[c], &own[c]);
         arrivals_free(world, own);
     }
 }
@@ -200,13 +196,17 @@ void tallies_evaluate(World *world, const PublicationState *publication)
     (simple ? members_count_quickly : members_count)(world, publication, of_sets);
     if (!world->sets) return;
     arrivals_collect(world, publication);
-    SetArrivals *arrivals = g_steal_pointer(&tallies->arrivals->pdata[publication - world->publications]);
+    Arrivals *arrivals = g_steal_pointer(&tallies->arrivals->pdata[publication - world->publications]);
     for (uint32_t s = 0; s < sets_count(world); s++) {
-        const Histogram *latency = arrivals[s].latency;
+        Arrivals sum = { 0 };
+        for (uint32_t c = 0; c < cell_count(world); c++)
+            if (world->sets->cell_sets[c] >> s & 1) arrivals_add(&sum, &arrivals[c]);
+        const Histogram *latency = sum.latency;
         Outcome outcome = { .members = of_sets[s].all, .expected = of_sets[s].expected, .stayed = of_sets[s].stayed,
                             .delivered = latency[0].count + latency[1].count, .latency = latency,
-                            .reached = of_sets[s].reached - arrivals[s].late_stayed };
+                            .reached = of_sets[s].reached - sum.late_stayed };
         outcome_add(&tallies->parts[s], &tallies->completion[s], &outcome);
+        arrivals_clear(&sum);
     }
     arrivals_free(world, arrivals);
 }

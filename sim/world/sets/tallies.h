@@ -11,13 +11,35 @@ typedef struct {
     unsigned __int128 latency;  /* sum, ns */
 } NodeTally;
 
+/* A count for each node.  Nearly all increments touch only `low`, which is small enough to stay in the cache. */
+typedef struct { uint8_t *low; uint32_t *high; } NodeCounts;
+
+static inline void node_counts_add(NodeCounts counts, NodeId node, bool one)
+{
+    uint32_t sum = (uint32_t)counts.low[node] + one;
+    counts.low[node] = (uint8_t)sum;
+    if (G_UNLIKELY(sum > UINT8_MAX)) counts.high[node]++;
+}
+
+static inline uint64_t node_counts_get(NodeCounts counts, NodeId node)
+{
+    return (uint64_t)counts.high[node] << 8 | counts.low[node];
+}
+
+/* What World.load does not tell about the messages of a node. */
+typedef struct {
+    uint64_t control_bytes;
+    int64_t uncounted;          /* payload messages without a publication that counts */
+} NodeSent;
+
 typedef struct Tallies {
     /* Each thread has its own. */
-    Deliveries *parts;          /* the sets, followed by the classes */
-    GPtrArray *arrivals;        /* for each publication that is not evaluated: one SetArrivals per set, or NULL */
+    Deliveries *parts;          /* the sets, then the classes, then the cells (sets.h) */
+    GPtrArray *arrivals;        /* for each publication that is not evaluated: one Arrivals per cell, or NULL */
     Histogram *completion;      /* for each set: the times until publications reached all its expected members, ns */
     /* Threads share these arrays with one element per node. */
-    uint32_t *firsts, *duplicates;      /* payload messages that arrived */
+    NodeCounts firsts, duplicates;      /* payload messages that arrived */
+    NodeSent *sent;
     NodeTally *nodes;           /* NULL without [record] nodes */
 } Tallies;
 
@@ -31,12 +53,23 @@ typedef struct {
     bool overtaken;             /* the node has already received a later publication of the same source */
 } Delivery;
 
-void tally_sent(World *world, NodeId from, const Message *message, int copies, uint64_t bytes);
-void tally_batch_sent(World *world, NodeId from, int copies);   /* also for a batch with a counted publication */
+static inline void tally_sent(World *world, NodeId from, const Message *message, int copies, uint64_t bytes)
+{
+    if (world->now < world->warmup) return;
+    if (!(message->flags & MESSAGE_PAYLOAD)) world->tallies->sent[from].control_bytes += bytes;
+    else if (message->publication == PUBLICATION_NONE || !world->publications[message->publication].counted)
+        world->tallies->sent[from].uncounted += copies;
+}
+
+/* Call it in addition to tally_sent() for a batch with a publication that counts. */
+static inline void tally_batch_sent(World *world, NodeId from, int copies)
+{
+    world->tallies->sent[from].uncounted -= copies;
+}
 
 static inline void tally_arrived(World *world, NodeId to, const PublicationState *publication, bool duplicate)
 {
-    (duplicate ? world->tallies->duplicates : world->tallies->firsts)[to] += publication->counted;
+    node_counts_add(duplicate ? world->tallies->duplicates : world->tallies->firsts, to, publication->counted);
 }
 
 void tally_delivered(World *world, const PublicationState *publication, Delivery delivery);

@@ -171,6 +171,26 @@ static void latencies_follow_from_the_deliveries(void)
     }
 }
 
+/* With many sets or few nodes, the counts take another way.  A set's metrics do not depend on the other sets. */
+static void many_sets_leave_a_set_alone(void)
+{
+    g_autoptr(GString) text = g_string_new(
+        "[scenario]\nwarmup = 2 s\ndeadline = 130 ms\n[network]\nlatency = uniform(5 ms, 90 ms)\n[overlay]\n"
+        "kind = random-regular\nnodes = 400\ndegree = 8\n" FLOOD "[workload w]\nkind = publish\ninterval = 50 ms\n"
+        "publications = 90\n[nodes x]\nmembers = 30 %\n[nodes y]\nmembers = 50 %\n");
+    g_autoptr(RunResult) few = run_text(text->str, 0);
+    for (int i = 0; i < 12; i++) g_string_append_printf(text, "[nodes s%d]\nmembers = 50 %%\n", i);
+    g_string_append(text, "[nodes every]\nmembers = all\n");
+    g_autoptr(RunResult) many = run_threads(text->str, 0, 2);
+    for (guint i = 0; i < few->metrics->len; i++) {
+        const MetricRow *row = &g_array_index(few->metrics, MetricRow, i), *every = row_of_set(many, row->name, "every");
+        if (!strstr(row->name, "others")) g_assert_cmpfloat(metric_value(many, row->name), ==, row->value);
+        if (every) g_assert_cmpfloat(every->value, ==, row->value);
+    }
+    g_assert_cmpfloat(of_set(many, "duplicates", "every"), >, 400 * 256);
+    g_assert_cmpfloat(of_set(few, "delivery_ratio", "x"), <, 1);
+}
+
 /* On a ring, node 3 is cut off: it accuses 2 and 4, and they accuse it.  Node 7 crashes, which 6 and 8 notice. */
 static void verdicts_by_hand(void)
 {
@@ -248,6 +268,7 @@ int main(int argc, char **argv)
     CASE(members_by_weight_and_place);
     CASE(a_name_equals_its_list);
     CASE(latencies_follow_from_the_deliveries);
+    CASE(many_sets_leave_a_set_alone);
     CASE(verdicts_by_hand);
     CASE(idontwant_needs_both_ends);
     CASE(gossipsub_mixes_presets);
