@@ -42,8 +42,19 @@ static char *kind_of(GKeyFile *scenario, const char *key)
     return g_key_file_get_value(scenario, section, "kind", NULL);
 }
 
+/* A key of a set of nodes is told with the name of the set: "nodes in new", "fanout in new". */
+static Words words_of_set(const char *key)
+{
+    const char *set = strchr(key, '.') + 1;
+    bool members = strcmp(short_key(key), "members") == 0;
+    g_autofree char *heading = g_strdup_printf("%s in %.*s", members ? "nodes" : short_key(key), (int)strcspn(set, "."),
+                                               set);
+    return (Words){ g_intern_string(heading), members, true };
+}
+
 static Words words_of(GKeyFile *scenario, const char *key)
 {
+    if (g_str_has_prefix(key, "nodes.")) return words_of_set(key);
     g_autofree char *name = kind_of(scenario, key), *section = g_strndup(key, strcspn(key, "."));
     const Category *category = name ? category_of(section) : NULL;
     const Variant *kind = category ? category_find(category, name, NULL) : NULL;

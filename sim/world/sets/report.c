@@ -5,6 +5,7 @@
 
 #include "core/declared.h"
 #include "world/availability.h"
+#include "world/deliveries.h"
 #include "world/live/detection.h"
 #include "world/protocol_metrics.h"
 #include "world/recorder.h"

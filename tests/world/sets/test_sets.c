@@ -175,7 +175,7 @@ static void latencies_follow_from_the_deliveries(void)
 static void many_sets_leave_a_set_alone(void)
 {
     g_autoptr(GString) text = g_string_new(
-        "[scenario]\nwarmup = 2 s\ndeadline = 130 ms\n[network]\nlatency = uniform(5 ms, 90 ms)\n[overlay]\n"
+        "[scenario]\nwarmup = 2 s\ndeadline = 100 ms\n[network]\nlatency = uniform(5 ms, 90 ms)\n[overlay]\n"
         "kind = random-regular\nnodes = 400\ndegree = 8\n" FLOOD "[workload w]\nkind = publish\ninterval = 50 ms\n"
         "publications = 90\n[nodes x]\nmembers = 30 %\n[nodes y]\nmembers = 50 %\n");
     g_autoptr(RunResult) few = run_text(text->str, 0);
