@@ -12,6 +12,12 @@ static void change_apply(Ini *setting, const KeyChange *change)
     Entry entry = { change->key, change->value, 0, LAYER_SET }, *old = section_entry(section, change->key);
     if (old) *old = entry;
     else g_array_append_val(section->entries, entry);
+    g_autofree char *path = g_strconcat(change->section, ".", change->key, NULL);
+    for (guint i = 0; i < setting->sections->len; i++) {        /* sets of nodes follow */
+        const Section *set = setting->sections->pdata[i];
+        Entry *own = section_borrows(set->type) ? section_entry(set, path) : NULL;
+        if (own) *own = (Entry){ own->key, change->value, 0, LAYER_SET };
+    }
 }
 
 ChangedScenario *scenario_changed(const Plan *plan, uint32_t variant, uint32_t point, const KeyChange *changes,

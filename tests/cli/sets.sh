@@ -83,4 +83,58 @@ shows 0 . "a key of [network] that only a set uses" "$BANYAN" check a.ini --stri
 shows 2 'protocol.interval' "a period of a set has the usual limit" "$BANYAN" check a.ini \
     --set nodes.new.protocol.mode=pull --set 'nodes.new.protocol.interval=1 ns'
 shows 0 'number of neighbors' "explain finds a key of a set" "$BANYAN" explain nodes.new.protocol.fanout
+
+cat > queue.ini << 'END'
+[scenario]
+replications = 1
+[network]
+latency = 10 ms
+upload = 1 Mbit/s
+[overlay]
+kind = chain
+nodes = 3
+[protocol]
+kind = gossipsub
+over = connection
+d-lazy = 0
+gossip-factor = 0
+[nodes first]
+members = 0..0
+protocol.send-queue = 1
+[workload w]
+kind = publish
+start = 3 s
+interval = 1 ms
+size = 20 kB
+END
+"$BANYAN" run queue.ini -o queue --format none 2> /dev/null
+shows 0 'Without (it|any of them), 0 are missing' "why lifts a capacity that only a set has" "$BANYAN" why queue
+
+cat > own.c << 'END'
+#include "core/facts.h"
+#include "protocol/protocol.h"
+typedef struct { uint32_t local, shared; } Config;
+static const Param params[] = {
+    { "local", PARAM_COUNT, offsetof(Config, local), "1", 0, 99, "counted at the start", NULL },
+    { "shared", PARAM_COUNT, offsetof(Config, shared), "1", 0, 99, "for prepare()", NULL },
+    PARAM_END
+};
+KEY_FACTS(params, { "local", KEY_MAY_DIFFER, NULL })
+static const MetricName counters[] = { { "locals", "1", "locals", BETTER_NEITHER, 0, "sum of local" }, METRIC_END };
+static bool prepare(const void *config, const ProtocolScope *scope, void *shared, GError **error) { return true; }
+static void start(Node *self) { node_counter_add(self, 0, ((const Config *)node_config(self))->local); }
+static void publish(Node *self, const Message *message) {}
+static void receive(Node *self, NodeId from, const Message *message) {}
+static const Protocol own = {
+    .variant = { .name = "own", .summary = "counts", .source = "test", .params = params, .config_size = sizeof(Config) },
+    .counters = counters, .prepare = prepare, .start = start, .publish = publish, .receive = receive,
+};
+BANYAN_PLUGIN
+const Protocol *const banyan_protocols[] = { &own, NULL };
+END
+# shellcheck disable=SC2046  # the flags are several words
+cc -shared -fPIC -I "$here/../../sim" $(pkg-config --cflags glib-2.0) own.c -o own.so
+own() { "$BANYAN" run a.ini --plugin ./own.so --fresh --format csv --set protocol.kind=own --set "nodes.new.protocol.$1"; }
+shows 0 'locals\[nodes.new\]"?,140,' "a plug-in gets the key that it declares for each of 20 nodes" own local=7
+shows 2 "'own' needs the same value" "its other key is refused" own shared=7
 echo "1..$n"

@@ -5,6 +5,7 @@
 #include "core/condition.h"
 #include "report/question/why_lab.h"
 #include "scenario/effect/effects.h"
+#include "scenario/sets/sets.h"
 
 enum { TRIED_MOST = 48 };       /* leaves bits of a LabSet for capacities */
 
@@ -125,6 +126,15 @@ static bool can_lift(const Subject *subject, const Param *param, const char *lif
     return lifted == 0 ? now != 0 : now < lifted;
 }
 
+/* The same if the capacity can be lifted for some set of nodes.  Sets subject->part to its configuration. */
+static bool can_lift_somewhere(Subject *subject, const Param *param, const char *lift)
+{
+    if (subject->part != &subject->scenario->protocol) return can_lift(subject, param, lift);
+    for (guint i = 0; (subject->part = scenario_protocol_part(subject->scenario, i)); i++)
+        if (can_lift(subject, param, lift)) return true;
+    return false;
+}
+
 /* Sets *halves if the run without `removed` loses more than half of its misses when `bit` is removed, too.  A scenario
  * that is not valid with this value loses none. */
 static bool lift_halves(Lab *lab, LabSet removed, LabSet bit, bool *halves, GError **error)
@@ -158,16 +168,15 @@ static bool capacity_try(Lab *lab, const KeyChange *lift, uint32_t amount, LabSe
 
 /* A huge store can do harm itself if bandwidth is limited, because maps of its content become large.  So a second try
  * gives it only room for all publications and packets of the run. */
-static bool key_try(Lab *lab, const Subject *subject, const Param *param, const char *section, LabSet *bit,
-                    GError **error)
+static bool key_try(Lab *lab, Subject subject, const Param *param, const char *section, LabSet *bit, GError **error)
 {
     const World *world = &lab->real->world;
     KeyChange lift = { section, param->name, key_fact_value(param, KEY_CAPACITY) };
     guint before = lab->leads->len;
-    if (!lift.value || !can_lift(subject, param, lift.value)) return true;
+    if (!lift.value || !can_lift_somewhere(&subject, param, lift.value)) return true;
     if (!capacity_try(lab, &lift, 0, bit, error)) return false;
     if (lab->leads->len > before || !*bit || !world->access || param->type != PARAM_COUNT) return true;
-    double now = amount_of(param, subject_setting(subject, param->name).field), all = world->publication_count;
+    double now = amount_of(param, subject_setting(&subject, param->name).field), all = world->publication_count;
     return all <= now || all >= g_ascii_strtod(lift.value, NULL) ||
            capacity_try(lab, &lift, world->publication_count, bit, error);
 }
@@ -182,7 +191,7 @@ static bool capacities_add(Lab *lab, GError **error)
         const Param *const tables[] = { subject.params, subject.part ? subject.part->variant->params : NULL };
         for (size_t t = 0; t < G_N_ELEMENTS(tables); t++)
             for (const Param *param = tables[t]; param && param->type && bit; param++)
-                if (!key_try(lab, &subject, param, sections[s], &bit, error)) return false;
+                if (!key_try(lab, subject, param, sections[s], &bit, error)) return false;
     }
     return true;
 }
