@@ -232,6 +232,13 @@ static void gossipsub_mixes_presets(void)
         g_assert_cmpfloat(of_set(result, "delivery_ratio", sets[s]), ==, 1);
         g_assert_cmpint(of_set(result, "idontwants", sets[s]) > 0, ==, s < 2);
     }
+
+    /* The leaves neither GRAFT nor tell their subscriptions, and the hub still finds them. */
+    g_autoptr(RunResult) star = run_text(
+        NETWORK ONCE "[overlay]\nkind = star\nnodes = 5\n[protocol]\nkind = gossipsub\n"
+        "[nodes hub]\nmembers = 0..0\nprotocol.preset = go\n"
+        "[nodes leaves]\nmembers = 1..4\nprotocol.d = 0\nprotocol.d-low = 0\n", 0);
+    g_assert_cmpfloat(of_set(star, "mesh_degree", "hub"), ==, 4);
 }
 
 /* On a chain from node 0, only the links 2-3 and 3-4 have version 1.2 at both ends. */
