@@ -4,6 +4,8 @@
 #include "scenario/scenario.h"
 #include "world/result.h"
 
+typedef struct { const char *name, *text; } BenchFile;
+
 typedef struct {
     const char *name;
     const char *text;           /* the scenario, without the numbers of nodes and publications */
@@ -11,6 +13,7 @@ typedef struct {
     uint32_t nodes_most;        /* largest number of nodes that is measured by default; 0: no limit */
     const Protocol *protocol;   /* replaces the protocol of the scenario; may be NULL */
     bool setup;                 /* true if only the set-up is measured */
+    const BenchFile *files;     /* the files that the scenario reads; the last has the name NULL.  May be NULL. */
 } BenchLoad;
 
 extern const BenchLoad bench_loads[];   /* the last entry has the name NULL */
@@ -28,7 +31,7 @@ typedef struct {
     const char *protocol;       /* replaces the kind of protocol; NULL: keep it */
 } BenchTask;
 
-/* The result of a run.  It has no pointers, because it is sent between processes. */
+/* The result of a run, or of one run of each variant together.  It has no pointers, because it is sent between processes. */
 typedef struct {
     uint64_t links;             /* number of directed links */
     uint64_t publications, events, received, delivered;

@@ -70,6 +70,27 @@ static const Protocol watcher = {
     .text = "[scenario]\ndrain = 15 s\n" LATENCY "[overlay]\nkind = " overlay "\n[protocol]\nkind = " protocol "\n" \
             PUBLISH "start = " start "\n"
 
+/* The one-way latencies between eight regions and their numbers of nodes, as in scenarios/block-race.ini. */
+#define REGIONS "[network]\nlatency = matrix(regions.csv, ms, one-way, diagonal=use, weights=nodes.csv)\n"
+
+static const BenchFile region_files[] = {
+    { "regions.csv", "from,au,eu,ea,wa,ae,aw,za,sa\n"
+                     "au,2,165,110,180,150,110,220,190\neu,165,2,125,60,70,110,95,140\n"
+                     "ea,110,125,4,110,140,100,175,175\nwa,180,60,110,5,110,150,110,145\n"
+                     "ae,150,70,140,110,2,60,130,100\naw,110,110,100,150,60,2,160,100\n"
+                     "za,220,95,175,110,130,160,7,190\nsa,190,140,175,145,100,100,195,7\n" },
+    { "nodes.csv", "region,nodes\nau,290\neu,5599\nea,1059\nwa,161\nae,2894\naw,1240\nza,47\nsa,36\n" },
+    { "slot.classes", "nodes 0..29, 1 Gbit/s, 1 Gbit/s, supernode\n100 %, 25 Mbit/s, 50 Mbit/s, home\n" },
+    { 0 }
+};
+
+#define ETHEREUM "kind = gossipsub\npreset = ethereum\nvalidation = 5 ms\nover = connection\nover-start = warm\n"
+#define COLUMNS "[group columns]\nmembers = all\ntopics = 128\ntopics-per-node = 8\n"
+#define BLOCK_AND_COLUMNS \
+    "[workload block]\nkind = publish\npublications = 1\nstart = 5 s\nsize = 100 kB\n" \
+    PUBLISH "group = columns\nstart = 5 s\ninterval = 12 s\nsize = 45380 B\n"
+#define SHREDS "workload.w.packet-groups = 8\nworkload.w.packets = 64\nworkload.w.needed = 32\n"
+
 const BenchLoad bench_loads[] = {
     { "flood", MESH FLOOD PUBLISH, .publications = { 1000, 200, 50, 10, 1 } },
     { "gossip", MESH "[protocol]\nkind = gossip\nfanout = 4\n" PUBLISH, .publications = { 1000, 200, 50, 5, 1 } },
@@ -89,11 +110,23 @@ const BenchLoad bench_loads[] = {
     { "gossipsub", PROTOCOL("random-regular\ndegree = 20", "gossipsub", "20 s") },
     /* One slot of Ethereum: a block, and 128 columns of 21 blobs. */
     { "ethereum", "[scenario]\ndrain = 7 s\n" LATENCY "upload = 200 Mbit/s\ndownload = 200 Mbit/s\n"
-      "[overlay]\nkind = random-regular\ndegree = 70\n[protocol]\nkind = gossipsub\npreset = ethereum\n"
-      "validation = 5 ms\nover = connection\nover-start = warm\n"
-      "[group columns]\nmembers = all\ntopics = 128\ntopics-per-node = 8\nall-topics = 10 %\n"
-      "[workload block]\nkind = publish\npublications = 1\nstart = 5 s\nsize = 100 kB\n"
-      PUBLISH "group = columns\nstart = 5 s\ninterval = 12 s\nsize = 45380 B\n", .nodes_most = 1000 },
+      "[overlay]\nkind = random-regular\ndegree = 70\n[protocol]\n" ETHEREUM COLUMNS "all-topics = 10 %\n"
+      BLOCK_AND_COLUMNS, .nodes_most = 1000 },
+    { "slot", "[scenario]\ndeadline = 4 s\ndrain = 5 s\n" REGIONS "classes = slot.classes\n"
+      "[overlay]\nkind = random-regular\ndegree = PEERS\n[protocol]\n" ETHEREUM COLUMNS "all-topics = 0..29\n"
+      BLOCK_AND_COLUMNS, .nodes_most = 10000, .files = region_files },
+    { "race", "[scenario]\ndrain = 5 s\n" REGIONS "upload = 1 Gbit/s\ndownload = 1 Gbit/s\n"
+      "[overlay]\nkind = random-regular\ndegree = 30\nweights = lognormal(1, 1.83)\n[protocol]\nkind = turbine\n"
+      "[failure crashes]\nkind = crash\nat = 4900 ms\nweight = 20 %\nspare = source\n"
+      "[variant gossipsub]\nprotocol.kind = gossipsub\nprotocol.preset = ethereum\nprotocol.over = connection\n"
+      "protocol.over-start = warm\n"
+      "[variant turbine]\n" SHREDS
+      "[variant rotor]\nscenario.drain = 10 s\nprotocol.kind = rotor\n" SHREDS
+      "[variant raptorcast]\nprotocol.kind = raptorcast\nworkload.w.packets = 640\nworkload.w.needed = 256\n"
+      PUBLISH "start = 5 s\nsize = 2 MB\n", .nodes_most = 10000, .files = region_files },
+    { "connections", "[network]\nlatency = uniform(10 ms, 110 ms)\nupload = 25 Mbit/s\ndownload = 50 Mbit/s\n"
+      "[overlay]\nkind = random-regular\ndegree = 8\n" FLOOD "over = connection\n" PUBLISH "size = 100 kB\n",
+      .publications = { 50, 5, 1, 1, 1 }, .nodes_most = 100000 },
     { "plumtree", PROTOCOL("hyparview", "plumtree", "20 s") },
     { "cyclon", PROTOCOL("cyclon", "gossip\nfanout = 6", "20 s") },
     { "nice", PROTOCOL("nice\njoin = uniform(0 s, 100 s)", "nice", "120 s") },
@@ -115,7 +148,9 @@ char *bench_load_text(const BenchLoad *load, uint32_t nodes, uint32_t publicatio
     g_autofree char *duration = g_strdup_printf("%u", publications ? publications : MAX(2500000 / nodes, 5));
     g_autofree char *count = g_strdup_printf("\nnodes = %u\n[protocol]", nodes);
     g_autofree char *height = g_strdup_printf("%u", nodes / 1000);
+    g_autofree char *peers = g_strdup_printf("%u", MIN(nodes / 4 * 2, 200));
     GString *text = g_string_new(load->text);
+    g_string_replace(text, "PEERS", peers, 0);
     g_string_replace(text, "DURATION", duration, 0);
     g_string_replace(text, "HEIGHT", height, 0);
     g_string_replace(text, "\n[protocol]", count, 0);

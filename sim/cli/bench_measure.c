@@ -2,6 +2,7 @@
 #include "cli/bench.h"
 
 #include <errno.h>
+#include <glib/gstdio.h>
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
@@ -23,21 +24,43 @@ static SimTime whole_us(const void *network, NodeId a, NodeId b)
     return rounded_from->latency(network, a, b) / SIM_US * SIM_US;
 }
 
-static Plan *plan_of(const BenchTask *task, GError **error)
+static Plan *plan_at(const BenchTask *task, const char *path, GError **error)
 {
     g_autofree char *text = bench_load_text(task->load, task->nodes, task->publications);
     g_autofree char *kind = task->protocol ? g_strconcat("protocol.kind=", task->protocol, NULL) : NULL;
-    return plan_parse(text, strlen(text), "bench.ini", (const char *const[]){ kind, NULL }, error);
+    return plan_parse(text, strlen(text), path, (const char *const[]){ kind, NULL }, error);
+}
+
+/* The files of a workload exist only while its scenario is read. */
+static Plan *plan_of(const BenchTask *task, GError **error)
+{
+    if (!task->load->files) return plan_at(task, "bench.ini", error);
+    g_autofree char *directory = g_dir_make_tmp("banyan-XXXXXX", error);
+    if (!directory) return NULL;
+    g_autoptr(GPtrArray) written = g_ptr_array_new_with_free_func(g_free);
+    bool good = true;
+    for (const BenchFile *file = task->load->files; good && file->name; file++) {
+        char *path = g_build_filename(directory, file->name, NULL);
+        g_ptr_array_add(written, path);
+        good = g_file_set_contents_full(path, file->text, -1, G_FILE_SET_CONTENTS_NONE, 0600, error);
+    }
+    g_autofree char *path = g_build_filename(directory, "bench.ini", NULL);
+    Plan *plan = good ? plan_at(task, path, error) : NULL;
+    for (guint i = 0; i < written->len; i++) (void)g_unlink(written->pdata[i]);
+    (void)g_rmdir(directory);
+    return plan;
 }
 
 uint64_t bench_estimate(const BenchTask *task)
 {
-    uint64_t bytes;
+    uint64_t bytes, most = 0;
     double messages;
     g_autoptr(Plan) plan = plan_of(task, NULL);
-    if (!plan) return 0;
-    world_estimate(plan->scenarios[0], &bytes, &messages);
-    return bytes;
+    for (uint32_t v = 0; plan && v < plan->variant_count; v++) {
+        world_estimate(plan->scenarios[v], &bytes, &messages);
+        most = MAX(most, bytes);
+    }
+    return most;
 }
 
 /* Writes the overlay of the run with this seed to a binary file of int32 numbers.  The file starts with the numbers of
@@ -80,14 +103,34 @@ static uint64_t resident(void)
     return (uint64_t)pages * (uint64_t)sysconf(_SC_PAGESIZE);
 }
 
-static bool measure_here(const BenchTask *task, BenchResult *out, GError **error)
+static void cost_add(RunCost *sum, const RunCost *cost)
 {
-    uint64_t before = resident();
-    gint64 begun = g_get_monotonic_time();
-    g_autoptr(Plan) plan = plan_of(task, error);
-    if (!plan) return false;
-    Scenario *scenario = plan->scenarios[0];
-    uint64_t seed = random_replication_seed(plan->seed, 0);
+    sum->overlay_s += cost->overlay_s;
+    sum->network_s += cost->network_s;
+    sum->start_s += cost->start_s;
+    sum->end_s += cost->end_s;
+    sum->loop_cpu_s += cost->loop_cpu_s;
+    sum->pending_most = MAX(sum->pending_most, cost->pending_most);
+    sum->pending_bytes = MAX(sum->pending_bytes, cost->pending_bytes);
+}
+
+static void result_add(BenchResult *sum, const RunResult *result)
+{
+    double delivered = result_metric(result, "deliveries");
+    double mean_us = 1000 * fmax(result_metric(result, "latency_mean_ms"), 0);
+    sum->links = links_of(result);
+    sum->loop_s += result->wall_s;
+    sum->events += result->event_count;
+    sum->publications += (uint64_t)result_metric(result, "publications");
+    sum->received += (uint64_t)result_metric(result, "arrived");
+    sum->delivered += (uint64_t)delivered;
+    if (delivered > 0) sum->mean_us += (mean_us - sum->mean_us) * (delivered / (double)sum->delivered);
+    sum->max_us = fmax(sum->max_us, 1000 * result_metric(result, "latency_max_ms"));
+    cost_add(&sum->cost, &result->cost);
+}
+
+static bool variant_measure(const BenchTask *task, Scenario *scenario, uint64_t seed, BenchResult *sum, GError **error)
+{
     if (task->load->protocol) scenario->protocol.variant = &task->load->protocol->variant;
     if (task->edges) {
         rounded = *(rounded_from = scenario_network(scenario));
@@ -95,20 +138,25 @@ static bool measure_here(const BenchTask *task, BenchResult *out, GError **error
         scenario->latency.variant = &rounded.variant;
     }
     g_autoptr(RunResult) result = world_run(scenario, seed, &(Recording){ .threads = task->threads }, error);
-    if (!result) return false;
-    *out = (BenchResult){
-        .links = links_of(result), .loop_s = result->wall_s, .cost = result->cost, .events = result->event_count,
-        .publications = (uint64_t)result_metric(result, "publications"),
-        .received = (uint64_t)result_metric(result, "arrived"),
-        .delivered = (uint64_t)result_metric(result, "deliveries"),
-        .mean_us = 1000 * fmax(result_metric(result, "latency_mean_ms"), 0),
-        .max_us = 1000 * fmax(result_metric(result, "latency_max_ms"), 0),
-        .process_s = (double)(g_get_monotonic_time() - begun) / 1e6,
-    };
+    if (result) result_add(sum, result);
+    return result != NULL;
+}
+
+static bool measure_here(const BenchTask *task, BenchResult *out, GError **error)
+{
+    uint64_t before = resident();
+    gint64 begun = g_get_monotonic_time();
+    g_autoptr(Plan) plan = plan_of(task, error);
+    if (!plan) return false;
+    uint64_t seed = random_replication_seed(plan->seed, 0);
+    *out = (BenchResult){ 0 };
+    for (uint32_t v = 0; v < plan->variant_count; v++)
+        if (!variant_measure(task, plan->scenarios[v], seed, out, error)) return false;
+    out->process_s = (double)(g_get_monotonic_time() - begun) / 1e6;
     struct rusage usage;
     (void)getrusage(RUSAGE_SELF, &usage);
     out->peak_bytes = (uint64_t)usage.ru_maxrss * 1024 - before;
-    return !task->edges || edges_save(scenario, seed, task->edges, error);
+    return !task->edges || edges_save(plan->scenarios[0], seed, task->edges, error);
 }
 
 /* The message from the child process to its parent: a result or an error. */

@@ -25,6 +25,13 @@ for name in repair gossipsub plumtree nice scribe splitstream kademlia; do
 done
 "$banyan" bench ethereum -n 80 -r 1 --format lines | grep -q " m=129 "
 outcome $? "ethereum publishes a block and 128 columns"
+mkdir "$work/tmp"
+TMPDIR=$work/tmp "$banyan" bench slot -n 40 -r 1 --format lines | grep -q " m=129 " && rmdir "$work/tmp"
+outcome $? "slot publishes a block and 128 columns, and leaves no files"
+"$banyan" bench race -n 100 -r 1 --format lines | grep -q " m=4 .* delivered=[1-3][0-9][0-9] "
+outcome $? "race counts the blocks of four protocols together"
+"$banyan" bench connections -n 100 -p 2 -r 1 --format lines | grep -q " received=$((2 * (8 + 99 * 7))) delivered=$((2 * 99)) "
+outcome $? "connections floods to all nodes"
 "$banyan" bench cyclon -n 200 -r 1 --format lines | grep -q " m=3 .* delivered=5[0-9][0-9] "
 outcome $? "cyclon delivers three publications to most nodes"
 
