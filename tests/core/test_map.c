@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The map and the pool of core/container/, against plain arrays. */
 #include <glib.h>
+#include <stdbool.h>
 #include <string.h>
 
 #include "core/container/map.h"
