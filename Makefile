@@ -107,6 +107,7 @@ demo: deps                      ## build, compare a tree with a mesh, show answe
 	@echo; echo "Figures, drawn now:"; sed 's/^/  /' results/tree-vs-mesh/figures.txt
 	@echo "Report page, to open in a browser:"; echo "  $(CURDIR)/results/tree-vs-mesh/report.html"
 
+test asan validate: TOOLS = sqlite3
 test: deps                      ## run all tests except the slow ones
 	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) LEAVE_OUT="$(REAL_TIME)" $(if $(ONLY_BUILD),build-tests,run-tests)
 

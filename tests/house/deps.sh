@@ -35,6 +35,8 @@ grep -q '^apt-get install .* its-package' "$scratch/calls"
 outcome $? "the package of a further tool is installed"
 MAKEFLAGS= make -n deb | grep -q 'TOOLS="[^"]*dh:debhelper'
 outcome $? "make deb asks for debhelper"
+MAKEFLAGS= make -n test ONLY_BUILD=1 MAKE=true | grep -q 'TOOLS="sqlite3"'
+outcome $? "make test asks for sqlite3"
 
 : > "$scratch/calls"
 output=$(SOURCE_DATE_EPOCH=1 PATH=$scratch:$PATH .ci/deps no-such-library 2>&1)
@@ -67,7 +69,7 @@ cp -r .ci Makefile "$scratch/copy"
 mkdir "$scratch/copy/sim"; cp -r sim/python "$scratch/copy/sim"
 for tool in grep sed rm realpath mkdir ln make; do ln -s "$(command -v $tool)" "$scratch/user/"; done
 stand_in conda 'mkdir -p "$5/bin" "$5/conda-meta"
-for tool in gcc pkg-config perl prove gnuplot; do ln -s /bin/true "$5/bin/$tool"; done'
+for tool in gcc pkg-config perl prove gnuplot sqlite3; do ln -s /bin/true "$5/bin/$tool"; done'
 stand_in sudo 'exit 1'
 cp "$scratch/sudo" "$scratch/user/"
 as_user() { (cd "$scratch/copy" && env -i PATH="$scratch/user" "$@" 2>&1); }
