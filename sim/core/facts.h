@@ -75,6 +75,7 @@ typedef enum {
     /* protocols */
     TRAIT_NEEDS_ALL_LINKED,     /* it runs only on an overlay in which all nodes are neighbors */
     TRAIT_LEARNS_NOTHING,       /* earlier publications do not change how it forwards a later one */
+    TRAIT_TAKES_NO_WORKLOAD,    /* it cannot spread publications */
 } Trait;
 
 typedef struct {

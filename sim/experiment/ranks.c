@@ -57,6 +57,7 @@ int ranks_accept(const char *hash, GError **error)
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "core/fork.h"
 #include "experiment/shortage.h"
 #include "world/real/control.h"
 #include "world/real/remote.h"
@@ -186,7 +187,7 @@ void ranks_serve(const Pool *work, const char *hash, const GError *failure)
             (void)poll(&(struct pollfd){ connection, POLLRDHUP, 0 }, 1, -1);
             continue;
         }
-        pid_t process = fork();
+        pid_t process = process_fork();
         if (process == 0) {
             (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
             pool_serve(work, connection);

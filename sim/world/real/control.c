@@ -8,6 +8,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "core/fork.h"
 #include "world/real/real_private.h"
 
 enum { EXCHANGES = 20, OCTAVE = HISTOGRAM_STEPS * sizeof(HistogramBucket) };
@@ -51,7 +52,7 @@ pid_t control_fork(int *connection)
     int ends[2];
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends)) return -1;
     fflush(NULL);
-    pid_t parent = getpid(), process = fork();
+    pid_t parent = getpid(), process = process_fork();
     if (process == 0) {
         (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
         if (getppid() != parent || dup2(ends[1], CONTROL_PARENT) < 0) _exit(1);

@@ -15,6 +15,7 @@
 
 #include "core/error.h"
 #include "core/file.h"
+#include "core/fork.h"
 #include "world/real/real_private.h"
 
 /* An agent tries to connect to the main process every TRY_MS milliseconds.  It tries TRIES_FIRST times before its first
@@ -161,7 +162,7 @@ static bool serve_run(int connection, const Task *task, char *const *texts, GErr
     g_autoptr(Plan) plan = plan_parse(texts[1], task->lengths[1], texts[0], (const char *const *)overrides, error);
     if (!plan) return false;
     if (task->scenario >= plan->variant_count * plan->point_count) return refuse(error);
-    pid_t process = fork();
+    pid_t process = process_fork();
     if (process == 0) {
         const Scenario *scenario = plan->scenarios[task->scenario];
         World prepared = world_prepared(scenario, task->seed, &(Recording){ .series = scenario->record.series });
