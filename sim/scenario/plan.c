@@ -224,7 +224,9 @@ Plan *plan_read(const char *path, const char *const *overrides, GError **error)
 {
     g_autofree char *bytes = NULL;
     gsize length;
-    if (!file_read(path, &bytes, &length, error)) return NULL;
+    /* banyan.run() in Python passes a text this way.  Messages and relative paths still use `path`. */
+    const char *from = g_getenv("BANYAN_SCENARIO_FROM");
+    if (!file_read(from && *from ? from : path, &bytes, &length, error)) return NULL;
     return plan_parse(bytes, length, path, overrides, error);
 }
 

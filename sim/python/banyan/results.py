@@ -7,6 +7,8 @@ import sys
 from typing import TYPE_CHECKING, Any, Iterable, Mapping
 
 if TYPE_CHECKING:
+    import subprocess
+
     import pandas
 
 # The simulator imports this file for each protocol, so the functions import what only they need.
@@ -60,48 +62,95 @@ def _program() -> list[str]:
     return [found]
 
 
-def _text(value: object) -> str:
-    if isinstance(value, bool):
-        return "yes" if value else "no"
-    if isinstance(value, (list, tuple, range)):
-        return ", ".join(map(_text, value))
-    return "off" if value is None else str(value)
-
-
-def run(scenario: str | os.PathLike[str], plugins: Iterable[str | os.PathLike[str]] | str | os.PathLike[str] = (),
-        set: Mapping[str, object] | Iterable[str] = (), *, output: str | os.PathLike[str] | None = None,
-        table: str = "runs", jobs: int | None = None, fresh: bool = False) -> pandas.DataFrame:
-    """Run a scenario and return a table of its results; see load().
-
-    `set` changes keys, as in {"overlay.nodes": 500, "network.loss": "1 %"}.  The results are kept only if `output`
-    names a directory.  A failed [expect] section gives a warning; wrong input and a failed run raise Error.
-    """
+def call(arguments: list[str], **variables: str) -> subprocess.CompletedProcess[str]:
+    """Run the program with these arguments, and with more variables in its environment."""
     import subprocess
-    import tempfile
-    import warnings
-    _pandas()
-    files = [plugins] if isinstance(plugins, (str, os.PathLike)) else list(plugins)
-    if isinstance(set, Mapping):
-        set = [f"{key}={_text(value)}" for key, value in set.items()]
-    options = [f"--plugin={os.fspath(file)}" for file in files]
-    options += [f"--set={line}" for line in ([set] if isinstance(set, str) else set)]
-    options += [f"--jobs={jobs}"] * (jobs is not None) + ["--fresh"] * fresh
-    environment = dict(os.environ)
+    environment = {**os.environ, **variables}
     if sys.prefix != sys.base_prefix:           # a notebook can use an environment without activating it
         environment["VIRTUAL_ENV"] = sys.prefix
+    elif os.path.isdir(f"{sys.prefix}/conda-meta"):
+        environment.update(VIRTUAL_ENV="", CONDA_PREFIX=sys.prefix)
+    return subprocess.run([*_program(), *arguments], env=environment, stdin=subprocess.DEVNULL, capture_output=True,
+                          encoding="utf-8", errors="replace", check=False)
+
+
+def _plugin_files(plugins: Any, scratch: str) -> list[str]:
+    """Return the paths of the plug-ins.  Classes that have no file of their own are written to one in `scratch`."""
+    from ._cells import is_local, plugin_text
+    from ._source import BASES, OURS
+    files, classes = [], []
+    for one in plugins if isinstance(plugins, Iterable) and not isinstance(plugins, str) else [plugins]:
+        if isinstance(one, (str, os.PathLike)):
+            files.append(os.fspath(one))
+        elif not isinstance(one, type) or not issubclass(one, tuple(BASES.values())) or one in OURS:
+            raise Error(f"plugins: {one!r} is not a plug-in; give the name of a file, or your own subclass of "
+                        "banyan.Protocol, banyan.Overlay or banyan.Graph")
+        elif is_local(one):
+            classes.append(one)
+        else:
+            files.append(str(sys.modules[one.__module__].__file__))
+    if classes:
+        files.append(f"{scratch}/notebook.py")
+        with open(files[-1], "w", encoding="utf-8") as file:
+            file.write(plugin_text(classes))
+    return list({os.path.realpath(path): path for path in files}.values())
+
+
+def _scenario_text(scenario: str | os.PathLike[str]) -> str:
+    try:
+        with open(scenario, encoding="utf-8-sig", errors="surrogateescape") as file:
+            return file.read()
+    except OSError as error:
+        raise Error(f"{os.fspath(scenario)}: {error.strerror}") from None
+
+
+def run(scenario: str | os.PathLike[str],
+        plugins: Iterable[str | os.PathLike[str] | type] | str | os.PathLike[str] | type = (),
+        set: Mapping[str, object] | Iterable[str] = (), *, output: str | os.PathLike[str] | None = None,
+        table: str = "runs", jobs: int | None = None, fresh: bool = False, force: bool = False) -> pandas.DataFrame:
+    """Run a scenario, which is a file or a text of several lines, and return a table of its results; see load().
+
+    `plugins` are files or classes.  `set` changes keys, as in {"network.loss": "1 %", "protocol.timeout": 0.2}; a time
+    may be a number of seconds, and a list is a sweep.  The results are kept only if `output` names a directory.  A
+    failed [expect] section gives a warning; wrong input and a failed run raise Error.
+    """
+    import tempfile
+    import textwrap
+    import warnings
+
+    from ._settings import Settings
+    _pandas()
+    settings = Settings(set)
+    text = textwrap.dedent(scenario) if isinstance(scenario, str) and "\n" in scenario else None
+    path = os.fspath(scenario) if text is None else "notebook.ini"      # other files are searched next to it
     with tempfile.TemporaryDirectory(prefix="banyan-") as scratch:
-        directory = os.fspath(output) if output is not None else scratch
-        command = [*_program(), "run", "--format=none", f"--output={directory}", *options, "--", os.fspath(scenario)]
-        done = subprocess.run(command, env=environment, stdin=subprocess.DEVNULL, capture_output=True,
-                              encoding="utf-8", errors="replace", check=False)
+        directory = os.fspath(output) if output is not None else f"{scratch}/results"
+        options = [f"--plugin={file}" for file in _plugin_files(plugins, scratch)]
+        options += [f"--jobs={jobs}"] * (jobs is not None) + ["--fresh"] * fresh + ["--force"] * force
+        while True:
+            source = f"{scratch}/scenario.ini" if text is not None or settings.has_sweep() else ""
+            if source:
+                with open(source, "w", encoding="utf-8", errors="surrogateescape") as file:
+                    file.write(settings.add_sweep(text or _scenario_text(path)))
+            done = call(["run", "--format=none", f"--output={directory}", *options, *settings.options(), "--", path],
+                        BANYAN_SCENARIO_FROM=source)
+            if done.returncode != 2 or not settings.adapt(done.stderr):
+                break
         sys.stdout.write(done.stdout)
         if done.returncode == 3:
             warnings.warn(done.stderr.strip(), stacklevel=2)
         elif done.returncode:
-            raise Error(done.stderr.strip() or f"banyan ended with status {done.returncode}")
+            raise Error(_for_notebook(done.stderr, scratch) or f"banyan ended with status {done.returncode}")
         else:
             sys.stderr.write(done.stderr)
         return load(directory, table)
+
+
+def _for_notebook(errors: str, scratch: str) -> str:
+    """Name arguments in place of options, and leave out a command that needs files which are gone."""
+    lines = [line for line in errors.split("\n") if not (line.lstrip().startswith("repeat:") and scratch in line)]
+    text = "\n".join(lines).replace(f"{scratch}/", "")
+    return text.replace("add --force", "add force=True").replace("--fresh", "fresh=True").strip()
 
 
 def _runs(database: Any) -> pandas.DataFrame:
