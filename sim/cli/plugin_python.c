@@ -4,12 +4,15 @@
 #include <dlfcn.h>
 
 #include "cli/home.h"
+#include "core/fork.h"
+#include "experiment/budget.h"
 #include "registry.h"
 #include "registry/plugins.h"
 #include "scenario/inputs.h"
 
 /* See python/load.c. */
-typedef const Protocol *const *PythonLoad(const char *path, char ***files, char **problem);
+typedef const Variant **PythonLoad(const char *path, const gboolean *forced, const char ***sections, char ***files,
+                                   char **problem);
 
 static void *bridge_open(GError **error)
 {
@@ -27,20 +30,23 @@ bool plugin_python_load(const char *path, GError **error)
     if (!bridge) return false;
     const unsigned *contract = dlsym(bridge, "banyan_contract");
     PythonLoad *load = (PythonLoad *)dlsym(bridge, "banyan_python_load");
-    if (!load || !contract || *contract != BANYAN_CONTRACT)
+    pid_t (*fork_python)(void) = (pid_t (*)(void))dlsym(bridge, "banyan_python_fork");
+    if (!load || !fork_python || !contract || *contract != BANYAN_CONTRACT)
         return error_set(error, SIM_ERROR_FILE, "python-bridge.so belongs to another version; install banyan again");
     g_auto(GStrv) files = NULL;
     g_autofree char *problem = NULL;
-    const Protocol *const *list = load(path, &files, &problem);
+    g_autofree const char **sections = NULL;
+    g_autofree const Variant **list = load(path, &budget_forced, &sections, &files, &problem);
     if (!list) return error_set(error, SIM_ERROR_SYNTAX, "%s", problem);
-    for (; *list; list++) {
-        const char *name = (*list)->variant.name;
-        bool is_taken = category_find(category_of("protocol"), name, NULL) != NULL;
-        if (registry_add_kind(bridge, "protocol", &(*list)->variant, error)) continue;
+    process_fork_use(fork_python);
+    for (size_t i = 0; list[i]; i++) {
+        const char *name = list[i]->name;
+        bool is_taken = category_find(category_of(sections[i]), name, NULL) != NULL;
+        if (registry_add_kind(bridge, sections[i], list[i], error)) continue;
         if (!is_taken) return false;
         g_clear_error(error);
-        return error_set(error, SIM_ERROR_RANGE, "the protocol '%s' exists already; rename the class, or add a line "
-                         "such as name = \"my-%s\" to it", name, name);
+        return error_set(error, SIM_ERROR_RANGE, "the %s '%s' exists already; rename the class, or add a line "
+                         "such as name = \"my-%s\" to it", sections[i], name, name);
     }
     for (char **file = files; *file; file++) inputs_add_plugin(*file);
     return true;

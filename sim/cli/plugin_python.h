@@ -3,5 +3,5 @@
 #pragma once
 #include "cli/cli.h"
 
-/* Adds the protocols of the file to the registry.  `path` is absolute.  On failure, returns false and sets *error. */
+/* Adds the classes of the file to the registry.  `path` is absolute.  On failure, returns false and sets *error. */
 bool plugin_python_load(const char *path, GError **error);

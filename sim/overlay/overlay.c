@@ -4,6 +4,7 @@
 #include <stdarg.h>
 
 #include "core/condition.h"
+#include "core/error.h"
 #include "core/facts.h"
 #include "graph/tree.h"
 
@@ -91,6 +92,14 @@ void overlay_fault(const Keys *keys, const char *blamed, const char *format, ...
         if (keys_given(keys, *name) && (!keys_given(keys, key) || keys_line(keys, *name) >= keys_line(keys, key)))
             key = *name;
     keys_fault(keys, key, "%s", what);
+}
+
+void overlay_error(GError **error, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    g_propagate_error(error, g_error_new_valist(SIM_ERROR, SIM_ERROR_TOPOLOGY, format, args));
+    va_end(args);
 }
 
 void overlay_fits_links(const Keys *keys, const char *blamed, double links)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The bridge: a plug-in that embeds CPython and runs protocols that are written in Python.
+/* The bridge: a plug-in that embeds CPython and runs protocols and overlays that are written in Python.
  *
  * It uses only the installed headers.  The C files do what must be fast or needs the contract; banyan/_loader.py reads
  * the user's classes.  A run has one thread, and Python code runs only inside a callback of a node. */
@@ -7,14 +7,43 @@
 #define PY_SSIZE_T_CLEAN
 #include <Python.h>
 
+#include "overlay/overlay.h"
 #include "protocol/batch.h"
 #include "protocol/fail.h"
 
 typedef struct PyTimer PyTimer;
+typedef struct UserClass UserClass;
 
-/* One run: the data of node_shared(). */
+/* The functions of the contract that differ between a protocol and a live overlay. */
 typedef struct {
-    uint64_t serial;            /* differs for each run of this process; 0: prepare() has not been called */
+    PyTypeObject *type;
+    Random *(*random)(Node *self);
+    uint64_t (*after)(Node *self, SimTime delay, uint32_t tag);
+    bool (*cancel)(Node *self, uint64_t timer);
+    void (*count)(Node *self, uint32_t i, uint64_t amount);
+    void (*measure)(Node *self, uint32_t i, double value);
+    void (*found_down)(Node *self, NodeId other);
+} Role;
+
+/* What a run has done so far; watch.c finds the usual mistakes in it. */
+typedef struct {
+    uint64_t calls, published, sent, received;  /* callbacks, publications, messages */
+    uint64_t copies_sent, copies_arrived;       /* those that arrive at their source do not count */
+    bool delivered, linked, measured;
+    bool had_neighbors;                         /* a source had neighbors when it published */
+    bool has_workload;
+    Node *node;                                 /* any node that has started, for notes */
+    struct { SimTime time; uint64_t received, pending, published, fresh; } instant;
+    struct { uint64_t spent, calls; } timers;
+    struct { uint64_t call, reads; } clock;
+    struct { GHashTable *receivers; NodeId node; uint32_t publication; uint64_t copies, sent, next; } suspect;
+} Watch;
+
+/* One run of one class: the data of node_shared() or overlay_shared(). */
+typedef struct {
+    uint64_t serial;            /* differs for each run of this process; 0: the run has not begun */
+    const Role *role;
+    const UserClass *definition;
     PyObject *session;          /* a Session of _loader.py */
     PyObject *class;            /* the user's class, from a module that belongs to this run alone */
     const void *config;         /* the configuration whose keys the class has; a set of nodes can have another */
@@ -23,13 +52,15 @@ typedef struct {
     PyObject *random;           /* the value of self.random */
     char *problem;              /* why the run cannot begin; NULL if it can */
     bool failed;
+    bool connected;             /* the messages of an overlay use connections */
     GPtrArray *timers;          /* pending timers; the index is the tag.  Each has a reference. */
     GArray *free_tags;
+    Watch watch;
     PyGILState_STATE lock;
     struct sigaction interrupt; /* what Ctrl-C did before the run */
 } Run;
 
-/* The data of node_state(). */
+/* The data of node_state() or overlay_state(). */
 typedef struct {
     PyObject *object;           /* the instance of the user's class */
     PyTimer *timers;            /* list of the pending timers of this node */
@@ -53,11 +84,13 @@ extern PyObject *loader;                        /* the module banyan._loader */
 /* Starts the interpreter at the first call.  Returns NULL, or the reason for a failure; free it. */
 char *interpreter_start(void);
 
+pid_t interpreter_fork(void);                   /* fork(), with the steps that Python needs before and after it */
+
 /* Clears the current exception and returns its description for the user; free it. */
 char *exception_text(void);
 
-/* ---- node.c: the class banyan._core.Node ---- */
-extern PyTypeObject node_type;
+/* ---- member.c, node.c, peer.c: the base classes of both roles, of protocols, and of live overlays ---- */
+extern PyTypeObject member_type, node_type, peer_type;
 PyObject *core_module(void);
 PyObject *node_object_new(void);                /* creates the instance for the node whose turn it is */
 
@@ -68,6 +101,7 @@ typedef struct {
     uint64_t run;               /* Run.serial */
     uint32_t id;
     NodeId owner;               /* the node that has received it */
+    NodeId sender;              /* the node from which this copy came; NODE_NONE at the source */
     uint16_t hops;
     bool held;
 } PyPublication;
@@ -76,7 +110,7 @@ extern PyTypeObject publication_type;
 
 /* Returns an object for the publication in this message.  The message keeps the publication in memory, so the object
  * does not hold it yet.  Give the object back with publication_return() before the callback ends. */
-PyObject *publication_lend(const Message *message);
+PyObject *publication_lend(NodeId sender, const Message *message);
 void publication_return(PyObject *publication);
 
 /* Checks that the object is a publication of the node whose turn it is, and fills *message with it. */

@@ -3,6 +3,7 @@
 #include "python/bridge.h"
 
 #include <dlfcn.h>
+#include <errno.h>
 
 #ifndef PYTHON_PROGRAM
 #define PYTHON_PROGRAM "/usr/bin/python3"       /* bridge.mk names the program that belongs to the library */
@@ -96,6 +97,14 @@ static char *join(void)
     return imported ? NULL : g_strdup("Python cannot import its standard library; check PYTHONHOME and PYTHONPATH");
 }
 
+/* A Python that has started the simulator has its own packages already, so only the embedded one needs this. */
+static bool environment_use(void)
+{
+    PyObject *result = PyObject_CallMethod(loader, "use_environment", NULL);
+    Py_XDECREF(result);
+    return result != NULL;
+}
+
 char *interpreter_start(void)
 {
     if (loader) return NULL;
@@ -108,12 +117,26 @@ char *interpreter_start(void)
         return g_strdup_printf("Python cannot start: %s; check PYTHONHOME and PYTHONPATH, and that %s works",
                                status.err_msg ? status.err_msg : "no reason given", PYTHON_PROGRAM);
     char *problem = NULL;
-    if (!package_import()) {
+    if (!package_import() || !environment_use()) {
         PyErr_Print();
         problem = g_strdup("Python cannot import its standard library; check PYTHONHOME and PYTHONPATH");
     }
     (void)PyEval_SaveThread();                  /* from now on, each use takes the lock of the interpreter */
     return problem;
+}
+
+/* Without these steps, the child would wait for a lock that a thread of a library held in the parent. */
+pid_t interpreter_fork(void)
+{
+    PyGILState_STATE lock = PyGILState_Ensure();
+    PyOS_BeforeFork();
+    pid_t process = fork();
+    int reason = errno;
+    if (process == 0) PyOS_AfterFork_Child();
+    else PyOS_AfterFork_Parent();
+    PyGILState_Release(lock);
+    errno = reason;
+    return process;
 }
 
 char *exception_text(void)

@@ -1,23 +1,31 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The entry of the bridge: makes a Protocol for each class in a file. */
-#include "python/callbacks.h"
+/* The entry of the bridge: makes a Protocol or an Overlay for each class in a file. */
+#include "python/run.h"
 
 #include <math.h>
 
 #include "core/facts.h"
+#include "python/watch.h"
 
 #ifdef __SANITIZE_ADDRESS__
 #include <sanitizer/lsan_interface.h>
 #endif
 
-/* Returns the protocols of a file, in a list that ends with NULL and is never freed.  Sets *files to the paths of the
- * other files of the user that it imports; free it with g_strfreev().  On failure returns NULL and sets *problem;
- * free it.  cli/plugin_python.c calls this function. */
-BANYAN_EXPORT const Protocol *const *banyan_python_load(const char *path, char ***files, char **problem);
+/* Returns the protocols and overlays of a file, and sets *sections to "protocol" or "overlay" for each.  Both lists end
+ * with NULL; free them, but not their items.  Sets *files to the paths of the other files of the user that it imports;
+ * free it with g_strfreev().  On failure returns NULL and sets *problem; free it.  `forced` points to the option
+ * --force.  cli/plugin_python.c calls this function. */
+BANYAN_EXPORT const Variant **banyan_python_load(const char *path, const gboolean *forced, const char ***sections,
+                                                 char ***files, char **problem);
+
+BANYAN_EXPORT pid_t banyan_python_fork(void);           /* for core/fork.h */
+
+/* Returns what to do about a key that a kind does not have, or NULL; free it.  scenario/sections.c calls this. */
+BANYAN_EXPORT char *banyan_key_advice(const Variant *kind, const char *key);
 
 BANYAN_PLUGIN
 
-static GHashTable *definitions;         /* name of a protocol -> its UserClass */
+static GSList *protocols, *overlays;    /* lists of UserClass */
 
 /* The kinds of key in _keys.py.  An "integer" may be negative, which PARAM_WHOLE may not. */
 static const struct { const char *name; ParamType type; } types[] = {
@@ -28,14 +36,31 @@ static const struct { const char *name; ParamType type; } types[] = {
 
 static const char integer[] = "integer";        /* Param.choices of such a key; other types do not use this member */
 
-static void check(void *data, const Keys *keys)
+static const UserClass *class_named(const GSList *list, const char *name)
 {
-    UserConfig *config = data;
-    config->definition = g_hash_table_lookup(definitions, keys_value(keys, "kind"));
-    const Param *params = config->definition->protocol.variant.params;
+    for (; list; list = list->next)
+        if (g_strcmp0(((const UserClass *)list->data)->variant.name, name) == 0) return list->data;
+    return NULL;
+}
+
+static void check(UserConfig *config, const UserClass *definition, const Keys *keys)
+{
+    config->definition = definition;
+    const Param *params = definition->variant.params;
     for (size_t i = 0; params[i].type; i++)
         if (params[i].choices == integer && config->values[i].number > floor(config->values[i].number))
             keys_fault(keys, params[i].name, "'%s' is not a whole number", keys_value(keys, params[i].name));
+}
+
+static void check_protocol(void *config, const Keys *keys)
+{
+    check(config, class_named(protocols, keys_value(keys, "kind")), keys);
+}
+
+static void check_overlay(void *config, const Keys *keys)
+{
+    const UserClass *named = class_named(overlays, keys_value(keys, "kind"));
+    check(config, named ? named : class_named(overlays, keys_value(keys, "mesh")), keys);
 }
 
 static bool read_param(PyObject *row, size_t i, Param *param)
@@ -62,54 +87,97 @@ static bool read_metrics(PyObject *rows, int rank, const MetricName **table)
     return true;
 }
 
-/* `row` is the result of Description.row().  The texts stay in it, so it is never freed. */
-static const Protocol *define(PyObject *row)
-{
-    UserClass *definition = g_new0(UserClass, 1);
-    Protocol *protocol = &definition->protocol;
-    Variant *variant = &protocol->variant;
-    enum { MEASURE_RANK = 3 };          /* the summary of a run shows the mean of each measure */
-    PyObject *keys, *counters, *measures;
-    int has_at_end;
-    *protocol = callbacks;
-    if (!PyArg_ParseTuple(row, "OsssO!O!O!p", &definition->description, &variant->name, &variant->summary,
-                          &variant->source, &PyTuple_Type, &keys, &PyTuple_Type, &counters, &PyTuple_Type, &measures,
-                          &has_at_end))
-        return g_free(definition), NULL;
-    if (!definitions) definitions = g_hash_table_new(g_str_hash, g_str_equal);
-    g_hash_table_insert(definitions, (void *)variant->name, definition);
+/* The result of Description.row(). */
+typedef struct {
+    PyObject *description, *keys, *counters, *measures;
+    const char *role;
+    Variant variant;
+    int has_at_end, detects, publishes, connected;
+} Row;
 
-    size_t key_count = (size_t)PyTuple_GET_SIZE(keys);
-    Param *params = g_new0(Param, key_count + 1);
-    variant->params = params;
-    variant->config_size = sizeof(UserConfig) + key_count * sizeof(Value);
-    variant->check = check;
-    if (!has_at_end) protocol->at_end = NULL;
-    for (size_t i = 0; i < key_count; i++)
-        if (!read_param(PyTuple_GET_ITEM(keys, i), i, &params[i])) return NULL;
-    KeyFact *facts = g_new0(KeyFact, key_count + 1);    /* prepare() keeps no node from having its own keys */
-    for (size_t i = 0; i < key_count; i++) facts[i] = (KeyFact){ params[i].name, KEY_MAY_DIFFER, NULL };
-    key_facts_add(params, facts, key_count);
-    if (PyTuple_GET_SIZE(measures) && !read_metrics(measures, MEASURE_RANK, &protocol->measures)) return NULL;
-    return read_metrics(counters, 0, &protocol->counters) ? protocol : NULL;
+enum { MEASURE_RANK = 3 };              /* the summary of a run shows the mean of each measure */
+
+static bool define_protocol(UserClass *definition, const Row *row)
+{
+    static const KindTrait silent = { TRAIT_TAKES_NO_WORKLOAD, NULL };
+    Protocol *protocol = &definition->protocol;
+    protocols = g_slist_prepend(protocols, definition);
+    *protocol = protocol_callbacks;
+    protocol->variant = row->variant;
+    protocol->variant.check = check_protocol;
+    protocol->detects = row->detects;
+    if (!row->has_at_end) protocol->at_end = NULL;
+    if (!row->publishes) kind_traits_add(&protocol->variant, &silent, 1);
+    size_t count = (size_t)PyTuple_GET_SIZE(row->keys);
+    KeyFact *facts = g_new0(KeyFact, count + 1);        /* prepare() keeps no node from having its own keys */
+    for (size_t i = 0; i < count; i++) facts[i] = (KeyFact){ row->variant.params[i].name, KEY_MAY_DIFFER, NULL };
+    key_facts_add(row->variant.params, facts, count);
+    return (!PyTuple_GET_SIZE(row->measures) || read_metrics(row->measures, MEASURE_RANK, &protocol->measures)) &&
+           read_metrics(row->counters, 0, &protocol->counters);
 }
 
-static const Protocol *const *load(const char *path, char ***files)
+static bool define_overlay(UserClass *definition, const Row *row)
+{
+    Overlay *overlay = &definition->overlay;
+    LiveOverlay *live = &definition->live;
+    overlays = g_slist_prepend(overlays, definition);
+    *overlay = overlay_callbacks;
+    overlay->variant = row->variant;
+    overlay->variant.check = check_overlay;
+    for (const Param *param = row->variant.params; param->type; param++)
+        if (params_find(overlay_params, param->name))
+            return Py_XDECREF(PyObject_CallMethod(row->description, "refuse_key", "s", param->name)), false;
+    if (strcmp(row->role, "graph") == 0) return true;
+    overlay->build = NULL;
+    overlay->live = live;
+    *live = live_callbacks;
+    live->detects = row->detects;
+    live->connected = row->connected;
+    if (!row->has_at_end) live->at_end = NULL;
+    return (!PyTuple_GET_SIZE(row->measures) || read_metrics(row->measures, MEASURE_RANK, &live->measures)) &&
+           (!PyTuple_GET_SIZE(row->counters) || read_metrics(row->counters, 0, &live->counters));
+}
+
+/* The texts stay in `tuple`, so it is never freed. */
+static const Variant *define(PyObject *tuple, const char **section)
+{
+    Row row = { 0 };
+    if (!PyArg_ParseTuple(tuple, "OssssO!O!O!pppp", &row.description, &row.role, &row.variant.name,
+                          &row.variant.summary, &row.variant.source, &PyTuple_Type, &row.keys, &PyTuple_Type,
+                          &row.counters, &PyTuple_Type, &row.measures, &row.has_at_end, &row.detects, &row.publishes,
+                          &row.connected)) return NULL;
+    size_t count = (size_t)PyTuple_GET_SIZE(row.keys);
+    Param *params = g_new0(Param, count + 1);
+    for (size_t i = 0; i < count; i++)
+        if (!read_param(PyTuple_GET_ITEM(row.keys, i), i, &params[i])) return g_free(params), NULL;
+    row.variant.params = params;
+    row.variant.config_size = sizeof(UserConfig) + count * sizeof(Value);
+    UserClass *definition = g_new0(UserClass, 1);
+    definition->description = row.description;
+    bool is_protocol = strcmp(row.role, "protocol") == 0;
+    *section = is_protocol ? "protocol" : "overlay";
+    return (is_protocol ? define_protocol : define_overlay)(definition, &row) ? &definition->variant : NULL;
+}
+
+static const Variant **load(const char *path, const char ***sections, char ***files)
 {
     PyObject *loaded = PyObject_CallMethod(loader, "load", "y", path), *rows, *imported;
     if (!loaded || !PyArg_ParseTuple(loaded, "O!O!", &PyTuple_Type, &rows, &PyTuple_Type, &imported)) return NULL;
-    const Protocol **list = g_new0(const Protocol *, (size_t)PyTuple_GET_SIZE(rows) + 1);
+    const Variant **list = g_new0(const Variant *, (size_t)PyTuple_GET_SIZE(rows) + 1);
+    *sections = g_new0(const char *, (size_t)PyTuple_GET_SIZE(rows) + 1);
     for (Py_ssize_t i = 0; i < PyTuple_GET_SIZE(rows); i++)
-        if (!(list[i] = define(PyTuple_GET_ITEM(rows, i)))) return g_free(list), NULL;
+        if (!(list[i] = define(PyTuple_GET_ITEM(rows, i), &(*sections)[i]))) return g_free(list), NULL;
     *files = g_new0(char *, (size_t)PyTuple_GET_SIZE(imported) + 1);
     for (Py_ssize_t i = 0; i < PyTuple_GET_SIZE(imported); i++)
         (*files)[i] = g_strdup(PyBytes_AsString(PyTuple_GET_ITEM(imported, i)));
     return list;
 }
 
-const Protocol *const *banyan_python_load(const char *path, char ***files, char **problem)
+const Variant **banyan_python_load(const char *path, const gboolean *forced, const char ***sections, char ***files,
+                                   char **problem)
 {
-    const Protocol *const *list = NULL;
+    const Variant **list = NULL;
+    watch_forced = forced;
     struct sigaction interrupt;
     sigaction(SIGINT, NULL, &interrupt);
 #ifdef __SANITIZE_ADDRESS__
@@ -118,7 +186,7 @@ const Protocol *const *banyan_python_load(const char *path, char ***files, char 
     if (!(*problem = interpreter_start())) {
         PyGILState_STATE lock = PyGILState_Ensure();
         sigaction(SIGINT, &interrupt, NULL);            /* _loader.py imports `signal`, which sets its own handler */
-        if (!(list = load(path, files))) *problem = exception_text();
+        if (!(list = load(path, sections, files))) *problem = exception_text();
         PyGILState_Release(lock);
     }
 #ifdef __SANITIZE_ADDRESS__
@@ -126,4 +194,27 @@ const Protocol *const *banyan_python_load(const char *path, char ***files, char 
 #endif
     sigaction(SIGINT, &interrupt, NULL);
     return list;
+}
+
+pid_t banyan_python_fork(void) { return interpreter_fork(); }
+
+/* The registry copies a kind, but not the table of its keys. */
+static const UserClass *class_with(const GSList *list, const Param *params)
+{
+    for (; list; list = list->next)
+        if (((const UserClass *)list->data)->variant.params == params) return list->data;
+    return NULL;
+}
+
+char *banyan_key_advice(const Variant *kind, const char *key)
+{
+    const UserClass *definition = class_with(protocols, kind->params);
+    if (!definition && !(definition = class_with(overlays, kind->params))) return NULL;
+    PyGILState_STATE lock = PyGILState_Ensure();
+    PyObject *text = PyObject_CallMethod(definition->description, "advice", "s", key);
+    char *advice = text && text != Py_None ? g_strdup(PyUnicode_AsUTF8(text)) : NULL;
+    Py_XDECREF(text);
+    PyErr_Clear();
+    PyGILState_Release(lock);
+    return advice;
 }

@@ -7,7 +7,7 @@
 
 static PyPublication *spare;    /* an object that nobody has kept, to be used again */
 
-PyObject *publication_lend(const Message *message)
+PyObject *publication_lend(NodeId sender, const Message *message)
 {
     PyPublication *object = spare ? g_steal_pointer(&spare) : PyObject_New(PyPublication, &publication_type);
     if (!object) return NULL;
@@ -15,6 +15,7 @@ PyObject *publication_lend(const Message *message)
     object->run = turn.run->serial;
     object->id = message->publication;
     object->owner = node_id(turn.node);
+    object->sender = sender;
     object->hops = message->hops;
     object->held = false;
     return (PyObject *)object;

@@ -7,7 +7,7 @@ struct PyTimer {
     PyObject *function, *arguments;     /* NULL if the timer is not pending */
     PyTimer *next, **link;              /* in the list UserState.timers; `link` points to the pointer to this timer */
     const UserState *owner;
-    uint64_t id;                        /* for node_cancel() */
+    uint64_t id;                        /* for Role.cancel() */
     uint32_t tag;
 };
 
@@ -37,7 +37,7 @@ PyObject *timer_new(SimTime delay, PyObject *function, PyObject *const *argument
     if (free_tags->len) g_array_set_size(free_tags, free_tags->len - 1);
     else g_ptr_array_add(turn.run->timers, NULL);
     turn.run->timers->pdata[timer->tag] = timer;
-    timer->id = node_after(turn.node, delay, timer->tag);
+    timer->id = turn.run->role->after(turn.node, delay, timer->tag);
     Py_INCREF(timer);
     return (PyObject *)timer;
 }
@@ -68,7 +68,7 @@ static PyObject *cancel(PyObject *self, PyObject *unused)
     PyTimer *timer = (PyTimer *)self;
     if (!timer->function) Py_RETURN_FALSE;
     if (timer->owner != turn.state) return PyErr_Format(PyExc_RuntimeError, "this timer belongs to another node");
-    (void)node_cancel(turn.node, timer->id);
+    (void)turn.run->role->cancel(turn.node, timer->id);
     end(timer, false);
     Py_RETURN_TRUE;
 }

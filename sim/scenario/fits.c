@@ -273,5 +273,10 @@ void fits_live(Making *making)
     if (part_has_trait(making->scenario, &making->scenario->protocol, TRAIT_NEEDS_ALL_LINKED) &&
         !part_has_trait(making->scenario, &making->scenario->overlay, TRAIT_ALL_LINKED))
         refuse_overlay(making, "an overlay in which all nodes are neighbors", "kind = complete");
+    if (making->scenario->workloads->len &&
+        part_has_trait(making->scenario, &making->scenario->protocol, TRAIT_TAKES_NO_WORKLOAD))
+        keys_fault(making_keys(making, "protocol", NULL), "kind", "'%s' has no method publish(), but the scenario has a "
+                   "workload; add publish(self, publication), or remove [workload]",
+                   making->scenario->protocol.variant->name);
     if (protocol->fixed_overlay && live) refuse_overlay(making, "a static overlay", "'plumtree' or a static overlay");
 }

@@ -6,6 +6,7 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/suggest.h"
+#include "registry/plugins.h"
 
 #define LONGEST_TIME 0x1p63         /* limit of SimTime, ns */
 
@@ -316,6 +317,14 @@ static char *borrowed_fault(const Vocabulary *words, const char *key)
     return g_strdup("unknown key; use members, protocol.KEY or network.KEY");
 }
 
+/* The bridge to Python knows the attributes of a class that are not keys. */
+static char *advice_of_plugin(const Variant *kind, const char *key)
+{
+    typedef char *Advice(const Variant *kind, const char *key);
+    Advice *advice = kind ? (Advice *)registry_table("banyan_key_advice", 0) : NULL;
+    return advice ? advice(kind, key) : NULL;
+}
+
 char *vocabulary_fault(const Vocabulary *outer, const char *key)
 {
     Vocabulary own = *outer, *words = &own;
@@ -327,7 +336,8 @@ char *vocabulary_fault(const Vocabulary *outer, const char *key)
         if (!g_ptr_array_find_with_equal_func(names, name, g_str_equal, NULL)) g_ptr_array_add(names, (gpointer)name);
     }
     g_autofree char *spelled = g_strdelimit(g_strdup(key), "_", '-');
-    g_autofree char *hint = suggest_from(spelled, names);
+    g_autofree char *hint = suggest_from(spelled, names), *advice = advice_of_plugin(words->variant, spelled);
+    if (advice) return g_strdup_printf("unknown key of '%s'; %s", words->variant->name, advice);
     if (words->variant) return g_strdup_printf("unknown key of '%s'%s", words->variant->name, hint);
     return g_strdup_printf("unknown key%s", hint);
 }

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the simulator offers to a protocol.
+"""What the simulator offers to a protocol and to a live overlay.
 
-This file is for editors and type checkers.  In the simulator, the same classes are written in C (node.c).
+This file is for editors and type checkers.  In the simulator, the same classes are written in C.
 """
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class Publication:
 
 
 class Timer:
-    """A call that Node.after() has planned."""
+    """A call that after() has planned."""
 
     pending: bool       # False after the call, and after cancel()
 
@@ -38,7 +38,7 @@ class Timer:
         raise RuntimeError(_OUTSIDE)
 
 
-class Node:
+class Member:
     """One node.  Only the simulator creates nodes and sets these attributes."""
 
     id: int                     # from 0 to nodes - 1
@@ -46,6 +46,47 @@ class Node:
     now: float                  # simulated time, seconds
     neighbors: Sequence[int]    # in ascending order; they change on a live overlay
     random: Random              # draws from the stream of this node
+
+    def after(self, seconds: float, function: Callable[..., object], /, *arguments: Any) -> Timer:
+        """Call function(*arguments) after a delay, unless this node goes down first."""
+        raise RuntimeError(_OUTSIDE)
+
+    def count(self, name: str, amount: int = 1) -> None:
+        """Add to one of the `counters` of the class."""
+        raise RuntimeError(_OUTSIDE)
+
+    def measure(self, name: str, value: float) -> None:
+        """Add a value to one of the `measures` of the class."""
+        raise RuntimeError(_OUTSIDE)
+
+    def found_down(self, other: int, /) -> None:
+        """Report that this node now considers another one failed.  This changes only the metrics of detection."""
+        raise RuntimeError(_OUTSIDE)
+
+
+class Peer(Member):
+    """The overlay of one node."""
+
+    def send(self, to: int, message: object, size: int | None = None) -> None:
+        """Send a copy of plain data to the overlay of any other node.  `size` is in bytes; the default is 20."""
+        raise RuntimeError(_OUTSIDE)
+
+    def contact(self) -> int | None:
+        """Return a random node that is up and has joined, or None if there is none."""
+        raise RuntimeError(_OUTSIDE)
+
+    def link(self, other: int, /) -> bool:
+        """Make a node a neighbor of this one, but not the reverse.  Return False if it is one already."""
+        raise RuntimeError(_OUTSIDE)
+
+    def unlink(self, other: int, /) -> bool:
+        """Remove a neighbor of this node.  Return False if it was none."""
+        raise RuntimeError(_OUTSIDE)
+
+
+class Node(Member):
+    """The protocol of one node."""
+
     groups: Sequence[int]       # all groups that receive publications
     has_connections: bool       # True if messages to neighbors use connections
 
@@ -58,23 +99,14 @@ class Node:
         raise RuntimeError(_OUTSIDE)
 
     def deliver(self, publication: Publication, /) -> bool:
-        """Give a publication to the application.  Return True for the first copy since this node started."""
+        """Give a publication to the application, now or later than it arrived.
+
+        Return True for the first copy since this node started.  At the source, the result is always False.
+        """
         raise RuntimeError(_OUTSIDE)
 
     def has(self, publication: Publication | int, /) -> bool:
         """Return True if this node has published or delivered a publication, or if no node keeps it any more."""
-        raise RuntimeError(_OUTSIDE)
-
-    def after(self, seconds: float, function: Callable[..., object], /, *arguments: Any) -> Timer:
-        """Call function(*arguments) after a delay, unless this node goes down first."""
-        raise RuntimeError(_OUTSIDE)
-
-    def count(self, name: str, amount: int = 1) -> None:
-        """Add to one of the `counters` of the class."""
-        raise RuntimeError(_OUTSIDE)
-
-    def measure(self, name: str, value: float) -> None:
-        """Add a value to one of the `measures` of the class."""
         raise RuntimeError(_OUTSIDE)
 
     def in_group(self, group: int, node: int | None = None) -> bool:

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Reads the name, the keys, the counters and the measures of a protocol from its class."""
+"""Reads the name, the keys, the counters and the measures of a protocol or overlay from its class."""
 from __future__ import annotations
 
 import re
@@ -8,16 +8,13 @@ import types
 import typing
 from typing import Any, NamedTuple
 
-from .protocol import Protocol
+from . import _mistakes
+from ._source import BASES, OURS, Files, Mistake, Source, owner_of
 
 _PLAIN = {bool: "bool", int: "whole", float: "number", str: "text"}
 _UNITS = ("duration", "share", "rate", "size")
-_TAKEN = ("id", "nodes", "now", "neighbors", "random", "groups", "kind", "over")
-LATER = ("measure",)            # methods that are newer than 0.3.0; a class may have its own attribute of such a name
-
-
-class Mistake(Exception):
-    """A mistake of the user that needs no traceback."""
+_TAKEN = ("id", "nodes", "now", "neighbors", "random", "kind")
+LATER = ("measure", "found_down")       # methods that are newer than 0.3.0; a class may use these names otherwise
 
 
 class Key(NamedTuple):
@@ -76,9 +73,8 @@ def _comment(owner: type, attribute: str, source: str) -> str:
     return found[1].strip() if found else f"the attribute {attribute} of the class {owner.__name__}"
 
 
-def owner_of(protocol: type, attribute: str) -> type | None:
-    """Return the user's class from which a protocol has an attribute, if there is one."""
-    return next((base for base in protocol.__mro__ if attribute in vars(base) and base not in Protocol.__mro__), None)
+def role_of(kind: type) -> str:
+    return next(role for role, base in BASES.items() if issubclass(kind, base))
 
 
 def _hints(owner: type) -> dict[str, Any]:
@@ -102,8 +98,8 @@ def _key(protocol: type, owner: type, attribute: str, hint: Any, source: str) ->
     if not kind:
         raise Mistake(f"{where}: a key must be int, float, bool, str, Literal[…], or banyan.Duration, Share, Rate or "
                       "Size.  Create the state of a node in start(); mark a constant with typing.ClassVar")
-    is_method = hasattr(Protocol, attribute) and attribute not in LATER
-    if attribute in _TAKEN or attribute.startswith("over_") or is_method:
+    is_method = hasattr(BASES[role_of(protocol)], attribute) and attribute not in (*LATER, "connected")
+    if attribute in _TAKEN or is_method or role_of(protocol) == "protocol" and re.match("over(_|$)", attribute):
         raise Mistake(f"{where}: Banyan uses this name; give the key another one")
     if not re.fullmatch("[a-z][a-z0-9_]*", attribute):
         raise Mistake(f"{where}: the name of a key has only small letters, digits and _")
@@ -119,7 +115,7 @@ def _key(protocol: type, owner: type, attribute: str, hint: Any, source: str) ->
 def _keys(protocol: type, source: str) -> list[Key]:
     found: dict[str, Key | None] = {}
     for owner in reversed(protocol.__mro__):
-        if owner in Protocol.__mro__:
+        if owner in OURS:
             continue
         for attribute, hint in _hints(owner).items():
             if attribute not in ("name", "counters") and not attribute.startswith("_"):
@@ -127,8 +123,8 @@ def _keys(protocol: type, source: str) -> list[Key]:
     return [key for key in found.values() if key]
 
 
-def _counters(protocol: type[Protocol]) -> dict[str, str]:
-    given = protocol.counters
+def _counters(protocol: type) -> dict[str, str]:
+    given = getattr(protocol, "counters", ())
     if not isinstance(given, (list, tuple, set, frozenset, dict)):
         raise Mistake(f'{protocol.__name__}.counters must be a list of names, such as ["retries"]')
     for name in given:
@@ -139,7 +135,7 @@ def _counters(protocol: type[Protocol]) -> dict[str, str]:
             for name in given}
 
 
-def _measures(protocol: type, source: str) -> dict[str, str]:
+def _measures(protocol: type, code: Source) -> dict[str, str]:
     """Return the declared measures.  In a class that was written for 0.3.0, `measures` may be anything else."""
     owner = owner_of(protocol, "measures")
     given = vars(owner)["measures"] if owner and "measures" not in _hints(owner) else None
@@ -147,18 +143,19 @@ def _measures(protocol: type, source: str) -> dict[str, str]:
         return {}
     if not all(re.fullmatch("[a-z][a-z0-9_]*", name) for name in given):
         return {}
-    if owner_of(protocol, "measure") and not re.search(r"(super\(.*\)|Protocol)\.measure\b", source):
+    has_other_use = owner_of(protocol, "measure") or code.sets("measure") or code.reads("measures")
+    if has_other_use and not code.calls_ours("measure"):
         return {}
     return {name: str(given[name]) if isinstance(given, dict) else f'the values of self.measure("{name}", …)'
             for name in given}
 
 
-def _has_at_end(protocol: type, measures: dict[str, str], source: str) -> bool:
+def _has_at_end(protocol: type, measures: dict[str, str], code: Source) -> bool:
     if not callable(getattr(protocol, "at_end", None)):
         return False
-    if not measures and not re.search(r"\.at_end\b", source):
-        print(f"note: {protocol.__name__}.at_end() is not called, because the class declares no measures; add a line "
-              'such as measures = ["error"]', file=sys.stderr)
+    if not measures and not code.mentions("at_end"):
+        _mistakes.note(f"{protocol.__name__}.at_end() is not called, because the class declares no measures; add a "
+                       'line such as measures = ["error"]')
     return bool(measures)
 
 
@@ -166,36 +163,52 @@ def _rows(metrics: dict[str, str]) -> tuple[tuple[str, str, str], ...]:
     return tuple((name, name.replace("_", " "), text) for name, text in metrics.items())
 
 
-def _check_state(protocol: type) -> None:
-    """Find two usual ways to get wrong results without an exception."""
-    if hasattr(protocol, "__dataclass_fields__"):
-        raise Mistake(f"{protocol.__name__}: remove @dataclass; it would reset the keys to their defaults")
-    for attribute, value in vars(protocol).items():
-        if type(value) in (list, set, dict) and not value and attribute != "counters" and attribute[:2] != "__":
-            print(f"note: all nodes share {protocol.__name__}.{attribute}; to give each its own, set self.{attribute} "
-                  "in start()", file=sys.stderr)
-
-
 class Description:
     """What the simulator needs to know about a class.  It does not keep the class itself."""
 
-    def __init__(self, protocol: type[Protocol], variable: str, path: str, source: str) -> None:
-        self.path, self.variable = path, variable
-        self.name = vars(protocol).get("name", protocol.__name__.lower())
+    def __init__(self, kind: type, variable: str, path: str, source: str, files: Files) -> None:
+        self.path, self.variable, self.role = path, variable, role_of(kind)
+        a_role = "a protocol" if self.role == "protocol" else "an overlay"
+        self.name = vars(kind).get("name", kind.__name__.lower())
         if not isinstance(self.name, str) or not re.fullmatch(r"[A-Za-z0-9][\w-]*", self.name, re.A):
-            raise Mistake(f"{protocol.__name__}: {self.name!r} cannot be the name of a protocol; set "
-                          'name = "my-protocol", with letters, digits and hyphens')
-        first_lines = (protocol.__doc__ or "").strip().split("\n\n")[0]
-        self.summary = " ".join(first_lines.split()).rstrip(".") or "a protocol in Python"
-        self.keys = _keys(protocol, source)
-        self.counters = _counters(protocol)
-        self.measures = _measures(protocol, source)
-        self.has_at_end = _has_at_end(protocol, self.measures, source)
-        _check_state(protocol)
+            raise Mistake(f"{kind.__name__}: {self.name!r} cannot be the name of {a_role}; set "
+                          f'name = "my-{a_role.split()[1]}", with letters, digits and hyphens')
+        first_lines = (kind.__doc__ or "").strip().split("\n\n")[0]
+        self.summary = " ".join(first_lines.split()).rstrip(".") or f"{a_role} in Python"
+        code = Source(kind, files)
+        self.keys = _keys(kind, source)
+        keys = {key.attribute for key in self.keys}
+        self.counters = _counters(kind)
+        self.measures = _measures(kind, code)
+        self.has_at_end = _has_at_end(kind, self.measures, code)
+        self.detects = "found_down" not in keys and code.calls_ours("found_down")
+        self.publishes = owner_of(kind, "publish") is not None
+        self.connected = self.role == "overlay" and "connected" not in keys and bool(getattr(kind, "connected"))
+        # The methods of LATER that the class must not see, because it may test for an attribute of its own.
+        self.hidden = ["found_down"] * (not self.detects) + ["measure"] * (not self.measures and code.sets("measure"))
+        self._silences = _mistakes.silences(code)
+        self._advice = _mistakes.unannotated(code, {name for base in kind.__mro__ if base not in OURS
+                                                    for name in _hints(base)})
+        self.links_place = f"{kind.__name__}.links(){code.place('links')}"
+        if self.role != "graph":
+            _mistakes.check_state(kind)
+        elif self.counters or self.measures:
+            raise Mistake(f"{kind.__name__}: a banyan.Graph has no counters or measures; use a banyan.Overlay")
+        _mistakes.check_hooks(self.role, code)
 
     def row(self) -> tuple[Any, ...]:
         """Return the description in the form that load.c reads."""
         keys = tuple((key.attribute.replace("_", "-"), key.kind, key.fallback, key.help,
                       "|".join(map(str, key.choices)) or None) for key in self.keys)
         file = self.path.rpartition("/")[2].encode(errors="replace").decode()
-        return self, self.name, self.summary, file, keys, _rows(self.counters), _rows(self.measures), self.has_at_end
+        return (self, self.role, self.name, self.summary, file, keys, _rows(self.counters), _rows(self.measures),
+                self.has_at_end, self.detects, self.publishes, self.connected)
+
+    def silence(self, topic: str) -> bytes:
+        return self._silences[topic].encode(errors="replace")
+
+    def advice(self, key: str) -> str | None:
+        return self._advice.get(key)
+
+    def refuse_key(self, key: str) -> None:
+        raise Mistake(f"{self.variable}.{key.replace('-', '_')}: every overlay has this key; give yours another name")

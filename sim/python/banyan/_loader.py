@@ -11,12 +11,14 @@ import sys
 import types
 from typing import Any, Iterator, NoReturn, Sequence
 
+from . import _links, _mistakes, _seeds
 from ._core import unit, word
-from ._keys import LATER, Description, Mistake, owner_of
+from ._keys import LATER, Description, role_of
 from ._plain import Plain
-from .protocol import Protocol
+from ._source import BASES, Files, Mistake, Source, owner_of
 
 _codes: dict[str, tuple[str, types.CodeType]] = {}      # path of a file -> name of its module, and its code
+_directories: set[str] = set()                          # where the user's own modules are
 
 
 class NodeRandom(random.Random):
@@ -36,7 +38,8 @@ class NodeRandom(random.Random):
         return self.normalvariate(mu, sigma)            # the original keeps a number, which another node would get
 
     def _refuse(self, *arguments: Any, **keywords: Any) -> NoReturn:
-        raise RuntimeError("the seed of the scenario determines self.random; for your own stream, use random.Random()")
+        raise RuntimeError("the seed of the scenario determines self.random; for your own stream, use "
+                           "random.Random(self.random.getrandbits(64))")
 
     seed = getstate = setstate = _refuse
 
@@ -64,32 +67,43 @@ class Others(Sequence[int]):
         return node != self._node and node in range(len(self) + 1)
 
 
-def _use_environment() -> None:
-    """Put the packages of an activated virtual environment before those of the system."""
-    root = os.environ.get("VIRTUAL_ENV")
-    if not root or not os.path.isdir(f"{root}/lib"):
-        return
+def _add_packages(root: str, is_conda: bool) -> None:
     own = "python{}.{}".format(*sys.version_info)
     versions = sorted(name for name in os.listdir(f"{root}/lib") if os.path.isdir(f"{root}/lib/{name}/site-packages"))
     if not versions:
         return
     if own not in versions:
-        print(f"note: the environment {root} has {versions[-1]}, but Banyan has {own}; its compiled packages, such as "
-              "numpy, will not load", file=sys.stderr)
+        _mistakes.note(f"the environment {root} has {versions[-1]}, but Banyan has {own}; its compiled packages, such "
+                       "as numpy, will not load")
     before = list(sys.path)
     site.addsitedir(f"{root}/lib/{own if own in versions else versions[-1]}/site-packages")
+    if is_conda and own not in versions:        # many shells activate one unasked; it must not hide working packages
+        return
     added = [path for path in sys.path if path not in before]
     first = next((i for i, path in enumerate(before) if path.endswith("-packages")), len(before))
     sys.path[:] = before[:first] + added + before[first:]
 
 
+def use_environment() -> None:
+    """Put the packages of an activated virtual environment, or else of conda's, before those of the system."""
+    virtual = os.environ.get("VIRTUAL_ENV")
+    root = virtual or os.environ.get("CONDA_PREFIX")
+    if root and os.path.isdir(f"{root}/lib"):
+        _add_packages(root, not virtual)
+
+
+def search(directory: str) -> None:
+    """Let the user's file import the modules of a directory, as if they were next to it."""
+    _directories.add(directory)
+    sys.path[:] = [directory] + [other for other in sys.path if other != directory]
+
+
 def _own_modules() -> dict[str, str]:
     """Return the imported modules that were found next to a file of the user, and their files."""
-    directories = {os.path.dirname(path) for path in _codes}
     found = {}
     for name, module in list(sys.modules.items()):
         file = vars(module).get("__file__") if isinstance(module, types.ModuleType) else None
-        tops = tuple(os.path.join(directory, name.partition(".")[0]) + end for directory in directories for end in "./")
+        tops = tuple(os.path.join(place, name.partition(".")[0]) + end for place in _directories for end in "./")
         if isinstance(file, str) and file.endswith(".py") and file.startswith(tops):
             found[name] = file
     return found
@@ -101,49 +115,58 @@ def forget() -> None:
     packages = {name.partition(".")[0] for name in own}
     for name in [*own, *packages, *(name for name, _ in _codes.values())]:
         sys.modules.pop(name, None)
+    _seeds.forget()
     gc.collect()
     for stream in sys.stdout, sys.stderr:
         if stream:
             stream.flush()
 
 
-def _seed_numpy(seed: int) -> None:
-    if "numpy" in sys.modules:
-        sys.modules["numpy"].random.seed(seed % 2**32)
-
-
 def _execute(path: str, seed: int) -> types.ModuleType:
+    """Return the module of a file.  The overlay and the protocol of a run get the same one."""
     name, code = _codes[path]
+    _seeds.seed_all(seed)
+    if name in sys.modules:
+        return sys.modules[name]
     module = sys.modules[name] = types.ModuleType(name)
     module.__file__ = path
-    directory = os.path.dirname(path)
-    sys.path[:] = [directory] + [other for other in sys.path if other != directory]
-    random.seed(seed)
-    _seed_numpy(seed)
-    exec(code, vars(module))
+    search(os.path.dirname(path))
+    try:
+        exec(code, vars(module))
+    except BaseException:
+        del sys.modules[name]
+        raise
     return module
 
 
+def _has(kind: type, hook: str) -> bool:
+    return getattr(kind, hook, None) is not getattr(BASES[role_of(kind)], hook, None)
+
+
 def _describe(module: types.ModuleType, path: str, source: str) -> list[Description]:
-    classes = {value: variable for variable, value in vars(module).items()
-               if isinstance(value, type) and issubclass(value, Protocol) and value.__module__ == module.__name__}
+    classes = {value: variable for variable, value in vars(module).items() if isinstance(value, type)
+               and issubclass(value, tuple(BASES.values())) and value.__module__ == module.__name__}
+    chosen = vars(module).get("__banyan_kinds__")       # _cells.py writes this list
+    files = Files([path, *_own_modules().values()])
     found = []
-    for protocol, variable in classes.items():
-        missing = [name for name in ("publish", "receive") if getattr(protocol, name) is getattr(Protocol, name)]
-        is_base = any(other is not protocol and issubclass(other, protocol) for other in classes)
-        if variable.startswith("_") or (missing and is_base):
+    for kind, variable in classes.items():
+        role = role_of(kind)
+        heirs = [other for other in classes if other is not kind and issubclass(other, kind)]
+        hook, arguments = ("links", "self") if role == "graph" else ("receive", "self, sender, message")
+        lacks_publish = not _has(kind, "publish") and any(_has(heir, "publish") for heir in heirs)
+        is_abstract = heirs and (lacks_publish or not _has(kind, hook))
+        if (variable.startswith("_") or is_abstract) if chosen is None else variable not in chosen:
             continue
-        if missing:
-            form = "publish(self, publication)" if missing[0] == "publish" else "receive(self, sender, message)"
-            raise Mistake(f"the class {protocol.__name__} has no method {missing[0]}(); add def {form}")
-        found.append(Description(protocol, variable, path, source))
+        if role != "overlay" and not _has(kind, hook):
+            raise _mistakes.missing_hook(role, Source(kind, files), hook, arguments)
+        found.append(Description(kind, variable, path, source, files))
     if not found:
-        raise Mistake("contains no protocol; add a class such as: class Mine(banyan.Protocol)")
+        raise Mistake("contains no protocol or overlay; add a class such as: class Mine(banyan.Protocol)")
     return found
 
 
 def load(name: bytes) -> tuple[tuple[Any, ...], tuple[bytes, ...]]:
-    """Return the protocols of a file for load.c, and the files next to it that it imports."""
+    """Return the classes of a file for load.c, and the files next to it that it imports."""
     path = os.fsdecode(name)
     try:
         with open(path, "rb") as file:
@@ -159,18 +182,31 @@ def load(name: bytes) -> tuple[tuple[Any, ...], tuple[bytes, ...]]:
         forget()
 
 
+class _Hidden:
+    """Takes the place of a method, so that an object has only its own attribute of that name."""
+
+    def __init__(self, name: str) -> None:
+        self.name = name
+
+    def __get__(self, node: object, kind: object = None) -> NoReturn:
+        raise AttributeError(f"self.{self.name} is not set.  For the method of Banyan, write self.{self.name}(…) in "
+                             "the class, and give nothing else this name")
+
+
 class Session(Plain):
-    """One run of a protocol."""
+    """One run of a class."""
 
     def __init__(self, description: Description, values: list[Any], seed: int) -> None:
         super().__init__()
-        self.protocol = getattr(_execute(description.path, seed), description.variable)
+        self.kind = getattr(_execute(description.path, seed), description.variable)
         for name in LATER:              # that of a mix-in wins too, although it may come after Protocol
-            owner = owner_of(self.protocol, name)
+            owner = owner_of(self.kind, name)
             if owner:
-                setattr(self.protocol, name, vars(owner)[name])
+                setattr(self.kind, name, vars(owner)[name])
+            elif name in description.hidden:
+                setattr(self.kind, name, _Hidden(name))
         for key, value in zip(description.keys, values):
-            setattr(self.protocol, key.attribute, key.value(value))
+            setattr(self.kind, key.attribute, key.value(value))
         self.counters = {name: index for index, name in enumerate(description.counters)}
         self.measures = {name: index for index, name in enumerate(description.measures)}
         self.random = NodeRandom.__new__(NodeRandom)
@@ -180,6 +216,24 @@ class Session(Plain):
         """Give a node the keys of its set, which hide those of the class."""
         for key, value in zip(self.keys, values):
             object.__setattr__(node, key.attribute, key.value(value))
+
+
+def links(description: Description, values: list[Any], seed: int, nodes: int) -> tuple[bytes, bytes]:
+    """Return the links of a Graph for overlay.c."""
+    kind = Session(description, values, seed).kind
+    kind.nodes, kind.random = nodes, random.Random(f"overlay {seed}")
+    return _links.ends(kind().links(), nodes, description.links_place)
+
+
+def place() -> bytes:
+    """Return the line of the user's code that has called Banyan."""
+    import linecache
+    frame = sys._getframe().f_back
+    if not frame:
+        return b"in a timer that calls a method of Banyan"
+    path, line = frame.f_code.co_filename, frame.f_lineno
+    return (f"{os.path.basename(path)}, line {line}, in {frame.f_code.co_name}(): "
+            f"{linecache.getline(path, line).strip()}").encode(errors="replace")
 
 
 def explain(error: BaseException) -> bytes:
@@ -199,7 +253,7 @@ def explain(error: BaseException) -> bytes:
     return text.replace("\0", " ").encode(errors="replace")
 
 
-_use_environment()
+_seeds.install()
 for _stream in sys.stdout, sys.stderr:
     if hasattr(_stream, "reconfigure"):
         getattr(_stream, "reconfigure")(line_buffering=True)    # a worker may be ended at any time

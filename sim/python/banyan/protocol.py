@@ -28,7 +28,7 @@ class Protocol(Node):
         """The node comes up.  Create its state here."""
 
     def publish(self, publication: Publication, /) -> None:
-        """This node is the source of a new publication."""
+        """This node is the source of a new publication.  Only a scenario with a workload needs this method."""
         raise NotImplementedError
 
     def receive(self, sender: int, message: Any, /) -> None:

@@ -6,6 +6,8 @@
 
 #include "core/memory.h"
 #include "detector/settings.h"
+#include "protocol/note.h"
+#include "registry/descriptors.h"
 #include "world/availability.h"
 #include "world/live/live_overlay.h"
 #include "world/modules.h"
@@ -25,6 +27,15 @@ typedef struct Detection {
 /* One detection of a crash.  `outage` is an index in Availability.outages.  `took` is the time since the crash, ns. */
 typedef struct { uint32_t outage; SimTime took; } Found;
 
+/* True if the verdicts of the overlay or the protocol count in place of the broken connections of the overlay.  Up to
+ * contract 9, those of a protocol did not. */
+static bool judges_itself(const World *world)
+{
+    enum { SINCE = 10 };
+    if (world->live && world->live->detects) return true;
+    return world->protocol->detects && (!world->connected || descriptor_contract(&world->protocol->variant) >= SINCE);
+}
+
 static void detection_prepare(World *world)
 {
     const DetectorSettings *settings = &world->scenario->overlay_settings.detector;
@@ -32,9 +43,11 @@ static void detection_prepare(World *world)
     world->detector = detector_of((DetectorKind)settings->kind);
     DetectedBy *by = &world->seen.detections.by;
     if (world->detector) *by = DETECTED_BY_DETECTOR;
-    else if (world->connected) *by = DETECTED_BY_CONNECTION;
-    else if (world->protocol->detects) *by = DETECTED_BY_PROTOCOL;
-    else *by = world->hosts ? DETECTED_BY_CONNECTION : DETECTED_BY_NOTHING;
+    else if (judges_itself(world)) *by = DETECTED_BY_PROTOCOL;
+    else *by = world->connected || world->hosts ? DETECTED_BY_CONNECTION : DETECTED_BY_NOTHING;
+    if (world->detector && judges_itself(world) && (world->live || descriptor_is_adopted(&world->protocol->variant)))
+        node_note(&world->self, "verdicts", "the metrics of detection count only the verdicts of [overlay] detector, "
+                  "not those of found_down(); remove that key to measure your own");
     if (*by != DETECTED_BY_NOTHING) {
         uint32_t outages = world->availability->count;
         detection->first = g_new(SimTime, outages + 1);
@@ -168,6 +181,14 @@ void node_found_down(Node *self, NodeId other)
 {
     World *world = self->world;
     if (world->seen.detections.by == DETECTED_BY_PROTOCOL) detection_count(world, self->id, other);
+}
+
+void overlay_found_down(Node *self, NodeId other) { node_found_down(self, other); }
+
+void detection_broken(World *world, NodeId observer, NodeId other)
+{
+    if (world->seen.detections.by != DETECTED_BY_PROTOCOL || !world->connected)
+        detection_count(world, observer, other);
 }
 
 void node_replaced(Node *self, NodeId other)

@@ -8,4 +8,5 @@ void detections_add(Detections *sum, const Detections *more);
 void detector_start(World *world, NodeId node);
 void detection_crash(World *world);                     /* counts a crash, if detections are measured */
 void detection_count(World *world, NodeId observer, NodeId other);      /* `observer` has declared `other` failed */
+void detection_broken(World *world, NodeId observer, NodeId other);     /* the connection to a neighbor has broken */
 bool detection_has_wronged(const World *world, NodeId node);    /* true if it was declared failed while it was up */

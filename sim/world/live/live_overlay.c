@@ -281,4 +281,9 @@ static void live_divide(World *whole, World *shard)
     if (whole->live_nodes) node_streams_reserve(whole, &whole->live_nodes->randoms);
 }
 
-const Module module_live = { .prepare = live_prepare, .divide = live_divide, .free = live_free };
+static Needs live_needs(const World *world)
+{
+    return (Needs){ .one_thread = world->live && world->live->one_thread ? "the overlay runs on one thread only" : NULL };
+}
+
+const Module module_live = { .prepare = live_prepare, .needs = live_needs, .divide = live_divide, .free = live_free };

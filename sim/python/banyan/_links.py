@@ -1,0 +1,43 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks the result of Graph.links(), and turns it into arrays for overlay.c."""
+from __future__ import annotations
+
+import array
+import operator
+from typing import Any, Iterable
+
+from ._source import Mistake
+
+
+def _pairs_of_graph(graph: Any, nodes: int, where: str) -> Iterable[Any]:
+    """Nodes with other names than our numbers, such as those of a grid, get numbers in the order of the graph."""
+    numbers = set(range(nodes))
+    if all(node in numbers for node in graph.nodes):
+        return ((int(a), int(b)) for a, b in graph.edges())
+    if len(graph) != nodes:
+        raise Mistake(f"{where} returns a graph of {len(graph)} nodes, but the scenario has {nodes}; use self.nodes, "
+                      f"or set nodes = {len(graph)} in [overlay]")
+    number = {node: i for i, node in enumerate(graph.nodes)}
+    return ((number[a], number[b]) for a, b in graph.edges())
+
+
+def ends(links: Any, nodes: int, where: str) -> tuple[bytes, bytes]:
+    """Return the first and the second node of each link."""
+    if hasattr(links, "edges") and hasattr(links, "nodes"):
+        links = _pairs_of_graph(links, nodes, where)
+    if not isinstance(links, Iterable):
+        raise Mistake(f"{where} returns {links!r:.80}; yield pairs of nodes, or return a NetworkX graph")
+    first, second = array.array("I"), array.array("I")
+    most = min(10**6 + 4 * nodes**2, 2**31 - 1)
+    for link in links:
+        try:
+            a, b = map(operator.index, link)
+        except (TypeError, ValueError):
+            raise Mistake(f"{where} gives {link!r:.80}; a link is a pair of node numbers, as in: yield 0, 1") from None
+        if not (0 <= a < nodes and 0 <= b < nodes):
+            raise Mistake(f"{where} gives the link {a}, {b}; a node must be from 0 to {nodes - 1}")
+        if len(first) == most:
+            raise Mistake(f"{where} gives more than {most} links for {nodes} nodes; let its loop end")
+        first.append(a)
+        second.append(b)
+    return first.tobytes(), second.tobytes()

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "protocol/copies.h"
+
+#include "protocol/batch.h"
+#include "world/publications.h"
+
+bool node_deliver_from(Node *self, NodeId from, const Message *publication)
+{
+    World *world = self->world;
+    NodeId handled = world->sender;
+    world->sender = from;
+    bool first = node_deliver(self, publication);
+    world->sender = handled;
+    return first;
+}
+
+static bool carries(const Message *message, uint32_t publication)
+{
+    if (message->publication != PUBLICATION_NONE)
+        return publication == PUBLICATION_NONE || message->publication == publication;
+    for (uint32_t i = 0; may_be_batch(message) && i < batch_length(message); i++)
+        if (publication == PUBLICATION_NONE || batch_publication(message, i) == publication) return true;
+    return false;
+}
+
+uint64_t node_copies_in_transit(const Node *self, uint32_t publication)
+{
+    const Bodies *bodies = &self->world->bodies;
+    uint64_t sum = 0;
+    for (uint32_t i = 0; i < bodies->size; i++)
+        if (bodies->list[i].copies && carries(&bodies->list[i].message, publication)) sum += bodies->list[i].copies;
+    return sum;
+}
