@@ -9,12 +9,12 @@
       "time after which a node forgets a publication, so that a late copy is delivered and forwarded again; see the " \
       "metric repeated_deliveries", NULL }
 
-typedef struct { SimTime until; uint32_t publication; } Sight;
+typedef struct { SimTime until; uint32_t publication; } SeenOne;
 
 /* If all bytes are zero, the node has seen nothing. */
 typedef struct {
     GHashTable *known;          /* a set of publications */
-    Sight *sights;              /* the same from `first` on, the oldest first */
+    SeenOne *sights;              /* the same from `first` on, the oldest first */
     uint32_t first, count, capacity;
 } Seen;
 

@@ -9,12 +9,12 @@
 
 enum { SENSITIVITY_TESTED = 8 };        /* the most keys that are tested with new seeds */
 
-typedef enum { ORDER_REVERSED, ORDER_ERASED, ORDER_KEPT } Order;
+typedef enum { ORDER_REVERSED, ORDER_ERASED, ORDER_KEPT } OrderChange;
 
 /* Two variants whose first metric differs as written, and what a variation does to this difference. */
 typedef struct {
     uint32_t lower, higher;
-    Order order;
+    OrderChange order;
     bool clear;                 /* shown also with the correction for all pairs; else it can only be reversed */
 } Gap;
 
@@ -32,7 +32,7 @@ typedef struct {
     uint32_t variant;           /* and in which variant */
     double size;                /* in units of the least effect that counts */
     int sign;
-    Order order;                /* the strongest of `gaps`; after the screening, only a suspicion */
+    OrderChange order;          /* the strongest of `gaps`; after the screening, only a suspicion */
     uint32_t seeds;             /* number of pairs of runs */
     GArray *gaps;               /* array of Gap: those that are reversed or erased */
     GArray *shifts;             /* array of Shift: first `variant`, then others that move or are in `gaps` */

@@ -104,21 +104,21 @@ static bool is_proportional(const Variation *variation, uint32_t variant, bool s
     return fmax(fabs(old), fabs(new)) <= 2.2 * fmin(fabs(old), fabs(new));
 }
 
-static Order order_of(Gap gap, double old, double new)
+static OrderChange order_of(Gap gap, double old, double new)
 {
     double least = fmin(1, fmax(old, GAP_LEAST) / 2);
     return new <= -least ? ORDER_REVERSED : new < least && gap.clear ? ORDER_ERASED : ORDER_KEPT;
 }
 
 /* Sets for each variant what the first run suggests for its place in the order. */
-static void suspect(bool share, Laboratory *lab, const Variation *variation, const GArray *gaps, Order *orders)
+static void suspect(bool share, Laboratory *lab, const Variation *variation, const GArray *gaps, OrderChange *orders)
 {
     for (guint i = 0; i < gaps->len; i++) {
         Gap gap = g_array_index(gaps, Gap, i);
         double new = steps(share, laboratory_ask(lab, variation, gap.lower, 0)->screened[0],
                            laboratory_ask(lab, variation, gap.higher, 0)->screened[0]);
         Steps old = gap_steps(share, lab, NULL, gap, NEW_SEEDS_FEW);
-        Order order = order_of(gap, mean_of(old.of, old.count, NULL), new);
+        OrderChange order = order_of(gap, mean_of(old.of, old.count, NULL), new);
         orders[gap.lower] = MIN(orders[gap.lower], order);
         orders[gap.higher] = MIN(orders[gap.higher], order);
     }
@@ -142,7 +142,7 @@ Screening effect_screen(const Sensitivity *sensitivity, Laboratory *lab, const G
 {
     const Variation *variation = effect->variation;
     uint32_t count = sensitivity->plan->variant_count;
-    g_autofree Order *orders = g_new(Order, count);
+    g_autofree OrderChange *orders = g_new(OrderChange, count);
     for (uint32_t v = 0; v < count; v++) orders[v] = ORDER_KEPT;
     suspect(measure_is_share(sensitivity->metrics[0]), lab, variation, gaps, orders);
     Screening found = SCREEN_NOTHING;
@@ -195,7 +195,7 @@ static bool judge_order(bool share, Laboratory *lab, const GArray *gaps, Effect 
         Steps old = gap_steps(share, lab, NULL, gap, effect->seeds);
         Steps new = gap_steps(share, lab, effect->variation, gap, effect->seeds);
         Test now = test_of(&new, NULL), shrunk = test_of(&old, &new);
-        Order seen = order_of(gap, now.mean + shrunk.mean, now.mean);
+        OrderChange seen = order_of(gap, now.mean + shrunk.mean, now.mean);
         if (seen == ORDER_REVERSED && now.p < risk) gap.order = ORDER_REVERSED;
         else if (seen != ORDER_KEPT && gap.clear && shrunk.mean > 0 && shrunk.p < risk) gap.order = ORDER_ERASED;
         decided &= gap.order == seen;

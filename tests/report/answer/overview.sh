@@ -16,7 +16,8 @@ outcome() { n=$((n + 1)); [ "$1" = 0 ] && echo "ok $n - $2" || echo "not ok $n -
 # The answer is the paragraph below the title: a sentence that begins with a capital letter or a name.
 readable() {
     LC_ALL=C awk '{ gsub(/[\200-\277]/, "") }       # one byte of each character stays
-         NR > 24 { print "more than 24 lines"; bad = 1; exit }
+         /^First of the .* violations/ && !told { told = NR - 1 }        # what the scenario asks of guarantees follows
+         (told ? told - 1 : NR) > 24 { print "more than 24 lines"; bad = 1; exit }
          length($0) > 80 { print "line " NR " has " length($0) " columns"; bad = 1 }
          /[a-z]_[a-z]/ { print "line " NR " has an identifier"; bad = 1 }
          /^No run has a value for/ { print "the answer names a metric without a value"; bad = 1 }
