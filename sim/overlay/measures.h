@@ -9,3 +9,7 @@ void overlay_measure_value(Node *self, uint32_t i, double value);
 
 /* Only for metrics: adds `amount` to LiveOverlay.counters[i]. */
 void overlay_counter_add(Node *self, uint32_t i, uint64_t amount);
+
+/* Only for metrics: reports that this node considers `other` failed.  It needs LiveOverlay.detects, with which broken
+ * connections no longer count as detections. */
+void overlay_found_down(Node *self, NodeId other);

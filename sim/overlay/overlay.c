@@ -7,6 +7,7 @@
 #include "core/error.h"
 #include "core/facts.h"
 #include "graph/tree.h"
+#include "overlay/error.h"
 
 #define DETECTOR(field) offsetof(OverlaySettings, detector) + offsetof(DetectorSettings, field)
 

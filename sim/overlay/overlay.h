@@ -84,7 +84,7 @@ typedef struct {
     /* (optional) Metrics of the overlay, like those of a protocol; see overlay/measures.h. */
     const struct BanyanMetricName *measures, *counters;
     void (*at_end)(Node *self);                                 /* (optional) called before that of the protocol */
-    bool detects;               /* true if the overlay calls overlay_found_down() */
+    bool detects;               /* true if the overlay calls overlay_found_down() (measures.h) */
     bool one_thread;            /* true if the functions of different nodes must not run at the same time */
 } LiveOverlay;
 
@@ -142,9 +142,6 @@ void        overlay_neighbors_begin(Node *self, const NodeId *nodes, uint32_t co
 /* Replaces all neighbors by `nodes`.  Ignores duplicates and this node.  Overwrites the array `nodes`. */
 void        overlay_neighbors_set(Node *self, NodeId *nodes, uint32_t count);
 
-/* Only for metrics: reports that this node considers `other` failed.  Broken connections then no longer count. */
-void        overlay_found_down(Node *self, NodeId other);
-
 uint32_t    overlay_degree(const Node *self);                   /* number of neighbors */
 NodeId      overlay_neighbor(const Node *self, uint32_t i);     /* neighbor number i, in ascending order of id */
 
@@ -194,9 +191,6 @@ Topology *overlay_new(const Overlay *overlay, const void *config, const OverlayS
 /* Reports one error that several keys cause together, in fits() or check().  `blamed` lists these keys, separated by
  * blanks.  The error message names the key that comes last in the scenario; if none is set, the first in the list. */
 void overlay_fault(const Keys *keys, const char *blamed, const char *format, ...) G_GNUC_PRINTF(3, 4);
-
-/* Sets *error in build(), if the keys or the data do not give an overlay. */
-void overlay_error(GError **error, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
 /* Reports an error if a graph with `links` undirected links is too large.  `blamed` lists the keys that cause the
  * error. */

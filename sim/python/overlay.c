@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The functions of an Overlay that call the methods of a class in Python: a banyan.Overlay, or a banyan.Graph. */
+#include "overlay/error.h"
 #include "overlay/measures.h"
 #include "python/run.h"
 

@@ -6,6 +6,7 @@
 
 #include "core/memory.h"
 #include "detector/settings.h"
+#include "overlay/measures.h"
 #include "protocol/note.h"
 #include "registry/descriptors.h"
 #include "world/availability.h"
