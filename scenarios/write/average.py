@@ -10,7 +10,7 @@ class Mine(banyan.Protocol):
     """Tell a neighbor the estimate, who meets it halfway.  The nodes agree, but not on the mean."""
 
     period: banyan.Duration = 0.1       # time between two messages of a node
-    measures = {"error": "distance of an estimate from the true mean", "final": "the error at the end"}
+    measures = {"error": "distance of an estimate from the true mean", "final_error": "the error at the end"}
 
     # TO DO: keep a sum and a weight, which starts at 1.  In each round, keep half of both and send the other half.
     # The totals of all nodes then never change, and sum / weight approaches the mean.
@@ -36,4 +36,4 @@ class Mine(banyan.Protocol):
         return abs(self.estimate() - sum(map(temperature, range(self.nodes))) / self.nodes)
 
     def at_end(self) -> None:
-        self.measure("final", self.error())
+        self.measure("final_error", self.error())

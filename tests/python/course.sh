@@ -13,6 +13,12 @@ for scenario in "$course"/*.ini; do
     shows 3 '\[expect ' "the skeleton of $name fails" "$BANYAN" run "$scenario" --fresh --replications 1 \
         --plugin "$course/$name.py"
 done
+if command -v gnuplot > /dev/null; then
+    "$BANYAN" run "$course/average.ini" --plugin "$course/solutions/average.py" --fresh --replications 1 --format none
+    shows 0 'error.svg' "the error of push-sum is drawn" "$BANYAN" plot results/average
+    # The error falls by more than four powers of ten, so a logarithmic axis has ticks far below 1.
+    shows 0 '>(0\.00*1|1e-0?[2-9]|10.*[-−⁻])' "on a logarithmic axis" cat results/average/plots/error.svg
+fi
 shows 3 '\[expect few-messages' "the solution of exercise 2 is too costly for exercise 3" \
     "$BANYAN" run "$course/partition.ini" --fresh --replications 1 --plugin "$course/solutions/loss.py"
 echo "1..${n:?}"

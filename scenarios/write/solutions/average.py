@@ -10,7 +10,7 @@ class Mine(banyan.Protocol):
     """Keep half of a sum and a weight, and send the other half (push-sum; Kempe, Dobra and Gehrke, FOCS 2003)."""
 
     period: banyan.Duration = 0.1       # time between two messages of a node
-    measures = {"error": "distance of an estimate from the true mean", "final": "the error at the end"}
+    measures = {"error": "distance of an estimate from the true mean", "final_error": "the error at the end"}
 
     def start(self) -> None:
         self.sum, self.weight = temperature(self.id), 1.0
@@ -35,4 +35,4 @@ class Mine(banyan.Protocol):
         return abs(self.estimate() - sum(map(temperature, range(self.nodes))) / self.nodes)
 
     def at_end(self) -> None:
-        self.measure("final", self.error())
+        self.measure("final_error", self.error())
