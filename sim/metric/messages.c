@@ -24,7 +24,8 @@ static const MetricName names[] = {
     { "link_messages", "messages", "messages over the link", BETTER_LOWER, 0,
       "messages and packets in both directions of a link that has its own section, such as [link 3-7]" },
     { "duplicates", "messages", "duplicates", BETTER_LOWER, 0,
-      "messages with a publication that the receiver already has; a node forgets publications when it restarts" },
+      "messages with a publication that the receiver already has, or with a packet of a group that it has restored; "
+      "a node forgets publications when it restarts" },
     { "redundancy", "1", "duplicates per useful copy", BETTER_LOWER, 0,
       "duplicates divided by all other payload messages that arrived (relative message redundancy)" },
     { "useful_ratio", "%", "useful bytes", BETTER_HIGHER, 0,

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Deliveries by the weights of the nodes, such as their stake. */
+#include <math.h>
+
 #include "core/facts.h"
 #include "metric/metric.h"
 
@@ -22,8 +24,14 @@ static void report(const Observation *seen, Report *out)
 {
     double reached = (double)seen->weights.reached;
     /* The unit of weight differs between runs, so only the quotient may be combined with that of other runs. */
-    if (seen->weights.expected)
-        report_value(out, "weight_ratio", (double)seen->weights.delivered / (double)seen->weights.expected);
+    double expected = 0, delivered = 0;
+    int first = 0;
+    while (first < WEIGHT_LEVELS && !seen->weights.expected[first]) first++;
+    for (int level = first; level < WEIGHT_LEVELS; level++) {
+        expected += ldexp((double)seen->weights.expected[level], (first - level) * WEIGHT_STEP);
+        delivered += ldexp((double)seen->weights.delivered[level], (first - level) * WEIGHT_STEP);
+    }
+    if (expected > 0) report_value(out, "weight_ratio", delivered / expected);
     if (reached > 0) report_value(out, "weight_two_thirds_ms", (double)seen->weights.reach_time / reached / 1e6);
     report_ratio(out, "weight_two_thirds_share", reached, (double)seen->weights.publications);
 }

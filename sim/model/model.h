@@ -130,6 +130,9 @@ const Inlet *model_inlet_of(const ModelScope *scope, const char *name);
 void model_control(ModelScope *scope, const char *kind, const char *target,
                    void (*call)(void *subject, const char *value), void *subject);
 
+/* Makes the run fail, because of the value of a key of this section. */
+void model_fail(ModelScope *scope, const char *key, const char *problem);
+
 /* Stores a metric of this section, for example as rpc_calls[NAME].  Also adds it to the total, here rpc_calls. */
 void model_value(ModelScope *scope, const char *metric, double value);
 /* Like model_value(), for a ratio.  The total is the sum of all numerators divided by the sum of all denominators. */

@@ -4,6 +4,7 @@
 #include "core/bursts.h"
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/message_size.h"
 #include "model/keys.h"
 #include "core/hash.h"
 #include "core/metric_since.h"
@@ -39,7 +40,8 @@ static const Param producer_params[] = {
     { "arrivals", PARAM_DURATION_LAW, offsetof(ProducerConfig, arrivals), "1 s", 0, 0, "time between messages", NULL },
     { "count", PARAM_COUNT, offsetof(ProducerConfig, count), "10", 0, 4e9, "messages per process", NULL },
     BURSTS_PARAMS(ProducerConfig, bursts),
-    { "size", PARAM_SIZE_LAW, offsetof(ProducerConfig, size), "100 B", 0, 0, "message size", NULL },
+    { "size", PARAM_SIZE_LAW, offsetof(ProducerConfig, size), "100 B", 0, 0,
+      "message size; at most " MESSAGE_MOST_TEXT, NULL },
     { "persistent", PARAM_BOOL, offsetof(ProducerConfig, persistent), "no", 0, 0,
       "store messages on disk, so that they survive a restart", NULL },
     { "priority", PARAM_COUNT, offsetof(ProducerConfig, priority), "0", 0, 255,
@@ -131,6 +133,7 @@ static void producer_check(void *data, const Keys *keys)
     if (wrong) keys_fault(keys, key, "%s", wrong);
     headers_check(keys, config->headers);
     bursts_check(&config->bursts, &config->arrivals, "arrivals", keys);
+    message_size_check(keys, &config->size, 1, "use a smaller size");
 }
 
 static void producer_clear(void *data) { g_clear_pointer(&((ProducerConfig *)data)->choice, g_array_unref); }
@@ -146,6 +149,7 @@ typedef struct {
     Histogram *latency, *blocked;
     uint64_t sent, failed, taken, duplicates, redelivered, rejected;
     SimTime last;                       /* time of the last message sent or received; -1: none */
+    double largest;                     /* size of the largest message that was drawn */
 } Traffic;
 
 /* One process of a producer or consumer. */
@@ -164,7 +168,8 @@ static IpcMessage *message_make(Worker *worker, SimTime now)
 {
     const ProducerConfig *config = worker->traffic->config;
     double size = distribution_draw(&config->size, &worker->random);
-    IpcMessage *message = ipc_message_new(NULL, (uint32_t)(size + 0.5));
+    IpcMessage *message = ipc_message_new(NULL, size > MESSAGE_MOST ? 0 : (uint32_t)(size + 0.5));
+    worker->traffic->largest = MAX(worker->traffic->largest, size);
     message->id = (uint64_t)(worker->number + 1) << 32 | ++worker->made;
     message->created = now;
     message->ttl = config->ttl;
@@ -364,6 +369,8 @@ METRICS_SINCE(names, { "consumer_latency_slowest_ms consumer_latency_fastest_ms"
 static void report_producer(void *built, ModelScope *scope)
 {
     const Traffic *traffic = built;
+    if (traffic->largest > MESSAGE_MOST)
+        model_fail(scope, "size", "a message was larger than " MESSAGE_MOST_TEXT "; use smaller sizes");
     model_value(scope, "producer_sent", (double)traffic->sent);
     model_value(scope, "producer_failed", (double)traffic->failed);
     model_mean_ms(scope, "producer_blocked_ms", traffic->blocked);

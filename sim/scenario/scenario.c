@@ -233,6 +233,8 @@ static void fill(Making *making)
     fill_scenario(making);
     fill_record(making);
     fill_beside_kind(making, "protocol", protocol_params, &scenario->protocol_settings);
+    const Keys *protocol = making_keys(making, "protocol", NULL);
+    scenario->protocol_settings.idle_written = protocol && keys_given(protocol, "over-idle");
     if (making_keys(making, "network", NULL)) fill_settings(making, "network", network_params, &scenario->network);
     if (overlay) fill_beside_kind(making, "overlay", overlay_params, &scenario->overlay_settings);
     making_latency(making);

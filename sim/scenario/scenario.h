@@ -76,6 +76,7 @@ typedef struct {
     uint32_t hwm;               /* high-water mark, in messages; 0: unlimited; used only if `over` is zeromq */
     SimTime deadline, retry;    /* used only if `over` is rpc */
     bool persistent;            /* used only if `over` is queue */
+    bool idle_written;          /* not a key: the scenario sets `over-idle` */
 } ProtocolSettings;
 
 typedef struct {

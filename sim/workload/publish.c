@@ -3,6 +3,7 @@
 #include "core/bursts.h"
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/message_size.h"
 #include "workload/packets.h"
 #include "workload/topics.h"
 
@@ -27,7 +28,8 @@ static const Param params[] = {
     { "interval", PARAM_DURATION_LAW, FIELD(interval), "1 s", 0, 0, "time between two publications", NULL },
     BURSTS_PARAMS(Config, bursts),
     { "start", PARAM_DURATION, FIELD(start), "0 s", 0, 0, "time of the first publication", NULL },
-    { "size", PARAM_SIZE_LAW, FIELD(size), "1 kB", 0, 0, "size of each publication", NULL },
+    { "size", PARAM_SIZE_LAW, FIELD(size), "1 kB", 0, 0,
+      "size of each publication; at most " MESSAGE_MOST_TEXT " for each packet", NULL },
     { "group", PARAM_TEXT, FIELD(group), "", 0, 0,
       "name of the group that receives the publications; default: all nodes", NULL },
     { "packets", PARAM_COUNT, FIELD(packets), "1", 1, 65535,
@@ -56,6 +58,8 @@ static void check(void *data, const Keys *keys)
 {
     const Config *config = data;
     bursts_check(&config->bursts, &config->interval, "interval", keys);
+    message_size_check(keys, &config->size, (double)MIN(config->needed, config->packets) * config->packet_groups,
+                       "use a smaller size, or split the publication with 'packets'");
     if ((uint64_t)config->packets * config->packet_groups > 65535)
         keys_fault(keys, "packet-groups", "%u groups of %u packets are too many; use at most 65535 packets in all",
                    config->packet_groups, config->packets);

@@ -39,7 +39,7 @@ void coding_expand(World *world)
             PublicationState *packet = &world->publications[block->first + p];
             *packet = (PublicationState){ .public = block->public, .workload = block->workload, .block = i + 1 };
             packet->public.number = block->public.number * block->packets + p;
-            packet->public.size = (uint32_t)((block->public.size + data - 1) / data);
+            packet->public.size = (uint32_t)((publication_bytes(block) + data - 1) / data);
         }
     }
 }
@@ -58,6 +58,14 @@ void coding_send(World *world, uint32_t index)
         bit_set(packet->seen, packet->public.source);
         publication_send(world, i);
     }
+}
+
+bool coding_is_surplus(const World *world, const PublicationState *packet, NodeId node)
+{
+    const PublicationState *block = &world->publications[packet->block - 1];
+    if (publication_is_known(world, packet->block - 1, node)) return true;
+    if (block->packet_groups == 1 || !block->received) return false;
+    return counts_of(block, node)[group_of(block, (uint32_t)(packet - world->publications))] >= block->needed;
 }
 
 bool coding_receive(World *world, const PublicationState *packet, NodeId node)

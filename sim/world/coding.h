@@ -18,5 +18,8 @@ void coding_forget_at(PublicationState *block, NodeId node);        /* the node 
 void coding_free(const World *world, PublicationState *block);      /* frees the counts of the packets */
 void memos_free(World *world, PublicationState *whole);             /* frees its memo and those of its packets */
 
+/* True if the node has already restored the group of this packet. */
+bool coding_is_surplus(const World *world, const PublicationState *packet, NodeId node);
+
 /* Counts a packet that a node has received.  Returns true if the node can now restore the coded publication. */
 bool coding_receive(World *world, const PublicationState *packet, NodeId node);

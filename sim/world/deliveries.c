@@ -95,7 +95,7 @@ static void count(World *world, PublicationState *publication, NodeId node, cons
     if (G_UNLIKELY(publication->round) && delivery.expected) topics_delivered(world, publication, node);
     if (delivery.stayed) histogram_add(&publication->latency[0], (uint64_t)delivery.latency);
     else if (delivery.expected) histogram_add(&publication->latency[1], (uint64_t)delivery.latency);
-    delivery_add(world, publication->part, &publication->public, &delivery);
+    delivery_add(world, publication->part, publication, &delivery);
     if (G_UNLIKELY(world->tallies != NULL)) tally_delivered(world, publication, delivery);
     if (G_UNLIKELY(world->real != NULL)) real_delivered(world, publication, node, message->hops);
     if (world->recording.deliveries) recording_delivery(world, publication, node, message->hops);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Counts deliveries and messages per workload and group.  sets/tallies.h counts them by node. */
 #pragma once
+#include "world/coding.h"
 #include "world/publications.h"
 #include "world/sets/tallies.h"
 #include "world/stress.h"
@@ -42,15 +43,15 @@ static inline SimTime publication_until(const World *world, const PublicationSta
     return deadline >= 0 ? MIN(publication->public.published + deadline, world->end) : world->end;
 }
 
-static ALWAYS_INLINE void delivery_add(World *world, Deliveries *part, const Publication *publication,
+static ALWAYS_INLINE void delivery_add(World *world, Deliveries *part, const PublicationState *publication,
                                        const Delivery *delivery)
 {
     part->deliveries++;
     part->delivered += delivery->expected;
     part->out_of_order += delivery->overtaken;
-    part->useful += publication->size;
+    part->useful += publication_bytes(publication);
     histogram_add(&part->hops, delivery->hops);
-    stretch_count(world, part, publication->source, delivery->node, delivery->latency);
+    stretch_count(world, part, publication->public.source, delivery->node, delivery->latency);
     if (delivery->stayed) return;
     part->caught_up++;
     part->catch_up_time += (uint64_t)delivery->latency;
@@ -102,6 +103,6 @@ static inline void count_arrived(World *world, NodeId to, const Message *message
     }
     PublicationState *publication = &world->publications[message->publication];
     bool duplicate = publication_is_known(world, message->publication, to);
-    if (G_UNLIKELY(publication->block)) duplicate |= publication_is_known(world, publication->block - 1, to);
+    if (G_UNLIKELY(publication->block)) duplicate = duplicate || coding_is_surplus(world, publication, to);
     count_payload(world, to, publication, duplicate);
 }

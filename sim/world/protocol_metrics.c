@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/protocol_metrics.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "core/metric_since.h"
@@ -29,11 +30,13 @@ static size_t counter_of_set(const World *world, uint32_t i, uint32_t set)
     return world->sets->counters + (size_t)i * sets_count(world) + set;
 }
 
+uint32_t protocol_values_length(const World *world) { return 2 * protocol_metrics_count(world->protocol->values); }
+
 static void protocol_metrics_prepare(World *world)
 {
     if (world->sets) world->sets->counters = protocol_metrics_count(world->protocol->counters);
     world->protocol_counters = g_new0(uint64_t, counters_length(world));
-    world->protocol_values = g_new0(double, protocol_metrics_count(world->protocol->values));
+    world->protocol_values = g_new0(double, protocol_values_length(world));
 }
 
 static void protocol_metrics_free(World *world)
@@ -66,10 +69,14 @@ void node_counter_add(Node *self, uint32_t i, uint64_t amount)
 
 void protocol_values_add(World *world)
 {
-    for (uint32_t i = 0; i < protocol_metrics_count(world->protocol->values); i++)
-        for (NodeId v = 0; v < world->nodes; v++)
-            if (bit_get(world->up, v) && node_is_here(world, v))
-                world->protocol_values[i] += world->protocol->value(world_node(world, v), i);
+    uint32_t count = protocol_metrics_count(world->protocol->values);
+    for (uint32_t i = 0; i < count; i++)
+        for (NodeId v = 0; v < world->nodes; v++) {
+            if (!bit_get(world->up, v) || !node_is_here(world, v)) continue;
+            double value = world->protocol->value(world_node(world, v), i);
+            if (isnan(value)) world->protocol_values[count + i]++;
+            else world->protocol_values[i] += value;
+        }
 }
 
 /* Another protocol may have had a metric of this name for longer, so the name alone cannot place its column. */
@@ -87,8 +94,10 @@ void protocol_metrics_report(World *world, Report *report)
         report_own(world, report, &protocol->counters[i], (double)world->protocol_counters[i], 0);
     protocol_values_add(world);
     double up = protocol->values ? members_up(world, 0, world->up) : 0;
-    for (uint32_t i = 0; up > 0 && i < protocol_metrics_count(protocol->values); i++)
-        report_own(world, report, &protocol->values[i], world->protocol_values[i], up);
+    for (uint32_t i = 0, count = protocol_metrics_count(protocol->values); i < count; i++) {
+        double nodes = up - world->protocol_values[count + i];
+        if (nodes > 0) report_own(world, report, &protocol->values[i], world->protocol_values[i], nodes);
+    }
 }
 
 void protocol_metrics_of_set(World *world, uint32_t set, Report *report)
@@ -100,8 +109,11 @@ void protocol_metrics_of_set(World *world, uint32_t set, Report *report)
                      (double)world->protocol_counters[counter_of_set(world, i, set)]);
     for (uint32_t i = 0; i < protocol_metrics_count(protocol->values); i++) {
         double sum = 0, up = 0;
-        for (NodeId v = 0; v < world->nodes; v++)
-            if (bit_get(world->up, v) && bit_get(is_member, v)) sum += protocol->value(world_node(world, v), i), up++;
+        for (NodeId v = 0; v < world->nodes; v++) {
+            if (!bit_get(world->up, v) || !bit_get(is_member, v)) continue;
+            double value = protocol->value(world_node(world, v), i);
+            if (!isnan(value)) sum += value, up++;
+        }
         report_ratio(report, protocol->values[i].name, sum, up);
     }
 }

@@ -13,6 +13,9 @@ uint32_t protocol_metrics_count(const MetricName *names);
 /* Adds the protocol's metrics of each node to world->protocol_values.  Skips nodes that are down or run elsewhere. */
 void protocol_values_add(World *world);
 
+/* World.protocol_values has the sums, and then for each metric the number of nodes whose value is NaN. */
+uint32_t protocol_values_length(const World *world);
+
 /* `metric` has added the rows of the result from index `first` on.  If it is built in, removes those whose name a
  * plug-in declares too: in a Metric, or in the protocol of this run. */
 void metric_rows_yield(World *world, const Metric *metric, guint first);

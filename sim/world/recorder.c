@@ -254,6 +254,7 @@ void recorder_end(World *world)
     counters_add(&seen->counters, &world->recorder->before, -1);
     deliveries_end(world);
     remarks_of_failures(world);
+    remark_idle_connections(world);
     seen->nodes = world->nodes;
     seen->start = world->warmup;
     seen->end = world->end;

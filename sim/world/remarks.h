@@ -14,3 +14,4 @@ void remarks_of_failures(World *world);                 /* call it when world->s
 
 /* remark/publications.c: call it after the last event, before publications_evaluate(). */
 void remarks_of_publications(World *world);
+void remark_idle_connections(World *world);             /* call it when world->seen is complete */

@@ -43,21 +43,46 @@ static int by_latency(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
+/* The level of Observation.weights whose unit suits a sum of weights. */
+static int level_of(const World *world, double sum)
+{
+    return sum > 0 ? CLAMP((60 - ilogb(world->weight_scale) - ilogb(sum)) / WEIGHT_STEP, 0, WEIGHT_LEVELS - 1) : 0;
+}
+
+static uint64_t units_of(const World *world, NodeId node, int level)
+{
+    double weight = world->weights[node];
+    return (uint64_t)(level ? ldexp(weight, ilogb(world->weight_scale) + level * WEIGHT_STEP)
+                            : weight * world->weight_scale);
+}
+
+static bool is_expected(const World *world, const PublicationState *publication, NodeId node)
+{
+    return node != publication->public.source && up_at(world, node, publication->public.published);
+}
+
 void weights_evaluate(World *world, const PublicationState *publication)
 {
     const Members *members = &world->groups[publication->public.group];
+    double of_members = 0, of_expected = 0;
+    for (uint32_t i = 0; i < members->count; i++) {
+        NodeId node = members->members ? members->members[i] : i;
+        of_members += world->weights[node];
+        of_expected += is_expected(world, publication, node) ? world->weights[node] : 0;
+    }
+    int coarse = level_of(world, of_members), fine = level_of(world, of_expected);
     g_autofree Arrival *list = g_new(Arrival, members->count + 1);
     uint32_t count = 0;
     uint64_t total = 0, sum = 0;
     for (uint32_t i = 0; i < members->count; i++) {
         NodeId node = members->members ? members->members[i] : i;
-        uint64_t weight = (uint64_t)(world->weights[node] * world->weight_scale);
+        uint64_t weight = units_of(world, node, coarse);
         bool source = node == publication->public.source, got = publication->arrivals[node] > 0;
         total += weight;
         if (source || got) list[count++] = (Arrival){ source ? 0 : publication->arrivals[node] - 1, weight };
-        if (source || !up_at(world, node, publication->public.published)) continue;
-        world->seen.weights.expected += weight;
-        world->seen.weights.delivered += got ? weight : 0;
+        if (!is_expected(world, publication, node)) continue;
+        world->seen.weights.expected[fine] += units_of(world, node, fine);
+        world->seen.weights.delivered[fine] += got ? units_of(world, node, fine) : 0;
     }
     if (!total) return;
     world->seen.weights.publications++;

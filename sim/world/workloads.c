@@ -2,7 +2,9 @@
 /* The functions that a workload may call (workload.h) to plan publications. */
 #include <string.h>
 
+#include "core/error.h"
 #include "core/memory.h"
+#include "core/message_size.h"
 #include "workload/packets.h"
 #include "workload/topics.h"
 #include "world/publications.h"
@@ -15,6 +17,7 @@ struct WorkloadScope {
     uint32_t planned;           /* number of publications that this workload has planned so far */
     TopicChoice choice;
     uint32_t packet_groups;
+    uint64_t too_large;         /* the size of a publication that does not fit into its messages; 0: none */
 };
 
 static uint32_t group_find(const World *world, const char *name)
@@ -49,11 +52,14 @@ static void plan_one(WorkloadScope *scope, SimTime at, NodeId source, uint64_t s
         world->publishing->beyond_end++;
         return;
     }
+    if ((double)size > MESSAGE_MOST * (code.packets ? (double)code.needed * scope->packet_groups : 1))
+        scope->too_large = size;
     PublicationState publication = {
         .public = { .published = at, .source = source, .number = number, .size = (uint32_t)MIN(size, UINT32_MAX),
                     .group = group },
-        .workload = scope->workload, .packets = code.packets * scope->packet_groups,
-        .packet_groups = scope->packet_groups, .needed = code.needed, .round = round,
+        .large = size > UINT32_MAX ? size : 0, .workload = scope->workload,
+        .packets = code.packets * scope->packet_groups, .packet_groups = scope->packet_groups,
+        .needed = code.needed, .round = round,
     };
     g_array_append_val(world->publishing->planned, publication);
 }
@@ -80,8 +86,9 @@ Random section_stream(const World *world, const char *role, const char *name)
     return random_stream(world->seed, stream, 0);
 }
 
-void workloads_plan(World *world)
+bool workloads_plan(World *world, GError **error)
 {
+    bool fits = true;
     GArray *planned = g_array_new(FALSE, FALSE, sizeof(PublicationState));
     world->publishing = g_new(Publications, 1);
     *world->publishing = (Publications){ .planned = planned, .sources = big_new(world->nodes, sizeof(Source)),
@@ -92,8 +99,13 @@ void workloads_plan(World *world)
         WorkloadScope scope = { .world = world, .workload = i, .packet_groups = 1,
                                 .random = section_stream(world, "workload", part->name) };
         ((const Workload *)part->variant)->plan(part->config, &scope);
+        if (scope.too_large && fits)
+            fits = error_set(error, SIM_ERROR_RANGE, "[workload %s] size: a publication has %.0f MB, but one message "
+                             "has at most " MESSAGE_MOST_TEXT "; use smaller sizes, or split the publications with "
+                             "'packets'", part->name, (double)scope.too_large / 1e6);
     }
     publications_sort(world);
     SimTime last = planned->len ? g_array_index(planned, PublicationState, planned->len - 1).public.published : 0;
     world->end = world->scenario->end >= 0 ? world->scenario->end : last + world->scenario->settings.drain;
+    return fits;
 }

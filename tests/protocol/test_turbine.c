@@ -148,6 +148,32 @@ static void the_heaviest_node_is_served_first(void)
 
 #define CASE(name) g_test_add_func("/turbine/" #name, name)
 
+/* With 30 % down, a packet passes two relays with probability 0.49, which is too little for a code of 32 + 32.  The
+ * children of a node that has restored the group get their data packets, or with `all` every packet: then only its
+ * parent can keep a packet from a node, and 70 % are enough. */
+static void restored_code_packets_help(void)
+{
+    const char *rest = "publications = 1\npackets = 64\nneeded = 32\n[failure f]\nkind = crash\nspare = source\n"
+                       "fraction = 30 %";
+    g_autoptr(Plan) data = plan_of("", 1000, NULL, "turbine", rest);
+    g_autoptr(Plan) all = plan_of("", 1000, NULL, "turbine\nresend = all", rest);
+    double with_data = 0, with_all = 0;
+    for (uint32_t r = 0; r < 5; r++) {
+        with_data += metric_of(data, r, "delivery_ratio") / 5;
+        with_all += metric_of(all, r, "delivery_ratio") / 5;
+    }
+    g_assert_cmpfloat(with_data, <, 0.98);
+    g_assert_cmpfloat(with_all, >, 0.995);
+}
+
+/* Half of the packets of each group arrive after the node has restored it. */
+static void surplus_packets_are_duplicates(void)
+{
+    g_autoptr(Plan) plan = plan_of("", 20, NULL, "rotor",
+                                   "publications = 1\npacket-groups = 8\npackets = 64\nneeded = 32");
+    g_assert_cmpfloat(metric_of(plan, 0, "redundancy"), ==, 1);
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -160,5 +186,7 @@ int main(int argc, char **argv)
     CASE(raptorcast_shares);
     CASE(raptorcast_needs_its_redundancy);
     CASE(the_heaviest_node_is_served_first);
+    CASE(restored_code_packets_help);
+    CASE(surplus_packets_are_duplicates);
     return g_test_run();
 }

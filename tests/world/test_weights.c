@@ -97,6 +97,14 @@ static void places_have_weights_and_names(void)
     }
 }
 
+/* Node 4 lies behind the crashed node 3. */
+static void light_receivers_of_a_heavy_source(void)
+{
+    g_autoptr(RunResult) result = run_with("1e15\n1e-15\n3e-15\n1\n4e-15\n", "1 ms", CHAIN,
+                                           "publications = 2\n[failure f]\nkind = crash\nnodes = 3", 1);
+    g_assert_cmpfloat_with_epsilon(metric_value(result, "weight_ratio"), 0.5, 1e-8);
+}
+
 static void bad_weights_are_refused(void)
 {
     static const struct { const char *weights, *latency, *overlay, *says; } rows[] = {
@@ -131,6 +139,7 @@ int main(int argc, char **argv)
     CASE(rows_find_nodes_by_name);
     CASE(drawn_weights_and_threads);
     CASE(places_have_weights_and_names);
+    CASE(light_receivers_of_a_heavy_source);
     CASE(bad_weights_are_refused);
     int status = g_test_run();
     for (size_t i = 0; i < G_N_ELEMENTS(files); i++) {

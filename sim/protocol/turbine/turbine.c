@@ -8,9 +8,11 @@
 #include "core/facts.h"
 #include "protocol/turbine/plan.h"
 
+enum { RESEND_NONE, RESEND_DATA, RESEND_ALL };
+
 typedef struct {
     uint32_t fanout;
-    bool resend;
+    int resend;
 } Config;
 
 typedef struct { uint64_t key; } Shared;        /* the seed that all nodes know */
@@ -19,9 +21,9 @@ enum { TO_ROOT, FROM_ROOT };                    /* kinds of message of the forms
 
 static const Param params[] = {
     { "fanout", PARAM_COUNT, FIELD(fanout), "200", 1, 1e6, "most children of a node in the tree of a packet", NULL },
-    { "resend", PARAM_BOOL, FIELD(resend), "yes", 0, 0,
-      "a node that has restored a group of packets passes on the data packets that it missed; the first `needed` "
-      "packets of a group are the data", NULL },
+    { "resend", PARAM_CHOICE, FIELD(resend), "yes", 0, 0,
+      "a node that has restored a group of packets passes on those that it missed; yes: only the data, which are the "
+      "first `needed` packets, as in SIMD-0057; all: the code packets too, as Agave does", "no|yes|all" },
     PARAM_END
 };
 
@@ -62,12 +64,14 @@ static void turbine_receive(Node *self, NodeId from, const Message *packet)
 {
     if (!node_deliver(self, packet)) return;
     send_to_children(self, packet);
-    if (!((const Config *)node_config(self))->resend) return;
+    int resend = ((const Config *)node_config(self))->resend;
+    if (resend == RESEND_NONE) return;
     PacketPlace place = node_packet(self, packet->publication);
     if (node_packets_received(self, packet->publication) != place.needed) return;
-    for (uint32_t data = place.first; data < place.first + place.needed; data++) {
-        if (!node_restore_packet(self, data)) continue;
-        Message restored = node_message(self, data, packet->hops, packet->kind);
+    uint32_t end = place.first + (resend == RESEND_ALL ? place.count : place.needed);
+    for (uint32_t missed = place.first; missed < end; missed++) {
+        if (!node_restore_packet(self, missed)) continue;
+        Message restored = node_message(self, missed, packet->hops, packet->kind);
         send_to_children(self, &restored);
     }
 }
@@ -77,7 +81,8 @@ const Protocol protocol_turbine = {
         .name = "turbine",
         .summary = "each packet has its own tree, a shuffle of the nodes by weight (Solana)",
         .source = "Turbine block propagation, in the documentation of the Agave validator; SIMD-0057",
-        .omits = "requests for missing packets (repair); signatures and the time to check and decode packets",
+        .omits = "requests for missing packets (repair); signatures and the time to check and decode packets; "
+                 "the limit of 10 nodes for each IP address; nodes without stake that others do not know yet",
         .note = "set `packets` and `needed` in [workload] and `weights` in [overlay]; the links of the overlay are not "
                 "used",
         .params = params, .config_size = sizeof(Config),

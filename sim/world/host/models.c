@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/hash.h"
+#include "world/halt.h"
 #include "world/host/overlay_route.h"
 #include "world/host/packets.h"
 #include "world/host/sequence.h"
@@ -77,6 +78,12 @@ static void models_build(World *world)
 
 const ModelSection *model_section(const ModelScope *scope) { return scope->section; }
 Ipc *model_ipc(ModelScope *scope) { return scope->world->ipc; }
+
+void model_fail(ModelScope *scope, const char *key, const char *problem)
+{
+    g_autofree char *text = g_strdup_printf("section '%s', %s: %s", scope->section->name, key, problem);
+    halt_adopt(scope->world, text);
+}
 uint32_t model_nodes(const ModelScope *scope) { return scope->world->nodes; }
 bool model_strict(const ModelScope *scope) { return scope->world->scenario->settings.strict_rfc; }
 SimTime model_end(const ModelScope *scope) { return scope->world->end; }

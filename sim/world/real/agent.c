@@ -140,7 +140,7 @@ static bool report(World *world)
     Real *real = world->real;
     int control = real->control;
     const Protocol *protocol = world->protocol;
-    uint32_t counters = protocol_metrics_count(protocol->counters), values = protocol_metrics_count(protocol->values);
+    uint32_t counters = protocol_metrics_count(protocol->counters), values = protocol_values_length(world);
     real->tally.counters = world->counters;
     real->tally.detections = world->seen.detections;
     real->tally.notes = real->notes->len;

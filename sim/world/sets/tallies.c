@@ -112,12 +112,12 @@ void tally_delivered(World *world, const PublicationState *publication, Delivery
     Arrivals *arrivals = world->sets ? arrivals_of(world, publication) : NULL;
     for (uint64_t in = arrivals ? cohort_of(world, delivery.node)->cells : 0; in; in &= in - 1) {
         uint32_t cell = (uint32_t)__builtin_ctzll(in);
-        delivery_add(world, &tallies->parts[first_cell(world) + cell], &publication->public, &delivery);
+        delivery_add(world, &tallies->parts[first_cell(world) + cell], publication, &delivery);
         if (delivery.expected) histogram_add(&arrivals[cell].latency[!delivery.stayed], latency);
     }
     if (world->class_of) {
         Deliveries *class = class_part(world, delivery.node);
-        delivery_add(world, class, &publication->public, &delivery);
+        delivery_add(world, class, publication, &delivery);
         if (delivery.stayed) histogram_add(&class->latency, latency);
     }
     if (!tallies->nodes) return;

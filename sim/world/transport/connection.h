@@ -20,5 +20,8 @@ void connection_event(World *world, const Event *event);
 /* Event.word of the events from a node to itself; those of access.h are lower, and signals are higher. */
 enum { TURN_UPLINK = 0x7ffffffe, TURN_DOWNLINK };
 
+/* The most time that a transfer has gained because its idle connection kept the window; an estimate. */
+SimTime connections_idle_gain(const World *world);
+
 void connections_node_down(World *world, NodeId node, bool graceful);
 void connections_node_up(World *world, NodeId node);

@@ -1,62 +1,129 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The congestion window of a connection.  It starts at 10 segments and doubles in each round trip.  A loss halves it,
- * and a long queue at the receiver's downlink reduces it by 30 %.  After that it grows by one segment per round trip.
+/* The congestion window of a connection, by the rules of CUBIC.  It starts at 10 segments and doubles in each round
+ * trip.  A loss, or a long queue at the receiver's downlink, reduces it by 30 %.  Then it follows a cubic curve that is
+ * flat at its former size, or a straight line if that is higher, as it is with frequent losses or short round trips.
  *
- * Sources: RFC 6928 (first window), RFC 5681 (growth, loss), RFC 9438 (30 %), RFC 2861 (idle connections). */
+ * Sources: RFC 6928 (first window), RFC 9438 (CUBIC), RFC 2861 (idle connections). */
 #include <math.h>
 
 #include "world/transport/access.h"
 #include "world/transport/connection_private.h"
 #include "world/transport/resend.h"
 
+#define BETA 0.7F                               /* what a reduction leaves of the window */
+#define CURVE (0.4F * SEGMENT)                  /* C of the RFC, in bytes per s³ */
+#define SLOPE (3 * (1 - BETA) / (1 + BETA) * SEGMENT)   /* of the line, per round trip; it gives Reno's throughput */
+
+enum { HALVINGS_MOST = 15 };
+
 /* The window that a long transfer would have reached: twice what the slower access link carries in a round trip, or
- * the mean that the loss allows (Mathis et al., 1997). */
+ * the mean that the loss allows.  That is the larger of the law of Mathis and the response function of the RFC. */
 static LinkWindow window_warm(const World *world, const Hop *hop, SimTime round_trip)
 {
     const Loss *loss = &world->scenario->network.loss;
     double rate = fmin(access_rate(world, STAGE_UPLOAD, hop->from), access_rate(world, STAGE_DOWNLOAD, hop->to));
-    double size = fmin(WINDOW_MOST, WINDOW_FIRST + 2 * rate / 8e9 * (double)MAX(round_trip, 1));
+    double seconds = (double)MAX(round_trip, 1) / SIM_S, size = fmin(WINDOW_MOST, WINDOW_FIRST + 2 * rate / 8 * seconds);
     double bad = loss_bursts(loss) ? loss->turn_bad / (loss->turn_bad + loss->turn_good) : 0;
-    double share = bad * loss->bad + (1 - bad) * loss->good;
-    double allowed = share > 0 ? fmax(2, 1.22 / sqrt(share)) * SEGMENT : WINDOW_MOST;
-    return (LinkWindow){ (float)fmin(size, allowed), (float)fmin(WINDOW_MOST, allowed) };
+    double share = bad * loss->bad + (1 - bad) * loss->good, allowed = WINDOW_MOST;
+    if (share > 0) allowed = fmax(2, fmax(1.22 / sqrt(share), 1.054 * pow(seconds / share, 0.75))) * SEGMENT;
+    return (LinkWindow){ .size = (float)fmin(size, allowed), .threshold = (float)fmin(WINDOW_MOST, allowed) };
 }
 
-LinkWindow window_resume(const World *world, const Hop *hop, const LinkPeer *peer)
+/* Linux halves the window once for each timeout that the connection was idle. */
+static unsigned halvings_of(SimTime idle, SimTime round_trip)
+{
+    SimTime timeout = resend_timeout(round_trip);
+    return idle < timeout ? 0 : (unsigned)MIN(idle / timeout, HALVINGS_MOST);
+}
+
+static float halved(float size, unsigned halvings) { return fmaxf(WINDOW_FIRST, size / (float)(1U << halvings)); }
+
+static SimTime round_trip_of(const World *world, const Hop *hop)
+{
+    return hop->latency + world_latency(world, hop->to, hop->from);
+}
+
+void window_resume(const World *world, Flow *flow, const LinkPeer *peer)
 {
     const ProtocolSettings *settings = &world->scenario->protocol_settings;
-    LinkWindow window = peer->window;
-    bool fresh = window.size == 0;
-    if (fresh && settings->start == START_COLD) return (LinkWindow){ WINDOW_FIRST, WINDOW_MOST };
-    if (!fresh && (settings->idle == IDLE_KEEP || window.size <= WINDOW_FIRST)) return window;
-    SimTime round_trip = hop->latency + world_latency(world, hop->to, hop->from);
-    if (fresh) return window_warm(world, hop, round_trip);
-    /* Linux halves the window once for each timeout that the connection was idle. */
-    SimTime timeouts = (world->now - peer->idle_since) / resend_timeout(round_trip);
-    if (!timeouts) return window;
-    return (LinkWindow){ fmaxf(WINDOW_FIRST, ldexpf(window.size, -(int)MIN(timeouts, 32))),
-                     fmaxf(window.threshold, 0.75F * window.size) };
+    LinkWindow *window = &flow->window;
+    if (peer->window.size == 0) {
+        *window = settings->start == START_COLD ? (LinkWindow){ .size = WINDOW_FIRST, .threshold = WINDOW_MOST }
+                                                : window_warm(world, &flow->hop, round_trip_of(world, &flow->hop));
+        return;
+    }
+    *window = peer->window;
+    window->peak = 0;
+    if (window->size <= WINDOW_FIRST) return;
+    SimTime idle = world->now - peer->idle_since;
+    if (settings->idle != IDLE_RESTART) {
+        flow->rested = MIN(peer->rested + halvings_of(idle, 2 * flow->hop.latency), HALVINGS_MOST) & HALVINGS_MOST;
+        return;
+    }
+    unsigned halvings = halvings_of(idle, round_trip_of(world, &flow->hop));
+    if (halvings)
+        *window = (LinkWindow){ .size = halved(window->size, halvings),
+                                .threshold = fmaxf(window->threshold, 0.75F * window->size) };
 }
 
-static void window_reduce(const World *world, Flow *flow, const Signal *ack, float size)
+/* The first large flight has left with the kept window.  With a smaller one it would have needed more round trips. */
+static void idle_gain_note(const World *world, Flow *flow)
 {
-    flow->window.size = flow->window.threshold = fminf(size, flow->window.size);
+    SimTime *most = &world->connections->idle_gain, gain = 0;
+    float size = halved(flow->window.size, flow->rested);
+    flow->rested = 0;
+    for (uint64_t flight = (uint64_t)size, sent = flight; sent < flow->in_flight; sent += flight *= 2)
+        gain += 2 * flow->hop.latency;
+    if (gain > *most && world->now >= world->warmup) *most = gain;
+}
+
+static float cube(float x) { return x * x * x; }
+
+static float curve_at(const LinkWindow *window, float age)
+{
+    float plateau = (float)window->plateau / 1000;
+    return window->threshold + CURVE * (cube(plateau) + cube(age - plateau));
+}
+
+static void window_reduce(const World *world, Flow *flow, const Signal *ack, float least)
+{
+    LinkWindow *window = &flow->window;
+    float size = fminf(window->size, fmaxf(least, BETA * window->size)), top = window->size;
+    /* Fast convergence: a window that has not reached its last plateau makes room for other connections. */
+    if (window->plateau && top < curve_at(window, (float)window->plateau / 1000)) top *= (1 + BETA) / 2;
+    *window = (LinkWindow){ .size = size, .threshold = size,
+                            .plateau = (uint16_t)(1000 * cbrt(fmaxf(0, top - size) / CURVE)) };
     flow->calm_until = world_after(world, world->now - ack->sent);
+}
+
+/* The acknowledgements of one window add one round trip to the age.  So the curve pauses while the window is unused. */
+static void window_grow(LinkWindow *window, float bytes, float round_trip)
+{
+    float share = bytes / window->size;
+    window->age += share * round_trip;
+    /* Above the size before the last reduction, the line rises by one segment per round trip. */
+    float rise = SLOPE * window->age / round_trip, former = window->threshold / (window->plateau ? BETA : 1);
+    float line = window->threshold + rise + fmaxf(0, window->threshold + rise - former) * (SEGMENT / SLOPE - 1);
+    float on_line = fminf(line, window->size + (window->size < former ? SLOPE : SEGMENT) * share);
+    float on_curve = fminf(curve_at(window, window->age), window->size + bytes / 2);
+    window->size = fminf(WINDOW_MOST, fmaxf(window->size, fmaxf(on_line, on_curve)));
 }
 
 void window_acknowledge(const World *world, Flow *flow, const Signal *ack)
 {
     LinkWindow *window = &flow->window;
-    bool used = !flow->in_line && (flow->waiting || (float)flow->in_flight >= window->size / 2);
-    bool piled = (float)signal_detail(ack) * SEGMENT > fmaxf(2 * (float)flow->piece, window->size / 2);
+    if (flow->rested && flow->in_flight > WINDOW_FIRST) idle_gain_note(world, flow);
+    /* A window grows only while it is used: up to twice the largest flight, as in the slow start of Linux. */
+    float most = fminf(WINDOW_MOST, 2.0F * SEGMENT * (float)window->peak);
+    bool piled = (float)signal_detail(ack) * SEGMENT > fmaxf(2.0F * SEGMENT * (float)flow->piece, window->size / 2);
     if (ack->sent >= flow->lost) {
         flow->lost = SIM_NEVER;
-        window_reduce(world, flow, ack, fmaxf(2 * SEGMENT, window->size / 2));
+        window_reduce(world, flow, ack, 2 * SEGMENT);
     } else if (piled && world->now >= flow->calm_until) {
-        window_reduce(world, flow, ack, fmaxf(WINDOW_FIRST, 0.7F * window->size));
-    } else if (used) {
-        float bytes = (float)ack->bytes;
-        float more = window->size < window->threshold ? bytes : SEGMENT * bytes / window->size;
-        window->size = fminf(WINDOW_MOST, window->size + more);
+        window_reduce(world, flow, ack, WINDOW_FIRST);
+    } else if (window->size < most) {
+        if (window->size < window->threshold)
+            window->size = fminf(fminf(most, window->threshold), window->size + (float)ack->bytes);
+        else window_grow(window, (float)ack->bytes, (float)MAX(world->now - ack->sent, 1) / (float)SIM_S);
     }
 }

@@ -34,12 +34,16 @@ static void the_window_doubles(void)
 {
     static const struct { uint32_t segments; double ms; } rows[] = {
         { 1, 50 }, { 10, 50 }, { 11, 150 }, { 30, 150 }, { 31, 250 }, { 70, 250 }, { 71, 350 }, { 150, 350 },
+        { 1270, 650 }, { 1271, 750 }, { 2550, 750 },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree char *workload = g_strdup_printf("publications = 1\nsize = %u B", rows[i].segments * SEGMENT);
         g_autoptr(RunResult) result = run("latency = 50 ms", "nodes = 2", "", workload);
         g_assert_cmpfloat(took_ms(result, 0), ==, rows[i].ms);
         g_assert_cmpfloat(metric_value(result, "messages"), ==, 1);
+        /* At this rate, all segments together need less than 1 ms. */
+        g_autoptr(RunResult) fast = run("latency = 50 ms\nupload = 100 Gbit/s", "nodes = 2", "", workload);
+        g_assert_cmpfloat_with_epsilon(took_ms(fast, 0), rows[i].ms, 1);
     }
 }
 
@@ -129,6 +133,54 @@ static void large_datagrams_are_called_optimistic(void)
         g_assert_cmpuint(result->remarks->len, ==, rows[i].remarks);
         if (rows[i].remarks) g_assert_nonnull(strstr(g_array_index(result->remarks, RemarkRow, 0).text, "optimistic"));
     }
+}
+
+/* With a short round trip, a datagram needs 1 s on each link, and a connection 1.06 s on both. */
+static void the_warning_has_the_right_sign(void)
+{
+    for (int far = 0; far < 2; far++) {
+        g_autofree char *network = g_strdup_printf("latency = %d ms\nupload = 8 Mbit/s\ndownload = 8 Mbit/s",
+                                                   far ? 200 : 1);
+        g_autofree char *text = g_strdup_printf("[network]\n%s\n[overlay]\nkind = star\nnodes = 2\n[protocol]\n"
+                                                "kind = flood\n[workload w]\nkind = publish\npublications = 1\n"
+                                                "size = 1 MB\n", network);
+        g_autoptr(RunResult) datagram = run_text(text, 0);
+        g_autoptr(RunResult) connection = run(network, "nodes = 2", "", "publications = 1\nsize = 1 MB");
+        g_assert_cmpint(took_ms(datagram, 0) < took_ms(connection, 0), ==, far);
+        g_assert_cmpuint(datagram->remarks->len, ==, 1);
+        g_assert_nonnull(strstr(g_array_index(datagram->remarks, RemarkRow, 0).text, far ? "optimistic" : "too long"));
+    }
+}
+
+/* A note needs a large message on an idle connection, and round trips that matter beside the time of the transfer. */
+static void idle_connections_get_a_note(void)
+{
+    static const struct { const char *latency, *protocol, *workload; guint notes; } rows[] = {
+        { "140 ms", "", "interval = 9 s\nsize = 2 MB", 1 },
+        { "140 ms", "over-idle = keep", "interval = 9 s\nsize = 2 MB", 0 },
+        { "140 ms", "over-idle = restart", "interval = 9 s\nsize = 2 MB", 0 },
+        { "140 ms", "", "interval = 9 s\nsize = 10 kB", 0 },
+        { "140 ms", "", "interval = 100 ms\nsize = 2 MB", 0 },
+        { "50 us", "", "interval = 9 s\nsize = 2 MB", 0 },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *network = g_strdup_printf("upload = 1 Gbit/s\nlatency = %s", rows[i].latency);
+        g_autoptr(RunResult) result = run(network, "nodes = 2", rows[i].protocol, rows[i].workload);
+        g_assert_cmpuint(result->remarks->len, ==, rows[i].notes);
+        if (rows[i].notes) g_assert_cmpstr(g_array_index(result->remarks, RemarkRow, 0).topic, ==, "note: over-idle");
+    }
+}
+
+/* One rumor uses few of the 900 million links.  The run takes 48 MB. */
+static void the_estimate_counts_used_connections(void)
+{
+    g_autoptr(Plan) plan = plan_text("[network]\nlatency = 20 ms\n[overlay]\nkind = complete\nnodes = 30000\n"
+                                     "[protocol]\nkind = gossip\nover = connection\n[workload w]\nkind = publish\n"
+                                     "publications = 1\n");
+    uint64_t bytes;
+    double messages;
+    world_estimate(plan->scenarios[0], &bytes, &messages);
+    g_assert_true(bytes > 24e6 && bytes < 200e6);
 }
 
 static GString *calls;
@@ -244,6 +296,9 @@ int main(int argc, char **argv)
     g_test_add_func("/connection/queues_are_measured_and_bounded", queues_are_measured_and_bounded);
     g_test_add_func("/connection/the_order_is_kept", the_order_is_kept);
     g_test_add_func("/connection/large_datagrams_are_called_optimistic", large_datagrams_are_called_optimistic);
+    g_test_add_func("/connection/the_warning_has_the_right_sign", the_warning_has_the_right_sign);
+    g_test_add_func("/connection/idle_connections_get_a_note", idle_connections_get_a_note);
+    g_test_add_func("/connection/the_estimate_counts_used_connections", the_estimate_counts_used_connections);
     g_test_add_func("/connection/a_protocol_sees_its_queues", a_protocol_sees_its_queues);
     g_test_add_func("/connection/one_end_has_opened", one_end_has_opened);
     g_test_add_func("/connection/breaks_are_reported", breaks_are_reported);

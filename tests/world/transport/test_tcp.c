@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Connections against TCP: the results of ns-3 for a flood, and the law of Mathis for a long transfer. */
+/* Connections against TCP: the results of ns-3 and of Linux for a flood, and two laws for a long transfer. */
 #include <stdlib.h>
 
 #include "core/compare.h"
@@ -81,10 +81,64 @@ static void loss_limits_the_throughput(void)
         }
 }
 
+/* Latencies of a flood over CUBIC in Linux 7.3, one run each, with 50 ms on each link.  Node 0 publishes.
+ * The last row is from a run in which the emulated links were 0.9 ms late.  On a busier machine it gave 1,293 and
+ * 1,658 ms: Linux ends slow start when the round trip grows (HyStart). */
+static void a_flood_takes_as_long_as_on_linux(void)
+{
+#define TREE "kind = kary-tree\narity = 2\nnodes = 15"
+    static const struct { const char *overlay, *network; uint32_t bytes, count, gap_ms; double p50, p99; } rows[] = {
+        { "kind = star\nnodes = 7", "classes = %s/one-slow.classes", 500000, 3, 8000, 2367, 4907 },
+        { TREE, "loss = 1 %\nupload = 10 Mbit/s\ndownload = 50 Mbit/s", 200, 1000, 20, 155, 308 },
+        { "kind = file\npath = %s/twelve.edges", "loss = 1 %\nupload = 10 Mbit/s\ndownload = 50 Mbit/s", 100000, 12,
+          3000, 1007, 1968 },
+        { TREE, "upload = 50 Mbit/s\ndownload = 50 Mbit/s", 200000, 8, 4000, 1144, 1189 },
+    };
+    enum { RUNS = 10 };
+    g_autofree char *directory = g_canonicalize_filename("tests/real/tcp", NULL);
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(GString) text = g_string_new(NULL);
+        g_string_printf(text, "[scenario]\ndrain = 30 s\n[network]\nlatency = 50 ms\n%s\n[overlay]\n%s\n[protocol]\n"
+                        "kind = flood\nover = connection\nover-idle = restart\n[workload w]\nkind = publish\n"
+                        "size = %u B\npublications = %u\ninterval = %u ms\n", rows[i].network, rows[i].overlay,
+                        rows[i].bytes, rows[i].count, rows[i].gap_ms);
+        (void)g_string_replace(text, "%s", directory, 1);
+        double p50 = 0, p99 = 0;
+        for (uint32_t r = 0; r < RUNS; r++) {
+            g_autoptr(RunResult) result = run_text(text->str, r);
+            p50 += metric_value(result, "latency_p50_ms") / RUNS;
+            p99 += metric_value(result, "latency_p99_ms") / RUNS;
+        }
+        g_test_message("Linux %.0f / %.0f ms, here %.0f / %.0f ms", rows[i].p50, rows[i].p99, p50, p99);
+        g_assert_cmpfloat_with_epsilon(p50 / rows[i].p50, 1, 0.25);
+        g_assert_cmpfloat_with_epsilon(p99 / rows[i].p99, 1, 0.25);
+    }
+}
+
+/* RFC 9438 gives a mean window of 1.054 · (round trip / loss)^0.75 segments, here 1,054.  Reno has 380. */
+static void rare_loss_gives_the_window_of_cubic(void)
+{
+    enum { RUNS = 20 };
+    g_autoptr(Plan) plan = plan_text(
+        "[scenario]\ndrain = 2000 s\n[network]\nlatency = 50 ms\nloss = 0.001 %\nupload = 1 Gbit/s\n"
+        "download = 1 Gbit/s\n[overlay]\nkind = chain\nnodes = 2\n[protocol]\nkind = flood\nover = connection\n"
+        "over-start = warm\n[workload w]\nkind = publish\npublications = 1\nsize = 4 GB\n");
+    double segments = 0;
+    for (uint32_t r = 0; r < RUNS; r++) {
+        g_autoptr(RunResult) result = run_plan(plan, r, false);
+        segments += 4e9 / 1448 / (metric_value(result, "latency_mean_ms") / 100) / RUNS;
+    }
+    g_test_message("a mean window of %.0f segments", segments);
+    g_assert_cmpfloat_with_epsilon(segments / 1054, 1, 0.35);
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
+    g_test_set_nonfatal_assertions();
     g_test_add_func("/tcp/a_flood_takes_as_long_as_in_ns3", a_flood_takes_as_long_as_in_ns3);
     g_test_add_func("/tcp/loss_limits_the_throughput", loss_limits_the_throughput);
+    g_test_add_func("/tcp/a_flood_takes_as_long_as_on_linux", a_flood_takes_as_long_as_on_linux);
+    g_test_add_func("/tcp/rare_loss_gives_the_window_of_cubic", rare_loss_gives_the_window_of_cubic);
     return g_test_run();
 }
