@@ -8,7 +8,9 @@
 #include "protocol/gossipsub/score.h"
 #include "protocol/protocol.h"
 
-typedef enum { FIRST_IDONTWANT, FIRST_MESH, FIRST_ALL } ControlFirst;
+typedef enum { FIRST_IDONTWANT, FIRST_MESH, FIRST_ALL, FIRST_NONE } ControlFirst;
+typedef enum { REFUSES_NONE, REFUSES_INBOUND, REFUSES_ALL } Refusal;
+typedef enum { BUNDLE_NONE, BUNDLE_IHAVE, BUNDLE_ALL } Bundle;
 
 /* keys.c explains each member. */
 typedef struct {
@@ -21,11 +23,14 @@ typedef struct {
     bool names_deployed;        /* set by check(): the section has a key after `preset`; this only orders the columns */
     int preset;
     uint32_t d_out, d_score;
-    bool full_mesh_refuses, prune_at_d_high, graft_at_once, publish_to_d, real_sizes;
+    int full_mesh_refuses;      /* a value of Refusal */
+    int bundle;                 /* a value of Bundle */
+    bool prune_at_d_high, graft_at_once, publish_to_d, real_sizes, skip_senders, ihave_counts_control;
+    uint64_t max_size;
     Distribution subscribe, validation;
     uint32_t ihave_messages, ihave_ids, iwant_answers;
-    SimTime iwant_followup;
-    bool idontwant, idontwant_publish, idontwant_asked, idontwant_take_back;
+    SimTime heartbeat_delay, iwant_followup, iwant_wait;
+    bool idontwant, idontwant_obey, idontwant_publish, idontwant_asked, idontwant_take_back;
     uint64_t idontwant_size;
     uint32_t idontwant_beats;
     uint32_t send_queue;

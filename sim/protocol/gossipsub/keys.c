@@ -45,8 +45,11 @@ const Param gossipsub_params[] = {
       "know all groups from the start", NULL },
     { "graft-at-once", PARAM_BOOL, FIELD(graft_at_once), "no", 0, 0,
       "a mesh below d-low adds a neighbor as soon as its subscription arrives, not at the next heartbeat", NULL },
-    { "full-mesh-refuses", PARAM_BOOL, FIELD(full_mesh_refuses), "yes", 0, 0,
-      "a mesh of d-high neighbors refuses a GRAFT from a neighbor that has opened the connection (version 1.1)", NULL },
+    { "full-mesh-refuses", PARAM_CHOICE, FIELD(full_mesh_refuses), "yes", 0, 0,
+      "a mesh of d-high neighbors refuses a GRAFT; yes: from a neighbor that has opened the connection (version 1.1); "
+      "all: from any neighbor", "no|yes|all" },
+    { "heartbeat-delay", PARAM_DURATION, FIELD(heartbeat_delay), "0 s", 0, YEAR,
+      "time after the start of a node in which it has no heartbeat", NULL },
     { "prune-at-d-high", PARAM_BOOL, FIELD(prune_at_d_high), "no", 0, 0,
       "a mesh of exactly d-high neighbors is reduced, too", NULL },
     { "d-out", PARAM_COUNT, FIELD(d_out), "0", 0, 1000,
@@ -55,19 +58,32 @@ const Param gossipsub_params[] = {
       "a source with fewer than d mesh neighbors also sends to other neighbors, to d in all", NULL },
     { "validation", PARAM_DURATION_LAW, FIELD(validation), "off", 0, 0,
       "time from the first copy of a publication until the node forwards it; several validations run at once", NULL },
+    { "skip-senders", PARAM_BOOL, FIELD(skip_senders), "yes", 0, 0,
+      "a node does not forward to the neighbors whose copies arrived during its validation", NULL },
+    { "max-size", PARAM_SIZE, FIELD(max_size), "unlimited", 1, 0x1p62,
+      "largest message of the library; a larger publication is still sent, but with a note", NULL },
+    { "bundle", PARAM_CHOICE, FIELD(bundle), "ihave", 0, 0,
+      "what shares one message; ihave: the announcements of a heartbeat count as one for ihave-messages; all: also "
+      "for send-queue, and the answers to an IWANT travel together, up to max-size", "none|ihave|all" },
     { "real-sizes", PARAM_BOOL, FIELD(real_sizes), "no", 0, 0,
       "messages have the sizes of their protobuf encoding, with Ethereum's ids and names of topics; no: 20 B for a "
       "control message and for each id in it", NULL },
     { "ihave-messages", PARAM_COUNT, FIELD(ihave_messages), "unlimited", 1, 4e9,
       "number of announcements (IHAVE) per heartbeat that a node accepts from one neighbor", NULL },
+    { "ihave-counts-control", PARAM_BOOL, FIELD(ihave_counts_control), "no", 0, 0,
+      "IWANT and IDONTWANT count for ihave-messages, too", NULL },
     { "ihave-ids", PARAM_COUNT, FIELD(ihave_ids), "unlimited", 1, 4e9,
       "number of publications per heartbeat that a node requests from one neighbor, or lists in one IHAVE", NULL },
     { "iwant-answers", PARAM_COUNT, FIELD(iwant_answers), "unlimited", 1, 65535,
       "number of requests (IWANT) of one neighbor for one publication that a node answers", NULL },
+    { "iwant-wait", PARAM_DURATION, FIELD(iwant_wait), "0 s", 0, YEAR,
+      "time after a request (IWANT) in which a node does not request the same publication from any neighbor", NULL },
     FORGET_AFTER_PARAM(forget_after),
 
     { "idontwant", PARAM_BOOL, FIELD(idontwant), "no", 0, 0,
       "a node that receives a large publication tells its mesh at once not to send it (version 1.2)", NULL },
+    { "idontwant-obey", PARAM_BOOL, FIELD(idontwant_obey), "yes", 0, 0,
+      "a node does not send a publication to a neighbor from which it has an IDONTWANT", NULL },
     { "idontwant-size", PARAM_SIZE, FIELD(idontwant_size), "1024 B", 0, 4e9,
       "size of the smallest publication that causes an IDONTWANT", NULL },
     { "idontwant-heartbeats", PARAM_COUNT, FIELD(idontwant_beats), "3", 1, 255,
@@ -82,7 +98,7 @@ const Param gossipsub_params[] = {
       "if this many messages wait for a neighbor, the node sends it no publication, IHAVE or IWANT", NULL },
     { "control-first", PARAM_CHOICE, FIELD(control_first), "idontwant", 0, 0,
       "control messages that overtake publications in the send queue; mesh: IDONTWANT, GRAFT, PRUNE and "
-      "subscriptions; all: also IHAVE and IWANT", "idontwant|mesh|all" },
+      "subscriptions; all: also IHAVE and IWANT", "idontwant|mesh|all|none" },
     { "publish-expiry", PARAM_DURATION, FIELD(publish_expiry), "off", 1, YEAR,
       "time after which a source removes the copies of its publication from its send queues", NULL },
     { "forward-expiry", PARAM_DURATION, FIELD(forward_expiry), "off", 1, YEAR,
@@ -162,7 +178,11 @@ const Param gossipsub_params[] = {
 
 KEY_CONDITIONS(gossipsub_params,
     { "publish-to-d", "flood-publish = no" },
-    { "idontwant-size idontwant-heartbeats idontwant-publish idontwant-asked idontwant-take-back", "idontwant = yes" },
+    { "skip-senders", "validation is set" },
+    { "ihave-counts-control", "ihave-messages is set" },
+    { "idontwant-obey idontwant-size idontwant-heartbeats idontwant-publish idontwant-asked idontwant-take-back",
+      "idontwant = yes" },
+    { "idontwant-heartbeats idontwant-take-back", "idontwant-obey = yes" },
     { "idontwant-take-back send-queue control-first publish-expiry forward-expiry", "over = connection" },
     { "same-address d-score gossip-threshold publish-threshold graylist-threshold opportunistic-threshold "
       "opportunistic-heartbeats opportunistic-peers score-interval score-zero score-retain topic-weight topic-cap "
@@ -178,6 +198,7 @@ KEY_CONDITIONS(gossipsub_params,
 KEY_FACTS(gossipsub_params,
     { "real-sizes", KEY_ASSUMPTION, NULL },
     { "validation", KEY_TRY, "20 ms" },
+    { "max-size", KEY_VARIED_IF_WRITTEN, NULL },
     { "d-score gossip-threshold publish-threshold graylist-threshold opportunistic-threshold "
       "opportunistic-heartbeats opportunistic-peers score-interval score-zero score-retain topic-weight topic-cap "
       "score-many-topics p1-weight p1-quantum p1-cap p2-weight p2-decay p2-cap p3-weight p3-decay p3-cap "
@@ -199,32 +220,38 @@ KEY_FACTS(gossipsub_params,
       "p3b-weight p3b-decay p4-weight p4-decay p6-weight p6-threshold p7-weight p7-decay p7-threshold iwant-followup "
       "forget-after",
       KEY_MAY_DIFFER, NULL },
+    { "heartbeat-delay skip-senders max-size bundle ihave-counts-control iwant-wait idontwant-obey", KEY_MAY_DIFFER,
+      NULL },
     { "sybils invalid-sources same-address", KEY_MAY_NOT_DIFFER, NULL })
 
 #define WIRE "subscribe = 0 s, real-sizes = yes, d-out = 2, idontwant = yes"
 #define LIMITS "ihave-messages = 10, ihave-ids = 5000, iwant-answers = 3"
-#define THRESHOLDS "gossip-threshold = -10, publish-threshold = -50, graylist-threshold = -80, " \
-                   "opportunistic-threshold = 20"
+#define GO "flood-publish = no, prune-at-d-high = yes, skip-senders = no, bundle = all, ihave-counts-control = yes, " \
+           "idontwant-publish = yes"
+#define SCORES "gossip-threshold = -10, publish-threshold = -50, graylist-threshold = -80, " \
+               "opportunistic-threshold = 20, score-zero = 0.1, score-retain = 1 h, p6-weight = -5, " \
+               "p6-threshold = 10, p7-weight = -10, p7-decay = 0.2"
 
 KEY_PRESETS(gossipsub_params,
     { "spec", "libp2p/specs, gossipsub-v1.0.md to -v1.2.md", WIRE ", d-low = 4" },
     { "spec", "go-libp2p-pubsub, where the specification gives no number", LIMITS },
-    { "go", "go-libp2p-pubsub, gossipsub.go and rpc_queue.go, June 2026",
-      WIRE ", " LIMITS ", flood-publish = no, prune-at-d-high = yes, idontwant-publish = yes, send-queue = 32" },
-    { "rust", "rust-libp2p, config.rs, behaviour.rs and queue.rs, August 2026",
-      WIRE ", " LIMITS ", graft-at-once = yes, idontwant-size = 1000 B, idontwant-asked = yes, "
+    { "go", "go-libp2p-pubsub 41b11d5 (June 2026), gossipsub.go, pubsub.go and rpc_queue.go",
+      WIRE ", " LIMITS ", " GO ", send-queue = 32, max-size = 1 MiB" },
+    { "rust", "rust-libp2p 6348a0be4 (August 2026), config.rs, behaviour.rs and queue.rs",
+      WIRE ", " LIMITS ", graft-at-once = yes, full-mesh-refuses = all, prune-at-d-high = yes, publish-to-d = yes, "
+      "heartbeat-delay = 5 s, bundle = none, iwant-wait = 3 s, idontwant-size = 1000 B, idontwant-asked = yes, "
       "idontwant-take-back = yes, send-queue = 5000, control-first = mesh, publish-expiry = 5 s, "
-      "forward-expiry = 1 s" },
-    { "rust", "rust-libp2p, peer_score/params.rs; for scores = yes", THRESHOLDS },
-    { "js", "@chainsafe/libp2p-gossipsub 14.1.2, constants.js and index.js",
-      WIRE ", " LIMITS ", d-low = 4, publish-to-d = yes, idontwant-size = 512 B" },
-    { "js", "the same, peer-score-params.js and peer-score-thresholds.js; no topic has a score",
-      "scores = yes, " THRESHOLDS ", topic-weight = 0, topic-cap = 10, score-zero = 0.1, score-retain = 1 h, "
-      "p6-weight = -5, p6-threshold = 10, p7-weight = -10, p7-decay = 0.2" },
+      "forward-expiry = 1 s, max-size = 64 KiB" },
+    { "rust", "the same, peer_score/params.rs; for scores = yes", SCORES ", topic-cap = 3600" },
+    { "js", "@chainsafe/libp2p-gossipsub 14.1.2, constants.ts and index.ts",
+      WIRE ", " LIMITS ", d-low = 4, publish-to-d = yes, bundle = all, idontwant-size = 512 B, idontwant-obey = no, "
+      "control-first = none, max-size = 4 MiB" },
+    { "js", "the same, peer-score-params.ts and peer-score-thresholds.ts; no topic has a score",
+      "scores = yes, " SCORES ", topic-weight = 0, topic-cap = 10" },
     { "ethereum", "ethereum/consensus-specs, p2p-interface.md, August 2026",
-      "d = 8, d-low = 6, heartbeat = 700 ms, mcache-len = 6, idontwant-size = 1000 B" },
+      "d = 8, d-low = 6, heartbeat = 700 ms, mcache-len = 6, idontwant-size = 1000 B, max-size = 10 MiB" },
     { "ethereum", "Prysm 7, pubsub.go, and the defaults of its library go-libp2p-pubsub",
-      WIRE ", " LIMITS ", flood-publish = no, prune-at-d-high = yes, idontwant-publish = yes, send-queue = 1000" },
+      WIRE ", " LIMITS ", " GO ", send-queue = 1000" },
     { "ethereum", "computed for blocks and d = 8 by the rules of Lighthouse, gossipsub_scoring_parameters.rs",
       "scores = yes, publish-threshold = -8000, graylist-threshold = -16000, opportunistic-threshold = 5, "
       "score-interval = 12 s, score-retain = 38400 s, topic-weight = 0.5, topic-cap = 53.75, score-many-topics = no, "
@@ -266,7 +293,8 @@ static void check_listed(const Keys *keys, const char *key, Nodes *nodes)
  * with one of these. */
 static bool needs_deployed(const Config *c, bool connections)
 {
-    bool mesh = c->subscribe.kind != LAW_ABSENT || !c->full_mesh_refuses || c->prune_at_d_high || c->d_out;
+    bool mesh = c->subscribe.kind != LAW_ABSENT || c->full_mesh_refuses != REFUSES_INBOUND || c->prune_at_d_high ||
+                c->d_out || c->heartbeat_delay;
     bool relay = (c->publish_to_d && !c->flood_publish) || c->validation.kind != LAW_ABSENT || c->idontwant;
     bool limits = c->ihave_messages != PARAM_NO_COUNT || c->ihave_ids != PARAM_NO_COUNT ||
                   c->iwant_answers != PARAM_NO_COUNT || c->forget_after >= 0;

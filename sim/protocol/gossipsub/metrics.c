@@ -22,7 +22,8 @@
     { "mesh_degree", "nodes", "neighbors in a mesh", BETTER_NEITHER, 0, \
       "mean number of neighbors in a mesh of a node at the end of the run; a node without a mesh counts as 0" }, \
     { "mesh_sybils", "nodes", "sybils in a mesh", BETTER_LOWER, 0, \
-      "like mesh_degree, but counts only the neighbors that are in [protocol] sybils" }, \
+      "like mesh_degree, but counts only the neighbors that are in [protocol] sybils; the mean is over " \
+      "the other nodes" }, \
     { "mesh_outbound", "nodes", "outbound neighbors in a mesh", BETTER_NEITHER, 0, \
       "like mesh_degree, but counts only the neighbors to which the node has opened the connection" }, \
     { "score_mean", "1", "mean peer score", BETTER_NEITHER, 0, \
