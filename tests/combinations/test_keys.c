@@ -5,29 +5,7 @@
  * key of the section that is a choice each of its values: the effect must remain, or there must be a warning.  This
  * second part needs `-m slow` or CHOICES=1.
  * `-p /keys/protocol/flood` tests one kind, `-p /keys/protocol/flood/hop-limit` one key. */
-#include "combinations/models.h"
-
-#define WORKLOAD_BURSTS "workload.w.publications=5;workload.w.interval=10 ms;workload.w.burst=2;workload.w.burst-every=1 s"
-#define PRODUCER_BURSTS "producer.p.count=5;producer.p.arrivals=10 ms;producer.p.burst=2;producer.p.burst-every=1 s"
-
-/* Settings without which a key acts too rarely to be found by chance: the end of the test's path, and the settings. */
-static const char *const hints[][2] = {
-    { "protocol/over-idle", "protocol.over=connection;workload.w.size=100 kB;workload.w.interval=1500 ms;"
-                            "workload.w.publications=3" },
-    { "network/connection-timeout", "protocol.over=connection;failure.p.kind=partition;failure.p.until=6 s" },
-    { "turbine/resend", "protocol.fanout=2;workload.w.packets=8;workload.w.needed=3;network.loss=20 %" },
-    { "publish/burst", WORKLOAD_BURSTS }, { "publish/burst-every", WORKLOAD_BURSTS },
-    { "producer/burst", PRODUCER_BURSTS }, { "producer/burst-every", PRODUCER_BURSTS },
-    { "crash/pick", "overlay.weights=pareto(1, 1.5)" },
-    { "record/stress", "network.latency=waxman(20, 20 ms)" },
-    { "zmq/verbose", "zmq.a.type=XPUB;zmq.b.type=SUB;zmq.b.processes=s, m;zmq.a.connect=s.b, m.b;zmq.b.bind=s.b, m.b;"
-                     "consumer.n.processes=c;consumer.n.from=a" },
-    { "exchange/auto-delete", "amqp-queue.b.q.expires=300 ms;consumer.r.start=3 s;consumer.t.start=3 s" },
-    { "zmq/rcvhwm", "zmq.a.type=PUB;zmq.b.type=SUB;zmq.b.subscribe=*;producer.p.start=100 ms" },
-    { "consumer/priority", "consumer.r.mode=push;consumer.t.mode=push" },
-    { "rpc-client/priority", "rpc.a.discipline=priority" },
-    { "broker/store-latency", "producer.p.persistent=yes;producer.p.confirm=yes" },
-};
+#include "combinations/subjects.h"
 
 /* A key, and another key whose choices are not tried with it: with some of them, the drawn scenarios have too little
  * traffic to show an effect.  Runs on sockets are not repeatable, and resend-unconfirmed includes confirm. */
@@ -55,17 +33,11 @@ static const char unshown[] =
     "consumer/heartbeats group/all-topics group/topics-per-node workload/publish/to-topics";
 static const char unshown_of_gossipsub[] =
     "d-score fanout-ttl "
+    "bundle ihave-counts-control iwant-wait skip-senders "
     "control-first forward-expiry gossip-threshold graylist-threshold idontwant-asked idontwant-heartbeats "
     "idontwant-take-back ihave-messages iwant-followup opportunistic-heartbeats opportunistic-threshold p2-cap "
     "p3-activation p3-cap p3-decay p3-weight p3b-weight p4-decay p4-weight p6-threshold p6-weight p7-decay "
     "p7-threshold p7-weight publish-threshold publish-to-d score-many-topics score-retain score-zero send-queue";
-
-typedef struct {
-    const char *type;           /* such as "failure" */
-    const char *section;        /* such as "failure.a"; NULL: any section of a communication model */
-    const Variant *kind;        /* NULL for the keys that all kinds have */
-    const Param *params, *key;
-} Subject;
 
 typedef enum { REFUSAL, SILENCE, WARNING, EFFECT } Outcome;
 
@@ -109,50 +81,6 @@ static Outcome change_key(Draft *draft, const char *key, const Param *param)
         draft_undo(draft, before);
     }
     return outcome;
-}
-
-static bool is_type(const Subject *subject, const char *type) { return strcmp(subject->type, type) == 0; }
-
-static void apply_hints(Draft *draft)
-{
-    for (size_t i = 0; i < G_N_ELEMENTS(hints); i++)
-        if (g_str_has_suffix(g_test_get_path(), hints[i][0])) draw_step(draft, 1, hints[i][1]);
-}
-
-/* Draws a scenario of a communication model.  Returns one of its sections of the subject's type, or NULL.  Free it. */
-static char *draw_model_context(Draft *draft, const Subject *subject)
-{
-    const Outline *outline = draw_outline(draft, subject->type);
-    if (!outline) g_error("no outline in models.h has a section [%s]", subject->type);
-    draft->density /= 4;
-    draw_models(draft, outline);
-    apply_hints(draft);
-    g_autoptr(Plan) plan = draft_plan(draft);
-    const Part *found = NULL;
-    for (guint i = 0, count = 0; i < plan->scenarios[0]->models->len; i++) {
-        const Part *part = plan->scenarios[0]->models->pdata[i];
-        if (is_type(subject, part->variant->name) && below(draft, ++count) == 0) found = part;
-    }
-    return found ? g_strconcat(subject->type, ".", found->name, NULL) : NULL;
-}
-
-/* Draws a scenario that has the subject's section, and usually some trouble that the keys can react to. */
-static bool draw_context(Draft *draft, const Subject *subject, uint32_t attempt)
-{
-    if (!draw_core(draft, is_type(subject, "overlay") ? subject->kind : NULL,
-                   is_type(subject, "protocol") ? subject->kind : NULL))
-        return false;
-    if (!subject->kind || attempt % 4 == 3) draw_surroundings(draft);
-    else draw_step(draft, 0.5, "network.loss=20 %|network.loss=5 %;overlay.join=uniform(0 s, 5 s)");
-    if (is_type(subject, "link")) draw_step(draft, 1, "link.0-1.loss=30 %|link.0-1.latency=9 ms");
-    if (is_type(subject, "group")) draw_step(draft, 1, "group.g.members=0..7;workload.w.group=g");
-    if (is_type(subject, "failure") && !draw_section(draft, subject->section, subject->kind, subject->key))
-        return false;
-    draw_step(draft, 0.7, "failure.t.kind=crash;failure.t.fraction=30 %;failure.t.at=3100 ms;failure.t.spare=source|"
-                          "failure.t.kind=churn;failure.t.session=exponential(6 s);failure.t.downtime=1 s;"
-                          "failure.t.spare=source");
-    apply_hints(draft);
-    return true;
 }
 
 /* Changes the key to up to three values.  `forced` is a text "key=value" that is added to the section, or NULL. */
@@ -206,37 +134,20 @@ static void key_has_effect(gconstpointer data)
         g_test_fail_printf("no effect and no warning with %s; add it to KEY_CONDITIONS", (char *)open->pdata[i]);
 }
 
-static void add_keys(const char *type, const char *section, const Variant *kind, const Param *params)
+static void add_key(const char *name, const Subject *subject)
 {
-    for (const Param *p = params; p && p->type; p++) {
-        g_autofree char *name = g_strjoin("/", type, kind ? kind->name : p->name, kind ? p->name : NULL, NULL);
-        if (p->type == PARAM_TEXT || p->type == PARAM_FILE || is_listed(elsewhere, name)) continue;
-        bool gossipsub = kind && strcmp(kind->name, "gossipsub") == 0;
-        if (gossipsub ? is_listed(unshown_of_gossipsub, p->name) : is_listed(unshown, name)) continue;
-        g_autofree char *path = g_strconcat("/keys/", name, NULL);
-        Subject subject = { type, section, kind, params, p };
-        g_test_add_data_func_full(path, g_memdup2(&subject, sizeof subject), key_has_effect, g_free);
-    }
+    const Param *p = subject->key;
+    if (p->type == PARAM_TEXT || p->type == PARAM_FILE || is_listed(elsewhere, name)) return;
+    bool gossipsub = subject->kind && strcmp(subject->kind->name, "gossipsub") == 0;
+    if (gossipsub ? is_listed(unshown_of_gossipsub, p->name) : is_listed(unshown, name)) return;
+    g_autofree char *path = g_strconcat("/keys/", name, NULL);
+    g_test_add_data_func_full(path, g_memdup2(subject, sizeof *subject), key_has_effect, g_free);
 }
 
 int main(int argc, char **argv)
 {
-    static const char *const sections[][2] = {
-        { "scenario", "scenario" }, { "record", "record" }, { "network", "network" }, { "link", "link.0-1" },
-        { "overlay", "overlay" }, { "protocol", "protocol" }, { "group", "group.g" }, { "workload", "workload.w" },
-        { "failure", "failure.a" },
-    };
     g_test_init(&argc, &argv, NULL);
     g_test_set_nonfatal_assertions();
-    for (size_t s = 0; s < G_N_ELEMENTS(sections); s++) {
-        const SectionKind *type = section_kind(sections[s][0]);
-        const Category *category = type->kind ? category_of(type->name) : NULL;
-        add_keys(type->name, sections[s][1], NULL, type->params);
-        for (guint i = 0; category && category->variants[i]; i++)
-            if (can_draw(category, category->variants[i]))
-                add_keys(type->name, sections[s][1], category->variants[i], category->variants[i]->params);
-    }
-    for (const SectionKind *type = section_kinds(); type->name; type++)
-        if (type->model) add_keys(type->name, NULL, NULL, type->params);
+    subjects_visit(add_key);
     return g_test_run();
 }

@@ -176,9 +176,9 @@ static void defenses_against_sybils(void)
     g_autofree char *scores = g_strconcat(keys, "scores = yes\np3-activation = 3 s\np3-threshold = 1", NULL);
     g_autofree char *better = g_strconcat(open, "scores = yes\nopportunistic-threshold = 1\n"
                                           "opportunistic-heartbeats = 2", NULL);
-    g_assert_cmpfloat(measure("mesh_sybils", NULL, CROWD, keys, ATTACK), ==, 12 * 20 / 80.0);
+    g_assert_cmpfloat(measure("mesh_sybils", NULL, CROWD, keys, ATTACK), ==, 12);
     double plain = measure("mesh_sybils", NULL, CROWD, open, ATTACK);
-    g_assert_cmpfloat(plain, ==, 6 * 20 / 80.0);
+    g_assert_cmpfloat(plain, ==, 6);
     g_assert_cmpfloat(measure("mesh_sybils", NULL, CROWD, quota, ATTACK), <, plain / 2);
     g_assert_cmpfloat(measure("mesh_sybils", NULL, CROWD, scores, ATTACK), ==, 0);
     g_assert_cmpfloat(measure("mesh_sybils", NULL, CROWD, better, ATTACK), <, plain);

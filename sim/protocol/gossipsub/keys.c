@@ -298,10 +298,11 @@ static bool needs_deployed(const Config *c, bool connections)
     bool relay = (c->publish_to_d && !c->flood_publish) || c->validation.kind != LAW_ABSENT || c->idontwant;
     bool limits = c->ihave_messages != PARAM_NO_COUNT || c->ihave_ids != PARAM_NO_COUNT ||
                   c->iwant_answers != PARAM_NO_COUNT || c->forget_after >= 0;
+    bool messages = c->real_sizes || c->iwant_wait || c->max_size != UINT64_MAX || c->bundle == BUNDLE_ALL;
     bool queues = c->send_queue != PARAM_NO_COUNT || c->control_first != FIRST_IDONTWANT || c->publish_expiry > 0 ||
                   c->forward_expiry > 0;
     bool attackers = c->sybils.kind != NODES_ABSENT || c->invalid_sources.kind != NODES_ABSENT;
-    return c->preset || c->scores || c->real_sizes || mesh || relay || limits || attackers || (queues && connections);
+    return c->preset || c->scores || messages || mesh || relay || limits || attackers || (queues && connections);
 }
 
 /* Restores the default of a key that decides nothing here, but would still change which random numbers are drawn. */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Runs js-libp2p's GossipSub, all nodes in one process over its transport in memory.  mesh.ini is the same experiment.
 //   node mesh.mjs NODES LINKS CRASHED
-// Prints the mean size of a mesh, and the copies that a node receives of a message: without failures, and after CRASHED
-// nodes have stopped.
+// Prints the mean size of a mesh, and the copies that a node receives of a message: without failures, with messages above
+// the threshold for IDONTWANT, and after CRASHED nodes have stopped.
 import { gossipsub } from '@chainsafe/libp2p-gossipsub'
 import { yamux } from '@chainsafe/libp2p-yamux'
 import { identify } from '@libp2p/identify'
@@ -96,12 +96,12 @@ async function connect () {
   }
 }
 
-async function measure (name) {
+async function measure (name, size = 0) {
   await heartbeats(4)
   const degree = sum(routers.map(router => router.getMeshPeers(TOPIC).length)) / routers.length
   copies = deliveries = 0
   for (let m = 0; m < MESSAGES; m++) {
-    await routers[m].publish(TOPIC, new TextEncoder().encode(`${name} ${m}`))
+    await routers[m].publish(TOPIC, new TextEncoder().encode(`${name} ${m}`.padEnd(size)))
     await heartbeats(1)
   }
   await heartbeats(2)
@@ -114,6 +114,17 @@ for (const router of routers) router.subscribe(TOPIC)
 await until('all subscriptions are known',
   () => sum(routers.map(router => router.getSubscribers(TOPIC).length)) === 2 * links)
 await measure('whole')
+
+// The validation takes so long that each IDONTWANT could save a copy.
+for (const router of routers) router.topicValidators.set(TOPIC, () => sleep(100, 'accept'))
+let idontwants = 0
+for (const router of routers) {
+  const handle = router.handleIdontwant.bind(router)
+  router.handleIdontwant = (...all) => { idontwants++; return handle(...all) }
+}
+await measure('large', 2000)
+if (idontwants < deliveries) throw new Error(`only ${idontwants} IDONTWANTs have arrived`)
+for (const router of routers) router.topicValidators.clear()
 
 const gone = nodes.splice(count - crashed)
 routers.splice(count - crashed)

@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Each key for a size, a count or a duration, set just beyond 2^31 and 2^32, gives the right result or a refusal.
+ *
+ * A value that overflows gives a result unlike that of its neighbor just below the edge.  A size that is cut gives the
+ * same result as twice that size, although half of it gives another.  `-m slow` tries more scenarios for each key. */
+#include "combinations/subjects.h"
+
+#define EDGE_31 (UINT64_C(1) << 31)
+#define EDGE_32 (UINT64_C(1) << 32)
+
+static bool is_duration(const Param *key) { return key->type == PARAM_DURATION || key->type == PARAM_DURATION_LAW; }
+static bool is_size(const Param *key) { return key->type == PARAM_SIZE || key->type == PARAM_SIZE_LAW; }
+
+typedef struct { Draft *draft; char *key; } Trial;
+
+/* Returns the metrics as a table from name to value.  NULL: the scenario is refused, or too expensive for a test. */
+static GHashTable *metrics_at(const Trial *trial, uint64_t value, const char *unit)
+{
+    Draft *draft = trial->draft;
+    draft_set(draft, "%s=%" G_GUINT64_FORMAT "%s", trial->key, value, unit);
+    g_autoptr(Plan) plan = draft_plan(draft);
+    culprit_set(draft);
+    draft_undo(draft, draft->sets->len - 1);
+    if (!plan) return NULL;
+    uint64_t bytes;
+    double messages;
+    world_estimate(plan->scenarios[0], &bytes, &messages);
+    if (bytes > 100e6 || world_seconds(plan->scenarios[0]) > 0.1) return NULL;
+    g_autoptr(RunResult) result = world_run(plan->scenarios[0], 1, &(Recording){ .threads = 1 }, NULL);
+    if (!result) return NULL;
+    GHashTable *values = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    for (guint i = 0; i < result->metrics->len; i++) {
+        const MetricRow *row = &g_array_index(result->metrics, MetricRow, i);
+        g_hash_table_insert(values, g_strdup(row->name), g_memdup2(&row->value, sizeof row->value));
+    }
+    return values;
+}
+
+/* Returns the name of a metric that differs by more than the share `tolerance`; NULL if there is none. */
+static const char *difference(GHashTable *a, GHashTable *b, double tolerance)
+{
+    GHashTableIter all;
+    gpointer name, value;
+    for (g_hash_table_iter_init(&all, a); g_hash_table_iter_next(&all, &name, &value);) {
+        const double *x = value, *y = g_hash_table_lookup(b, name);
+        if (!y || fabs(*x - *y) > tolerance * fmax(fabs(*x), fabs(*y))) return name;
+    }
+    return NULL;
+}
+
+/* Times of events can change their order at any value, so a jump must also be missing between two values below. */
+static void edge_is_smooth(const Trial *trial, uint64_t edge, const char *unit)
+{
+    g_autoptr(GHashTable) above = metrics_at(trial, edge + 1, unit);
+    g_autoptr(GHashTable) below = above ? metrics_at(trial, edge - 2, unit) : NULL;
+    const char *name = below ? difference(below, above, 0.02) : NULL;
+    g_autoptr(GHashTable) lower = name ? metrics_at(trial, edge - 5, unit) : NULL;
+    if (lower && !difference(lower, below, 0.02))
+        g_test_fail_printf("%s jumps at %" G_GUINT64_FORMAT "%s%s", name, edge, unit, culprit);
+}
+
+static void size_is_not_cut(const Trial *trial)
+{
+    g_autoptr(GHashTable) twice = metrics_at(trial, 2 * EDGE_32, " B");
+    g_autoptr(GHashTable) edge = twice ? metrics_at(trial, EDGE_32 + 1, " B") : NULL;
+    g_autoptr(GHashTable) half = edge && !difference(edge, twice, 0) ? metrics_at(trial, EDGE_31 + 1, " B") : NULL;
+    if (half && difference(half, edge, 0.02)) g_test_fail_printf("the size is cut at 2^32%s", culprit);
+}
+
+/* A period of 68 years lies as far beyond the run as one of 24 days, but a few of them overflow the nanoseconds.
+ * A random phase can take other random numbers, so the counts need not be equal. */
+static void years_do_not_overflow(const Trial *trial)
+{
+    g_autoptr(GHashTable) days = metrics_at(trial, EDGE_31 + 1, " ms");
+    for (uint64_t edge = EDGE_31; days && edge <= EDGE_32; edge *= 2) {
+        g_autoptr(GHashTable) years = metrics_at(trial, edge + 1, " s");
+        static const char *const counts[] = { "messages", "deliveries", "packets" };
+        for (size_t i = 0; years && i < G_N_ELEMENTS(counts); i++) {
+            const double *x = g_hash_table_lookup(days, counts[i]), *y = g_hash_table_lookup(years, counts[i]);
+            if (x && y && fabs(*x - *y) > fmax(*x, *y) / 4)
+                g_test_fail_printf("%s: %g after days, but %g%s", counts[i], *x, *y, culprit);
+        }
+    }
+}
+
+/* True if the scenario accepts the key, and does not say that it has no effect. */
+static bool can_act(const Trial *trial, const Param *key)
+{
+    g_autofree char *value = draw_value(trial->draft, key), *words = g_strconcat(key->name, ": has no effect", NULL);
+    draft_set(trial->draft, "%s=%s", trial->key, value);
+    g_autoptr(Plan) plan = draft_plan(trial->draft);
+    draft_undo(trial->draft, trial->draft->sets->len - 1);
+    for (char *const *warning = plan ? plan->warnings : NULL; warning && *warning; warning++)
+        if (strstr(*warning, words)) return false;
+    return plan != NULL;
+}
+
+static void huge_values(gconstpointer data)
+{
+    enum { ATTEMPTS = 12 };
+    Subject subject = *(const Subject *)data;
+    const Param *key = subject.key;
+    bool of_model = !subject.section;
+    uint32_t wanted = g_test_slow() ? 5 : 1;
+    for (uint32_t attempt = 0; wanted && attempt < ATTEMPTS * wanted; attempt++) {
+        g_auto(Draft) draft = draft_new(g_test_get_path(), attempt, 10, attempt ? 0.3 : 0);
+        g_autofree char *section = of_model ? draw_model_context(&draft, &subject) : g_strdup(subject.section);
+        if (!section) continue;
+        if (!of_model && !draw_context(&draft, &subject, attempt)) return;      /* the key needs a file */
+        g_autofree char *name = g_strconcat(section, ".", key->name, NULL);
+        Trial trial = { &draft, name };
+        if (attempt + 1 < ATTEMPTS && !can_act(&trial, key)) continue;
+        wanted--;
+        const char *unit = is_duration(key) ? " ns" : is_size(key) ? " B" : "";
+        edge_is_smooth(&trial, EDGE_31, unit);
+        edge_is_smooth(&trial, EDGE_32, unit);
+        if (is_size(key)) size_is_not_cut(&trial);
+        if (is_duration(key)) years_do_not_overflow(&trial);
+    }
+}
+
+static void is_refused(gconstpointer data)
+{
+    Param key = *((const Subject *)data)->key;
+    key.offset = 0;
+    for (uint64_t edge = EDGE_31; edge <= EDGE_32; edge *= 2) {
+        g_autofree char *text = g_strdup_printf("%" G_GUINT64_FORMAT "%s", edge + 1, is_size(&key) ? " B" : "");
+        g_autoptr(GError) error = NULL;
+        uint64_t field;
+        g_assert_false(param_read(&key, text, NULL, &field, &error));
+        g_assert_nonnull(strstr(error->message, "out of range; use "));
+    }
+}
+
+static void add_key(const char *name, const Subject *subject)
+{
+    const Param *key = subject->key;
+    if (key->type != PARAM_COUNT && key->type != PARAM_WHOLE && !is_size(key) && !is_duration(key)) return;
+    bool small = !is_duration(key) && key->type != PARAM_SIZE_LAW && key->max > 0 && key->max <= (double)EDGE_31;
+    g_autofree char *path = g_strconcat("/huge/", name, NULL);
+    g_test_add_data_func_full(path, g_memdup2(subject, sizeof *subject), small ? is_refused : huge_values, g_free);
+}
+
+int main(int argc, char **argv)
+{
+    g_test_init(&argc, &argv, NULL);
+    g_test_set_nonfatal_assertions();
+    subjects_visit(add_key);
+    return g_test_run();
+}
