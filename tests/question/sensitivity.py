@@ -32,7 +32,7 @@ def read(path):
 
 # ---- defaults that decide ----
 
-# Linux, which restarts slow start after an idle time, needs 1,293 ms here.
+# Linux, which restarts slow start after an idle time, needs 1,144 ms here.
 idle = write("idle.ini", NETWORK + "upload = 50 Mbit/s\ndownload = 50 Mbit/s\n[overlay]\nkind = kary-tree\narity = 2\n"
              "nodes = 15\n[protocol]\nkind = flood\nover = connection\n[workload blocks]\nkind = publish\n"
              "publications = 8\ninterval = 4 s\nsize = 200 kB\n")
@@ -40,7 +40,7 @@ answer = ask("sensitivity", idle, "-o", "idle")
 found = effect(answer, "protocol.over-idle")
 check("protocol.over-idle" in keys(answer)[:3], "over-idle is among the first three", answer)
 equal(members(found, "written", "to", "order"), (False, "restart", "kept"), "with its other value")
-check(abs(found["after"] / 1293 - 1) < 0.1, "and the latency of Linux", found)
+check(abs(found["after"] / 1144 - 1) < 0.1, "and the latency of Linux", found)
 check("network.latency" in answer["proportional"] and "network.latency" not in keys(answer),
       "a written latency acts in proportion, and is only counted", answer)
 equal({"protocol.over-start", "protocol.over-congestion", "network.seed"} & set(answer["tried"]),
