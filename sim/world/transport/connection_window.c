@@ -92,7 +92,7 @@ static void window_reduce(const World *world, Flow *flow, const Signal *ack, flo
     /* Fast convergence: a window that has not reached its last plateau makes room for other connections. */
     if (window->plateau && top < curve_at(window, (float)window->plateau / 1000)) top *= (1 + BETA) / 2;
     *window = (LinkWindow){ .size = size, .threshold = size,
-                            .plateau = (uint16_t)(1000 * cbrt(fmaxf(0, top - size) / CURVE)) };
+                            .plateau = (uint16_t)(1000 * cbrt(fmax(0, (double)(top - size) / CURVE))) };
     flow->calm_until = world_after(world, world->now - ack->sent);
 }
 
