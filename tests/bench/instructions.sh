@@ -17,25 +17,41 @@ command -v valgrind >/dev/null || skip "valgrind is not installed"
 grep -Eq '^(cc|gcc) .*-O3' build/release/flags 2>/dev/null && ! grep -q march build/release/flags ||
     skip "./banyan is not gcc's default build"
 compiler=$(gcc -dumpfullversion)
-recorded=$(sed -n "s/^gcc-$compiler \([0-9]*\) .*/\1/p" $record | tail -1)
-[ "${1:-}" = --record ] || [ -n "$recorded" ] || skip "nothing is recorded for gcc $compiler"
+[ "${1:-}" = --record ] || grep -q "^gcc-$compiler " $record || skip "nothing is recorded for gcc $compiler"
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-valgrind --tool=callgrind --toggle-collect=world_run --callgrind-out-file="$work/out.%p" --log-file="$work/log.%p" \
-    $program bench flood gossip tree timers storm rough live -n 2000 -p 10 -r 1 --format none >"$work/said" 2>&1
-status=$?
-counted=$(sed -n 's/.*Collected : \([0-9]*\).*/\1/p' "$work"/log.* | awk '{ sum += $1 } END { printf "%.0f", sum }')
+
+# Each part has its own record, so that a large one cannot hide the growth of a small one.
+parts=("" /slot /race /connections)
+arguments=("flood gossip tree timers storm rough live -n 2000 -p 10" "slot -n 100" "race -n 300" "connections -n 2000 -p 1")
+
+count() {               # INDEX; sets status and counted
+    local words
+    read -ra words <<< "${arguments[$1]}"
+    valgrind --tool=callgrind --toggle-collect=world_run --callgrind-out-file="$work/out.%p" --log-file="$work/log$1.%p" \
+        $program bench "${words[@]}" -r 1 --format none >"$work/said" 2>&1
+    status=$?
+    counted=$(sed -n 's/.*Collected : \([0-9]*\).*/\1/p' "$work/log$1".* | awk '{ sum += $1 } END { printf "%.0f", sum }')
+}
 
 if [ "${1:-}" = --record ]; then
     shift
-    [ $# -gt 0 ] && [ "$status" = 0 ] || { echo "usage: tests/bench/instructions.sh --record REASON" >&2; exit 2; }
-    echo "gcc-$compiler $counted $*" >> $record
-    tail -1 $record
+    [ $# -gt 0 ] || { echo "usage: tests/bench/instructions.sh --record REASON" >&2; exit 2; }
+    for i in "${!parts[@]}"; do
+        count "$i"
+        [ "$status" = 0 ] || { cat "$work/said" >&2; exit 1; }
+        echo "gcc-$compiler${parts[i]} $counted $*" | tee -a $record
+    done
     exit 0
 fi
-echo 1..2
-[ "$status" = 0 ] && echo "ok 1 - the run succeeds" || { echo "not ok 1 - the run succeeds"; sed 's/^/# /' "$work/said"; }
-echo "# $counted instructions, $recorded recorded"
-[ "${counted:-0}" -gt 0 ] && [ "$((counted * 20))" -le "$((recorded * 21))" ] && echo "ok 2 - at most 5 % above the record" ||
-    echo "not ok 2 - at most 5 % above the record"
+echo "1..$((2 * ${#parts[@]}))"
+for i in "${!parts[@]}"; do
+    count "$i"
+    recorded=$(sed -n "s|^gcc-$compiler${parts[i]} \([0-9]*\) .*|\1|p" $record | tail -1)
+    [ "$status" = 0 ] && echo "ok - bench ${arguments[i]} succeeds" ||
+        { echo "not ok - bench ${arguments[i]} succeeds"; sed 's/^/# /' "$work/said"; }
+    echo "# $counted instructions, ${recorded:-none} recorded"
+    [ "${counted:-0}" -gt 0 ] && [ "$((counted * 20))" -le "$((${recorded:-0} * 21))" ] &&
+        echo "ok - at most 5 % above the record" || echo "not ok - at most 5 % above the record"
+done
