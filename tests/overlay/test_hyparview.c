@@ -123,7 +123,7 @@ static void keep_alives_detect_failures_without_other_traffic(void)
         g_assert_false(down[row->a] || down[row->b]);
     }
     g_assert_cmpuint(counts[5], >=, 475);
-    g_assert_cmpuint(counts[0], ==, 500);
+    g_assert_cmpuint(counts[0], ==, 0);         /* nodes that are down do not count */
     g_assert_cmpuint(sum, ==, 2 * result->links->len);
 }
 
