@@ -132,7 +132,7 @@ bool node_deliver(Node *self, const Message *message)
 
 /* Counts the members that stayed up until the deadline or the end of the run, and how many of them received the
  * publication in time. */
-static void stayed_count(const World *world, const PublicationState *publication, Outcome *outcome)
+static void stayed_count(const World *world, const PublicationState *publication, PublicationOutcome *outcome)
 {
     SimTime published = publication->public.published, until = publication_until(world, publication);
     const Members *members = &world->groups[publication->public.group];
@@ -146,7 +146,7 @@ static void stayed_count(const World *world, const PublicationState *publication
     outcome->reached -= publication->late_stayed;
 }
 
-static void reach_count(Deliveries *part, const Outcome *outcome)
+static void reach_count(Deliveries *part, const PublicationOutcome *outcome)
 {
     static const double shares[REACHES] = { 0.5, 0.9, 0.99 };
     Histogram all = { 0 };
@@ -166,7 +166,7 @@ static void reach_count(Deliveries *part, const Outcome *outcome)
     histogram_clear(&all);
 }
 
-void outcome_add(Deliveries *part, Histogram *completion, const Outcome *outcome)
+void outcome_add(Deliveries *part, Histogram *completion, const PublicationOutcome *outcome)
 {
     part->publications++;
     part->expected += outcome->expected;
@@ -187,7 +187,7 @@ void deliveries_evaluate(World *world, const PublicationState *publication)
         publication->part->skipped++;
         return;
     }
-    Outcome outcome = { .members = publication->members, .expected = publication->expected,
+    PublicationOutcome outcome = { .members = publication->members, .expected = publication->expected,
                         .delivered = publication->delivered, .stayed = publication->expected,
                         .reached = publication->delivered, .latency = publication->latency };
     if (availability_changes(world)) stayed_count(world, publication, &outcome);

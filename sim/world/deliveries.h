@@ -31,10 +31,10 @@ void deliveries_clear(Deliveries *part);                    /* frees the histogr
 typedef struct {
     uint64_t members, expected, delivered, stayed, reached;
     const Histogram *latency;   /* two histograms, as in PublicationState */
-} Outcome;
+} PublicationOutcome;
 
 /* Adds the publication to `part`.  If it has reached all expected members, adds this time to `completion`. */
-void outcome_add(Deliveries *part, Histogram *completion, const Outcome *outcome);
+void outcome_add(Deliveries *part, Histogram *completion, const PublicationOutcome *outcome);
 
 /* Returns the time until which a member must be up to count as one that stayed. */
 static inline SimTime publication_until(const World *world, const PublicationState *publication)

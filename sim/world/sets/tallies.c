@@ -202,7 +202,8 @@ void tallies_evaluate(World *world, const PublicationState *publication)
         for (uint32_t c = 0; c < cell_count(world); c++)
             if (world->sets->cell_sets[c] >> s & 1) arrivals_add(&sum, &arrivals[c]);
         const Histogram *latency = sum.latency;
-        Outcome outcome = { .members = of_sets[s].all, .expected = of_sets[s].expected, .stayed = of_sets[s].stayed,
+        PublicationOutcome outcome = { .members = of_sets[s].all, .expected = of_sets[s].expected,
+                                       .stayed = of_sets[s].stayed,
                             .delivered = latency[0].count + latency[1].count, .latency = latency,
                             .reached = of_sets[s].reached - sum.late_stayed };
         outcome_add(&tallies->parts[s], &tallies->completion[s], &outcome);
