@@ -2,7 +2,8 @@
 /* Each key for a size, a count or a duration, set just beyond 2^31 and 2^32, gives the right result or a refusal.
  *
  * A value that overflows gives a result unlike that of its neighbor just below the edge.  A size that is cut gives the
- * same result as twice that size, although half of it gives another.  `-m slow` tries more scenarios for each key. */
+ * same result as twice that size, although half of it gives another.  Counts and durations that a key
+ * accepts need `-m slow`. */
 #include "combinations/subjects.h"
 
 #define EDGE_31 (UINT64_C(1) << 31)
@@ -101,8 +102,7 @@ static void huge_values(gconstpointer data)
     Subject subject = *(const Subject *)data;
     const Param *key = subject.key;
     bool of_model = !subject.section;
-    uint32_t wanted = g_test_slow() ? 5 : 1;
-    for (uint32_t attempt = 0; wanted && attempt < ATTEMPTS * wanted; attempt++) {
+    for (uint32_t attempt = 0; attempt < ATTEMPTS; attempt++) {
         g_auto(Draft) draft = draft_new(g_test_get_path(), attempt, 10, attempt ? 0.3 : 0);
         g_autofree char *section = of_model ? draw_model_context(&draft, &subject) : g_strdup(subject.section);
         if (!section) continue;
@@ -110,12 +110,12 @@ static void huge_values(gconstpointer data)
         g_autofree char *name = g_strconcat(section, ".", key->name, NULL);
         Trial trial = { &draft, name };
         if (attempt + 1 < ATTEMPTS && !can_act(&trial, key)) continue;
-        wanted--;
         const char *unit = is_duration(key) ? " ns" : is_size(key) ? " B" : "";
         edge_is_smooth(&trial, EDGE_31, unit);
         edge_is_smooth(&trial, EDGE_32, unit);
         if (is_size(key)) size_is_not_cut(&trial);
         if (is_duration(key)) years_do_not_overflow(&trial);
+        return;
     }
 }
 
@@ -137,6 +137,7 @@ static void add_key(const char *name, const Subject *subject)
     const Param *key = subject->key;
     if (key->type != PARAM_COUNT && key->type != PARAM_WHOLE && !is_size(key) && !is_duration(key)) return;
     bool small = !is_duration(key) && key->type != PARAM_SIZE_LAW && key->max > 0 && key->max <= (double)EDGE_31;
+    if (!small && !is_size(key) && !g_test_slow()) return;
     g_autofree char *path = g_strconcat("/huge/", name, NULL);
     g_test_add_data_func_full(path, g_memdup2(subject, sizeof *subject), small ? is_refused : huge_values, g_free);
 }

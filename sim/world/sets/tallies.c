@@ -204,8 +204,8 @@ void tallies_evaluate(World *world, const PublicationState *publication)
         const Histogram *latency = sum.latency;
         PublicationOutcome outcome = { .members = of_sets[s].all, .expected = of_sets[s].expected,
                                        .stayed = of_sets[s].stayed,
-                            .delivered = latency[0].count + latency[1].count, .latency = latency,
-                            .reached = of_sets[s].reached - sum.late_stayed };
+                                       .delivered = latency[0].count + latency[1].count, .latency = latency,
+                                       .reached = of_sets[s].reached - sum.late_stayed };
         outcome_add(&tallies->parts[s], &tallies->completion[s], &outcome);
         arrivals_clear(&sum);
     }
