@@ -30,11 +30,13 @@ static bool send_encoded(NodeId to, const Encoded *data, long long size, Priorit
 
 static PyObject *py_send(FAST_ARGUMENTS)
 {
-    PyObject *found[4];
+    PyObject *found[4] = { NULL };
     NodeId to;
     Message message;
     long long size = -1, priority = PRIORITY_NORMAL;
-    if (!READ_ARGUMENTS("send", 2, found, "to", "message", "size", "priority") || !read_other(self, found[0], &to) ||
+    if (G_LIKELY(count == 2 && !keywords)) found[0] = arguments[0], found[1] = arguments[1];
+    else if (!READ_ARGUMENTS("send", 2, found, "to", "message", "size", "priority")) return NULL;
+    if (!read_other(self, found[0], &to) ||
         (found[2] && !read_whole(found[2], "size", UINT32_MAX, &size)) ||
         (found[3] && !read_whole(found[3], "priority", PRIORITY_URGENT, &priority))) return NULL;
     if (Py_TYPE(found[1]) == &publication_type) {

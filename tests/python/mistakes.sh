@@ -49,6 +49,8 @@ shows 2 'copies of publication 0 keep multiplying' "a flood without end" ring --
 grep -q 'mine.py, line 7, in publish' <<< "$output"
 outcome $? "the message has its line"
 shows 0 ',messages,4194302,' "--force lets it go on" ring --set scenario.duration=205ms --force
+mine <<< "$FLOOD"
+silent "a large flood is no mistake" ring --set overlay.kind=complete --set overlay.nodes=1200
 
 # Node v gets the publication from v - 1, and delivers it when v + 1 has confirmed.
 mine <<'END'

@@ -98,7 +98,9 @@ def _plugin_files(plugins: Any, scratch: str) -> list[str]:
 
 def _scenario_text(scenario: str | os.PathLike[str]) -> str:
     try:
-        with open(scenario, encoding="utf-8-sig", errors="surrogateescape") as file:
+        with open(scenario, "rb") as start:
+            encoding = "utf-16" if start.read(2) in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig"
+        with open(scenario, encoding=encoding, errors="surrogateescape") as file:
             return file.read()
     except OSError as error:
         raise Error(f"{os.fspath(scenario)}: {error.strerror}") from None
