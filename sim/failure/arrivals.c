@@ -131,7 +131,7 @@ static uint32_t begin(Arrivals *all, double mean)
     const Config *config = all->config;
     uint32_t most = all->down->len, first = config->begin == BEGIN_UP ? most : 0;
     if (config->begin == BEGIN_STATIONARY) {
-        bool drawn = config->pattern == PATTERN_POISSON;
+        bool drawn = config->pattern == PATTERN_POISSON && mean < 1e8;      /* a larger mean would take minutes */
         if (drawn) (void)poisson(all->random, mean);        /* unused; stored results depend on the numbers after it */
         first = (uint32_t)fmin(most, drawn ? poisson(all->random, mean) : mean + 0.5);
     }

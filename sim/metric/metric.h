@@ -104,8 +104,6 @@ typedef struct {
     SimTime clock_error;                /* largest error between the clocks of two machines, ns */
 } Measurement;
 
-enum { WEIGHT_STEP = 30, WEIGHT_LEVELS = 48 };
-
 /* Everything that was counted in a whole run. */
 typedef struct {
     uint32_t nodes;
@@ -146,16 +144,17 @@ typedef struct {
     uint64_t taken_back;                /* copies that the protocol removed from a queue */
     /* Publications to all topics of a group at once: the members that were up, and when they had all their topics. */
     struct { uint64_t expected; Histogram latency; } rounds;
-    /* Deliveries by the weights of the nodes; all zero without [overlay] weights.  Weights are whole numbers.  The
-     * unit of each level is 2^WEIGHT_STEP times smaller than the one before, for publications to very light nodes. */
+    /* Deliveries by the weights of the nodes; all zero without [overlay] weights.  Weights are in a common unit. */
     struct {
-        unsigned __int128 expected[WEIGHT_LEVELS];      /* weight of the members that were up, over all publications */
-        unsigned __int128 delivered[WEIGHT_LEVELS];     /* the part of it that received the publication in time */
+        unsigned __int128 expected;     /* weight of the members that were up, summed over the publications */
+        unsigned __int128 delivered;    /* the part of it that received the publication in time */
         uint64_t publications;          /* number of publications whose members have some weight */
         uint64_t reached;               /* those that reached two thirds of the weight of all members */
         unsigned __int128 reach_time;   /* sum of the times until they did, ns */
     } weights;
     uint32_t false_victims;             /* number of nodes that were declared failed while they were up */
+    /* The sums of `weights` for publications whose receivers are too light for its unit, in ever smaller units. */
+    struct { unsigned __int128 expected, delivered; } light[47];
 } Observation;
 
 typedef struct Report Report;           /* collects the metrics of a run */

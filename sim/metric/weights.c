@@ -3,7 +3,7 @@
 #include <math.h>
 
 #include "core/facts.h"
-#include "metric/metric.h"
+#include "metric/weight_levels.h"
 
 static const MetricName names[] = {
     { "weight_ratio", "%", "weight reached", BETTER_HIGHER, 0,
@@ -26,10 +26,10 @@ static void report(const Observation *seen, Report *out)
     /* The unit of weight differs between runs, so only the quotient may be combined with that of other runs. */
     double expected = 0, delivered = 0;
     int first = 0;
-    while (first < WEIGHT_LEVELS && !seen->weights.expected[first]) first++;
+    while (first < WEIGHT_LEVELS && !WEIGHT_SUM(seen, first, expected)) first++;
     for (int level = first; level < WEIGHT_LEVELS; level++) {
-        expected += ldexp((double)seen->weights.expected[level], (first - level) * WEIGHT_STEP);
-        delivered += ldexp((double)seen->weights.delivered[level], (first - level) * WEIGHT_STEP);
+        expected += ldexp((double)WEIGHT_SUM(seen, level, expected), (first - level) * WEIGHT_STEP);
+        delivered += ldexp((double)WEIGHT_SUM(seen, level, delivered), (first - level) * WEIGHT_STEP);
     }
     if (expected > 0) report_value(out, "weight_ratio", delivered / expected);
     if (reached > 0) report_value(out, "weight_two_thirds_ms", (double)seen->weights.reach_time / reached / 1e6);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "core/error.h"
+#include "metric/weight_levels.h"
 #include "protocol/packets.h"
 #include "world/availability.h"
 #include "world/modules.h"
@@ -81,8 +82,8 @@ void weights_evaluate(World *world, const PublicationState *publication)
         total += weight;
         if (source || got) list[count++] = (Arrival){ source ? 0 : publication->arrivals[node] - 1, weight };
         if (!is_expected(world, publication, node)) continue;
-        world->seen.weights.expected[fine] += units_of(world, node, fine);
-        world->seen.weights.delivered[fine] += got ? units_of(world, node, fine) : 0;
+        WEIGHT_SUM(&world->seen, fine, expected) += units_of(world, node, fine);
+        WEIGHT_SUM(&world->seen, fine, delivered) += got ? units_of(world, node, fine) : 0;
     }
     if (!total) return;
     world->seen.weights.publications++;
