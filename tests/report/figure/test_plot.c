@@ -277,7 +277,7 @@ static void a_plot_of_unknown_things_is_refused(Made *made, gconstpointer unused
         { "[plot a]\nx = failure.storm.fraction\n", SIM_ERROR_UNKNOWN, "[plot a] x: the results have no" },
         { "[plot a]\nx = cdf(sleep)\n", SIM_ERROR_UNKNOWN, "[plot a] x: the results have no 'sleep'" },
         { "[plot a]\nx = pdf(latency)\n", SIM_ERROR_UNKNOWN, "[plot a] x: the results have no 'pdf(latency)'" },
-        { "[plot a]\nx = time\n", SIM_ERROR_UNKNOWN, "[plot a] y: the results have no 'delivery_ratio'" },
+        { "[plot a]\nx = time\n", SIM_ERROR_UNKNOWN, "[plot a] y: the results have no values of 'delivery_ratio' over" },
         { "[plot a]\nx = overlay\n", SIM_ERROR_RESULT, "recorded its overlay" },
         { "[plot a]\nx = cdf(latency)\nat = 5 %\n", SIM_ERROR_UNKNOWN, "no point '5 %'" },
         { "[plot a]\nx = variant\nformat = bmp\n", SIM_ERROR_UNKNOWN, "unknown format 'bmp'" },
