@@ -76,6 +76,7 @@ typedef enum {
     TRAIT_NEEDS_ALL_LINKED,     /* it runs only on an overlay in which all nodes are neighbors */
     TRAIT_LEARNS_NOTHING,       /* earlier publications do not change how it forwards a later one */
     TRAIT_TAKES_NO_WORKLOAD,    /* it cannot spread publications */
+    TRAIT_OWN_VERDICTS,         /* with `detects`: its verdicts count in place of the overlay's broken connections */
 } Trait;
 
 typedef struct {

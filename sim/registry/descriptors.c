@@ -242,12 +242,6 @@ static const Adopted *adopted_find(const Variant *variant)
 
 bool descriptor_is_adopted(const Variant *variant) { return adopted_find(variant) != NULL; }
 
-unsigned descriptor_contract(const Variant *variant)
-{
-    const Adopted *one = adopted_find(variant);
-    return one ? one->contract : BANYAN_CONTRACT;
-}
-
 const Protocol *descriptor_work(const Protocol *named, const void *config)
 {
     const Protocol *given = named->work ? named->work(config) : NULL;

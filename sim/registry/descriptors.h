@@ -18,6 +18,3 @@ const Protocol *descriptor_work(const Protocol *named, const void *config);
 
 /* Returns what a protocol lacks to run, such as "has no receive()"; NULL if it lacks nothing. */
 const char *descriptor_protocol_lacks(const Protocol *protocol);
-
-/* Returns the contract for which a kind was built. */
-unsigned descriptor_contract(const Variant *variant);

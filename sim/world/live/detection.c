@@ -9,6 +9,7 @@
 #include "overlay/measures.h"
 #include "protocol/note.h"
 #include "registry/descriptors.h"
+#include "scenario/effect/effects.h"
 #include "world/availability.h"
 #include "world/live/live_overlay.h"
 #include "world/modules.h"
@@ -28,13 +29,13 @@ typedef struct Detection {
 /* One detection of a crash.  `outage` is an index in Availability.outages.  `took` is the time since the crash, ns. */
 typedef struct { uint32_t outage; SimTime took; } Found;
 
-/* True if the verdicts of the overlay or the protocol count in place of the broken connections of the overlay.  Up to
- * contract 9, those of a protocol did not. */
+/* True if the verdicts of the overlay or the protocol count in place of the broken connections of the overlay. */
 static bool judges_itself(const World *world)
 {
-    enum { SINCE = 10 };
+    const Scenario *scenario = world->scenario;
     if (world->live && world->live->detects) return true;
-    return world->protocol->detects && (!world->connected || descriptor_contract(&world->protocol->variant) >= SINCE);
+    return world->protocol->detects &&
+           (!world->connected || part_has_trait(scenario, &scenario->protocol, TRAIT_OWN_VERDICTS));
 }
 
 static void detection_prepare(World *world)
