@@ -2,8 +2,7 @@
 /* Each key for a size, a count or a duration, set just beyond 2^31 and 2^32, gives the right result or a refusal.
  *
  * A value that overflows gives a result unlike that of its neighbor just below the edge.  A size that is cut gives the
- * same result as twice that size, although half of it gives another.  Counts and durations that a key
- * accepts need `-m slow`. */
+ * same result as twice that size, although half of it gives another. */
 #include "combinations/subjects.h"
 
 #define EDGE_31 (UINT64_C(1) << 31)
@@ -137,7 +136,6 @@ static void add_key(const char *name, const Subject *subject)
     const Param *key = subject->key;
     if (key->type != PARAM_COUNT && key->type != PARAM_WHOLE && !is_size(key) && !is_duration(key)) return;
     bool small = !is_duration(key) && key->type != PARAM_SIZE_LAW && key->max > 0 && key->max <= (double)EDGE_31;
-    if (!small && !is_size(key) && !g_test_slow()) return;
     g_autofree char *path = g_strconcat("/huge/", name, NULL);
     g_test_add_data_func_full(path, g_memdup2(subject, sizeof *subject), small ? is_refused : huge_values, g_free);
 }
