@@ -127,7 +127,7 @@ static void print_figures(const Topology *topology, const Figures *figures)
     row("clustering", "%s", clustering);
 }
 
-/* Prints the attributes of the links with their ranges.  Also prints a line that sets the latencies in a scenario. */
+/* Prints the attributes of the links with their ranges. */
 static void print_columns(const Topology *topology)
 {
     uint32_t links = topology->graph ? topology->graph->first[topology->nodes] : 0;
@@ -142,9 +142,27 @@ static void print_columns(const Topology *topology)
         if (column->values) row("column", "%s: %.6g to %.6g", column->name, least, most);
         else row("column", "%s: text, for example '%s'", column->name, text ? text : "");
     }
-    g_autofree char *latency = topology->found.links ? topology_latency_hint(topology) : NULL;
-    const char *unit = latency && strstr(latency, "UNIT") ? "; replace UNIT by ns, us, ms, s or km" : "";
-    if (latency) row("latency", "latency = %s%s", latency, unit);
+}
+
+/* Prints the lines with which a scenario uses the file. */
+static void print_advice(const Topology *topology, char *const *words, bool connected)
+{
+    g_autoptr(Topology) largest = connected ? NULL : topology_largest(topology);
+    LinkAdvice advice;
+    if (topology_advise(largest ? largest : topology, &advice)) {
+        g_autofree char *latency = link_advice_text(&advice);
+        row("latency", "latency = %s", latency);
+        if (advice.guessed) row("", "the file has no unit; if it is not %s, write ns, us, ms, s or km", advice.unit);
+    }
+    row("in [overlay]", "kind = file");
+    row("", "path = %s", words[0]);
+    bool ruled = false;
+    for (int i = 1; words[i]; i++) {
+        row("", "%s", words[i]);
+        ruled = ruled || g_str_has_prefix(words[i], "disconnected");
+    }
+    if (!connected && !ruled) row("", "disconnected = largest");
+    else if (!words[1]) topology_show_node_weights(words[0], topology->nodes);
 }
 
 static bool draw(Topology *topology, const char *name, GError **error)
@@ -178,6 +196,10 @@ static bool run(char **arguments, GError **error)
     if (drawing && !draw(topology, arguments[0], error)) return false;
     print_figures(topology, &figures);
     print_columns(topology);
+    if (topology->found.links) print_advice(topology, arguments, figures.components == 1);
+    g_autofree char *meaning = NULL;
+    if (output && g_str_has_suffix(output, ".edges")) g_free(topology_edge_weights(topology, &meaning));
+    if (meaning) row("written", "the weight in %s is %s", output, meaning);
     g_auto(GStrv) notes = g_strsplit(topology->notes->str, "\n", -1);
     for (char **note = notes; *note; note++)
         if (**note) row("note", "%s", *note);
@@ -192,8 +214,8 @@ const Command command_topology = {
     .details = "KIND is a static overlay from `banyan list overlays`. Its keys follow, for example "
                "`banyan topology random-regular nodes=100 degree=4 seed=7`. The format of a FILE is detected, unless "
                "you add format=NAME. To use the latencies of the file, copy the output line `latency` into the "
-               "section [network] of a scenario. For a table of latencies, cities, coordinates, classes or churn, the "
-               "output says which column is read as what, and has the line for the scenario.\n\n"
+               "section [network] of a scenario. For a table of latencies, cities, coordinates, classes, weights or churn, "
+               "the output says which column is read as what, and has the line for the scenario.\n\n"
                "Diameter and mean path are in hops, over connected pairs of nodes. For large graphs, the diameter is a "
                "lower bound, and the mean path is estimated from 64 random start nodes.",
     .options = options, .least = 1, .most = -1, .run = run,

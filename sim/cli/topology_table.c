@@ -5,11 +5,14 @@
 #include <string.h>
 
 #include "core/file.h"
+#include "core/table/from_yaml.h"
+#include "core/table/json.h"
 #include "dataset/cities.h"
 #include "dataset/coordinates.h"
 #include "dataset/latencies.h"
 #include "dataset/pair_ends.h"
 #include "dataset/trace.h"
+#include "dataset/weights.h"
 #include "network/network.h"
 
 #define row topology_row
@@ -99,10 +102,10 @@ static bool show_classes(const char *path)
 static bool show_trace(const char *path, bool sure)
 {
     listen_to_loader();
-    g_autoptr(Trace) trace = trace_load(path, TRACE_GUESS, NULL);
+    g_autoptr(Trace) trace = trace_load_in(path, TRACE_GUESS, 0, NULL);
     if (!trace) return false;
     /* Three columns of numbers, the last of which has only 0 and 1, can also be links with weights. */
-    bool words = trace->format == TRACE_OVERSIM || trace->format == TRACE_VIEWER;
+    bool words = trace->format == TRACE_OVERSIM || trace->format == TRACE_VIEWER || trace->format == TRACE_AVT;
     if (sure && !words && !is_titled("event") && !is_titled("end") && !(trace->worded && trace->format == TRACE_LIST))
         return false;
     g_auto(GStrv) formats = g_strsplit(TRACE_FORMATS, "|", -1);
@@ -114,6 +117,42 @@ static bool show_trace(const char *path, bool sure)
     show_reading();
     row("in [failure NAME]", "kind = churn");
     row("", "trace = %s", path);
+    return true;
+}
+
+/* True if `weights = FILE` finds a node for each row, in an overlay whose nodes have only numbers. */
+static bool fits_nodes(const GArray *rows)
+{
+    const Weighted *all = (const Weighted *)(const void *)rows->data;
+    g_autofree bool *seen = g_new0(bool, rows->len);
+    uint64_t node;
+    if (all->index != WEIGHTED_NO_INDEX || !all->name || all->guessed || !cell_whole(all->name, &node)) return true;
+    for (guint i = 0; i < rows->len; i++) {
+        if (!cell_whole(all[i].name, &node) || node >= rows->len || seen[node]) return false;
+        seen[node] = true;
+    }
+    return true;
+}
+
+/* `after`: the same file was shown as something else. */
+static bool show_weights(const char *path, bool sure, bool after)
+{
+    listen_to_loader();
+    g_autoptr(GArray) rows = weights_load(path, NULL);
+    if (!rows || rows->len < 2 || (sure && !strstr(roles, "weight: column '"))) return false;
+    const Weighted *all = (const Weighted *)(const void *)rows->data, *most = all;
+    double total = 0;
+    for (guint i = 0; i < rows->len; i++) {
+        total += all[i].weight;
+        if (all[i].weight > most->weight) most = &all[i];
+    }
+    if (after) g_print("\n");
+    row(after ? "as weights" : "content", "%u weights; the largest is %.10g%s%s%s, which is %.3g %% of their sum",
+        rows->len, most->weight, most->name ? " (" : "", most->name ? most->name : "", most->name ? ")" : "",
+        100 * most->weight / total);
+    show_reading();
+    row("in [overlay]", "nodes = %u", rows->len);
+    row("", fits_nodes(rows) ? "weights = %s" : "weights = empirical(%s)", path);
     return true;
 }
 
@@ -145,6 +184,16 @@ static bool done(bool shown)
     return shown;
 }
 
+void topology_show_node_weights(const char *path, uint32_t nodes)
+{
+    g_auto(Text) text = { 0 };
+    if (!text_open(&text, path, NULL) || !(json_begins(text.data) || text_is_yaml(&text)) || !strstr(text.data, "stake"))
+        return;
+    listen_to_loader();
+    g_autoptr(GArray) rows = weights_load(path, NULL);
+    if (done(rows && rows->len == nodes && strstr(roles, "stake"))) row("", "weights = %s", path);
+}
+
 /* Returns the unit of the latencies, if the title of their column names it; else NULL. */
 static const char *unit_of_latencies(void)
 {
@@ -153,6 +202,22 @@ static const char *unit_of_latencies(void)
     if (title) title[strlen(title) - 1] = '\0';
     const char *unit = title ? title_unit(title, UNIT_TIME) : NULL;
     return unit && strlen(unit) < 3 && g_str_has_suffix(unit, "s") ? unit : NULL;
+}
+
+/* True if paths over other places give every missing latency. */
+static bool is_connected(const Latencies *l)
+{
+    g_autofree bool *seen = g_new0(bool, l->rows);
+    g_autofree uint32_t *queue = g_new0(uint32_t, l->rows);
+    uint32_t count = 1;
+    seen[0] = true;
+    for (uint32_t i = 0; i < count; i++)
+        for (size_t a = queue[i], b = 0; b < l->rows; b++) {
+            if (seen[b] || (isnan(l->cells[a * l->rows + b]) && isnan(l->cells[b * l->rows + a]))) continue;
+            seen[b] = true;
+            queue[count++] = (uint32_t)b;
+        }
+    return count == l->rows;
 }
 
 bool topology_show_latencies(const char *path, bool after_graph)
@@ -167,34 +232,62 @@ bool topology_show_latencies(const char *path, bool after_graph)
         if (i % (l->rows + 1)) least = fmin(least, l->cells[i]), most = fmax(most, l->cells[i]);
     uint64_t holes = latencies_holes(l);
     if (least > most || (after_graph && least == 1 && most == 1)) return done(false);
-    g_autofree char *lower = g_ascii_strdown(roles, -1);
-    const char *unit = unit_of_latencies(), *rtt = strstr(lower, "rtt") || strstr(lower, "ping") ? "rtt" : NULL;
+    const char *unit = unit_of_latencies(), *value = strstr(roles, "latency: column '");
+    const char *rtt = value && title_is_round_trip(value) ? "rtt" : NULL;
     if (after_graph) g_print("\n");
     row(after_graph ? "as latencies" : "content", "latencies between %u places%s%s%s, from %g to %g", l->rows,
         l->names ? " (the first is " : "", l->names ? l->names[0] : "", l->names ? ")" : "", least, most);
     if (holes) row("missing", "%" G_GUINT64_FORMAT " of %.0f ordered pairs", holes, pairs);
     show_reading();
     row("note", "%s", l->notes->str);
-    row("in [network]", "latency = matrix(%s, %s, %s%s)", path, unit ? unit : "ms", rtt ? rtt : "one-way",
-        file.repeats ? ", repeats = median" : "");
+    row("in [network]", "latency = matrix(%s, %s, %s%s%s)", path, unit ? unit : "ms", rtt ? rtt : "one-way",
+        file.repeats ? ", repeats = median" : "", is_connected(l) ? "" : ", missing = drop");
     if (!unit) row("", "if the values are not in ms, write ns, us or s");
     if (!rtt) row("", "if they are round-trip times, write rtt in place of one-way");
     return done(true);
 }
 
 /* What the first lines of a file say about it. */
-typedef enum { LIKE_ANY, LIKE_GRAPH, LIKE_CITIES, LIKE_CLASSES, LIKE_TRACE, LIKE_POINTS, LIKE_MATRIX } Like;
+typedef enum {
+    LIKE_ANY, LIKE_GRAPH, LIKE_CITIES, LIKE_CLASSES, LIKE_TRACE, LIKE_POINTS, LIKE_MATRIX, LIKE_WEIGHTS
+} Like;
+
+/* True if a title means weights.  Links have weights too, so below the title `weight` there must be one row per name. */
+static bool has_weights(Sheet *table)
+{
+    static const SheetColumn wanted = { "", WEIGHT_TITLES, false, title_rank_weight };
+    guint column, ends[2], header = sheet_find_header(table, &wanted, 1, &column), names = 0;
+    if (header == SHEET_NONE || pair_ends_find(table, ends, true) != SHEET_NONE ||
+        !sheet_has_numbers(table, header + 1, column)) return false;
+    if (table->width < 3 || !title_match(sheet_cell(table, header, column), "weight|value|count")) return true;
+    for (guint c = 0; c < table->width; c++)
+        names += c != column && title_match(sheet_cell(table, header, c), NAME_TITLES "|index") > TITLE_PART;
+    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint r = header + 1; r < table->rows; r++)
+        if (!g_hash_table_add(seen, (char *)sheet_cell(table, r, 0))) return false;
+    for (guint r = header + 1; r < table->rows && column != 1; r++)
+        if (g_hash_table_contains(seen, sheet_cell(table, r, 1))) return false;
+    return names > 0;
+}
+
+/* True for JSON or YAML in which nodes list their peers, or that has a list of links. */
+static bool has_graph_keys(const char *start)
+{
+    static const char keys[] = "(producers|peers|neighbou?rs|NeighborIDs|links|edges|connections)[\"']?: *[[{\r\n]";
+    return g_regex_match_simple(keys, start, 0, 0);
+}
 
 /* A large file is a graph unless it has a word that a graph would not need; this saves reading it several times. */
 static Like first_look(const char *path)
 {
     static const char words[] = "(?<![a-z])(lat|latitude|breite|x|up|down|on|off)(?![a-z])|join|leav|left|line|event|"
-                                "state|status|action|start|stop|end|duration|crash|connect|add|remove|seek|bit|bps";
+                                "state|status|action|start|stop|end|duration|crash|connect|add|remove|seek|bit|bps|"
+                                "stake|power|tokens|balance";
     static const SheetColumn titles[][2] = {
-        [LIKE_CITIES] = { { "", "latitude|lat", false }, { "", "longitude|lon|lng|long", false } },
-        [LIKE_CLASSES] = { { "", "upload", false }, { "", "download", false } },
-        [LIKE_TRACE] = { { "", "time|timestamp", false }, { "", "event", false } },
-        [LIKE_POINTS] = { { "", "x", false }, { "", "y", false } },
+        [LIKE_CITIES] = { { "", "latitude|lat", false, NULL }, { "", "longitude|lon|lng|long", false, NULL } },
+        [LIKE_CLASSES] = { { "", "upload", false, NULL }, { "", "download", false, NULL } },
+        [LIKE_TRACE] = { { "", "time|timestamp", false, NULL }, { "", "event", false, NULL } },
+        [LIKE_POINTS] = { { "", "x", false, NULL }, { "", "y", false, NULL } },
     };
     g_auto(Text) text = { 0 }, start = { 0 };
     g_auto(Sheet) table = { 0 };
@@ -202,12 +295,15 @@ static Like first_look(const char *path)
     if (!text_open(&text, path, NULL)) return LIKE_GRAPH;
     start.next = start.data = g_utf8_make_valid(text.data, (gssize)MIN(text.size, 4000));
     start.file = g_strdup(path);
+    bool nested = json_begins(text.data) || text_is_yaml(&text);
+    if (nested && has_graph_keys(start.data)) return LIKE_GRAPH;
+    if (g_str_has_suffix(path, ".avt") || g_str_has_suffix(path, ".avt.gz")) return LIKE_TRACE;
     if (text.size > 1000000 && !g_regex_match_simple(words, start.data, G_REGEX_CASELESS, 0)) return LIKE_GRAPH;
-    if (!sheet_read(&table, &start, 2, NULL)) return LIKE_ANY;
+    if (!sheet_read(&table, nested ? &text : &start, 2, NULL)) return LIKE_ANY;
     if (pair_ends_find(&table, found, false) != SHEET_NONE) return LIKE_GRAPH;
     for (Like like = LIKE_CITIES; like <= LIKE_POINTS; like++)
         if (sheet_find_header(&table, titles[like], 2, found) == 0) return like;
-    return latencies_is_matrix(&table) ? LIKE_MATRIX : LIKE_ANY;
+    return latencies_is_matrix(&table) ? LIKE_MATRIX : has_weights(&table) ? LIKE_WEIGHTS : LIKE_ANY;
 }
 
 static void explain_failure(const char *path, Like like, GError **error)
@@ -217,19 +313,30 @@ static void explain_failure(const char *path, Like like, GError **error)
     g_autoptr(GArray) places = like == LIKE_CITIES ? cities_load(path, &reason)
                              : like == LIKE_POINTS ? coordinates_load(path, &reason) : NULL;
     if (like == LIKE_CLASSES) g_free(network_classes_read(path, &count, &reason));
-    if (like == LIKE_TRACE) trace_free(trace_load(path, TRACE_LIST, &reason));
+    if (like == LIKE_TRACE) trace_free(trace_load(path, strstr(path, ".avt") ? TRACE_AVT : TRACE_LIST, &reason));
+    if (like == LIKE_WEIGHTS) places = weights_load(path, &reason);
     if (like == LIKE_MATRIX) latencies_free(latencies_load(&(LatencyFile){ .path = path }, &reason));
     if (!reason) return;
     g_clear_error(error);
     g_propagate_error(error, reason);
 }
 
+/* A list of validators can have both their places and their stakes. */
+static bool show_places(const char *path)
+{
+    if (!show_cities(path, true)) return false;
+    const char *weight = strstr(roles, "weight: column '");
+    if (weight && title_match(weight + strlen("weight: column "), "stake|power|tokens|balance"))
+        show_weights(path, true, true);
+    return true;
+}
+
 bool topology_show_table(const char *path, GError **error)
 {
     Like like = first_look(path);
     if (like == LIKE_GRAPH) return false;
-    if (done(show_trace(path, true) || show_cities(path, true) || show_coordinates(path, true) || show_classes(path)))
-        return true;
+    if (done(show_trace(path, true) || show_places(path) || show_coordinates(path, true) || show_classes(path) ||
+             (like == LIKE_WEIGHTS && (show_values(path) || show_weights(path, true, false))))) return true;
     if (like < LIKE_POINTS) explain_failure(path, like, error);
     return false;
 }

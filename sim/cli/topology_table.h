@@ -18,3 +18,6 @@ bool topology_show_latencies(const char *path, bool after_graph);
 /* Shows any other table that a scenario can use.  *error says why the file is no graph; it is cleared, or replaced by
  * a better one. */
 bool topology_show_rest(const char *path, GError **error);
+
+/* If the file of a graph also has a weight for each of its nodes, prints the line that uses them. */
+void topology_show_node_weights(const char *path, uint32_t nodes);

@@ -23,25 +23,50 @@ const ValueForm distribution_forms[] = {
       "Pareto distribution; SCALE is the smallest value, a small SHAPE gives many large values" },
     { "weibull", "weibull(SCALE, SHAPE)", "Weibull distribution" },
     { "gamma", "gamma(MEAN, SHAPE)", "gamma distribution" },
-    { "empirical", "empirical(FILE)", "random values from a file with one value per line" },
+    { "empirical", "empirical(FILE)",
+      "random values from a column of a table; `value = COLUMN` and `unit = ms` after FILE choose column and unit" },
     { NULL, NULL, NULL },
 };
 
-static bool empirical_read(const char *name, Unit unit, const char *directory, Distribution *out, GError **error)
+#define TIME_TITLES "value|latency|delay|rtt|ping|duration|session|downtime|interval"
+
+static int rank_time(const char *title)
 {
-    static const SheetColumn wanted[] = {
-        [UNIT_TIME] = { "values", "value|latency|delay|rtt|ping|duration|session|downtime|interval|time|ms", false },
-        [UNIT_SIZE] = { "values", "value|size|bytes|length", false },
-        [UNIT_BANDWIDTH] = { "values", "value|bandwidth|rate|speed|throughput|upload|download", false },
-        [UNIT_RATE] = { "values", "value|rate", false }, [UNIT_SHARE] = { "values", "value|share", false },
-        [UNIT_NONE] = { "values", "value|weight|stake", false },
+    int named = title_match(title, TIME_TITLES "|time|ms"), latency = title_rank_latency(title);
+    if (title_match(title, TIME_TITLES) > TITLE_PART) return named;
+    if (latency >= TITLE_LATENCY) return TITLE_PART + 500 + latency;
+    return named > TITLE_PART ? named - 500 : named;
+}
+
+static int rank_size(const char *title) { return title_match(title, "value|size|bytes|length"); }
+
+static int rank_bandwidth(const char *title)
+{
+    return title_match(title, "value|bandwidth|rate|speed|throughput|upload|download");
+}
+
+static int rank_rate(const char *title) { return title_match(title, "value|rate"); }
+static int rank_share(const char *title) { return title_match(title, "value|share"); }
+
+static int rank_number(const char *title)
+{
+    return title_match(title, "value") > TITLE_PART ? TITLE_WHOLE + 1 : title_rank_weight(title);
+}
+
+/* `text` is the whole call, with the choices of the user. */
+static bool empirical_read(const char *text, Unit unit, const char *directory, Distribution *out, GError **error)
+{
+    static int (*const ranks[])(const char *title) = {
+        [UNIT_TIME] = rank_time, [UNIT_SIZE] = rank_size, [UNIT_BANDWIDTH] = rank_bandwidth, [UNIT_RATE] = rank_rate,
+        [UNIT_SHARE] = rank_share, [UNIT_NONE] = rank_number,
     };
-    g_auto(Sheet) table = { 0 };
-    g_autofree char *path = path_typed(name, directory);
+    const SheetColumn wanted = { "values", "value", false, ranks[unit] };
+    g_auto(Sheet) table = { .takes_unit = unit != UNIT_NONE && unit != UNIT_SHARE };
+    g_autofree char *path = table_source_typed(text, directory);
     g_autoptr(GArray) values = g_array_new(FALSE, FALSE, sizeof(double));
     guint column, missing = 0;
-    if (!sheet_open(&table, path, 1, error) || !sheet_columns(&table, &wanted[unit], 1, &column, error)) return false;
-    if (!table.titles && table.width > 1)
+    if (!sheet_open(&table, path, 1, error) || !sheet_columns(&table, &wanted, 1, &column, error)) return false;
+    if (!table.titles && table.width > 1 && !table_source_value(&table.source, "value"))
         return sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error, "%u columns; write one value per line, or add a header "
                            "in which one column is called 'value'", table.width);
     for (guint row = 0; row < table.rows; row++) {
@@ -54,7 +79,6 @@ static bool empirical_read(const char *name, Unit unit, const char *directory, D
     if (!values->len)
         return text_fault(table.text, SIM_ERROR_FILE, error, "no values found; write one value with its unit per line");
     if (missing) sheet_note(&table, "%u missing value%s left out", missing, missing == 1 ? "" : "s");
-    if (table.titles && table.width > 2) sheet_note(&table, "the column '%s' is used", table.titles[column]);
     sheet_tell(&table);
     g_array_sort(values, compare_doubles);
     *out = (Distribution){ .kind = LAW_EMPIRICAL, .count = values->len };
@@ -93,7 +117,7 @@ bool distribution_parse(const char *text, Unit unit, const char *directory, Dist
     const ValueForm *form = find_named(distribution_forms, sizeof *form, "distribution", name, error);
     if (!form) return false;
     law.kind = LAW_CONSTANT + (form - distribution_forms);
-    if (law.kind == LAW_EMPIRICAL) return empirical_read(inner, unit, directory, out, error);
+    if (law.kind == LAW_EMPIRICAL) return empirical_read(text, unit, directory, out, error);
     g_auto(GStrv) args = parse_list(inner);
     if (g_strv_length(args) != (law.kind == LAW_CONSTANT || law.kind == LAW_EXPONENTIAL ? 1u : 2u))
         return error_set(error, SIM_ERROR_SYNTAX, "wrong arguments in '%s'; write %s", text, form->form);

@@ -9,6 +9,7 @@
 #include "core/error.h"
 #include "core/spelling.h"
 #include "core/suggest.h"
+#include "core/table/source.h"
 
 static bool is_absent(const Param *param, const char *text)
 {
@@ -141,12 +142,16 @@ static bool read_choice(const Param *param, const char *text, void *field, GErro
 
 static bool read_file(const char *text, const char *directory, void *field, GError **error)
 {
-    g_autofree char *path = path_typed(text, directory);
+    g_autofree char *whole = g_str_has_prefix(text, "table(") ? table_source_typed(text, directory)
+                                                              : path_typed(text, directory);
+    g_auto(TableSource) source = { 0 };
+    table_source_parse(&source, whole);
+    const char *path = source.path;
     const char *wrong = !g_file_test(path, G_FILE_TEST_EXISTS) ? "not found"
                       : g_file_test(path, G_FILE_TEST_IS_DIR) ? "is a directory, not a file"
                       : g_access(path, R_OK) ? "cannot be read; change its permissions" : NULL;
     if (wrong) return error_set(error, SIM_ERROR_FILE, "file '%s' (%s) %s", text, path, wrong);
-    *(char **)field = g_steal_pointer(&path);
+    *(char **)field = g_steal_pointer(&whole);
     return true;
 }
 

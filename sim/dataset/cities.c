@@ -4,15 +4,15 @@
 #include <math.h>
 #include <string.h>
 
-#include "core/table/sheet.h"
+#include "dataset/weights.h"
 
 enum { NAME, LATITUDE, LONGITUDE, WEIGHT, COLUMNS };
 
 static const SheetColumn wanted[COLUMNS] = {
-    { "name", "name|city|place|town|label|location|site|region|node|capital|stadt|ort|ville", true },
-    { "latitude", "latitude|lat|breite|breitengrad|latitud|y", false },
-    { "longitude", "longitude|lon|lng|long|länge|längengrad|longitud|x", false },
-    { "weight", "weight|population|pop|inhabitants|nodes|count|share|stake|users|peers|einwohner|gewicht", true },
+    { "name", NAME_TITLES, true, NULL },
+    { "latitude", "latitude|lat|breite|breitengrad|latitud|y", false, NULL },
+    { "longitude", "longitude|lon|lng|long|länge|längengrad|longitud|x", false, NULL },
+    { "weight", WEIGHT_TITLES, true, title_rank_weight },
 };
 
 /* Reads degrees, also as 59.9° N and 59°54′36″N.  `sides` has the letters of the positive and the negative side. */
@@ -34,20 +34,15 @@ static bool read_degrees(Sheet *table, guint row, guint column, const char *side
 
 static bool read_town(Sheet *table, guint row, const guint *at, Town *town, GError **error)
 {
-    const char *rest = "";
     town->weight = 1;
     if (!sheet_check_row(table, row, table->titles ? table->needed : table->width, error) ||
         !read_degrees(table, row, at[LATITUDE], "NS", &town->latitude, error) ||
         !read_degrees(table, row, at[LONGITUDE], "EW", &town->longitude, error)) return false;
-    if (at[WEIGHT] < table->width) {
-        if (!sheet_numeral(table, row, at[WEIGHT], &town->weight, &rest, error)) return false;
-        if ((isnan(town->weight) || (*rest && strcmp(rest, "%") != 0)) &&
-            !sheet_number(table, row, at[WEIGHT], "weight", &town->weight, error)) return false;
-    }
-    if (fabs(town->latitude) <= 90 && fabs(town->longitude) <= 180 && town->weight > 0) return true;
-    return sheet_fault(table, row, SIM_ERROR_RANGE, error, "'%s, %g, %g, %g' is out of range; use latitude -90 to 90, "
-                       "longitude -180 to 180 and a weight above 0", sheet_cell(table, row, at[NAME]), town->latitude,
-                       town->longitude, town->weight);
+    if (fabs(town->latitude) > 90 || fabs(town->longitude) > 180)
+        return sheet_fault(table, row, SIM_ERROR_RANGE, error, "'%s, %g, %g' is out of range; use latitude -90 to 90 "
+                           "and longitude -180 to 180", sheet_cell(table, row, at[NAME]), town->latitude,
+                           town->longitude);
+    return at[WEIGHT] >= table->width || weight_read(table, row, at[WEIGHT], &town->weight, error);
 }
 
 static void town_clear(gpointer town) { g_free(((Town *)town)->name); }
@@ -61,21 +56,23 @@ GArray *cities_load(const char *path, GError **error)
         return text_fault(table.text, SIM_ERROR_SYNTAX, error,
                           "no cities found; write lines 'NAME, LATITUDE, LONGITUDE, WEIGHT'"), NULL;
     bool unnamed = table.width < COLUMNS && cell_is_quantity(sheet_cell(&table, 0, 0));
-    if (!table.titles && (table.width > COLUMNS || unnamed))
+    if (!table.titles && !table.source.keys->len && (table.width > COLUMNS || unnamed))
         return sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error, "%u columns without titles; write 'NAME, LATITUDE, "
                            "LONGITUDE, WEIGHT', or add a header with these words", table.width), NULL;
     g_autoptr(GArray) towns = g_array_new(FALSE, FALSE, sizeof(Town));
     g_array_set_clear_func(towns, town_clear);
+    double total = 0;
     for (guint row = 0; row < table.rows; row++) {
         Town town;
         if (table.titles && at[WEIGHT] != SHEET_NONE && cell_is_missing(sheet_cell(&table, row, at[WEIGHT]))) continue;
         if (!read_town(&table, row, at, &town, error)) return NULL;
         town.name = sheet_name(&table, row, at[NAME]);
+        total += town.weight;
         g_array_append_val(towns, town);
     }
-    if (!towns->len)
-        return sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error, "no city has a weight; add them, or remove the column"),
-               NULL;
+    if (total == 0)
+        return sheet_fault(&table, 0, SIM_ERROR_RANGE, error, "no city has a weight above 0; add them, or remove the "
+                           "column"), NULL;
     if (towns->len < table.rows) sheet_note(&table, "%u without a weight left out", table.rows - towns->len);
     if (at[WEIGHT] >= table.width) sheet_note(&table, "no column 'weight', so all cities have the same weight");
     sheet_tell(&table);

@@ -6,7 +6,7 @@
 typedef struct {
     char *name;                 /* "" if the table has no names */
     double latitude, longitude; /* degrees */
-    double weight;              /* above 0; 1 if the table has no weights */
+    double weight;              /* 0 or more; 1 if the table has no weights */
 } Town;
 
 /* Returns an array of Town, which owns the names.  On failure, returns NULL and sets *error (SIM_ERROR_FILE, SYNTAX or

@@ -40,15 +40,16 @@ static bool read_coordinate(Sheet *table, guint row, guint column, double *ms, G
            sheet_number(table, row, column, "coordinate", ms, error);
 }
 
-static bool read_lines(Text *text, GArray *points, GError **error)
+static bool read_lines(const char *source, Text *text, GArray *points, GError **error)
 {
     static const SheetColumn wanted[] = {
-        { "name", "name|node|id|label|host|peer|city", true }, { "x coordinate", "x|xcoord|posx|xpos|coordx", false },
-        { "y coordinate", "y|ycoord|posy|ypos|coordy", false },
+        { "name", "name|node|id|label|host|peer|city", true, NULL }, { "x coordinate", "x|xcoord|posx|xpos|coordx", false, NULL },
+        { "y coordinate", "y|ycoord|posy|ypos|coordy", false, NULL },
     };
     g_auto(Sheet) table = { 0 };
     guint at[3];
     unify_separators(text);
+    table_source_parse(&table.source, source);
     if (!sheet_read(&table, text, 2, error) || !sheet_columns(&table, wanted, 3, at, error)) return false;
     for (guint c = 0; table.titles && c < table.width; c++) {
         g_autofree char *key = title_key(table.titles[c], true);
@@ -61,8 +62,8 @@ static bool read_lines(Text *text, GArray *points, GError **error)
     for (guint row = 0; row < table.rows; row++) {
         Coordinates point;
         guint count = sheet_count(&table, row);
-        bool more =
-            !table.titles && (table.width > 3 || (table.width == 3 && cell_is_quantity(sheet_cell(&table, 0, 0))));
+        bool more = !table.titles && !table.source.keys->len &&
+                    (table.width > 3 || (table.width == 3 && cell_is_quantity(sheet_cell(&table, 0, 0))));
         if (more || count < table.needed || !sheet_check_row(&table, row, 0, NULL))
             return sheet_fault(&table, row, SIM_ERROR_SYNTAX, error, "%u field%s; write 'x y'%s", count,
                                count == 1 ? "" : "s", more ? ", or add a header with the titles x and y" : "");
@@ -104,9 +105,13 @@ GArray *coordinates_load(const char *path, GError **error)
 {
     g_auto(Text) text = { 0 };
     g_autoptr(GArray) points = g_array_new(FALSE, FALSE, sizeof(Coordinates));
-    if (!text_open(&text, path, error)) return NULL;
+    g_auto(TableSource) source = { 0 };
+    table_source_parse(&source, path);
+    if (!text_open(&text, source.path, error)) return NULL;
     bool is_xml = text.data[strspn(text.data, " \t\r\n")] == '<';
-    if (!(is_xml ? read_xml(&text, points, error) : read_lines(&text, points, error))) return NULL;
+    if (is_xml && source.keys->len)
+        return text_fault(&text, SIM_ERROR_SYNTAX, error, "XML has no columns to choose; remove x and y"), NULL;
+    if (!(is_xml ? read_xml(&text, points, error) : read_lines(path, &text, points, error))) return NULL;
     if (!points->len) return text_fault(&text, SIM_ERROR_TOPOLOGY, error, "no coordinates found"), NULL;
     return g_steal_pointer(&points);
 }

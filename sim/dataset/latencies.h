@@ -40,7 +40,7 @@ typedef enum { FORM_AUTO, FORM_MATRIX, FORM_PAIRS } LatencyLayout;
 
 typedef struct {
     const char *path;
-    const char *from, *to, *value;  /* names of the three columns to read; NULL if the user gives no names */
+    const char *from, *to, *value;  /* titles of the three columns to read; each can be NULL */
     Repeats repeats;
     LatencyLayout form;
     double unit_ns;                 /* the unit of the result, for cells that have their own unit; 0: ms */

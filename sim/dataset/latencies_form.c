@@ -215,8 +215,8 @@ static bool has_numbered_titles(const Sheet *table)
 LatencyForm latency_form(Sheet *table, const LatencyFile *file, LatencyLabels *labels, GError **error)
 {
     if (!table->rows) return text_fault(table->text, SIM_ERROR_SYNTAX, error, "no lines with data found"), FORM_WRONG;
-    if (file->from && !has_values(table, 0, 0, true)) return FORM_TABLE;
-    if (file->from)
+    if (latency_has_choice(file) && !has_values(table, 0, 0, true)) return FORM_TABLE;
+    if (latency_has_choice(file))
         return sheet_fault(table, 0, SIM_ERROR_SYNTAX, error,
                            "the first line has no column names; remove the keys 'from', 'to' and 'value'"), FORM_WRONG;
     if (file->form != FORM_PAIRS && find_labels(table, labels)) return FORM_LABELLED;

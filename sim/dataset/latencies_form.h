@@ -20,6 +20,8 @@ typedef struct {
     guint column;               /* the column with the labels of the rows */
 } LatencyLabels;
 
+static inline bool latency_has_choice(const LatencyFile *file) { return file->from || file->to || file->value; }
+
 /* Detects the form, and sets *labels for FORM_LABELLED.  Returns FORM_WRONG and sets *error if several forms are
  * possible. */
 LatencyForm latency_form(Sheet *table, const LatencyFile *file, LatencyLabels *labels, GError **error);

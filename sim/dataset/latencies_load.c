@@ -69,12 +69,27 @@ static bool convert_king(Text *text, bool *converted, GError **error)
     return true;
 }
 
+/* Fails if a row in JSON has lists, such as [mean, deviation], and no numbers. */
+static bool check_lists(const Sheet *table, GError **error)
+{
+    const char *list = NULL;
+    guint row = table->rows - 1;
+    for (guint c = 0; table->json && table->rows && c < table->width; c++) {
+        const char *cell = sheet_cell(table, row, c);
+        if (c && cell_is_quantity(cell)) return true;
+        if (!list && *cell == '[') list = cell;
+    }
+    return !list || sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, error, "the cell %.40s is a list, not a number; "
+                                "write one latency for each pair, or an object such as {\"mean\": 10}", list);
+}
+
 Latencies *latencies_read(Text *text, const LatencyFile *file, GError **error)
 {
     g_auto(Sheet) table = { 0 };
     LatencyLabels labels = { 0, 0 };
     bool king = false;
-    if ((!file->from && !convert_king(text, &king, error)) || !sheet_read(&table, text, 2, error)) return NULL;
+    if ((!latency_has_choice(file) && !convert_king(text, &king, error)) || !sheet_read(&table, text, 2, error) ||
+        !check_lists(&table, error)) return NULL;
     LatencyForm form = king ? FORM_LIST : latency_form(&table, file, &labels, error);
     if (form == FORM_WRONG) return NULL;
     Latencies *l = form == FORM_LIST || form == FORM_TABLE ? latencies_of_pairs(&table, form == FORM_TABLE, file, error)

@@ -151,30 +151,22 @@ static bool add_pair(Reader *reader, guint row, const guint *columns)
            sheet_fault(table, row, SIM_ERROR_RANGE, reader->error, "more than %u places", LATENCIES_MOST_ROWS);
 }
 
-/* Returns the cell of a row that has this title; if there is none, one that differs only in case, blanks or unit. */
-static guint find_title(const Sheet *table, guint row, const char *title)
-{
-    g_autofree char *key = title_key(title, false);
-    for (int loosely = 0; loosely < 3; loosely++)
-        for (guint c = 0; c < sheet_count(table, row); c++) {
-            g_autofree char *other = loosely ? title_key(sheet_cell(table, row, c), loosely == 2) : NULL;
-            if (other ? *key && strcmp(other, key) == 0 : strcmp(sheet_cell(table, row, c), title) == 0) return c;
-        }
-    return SHEET_NONE;
-}
-
-/* Finds the three columns that the user has named. */
-static bool find_named_columns(const Reader *reader, guint *columns)
+/* Takes the header, and finds the columns that the user has named and those whose titles mean the ends of a pair. */
+static bool find_titled_columns(const Reader *reader, guint *columns)
 {
     Sheet *table = reader->table;
     const char *const titles[] = { reader->file->from, reader->file->to, reader->file->value };
-    guint header = 0;
-    while (header < MIN(table->rows, HEADER_LATEST) && find_title(table, header, titles[0]) == SHEET_NONE) header++;
-    if (header == MIN(table->rows, HEADER_LATEST)) header = 0;
-    for (int i = 0; i < 3; i++) columns[i] = find_title(table, header, titles[i]);
+    const char *some = titles[0] ? titles[0] : titles[1] ? titles[1] : titles[2];
+    guint ends[2], titled = pair_ends_find(table, ends, true), header = 0, latest = MIN(table->rows, HEADER_LATEST);
+    while (some && header < latest && sheet_find_title(table, header, some) == SHEET_NONE) header++;
+    if (!some || header == latest) header = titled == SHEET_NONE ? 0 : titled;
+    for (int i = 0; i < 3; i++) columns[i] = titles[i] ? sheet_find_title(table, header, titles[i]) : SHEET_NONE;
+    for (int i = 0; i < 2 && titled == header; i++)
+        if (!titles[i]) columns[i] = ends[i] == columns[1 - i] ? ends[1 - i] : ends[i];
     guint moved = sheet_take_header(table, header);
-    for (int i = 0; i < 3; columns[i++] += moved) {
-        if (columns[i] != SHEET_NONE) continue;
+    for (int i = 0; i < 3; i++) {
+        if (columns[i] != SHEET_NONE) columns[i] += moved;
+        if (columns[i] != SHEET_NONE || !titles[i]) continue;
         g_autofree char *hint = suggest_among(titles[i], table->titles, table->width);
         return sheet_fault(table, SHEET_NONE, SIM_ERROR_UNKNOWN, reader->error, "unknown column '%s'%s", titles[i],
                            hint);
@@ -182,46 +174,46 @@ static bool find_named_columns(const Reader *reader, guint *columns)
     return true;
 }
 
-/* The higher the result, the more likely the column has the typical latency of a pair; 0: it has not. */
-static int rank_value(const char *title)
+/* Sets columns[2] to the column whose title most likely means the latency.  False if the titles do not decide. */
+static bool find_value(Sheet *table, guint first, bool titled, guint *columns)
 {
-    static const struct { const char *part; int points; } parts[] = {
-        { "latency", 4 }, { "delay", 4 }, { "rtt", 4 }, { "ping", 4 }, { "value", 2 }, { "avg", 3 }, { "mean", 3 },
-        { "average", 3 }, { "median", 2 }, { "p50", 2 }, { "max", -9 }, { "dev", -9 }, { "std", -9 }, { "jitter", -9 },
-        { "loss", -9 }, { "count", -9 }, { "p9", -9 }, { "timestamp", -9 }, { "min", -1 },
-    };
-    g_autofree char *key = title_key(title, false);
-    int rank = title_unit(title, UNIT_TIME) != NULL;
-    for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) rank += strstr(key, parts[i].part) ? parts[i].points : 0;
-    return MAX(rank, 0);
-}
-
-/* Finds the three columns by their titles.  Without known titles, the table must have three columns. */
-static bool find_columns(const Reader *reader, guint *columns)
-{
-    Sheet *table = reader->table;
-    guint header = pair_ends_find(table, columns, true), others = 0, equals = 0;
-    bool named = header != SHEET_NONE;
-    guint moved = sheet_take_header(table, named ? header : 0), first = table->width > 3 && sheet_is_index(table, 0);
+    guint others = 0, equals = 0;
     int best = -1;
-    if (table->width < 3)
-        return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->error, "the first line has fewer than three "
-                           "column names; use a matrix, or a table with the columns from, to and value");
-    bool value_first = !named && rank_value(table->titles[first]) > 3 && !rank_value(table->titles[first + 2]);
-    for (guint i = 0; i < 2; i++) columns[i] = named ? columns[i] + moved : first + value_first + i;
     for (guint c = first; c < table->width; c++) {
         if (c == columns[0] || c == columns[1]) continue;
-        int rank = rank_value(table->titles[c]);
+        int rank = title_rank_latency(table->titles[c]);
         others++;
         equals = rank == best ? equals + 1 : rank > best ? 1 : equals;
         if (rank > best) best = rank, columns[2] = c;
     }
-    if (named && others > 1 && best && equals == 1)
-        sheet_note(table, "the column '%s' is read as the latency", table->titles[columns[2]]);
-    if (others == 1 || (named && best > 0 && equals == 1)) return true;
+    if (others < 2 || !titled || !best || equals > 1) return others == 1;
+    sheet_note(table, "the column '%s' is read as the latency; to choose another, add value = COLUMN",
+               table->titles[columns[2]]);
+    return true;
+}
+
+/* Finds the three columns.  Ends without a known title are the first columns that are left. */
+static bool find_columns(const Reader *reader, guint *columns)
+{
+    Sheet *table = reader->table;
+    if (!find_titled_columns(reader, columns)) return false;
+    if (table->width < 3)
+        return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->error, "the first line has fewer than three "
+                           "column names; use a matrix, or a table with the columns from, to and value");
+    guint first = table->width > 3 && sheet_is_index(table, 0), next = first;
+    bool titled = columns[0] != SHEET_NONE && columns[1] != SHEET_NONE, chosen = latency_has_choice(reader->file);
+    next += !chosen && title_rank_latency(table->titles[first]) > 30 && !title_rank_latency(table->titles[first + 2]);
+    for (guint i = 0; i < 2; i++) {
+        while (next == columns[0] || next == columns[1] || next == columns[2]) next++;
+        if (columns[i] == SHEET_NONE) columns[i] = next;
+    }
+    if (!titled && chosen && table->width > first + 3)
+        sheet_note(table, "the columns '%s' and '%s' are read as the places; to choose others, add from = COLUMN or "
+                   "to = COLUMN", table->titles[columns[0]], table->titles[columns[1]]);
+    if (columns[2] != SHEET_NONE || find_value(table, first, titled || chosen, columns)) return true;
     g_autofree char *all = g_strjoinv(", ", table->titles);
-    return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->error,
-                       "the columns are %s; set 'from', 'to' and 'value' to three of them", all);
+    return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->error, titled ? "the columns are %s; add value = "
+                       "COLUMN" : "the columns are %s; set 'from', 'to' and 'value' to three of them", all);
 }
 
 /* Notes if the title of the values names another unit than the scenario. */
@@ -242,7 +234,7 @@ Latencies *latencies_of_pairs(Sheet *table, bool titles, const LatencyFile *file
     g_autoptr(GArray) samples = g_array_new(FALSE, FALSE, sizeof(Sample));
     Reader reader = { .file = file, .table = table, .error = error, .ids = ids, .names = names, .samples = samples };
     guint columns[] = { 0, 1, 2 };
-    if (titles && !(file->from ? find_named_columns(&reader, columns) : find_columns(&reader, columns))) return NULL;
+    if (titles && !find_columns(&reader, columns)) return NULL;
     guint width = table->rows ? MAX(table->width, sheet_count(table, 0)) : 3;
     if (width < 3 && !titles)
         return sheet_fault(table, 0, SIM_ERROR_SYNTAX, error, "%u column%s; write 'from to value'", width,

@@ -17,6 +17,7 @@ static const struct { const char *from, *to; bool weak; } titles[] = {
     { "peer1", "peer2", false }, { "peera", "peerb", false }, { "city1", "city2", false }, { "citya", "cityb", false },
     { "id1", "id2", false }, { "vertex1", "vertex2", false }, { "startid", "endid", false }, { "von", "nach", false },
     { "quelle", "ziel", false }, { "origen", "destino", false }, { "source", "cible", false },
+    { "cty1", "cty2", false }, { "country1", "country2", false }, { "region1", "region2", false },
     { "parent", "child", false }, { "start", "end", true }, { "x", "y", true }, { "head", "tail", true },
     { "v1", "v2", true }, { "client", "server", true },
 };

@@ -5,7 +5,10 @@
 #include <string.h>
 
 #include "core/compare.h"
+#include "core/file.h"
+#include "core/table/from_yaml.h"
 #include "core/table/json.h"
+#include "core/table/source.h"
 #include "dataset/trace_reader.h"
 
 uint32_t trace_node(TraceDraft *draft, const char *name, bool up)
@@ -33,6 +36,8 @@ void trace_change(TraceDraft *draft, SimTime time, uint32_t node, bool up)
 bool trace_time(TraceDraft *draft, const char *field, double unit, SimTime *out)
 {
     double value;
+    if (draft->unit) unit = draft->unit;
+    else draft->assumed = unit == 1e9 ? "seconds" : "ms";
     if (!text_number(draft->text, field, "time", &value, draft->error)) return false;
     if (value < 0 || value * unit >= 0x1p63)
         return trace_fault(draft, SIM_ERROR_RANGE, "time '%s' is out of range; use 0 to 292 years", field);
@@ -74,7 +79,8 @@ static unsigned words_in(const char *line)
 
 static TraceFormat guess(const TraceDraft *draft)
 {
-    if (json_begins(draft->text->data)) return TRACE_LIST;
+    if (json_begins(draft->text->data) || text_is_yaml(draft->text)) return TRACE_LIST;
+    if (trace_avt_is(draft->text)) return TRACE_AVT;
     g_auto(GStrv) lines = g_strsplit(draft->text->data, "\n", 12);
     bool list = trace_list_is(draft->text);
     for (int i = 0; lines[i] && i < 11; i++) {
@@ -94,14 +100,40 @@ static TraceFormat guess(const TraceDraft *draft)
     return list ? TRACE_LIST : TRACE_FTA;
 }
 
-Trace *trace_load(const char *path, TraceFormat format, GError **error)
+/* Says how long the trace lasts, because a wrong unit shows there. */
+static void tell(const TraceDraft *draft)
+{
+    const Trace *trace = draft->trace;
+    double seconds = (double)(trace->last - trace->first) / SIM_S;
+    g_autoptr(GString) note = g_string_new(NULL);
+    g_string_printf(note, "the trace has %u node%s and %s %.10g s", trace->nodes, trace->nodes == 1 ? "" : "s",
+                    trace->period ? "repeats after" : "lasts", seconds);
+    if (seconds >= 7200)
+        g_string_append_printf(note, seconds < 172800 ? " (%.1f hours)" : " (%.1f days)",
+                               seconds / (seconds < 172800 ? 3600 : 86400));
+    if (draft->assumed)
+        g_string_append_printf(note, "; times without a unit are read as %s; to choose another, set 'unit = %s', for "
+                               "example", draft->assumed, strcmp(draft->assumed, "ms") == 0 ? "s" : "ms");
+    if (draft->notes->len) g_string_append_printf(note, "; %s", draft->notes->str);
+    file_note(draft->text->file, note->str, draft->roles->str);
+}
+
+static Trace *load(const char *path, TraceFormat format, double unit, bool told, GError **error)
 {
     g_auto(Text) text = { 0 };
-    if (!text_open(&text, path, error)) return NULL;
+    g_auto(TableSource) source = { 0 };
+    table_source_parse(&source, path);
+    if (source.keys->len && format && format != TRACE_LIST)
+        return error_set(error, SIM_ERROR_SYNTAX, "only a trace of the format list has columns to choose; write the "
+                         "file alone"), NULL;
+    if (source.keys->len) format = TRACE_LIST;
+    if (!text_open(&text, source.path, error)) return NULL;
+    g_autoptr(GString) notes = g_string_new(NULL), roles = g_string_new(NULL);
     g_autoptr(Trace) trace = g_new0(Trace, 1);
     g_autoptr(GArray) up_first = g_array_new(FALSE, FALSE, sizeof(bool));
     g_autoptr(GHashTable) numbers = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    TraceDraft draft = { .text = &text, .trace = trace, .up_first = up_first, .numbers = numbers, .error = error };
+    TraceDraft draft = { .text = &text, .trace = trace, .up_first = up_first, .numbers = numbers, .error = error,
+                         .source = path, .unit = unit, .notes = notes, .roles = roles };
     trace->changes = g_array_new(FALSE, FALSE, sizeof(TraceChange));
     trace->reaches = g_array_new(FALSE, FALSE, sizeof(TraceReach));
     trace->format = format ? format : guess(&draft);
@@ -110,7 +142,16 @@ Trace *trace_load(const char *path, TraceFormat format, GError **error)
     g_array_sort(trace->reaches, compare_u64);          /* by `time`, the first member */
     trace->up_first = g_array_steal(up_first, NULL);
     sort_changes(trace);
+    if (told) tell(&draft);
+    else file_note(text.file, notes->str, roles->str);
     return g_steal_pointer(&trace);
+}
+
+Trace *trace_load(const char *path, TraceFormat format, GError **error) { return load(path, format, 0, false, error); }
+
+Trace *trace_load_in(const char *path, TraceFormat format, double unit, GError **error)
+{
+    return load(path, format, unit, true, error);
 }
 
 void trace_free(Trace *trace)

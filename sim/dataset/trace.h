@@ -2,6 +2,7 @@
 /* Traces of churn: when real machines were up and down.
  *
  *     list      a table with time, node and event (join and leave, up and down, …), or with node, start and end
+ *     avt       one line per node: its name, the number of its sessions, and the start and end of each
  *     fta       Failure Trace Archive: intervals per node, type 1 available, 0 unavailable
  *     phone     one line per phone and week: its first state, then the lengths of its states
  *     viewer    actions of video viewers: the first is a join, `stop` a departure
@@ -13,9 +14,9 @@
 #pragma once
 #include "core/units.h"
 
-#define TRACE_FORMATS "guess|fta|phone|viewer|simgrid|oversim|list"
+#define TRACE_FORMATS "guess|fta|phone|viewer|simgrid|oversim|list|avt"
 typedef enum {
-    TRACE_GUESS, TRACE_FTA, TRACE_PHONE, TRACE_VIEWER, TRACE_SIMGRID, TRACE_OVERSIM, TRACE_LIST
+    TRACE_GUESS, TRACE_FTA, TRACE_PHONE, TRACE_VIEWER, TRACE_SIMGRID, TRACE_OVERSIM, TRACE_LIST, TRACE_AVT
 } TraceFormat;
 
 typedef struct { SimTime time; uint32_t node; bool up; } TraceChange;
@@ -40,6 +41,10 @@ typedef struct {
 /* Reads a file; TRACE_GUESS detects the format from the first lines.  Returns NULL and sets *error (SIM_ERROR:
  * FILE, SYNTAX, UNKNOWN or RANGE). */
 Trace *trace_load(const char *path, TraceFormat format, GError **error);
+/* Like trace_load(), but times without a unit have `unit`, in ns; 0: the usual one of the format, or that in their title.
+ * Also tells file_note() how long the trace lasts, and which unit was assumed. */
+Trace *trace_load_in(const char *path, TraceFormat format, double unit, GError **error);
+
 void trace_free(Trace *trace);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Trace, trace_free)
 

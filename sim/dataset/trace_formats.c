@@ -31,8 +31,7 @@ static bool read_interval(TraceDraft *draft, char *line)
     return true;
 }
 
-/* Removes the first field from the line and returns it; NULL if there is none. */
-static char *take(char **line)
+char *trace_field(char **line)
 {
     char *field;
     do field = strsep(line, " \t"); while (field && !*field);
@@ -48,7 +47,7 @@ static bool read_week(TraceDraft *draft, char *line)
 {
     char *fields[4], *field;
     for (int i = 0; i < 4; i++)
-        if (!(fields[i] = take(&line)))
+        if (!(fields[i] = trace_field(&line)))
             return trace_fault(draft, SIM_ERROR_SYNTAX,
                                "fewer than 4 columns; write user, state, start, time zone, then the state lengths");
     bool up = strcmp(fields[1], "1") == 0;
@@ -56,7 +55,7 @@ static bool read_week(TraceDraft *draft, char *line)
         return trace_fault(draft, SIM_ERROR_SYNTAX, "state '%s' is out of range; use 0 or 1", fields[1]);
     uint32_t node = trace_node(draft, NULL, up);
     SimTime time = 0, length;
-    while ((field = take(&line))) {
+    while ((field = trace_field(&line))) {
         if (!trace_time(draft, field, 1e6, &length)) return false;
         if (length > SIM_NEVER / 2 - time)
             return trace_fault(draft, SIM_ERROR_RANGE,
@@ -142,6 +141,9 @@ static bool read_command(TraceDraft *draft, char *line)
  * The host is up before the first line. */
 static bool read_simgrid(TraceDraft *draft)
 {
+    if (draft->unit && draft->unit != 1e9)
+        return error_set(draft->error, SIM_ERROR_RANGE, "the times in a profile of SimGrid are seconds; remove 'unit', "
+                         "and use 'speed' to replay it faster");
     g_autoptr(Profile) profile = profile_read(draft->text, draft->error);
     if (!profile) return false;
     uint32_t node = trace_node(draft, NULL, true);
@@ -164,6 +166,7 @@ bool trace_read(TraceDraft *draft, TraceFormat format)
         [TRACE_OVERSIM] = read_command,
     };
     if (format == TRACE_LIST) return trace_read_list(draft);
+    if (format == TRACE_AVT) return trace_read_avt(draft);
     if (format == TRACE_SIMGRID) return read_simgrid(draft);
     if (format == TRACE_VIEWER) skip_header(draft->text);
     for (char *line; (line = text_data_line(draft->text)); )

@@ -8,8 +8,6 @@
 #include "core/table/sheet.h"
 #include "dataset/trace_reader.h"
 
-/* If all times of a trace are above this limit (3 years), they are UNIX times, which count from 1970. */
-#define UNIX_TIME (100000000 * SIM_S)
 
 enum { SAMPLE = 20, DAYS_TO_1970 = 25569 };             /* spreadsheets count days from the end of 1899 */
 
@@ -17,12 +15,13 @@ static const char *const ups[] = {
     "join", "up", "online", "on", "start", "connect", "connected", "arrive", "arrival", "enter", "recover", "repair",
     "login", "alive", "1", "true", "add", "born", "restart", "joined", "joins", "arrived", "started", "recovered",
     "added", "available", "active", "yes", "1.0", "wahr", "rejoin", "reconnect",
-    "fault_end", NULL
+    "fault_end", "failure_end", "outage_end", NULL
 };
 static const char *const downs[] = {
     "leave", "down", "offline", "off", "stop", "disconnect", "disconnected", "depart", "departure", "exit", "crash",
     "fail", "failure", "logout", "dead", "0", "false", "remove", "die", "end", "left", "leaves", "departed", "stopped",
-    "crashed", "failed", "removed", "unavailable", "inactive", "no", "0.0", "falsch", "quit", "fault_start", NULL
+    "crashed", "failed", "removed", "unavailable", "inactive", "no", "0.0", "falsch", "quit",
+    "fault_start", "failure_start", "outage_start", NULL
 };
 
 #define NODE_TITLES "node|nodeid|peer|peerid|host|hostid|hostname|machine|machineid|device|deviceid|user|userid|name|" \
@@ -31,19 +30,19 @@ static const char *const downs[] = {
 enum { TIME, NODE, EVENT, COLUMNS, START = TIME, END = EVENT };
 
 static const SheetColumn of_events[COLUMNS] = {
-    { "time", "time|timestamp|eventtime|datetime|t|ts|seconds|ms|date|when|epoch|zeit|datum", false },
-    { "node", NODE_TITLES, false },
+    { "time", "time|timestamp|eventtime|datetime|t|ts|seconds|ms|date|when|epoch|zeit|datum", false, NULL },
+    { "node", NODE_TITLES, false, NULL },
     { "event", "event|eventtype|action|state|status|online|isonline|up|isup|alive|available|type|kind|command|ereignis",
-      false },
+      false, NULL },
 };
 static const SheetColumn of_sessions[COLUMNS] = {
     { "start", "start|starttime|sessionstart|join|jointime|joined|begin|arrival|login|connected|firstseen|from",
-      false },
-    { "node", NODE_TITLES, false },
+      false, NULL },
+    { "node", NODE_TITLES, false, NULL },
     { "end",
       "end|endtime|sessionend|leave|leavetime|left|stop|departure|logout|disconnected|lastseen|until|to|"
       "duration|length",
-      false },
+      false, NULL },
 };
 
 typedef struct {
@@ -52,6 +51,7 @@ typedef struct {
     guint at[COLUMNS];
     guint day;                  /* a column with the date, if that of the time has only the time of day */
     double unit;                /* of numbers without a unit, in ns */
+    const char *assumed;        /* the name of that unit, if neither the file nor the user says it */
     bool days;                  /* the numbers are the days of a spreadsheet */
     bool clock;                 /* some time is written as a time of day */
 } List;
@@ -114,12 +114,17 @@ static void find_unit(List *list)
     g_autofree char *one = g_strconcat("1 ", unit ? unit : "s", NULL), *key = title_key(title, false);
     double first;
     parse_quantity(one, UNIT_TIME, &list->unit, NULL);
-    if (unit || !table->rows || !sheet_numeral(table, 0, list->at[TIME], &first, &rest, NULL) || *rest) return;
+    if (!unit) list->assumed = "seconds";
+    if (list->draft->unit) list->unit = list->draft->unit, list->assumed = NULL;
+    if (!list->assumed || !table->rows || !sheet_numeral(table, 0, list->at[TIME], &first, &rest, NULL) || *rest)
+        return;
     if (first >= 1e11 && first < 9e18) {
         list->unit = first < 1e14 ? 1e6 : first < 1e17 ? 1e3 : 1;
-        sheet_note(table, "the times are read as %s since 1970", first < 1e14 ? "ms" : first < 1e17 ? "us" : "ns");
+        list->assumed = first < 1e14 ? "ms" : first < 1e17 ? "us" : "ns";
+        sheet_note(table, "the times are read as %s since 1970", list->assumed);
     } else if (first > DAYS_TO_1970 + 7000 && first < DAYS_TO_1970 + 40000) {
         list->days = g_str_has_prefix(key, "dat");
+        if (list->days) list->assumed = "days";
         if (list->days) sheet_note(table, "the dates are read as the day numbers of a spreadsheet");
         else if (first != floor(first))
             sheet_note(table, "the times are read as seconds, so the first event is after %.0f hours; if they are the "
@@ -138,9 +143,9 @@ static bool read_time(List *list, guint row, guint column, bool span, SimTime *t
     if (!cell_is_quantity(cell)) {
         SimTime day = 0;
         if (!sheet_date(table, row, column, time, error) ||
-            (list->day != SHEET_NONE && *time < UNIX_TIME && !sheet_date(table, row, list->day, &day, error)))
+            (list->day != SHEET_NONE && *time < TRACE_UNIX_TIME && !sheet_date(table, row, list->day, &day, error)))
             return false;
-        list->clock = list->clock || (*time < UNIX_TIME && !span);
+        list->clock = list->clock || (*time < TRACE_UNIX_TIME && !span);
         if (*time >= 0) return *time += MAX(day, 0), true;
     }
     if (!sheet_numeral(table, row, column, &value, &rest, error)) return false;
@@ -149,7 +154,11 @@ static bool read_time(List *list, guint row, guint column, bool span, SimTime *t
                            "seconds, or a date such as 2024-03-25 12:00:00", cell);
     double unit = list->unit;
     const char *titled = span && table->titles ? title_unit(table->titles[column], UNIT_TIME) : NULL;
-    if (*rest || span) {
+    bool chosen = !*rest && list->draft->unit;
+    if (!*rest && !chosen && !titled && (span || list->assumed)) list->draft->assumed = span ? "seconds" : list->assumed;
+    if (chosen) {
+        unit = list->draft->unit;
+    } else if (*rest || span) {
         g_autofree char *one = g_strconcat("1 ", *rest ? rest : titled ? titled : "s", NULL);
         parse_quantity(one, UNIT_TIME, &unit, NULL);
     } else if (list->days) {
@@ -174,12 +183,34 @@ static bool read_node(List *list, guint row, bool up_first, uint32_t *node)
     return true;
 }
 
+/* `paired`: the start or end of a fault.  `time` is first, for compare_u64(). */
+typedef struct { SimTime time; uint32_t node; bool up, paired; } Event;
+
+/* Faults of one node can overlap.  It is up again when the last of them has ended. */
+static void add_events(List *list, GArray *events)
+{
+    g_autofree guint *open = g_new0(guint, list->draft->trace->nodes + 1);
+    guint overlaps = 0;
+    g_array_sort(events, compare_u64);
+    for (guint i = 0; i < events->len; i++) {
+        const Event *event = &g_array_index(events, Event, i);
+        guint *faults = &open[event->node];
+        if (event->up) *faults = event->paired && *faults ? *faults - 1 : 0;
+        else if (event->paired) overlaps += (*faults)++ > 0;
+        trace_change(list->draft, event->time, event->node, event->up && !*faults);
+    }
+    if (overlaps)
+        sheet_note(&list->table, "%u fault%s while another lasts; a node is down until all its faults have ended",
+                   overlaps, overlaps == 1 ? " starts" : "s start");
+}
+
 /* The state of a node before its first event is the opposite one, also if the table is not sorted by time. */
 static bool read_events(List *list)
 {
     Sheet *table = &list->table;
     TraceDraft *draft = list->draft;
     g_autoptr(GArray) earliest = g_array_new(FALSE, FALSE, sizeof(SimTime));
+    g_autoptr(GArray) events = g_array_new(FALSE, FALSE, sizeof(Event));
     for (guint row = 0; row < table->rows; row++) {
         const char *event = sheet_cell(table, row, list->at[EVENT]);
         SimTime time;
@@ -198,19 +229,18 @@ static bool read_events(List *list)
             g_array_index(earliest, SimTime, node) = time;
             g_array_index(draft->up_first, bool, node) = !up;
         }
-        trace_change(draft, time, node, up);
+        g_array_append_vals(events, &(Event){ time, node, up, strchr(event, '_') != NULL }, 1);
         trace_line(draft, time, time);
     }
+    add_events(list, events);
     return true;
 }
 
-typedef struct { SimTime start, end; uint32_t node; } Session;          /* `start` is first, for compare_u64() */
-
-static bool read_session(List *list, guint row, bool span, Session *session)
+static bool read_session(List *list, guint row, bool span, bool faults, TraceInterval *session)
 {
     Sheet *table = &list->table;
     session->end = SIM_NEVER;
-    if (!sheet_check_row(table, row, 0, list->draft->error) || !read_node(list, row, false, &session->node) ||
+    if (!sheet_check_row(table, row, 0, list->draft->error) || !read_node(list, row, faults, &session->node) ||
         !read_time(list, row, list->at[START], false, &session->start)) return false;
     if (cell_is_missing(sheet_cell(table, row, list->at[END]))) return true;
     if (!read_time(list, row, list->at[END], span, &session->end)) return false;
@@ -219,28 +249,21 @@ static bool read_session(List *list, guint row, bool span, Session *session)
            sheet_fault(table, row, SIM_ERROR_RANGE, list->draft->error, "the end is before the start; exchange them");
 }
 
-/* A node is up during each of its sessions, which can overlap.  A session without an end lasts. */
+/* A node is up during each of its sessions, or down during each of its faults.  One without an end lasts. */
 static bool read_sessions(List *list)
 {
     g_autofree char *key = title_key(list->table.titles[list->at[END]], true);
-    g_autoptr(GArray) sessions = g_array_new(FALSE, FALSE, sizeof(Session));
+    bool faults = title_match(list->table.titles[list->at[START]], "fault|failure|outage|downtime|down|offline");
+    g_autoptr(GArray) sessions = g_array_new(FALSE, FALSE, sizeof(TraceInterval));
     for (guint row = 0; row < list->table.rows; row++) {
-        Session session;
-        if (!read_session(list, row, strstr(key, "duration") || strstr(key, "length"), &session)) return false;
+        TraceInterval session;
+        if (!read_session(list, row, strstr(key, "duration") || strstr(key, "length"), faults, &session))
+            return false;
         trace_line(list->draft, session.start, session.end == SIM_NEVER ? session.start : session.end);
         g_array_append_val(sessions, session);
     }
-    g_array_sort(sessions, compare_u64);
-    g_autofree SimTime *until = g_new(SimTime, list->draft->trace->nodes + 1);
-    for (uint32_t v = 0; v < list->draft->trace->nodes; v++) until[v] = -1;
-    for (guint i = 0; i < sessions->len; i++) {
-        const Session *s = &g_array_index(sessions, Session, i);
-        if (s->start > until[s->node] && until[s->node] >= 0) trace_change(list->draft, until[s->node], s->node, false);
-        trace_change(list->draft, s->start, s->node, true);
-        until[s->node] = MAX(until[s->node], s->end);
-    }
-    for (uint32_t v = 0; v < list->draft->trace->nodes; v++)
-        if (until[v] != SIM_NEVER) trace_change(list->draft, until[v], v, false);
+    if (faults) sheet_note(&list->table, "the rows are read as times in which a node is down");
+    trace_intervals(list->draft, sessions, !faults);
     return true;
 }
 
@@ -278,22 +301,27 @@ static bool read_list(List *list)
 {
     Sheet *table = &list->table;
     Trace *trace = list->draft->trace;
+    table_source_parse(&table->source, list->draft->source);
     if (!sheet_read(table, list->draft->text, COLUMNS, list->draft->error)) return false;
-    bool sessions = sheet_find_header(table, of_sessions, COLUMNS, list->at) != SHEET_NONE &&
-                    sheet_find_header(table, of_events, COLUMNS, list->at) == SHEET_NONE;
+    bool sessions = table_source_value(&table->source, "start") || table_source_value(&table->source, "end") ||
+                    (sheet_find_header(table, of_sessions, COLUMNS, list->at) != SHEET_NONE &&
+                     sheet_find_header(table, of_events, COLUMNS, list->at) == SHEET_NONE);
     if (!sheet_columns(table, sessions ? of_sessions : of_events, COLUMNS, list->at, list->draft->error)) return false;
-    if (!table->titles) order_columns(list);
+    if (sessions && !table->titles)
+        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, list->draft->error, "no header; add the line 'node,start,end'");
+    if (!table->titles && !table->source.keys->len) order_columns(list);
     for (guint c = 0; table->titles && c < table->width; c++) {
         g_autofree char *key = title_key(table->titles[c], false);
         if (c != list->at[TIME] && (strcmp(key, "date") == 0 || strcmp(key, "datum") == 0)) list->day = c;
     }
     find_unit(list);
     if (!(sessions ? read_sessions(list) : read_events(list))) return false;
-    if (trace->first < UNIX_TIME && list->clock && trace->first >= 3600 * SIM_S)
+    if (trace->first < TRACE_UNIX_TIME && list->clock && trace->first >= 3600 * SIM_S)
         sheet_note(table, "the times are read as times of day, and the trace starts with the first of them");
-    else if (trace->first < UNIX_TIME) trace->first = 0;
+    else if (trace->first < TRACE_UNIX_TIME) trace->first = 0;
     note_cases(list);
-    sheet_tell(table);
+    g_string_assign(list->draft->notes, table->notes->str);
+    g_string_assign(list->draft->roles, table->roles->str);
     return true;
 }
 

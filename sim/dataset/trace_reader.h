@@ -10,7 +10,16 @@ typedef struct {
     GArray *up_first;           /* array of bool, one per node: true if it is up before its first change */
     GHashTable *numbers;        /* maps the name of a node to (node number + 1) */
     GError **error;             /* receives the error if reading fails */
+    const char *source;         /* the file with the choices of the user (core/table/source.h) */
+    double unit;                /* the unit that the user has chosen, in ns; 0: none */
+    const char *assumed;        /* the unit that was assumed for a time; NULL: none */
+    GString *notes, *roles;     /* for file_note() */
 } TraceDraft;
+
+/* If all times of a trace are above this limit (3 years), they are UNIX times, which count from 1970. */
+#define TRACE_UNIX_TIME (100000000 * SIM_S)
+
+typedef struct { SimTime start, end; uint32_t node; } TraceInterval;    /* `start` is first, for compare_u64() */
 
 /* Reports an error in the current line, and returns false.  The arguments after `code` are those of printf(). */
 #define trace_fault(draft, code, ...) text_fault((draft)->text, code, (draft)->error, __VA_ARGS__)
@@ -22,13 +31,23 @@ void trace_change(TraceDraft *draft, SimTime time, uint32_t node, bool up);
 /* Counts a line with data, and extends the trace so that it includes the times `first` and `last`. */
 void trace_line(TraceDraft *draft, SimTime first, SimTime last);
 
-/* Parses a time and converts it to ns.  `unit` is the time unit of the file, in ns.  Fails if the time is not a
+/* Parses a time and converts it to ns.  `unit` is the usual unit of the format, in ns.  Fails if the time is not a
  * number, is negative, or is longer than 292 years. */
 bool trace_time(TraceDraft *draft, const char *field, double unit, SimTime *out);
 
 /* Parses the file of the draft, which has the given format. */
 bool trace_read(TraceDraft *draft, TraceFormat format);
 bool trace_read_list(TraceDraft *draft);
+bool trace_read_avt(TraceDraft *draft);
+
+/* Removes the first field from the line and returns it; NULL if there is none. */
+char *trace_field(char **line);
+
+/* Adds the changes for an array of TraceInterval: a node has the state `up` while one of its intervals lasts. */
+void trace_intervals(TraceDraft *draft, GArray *intervals, bool up);
+
+/* True if the name of the file ends in .avt, or its lines have the form NODE COUNT START END … */
+bool trace_avt_is(const Text *text);
 
 /* True if the text has the titles of a table of events or sessions, or lines of the form `time,node,event`. */
 bool trace_list_is(const Text *text);

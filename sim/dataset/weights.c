@@ -4,28 +4,31 @@
 #include <math.h>
 #include <string.h>
 
-#include "core/table/sheet.h"
+#define INDEX_TITLES "index|idx|nodeid|number|no|nr"
 
-enum { NAME, WEIGHT, COLUMNS };
+enum { NAME, WEIGHT, COLUMNS, GUESSED_MOST = 50 };
 
 static const SheetColumn wanted[COLUMNS] = {
-    { "name", "node|name|place|region|id|validator|identity|city|country|location|site|label", true },
-    { "weight", "weight|stake|activatedstake|activestake|votingpower|power|balance|share|nodes|count|population|value",
-      false },
+    { "name", NAME_TITLES, true, NULL }, { "weight", WEIGHT_TITLES, false, title_rank_weight },
 };
 
 static void row_clear(gpointer row) { g_free(((Weighted *)row)->name); }
 
-static bool read_weight(Sheet *table, guint row, guint column, double *out, GError **error)
+bool weight_read(Sheet *table, guint row, guint column, double *out, GError **error)
 {
-    const char *rest = "";
-    if (!sheet_check_row(table, row, table->needed, error) || !sheet_numeral(table, row, column, out, &rest, error))
-        return false;
-    if ((isnan(*out) || (*rest && strcmp(rest, "%") != 0)) && !sheet_number(table, row, column, "weight", out, error))
-        return false;
-    return *out == 0 || (*out >= 1e-100 && *out <= 1e100) ||
-           sheet_fault(table, row, SIM_ERROR_RANGE, error, "the weight %g is out of range; use 0, or 1e-100 to 1e100",
-                       *out);
+    const char *rest = "", *cell = sheet_cell(table, row, column);
+    if (!sheet_numeral(table, row, column, out, &rest, error)) return false;
+    bool number = !isnan(*out) && (!*rest || strcmp(rest, "%") == 0);
+    if (number && (*out == 0 || (*out >= 1e-100 && *out <= 1e100))) return true;
+    g_autofree char *hint = sheet_choice_hint(table, "weight", "COLUMN");
+    g_autofree char *where = !table->titles || table->width < 2 || column >= table->width ? g_strdup("")
+        : g_strdup_printf("; the weights are read from the column '%s'; to choose another, write %s",
+                          table->titles[column], hint);
+    if (number)
+        return sheet_fault(table, row, SIM_ERROR_RANGE, error, "the weight %g is out of range; use 0, or 1e-100 to "
+                           "1e100%s", *out, where);
+    if (!*cell) return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "weight missing; write a number%s", where);
+    return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "weight '%s' is not a finite number%s", cell, where);
 }
 
 /* Lines such as "3,25" without a header are a node and its weight, not one number with a decimal comma. */
@@ -40,6 +43,63 @@ static bool table_open(Sheet *table, const char *path, GError **error)
     return sheet_open(table, path, COLUMNS, error);
 }
 
+/* True if the column has each number from 0, or from 1, once.  Then sets *first to this number. */
+static bool counts_rows(const Sheet *table, guint column, guint *first)
+{
+    g_autofree bool *seen = g_new0(bool, table->rows + 1);
+    for (guint row = 0; row < table->rows; row++) {
+        uint64_t number;
+        if (!cell_whole(sheet_cell(table, row, column), &number) || number > table->rows || seen[number]) return false;
+        seen[number] = true;
+    }
+    *first = !seen[0];
+    return !seen[0] || !seen[table->rows];
+}
+
+static bool has_own_names(const Sheet *table, guint column)
+{
+    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint row = 0; row < table->rows; row++) {
+        const char *cell = sheet_cell(table, row, column);
+        if (!*cell || strchr("[{", *cell) || !g_hash_table_add(seen, (char *)cell)) return false;
+    }
+    return true;
+}
+
+/* Returns the column that seems to have names, although its title does not say so; or SHEET_NONE. */
+static guint guess_names(const Sheet *table, guint weights)
+{
+    for (guint c = 0; table->titles && c < MIN(table->width, GUESSED_MOST); c++) {
+        bool numbers = sheet_has_numbers(table, 0, c);
+        if (c != weights && (!numbers || table->width == COLUMNS) && !title_match(table->titles[c], INDEX_TITLES) &&
+            !title_match(table->titles[c], "rank|position") && has_own_names(table, c)) return c;
+    }
+    return SHEET_NONE;
+}
+
+/* Sets the index of each row, if a column has indices. */
+static void read_indices(Sheet *table, const guint *at, GArray *rows)
+{
+    Weighted *all = (Weighted *)(void *)rows->data;
+    for (guint c = 0; table->titles && c < MIN(table->width, GUESSED_MOST); c++) {
+        guint first;
+        if (c == at[WEIGHT] || (!sheet_is_index(table, c) && !title_match(table->titles[c], INDEX_TITLES)) ||
+            !sheet_has_numbers(table, 0, c)) continue;
+        if (!counts_rows(table, c, &first)) {
+            sheet_note(table, "column %u is not used as an index, because it does not have each number from 0 to %u",
+                       c + 1, table->rows - 1);
+            continue;
+        }
+        for (guint row = 0; row < table->rows; row++) {
+            uint64_t number = 0;
+            cell_whole(sheet_cell(table, row, c), &number);
+            all[row].index = (guint)number - first;
+        }
+        sheet_role(table, "index", c);
+        return;
+    }
+}
+
 GArray *weights_load(const char *path, GError **error)
 {
     g_auto(Sheet) table = { 0 };
@@ -47,26 +107,31 @@ GArray *weights_load(const char *path, GError **error)
     if (!table_open(&table, path, error)) return NULL;
     guint skip = table.width == 1;              /* a single column has the weights */
     if (!sheet_columns(&table, wanted + skip, COLUMNS - skip, at + skip, error)) return NULL;
-    g_autofree char *title = skip && table.titles ? title_key(table.titles[0], true) : NULL;
-    g_auto(GStrv) of_names = g_strsplit(wanted[NAME].names, "|", -1);
-    if (title && g_strv_contains((const char *const *)of_names, title))
+    if (skip && table.titles && title_match(table.titles[0], NAME_TITLES) > TITLE_PART)
         return sheet_fault(&table, SHEET_NONE, SIM_ERROR_SYNTAX, error, "the only column is '%s'; add a column "
                            "'weight'", table.titles[0]), NULL;
-    if (!table.titles && table.width > COLUMNS)
+    if (!table.titles && table.width > COLUMNS && !table_source_value(&table.source, "weight"))
         return sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error, "%u columns without titles; write 'NAME, WEIGHT', or "
                            "add a header with these words", table.width), NULL;
     g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(Weighted));
     g_array_set_clear_func(rows, row_clear);
     double total = 0;
+    guint names = at[NAME] != SHEET_NONE ? at[NAME] : guess_names(&table, at[WEIGHT]), lacking = 0;
+    bool named = table_source_value(&table.source, "name");
     for (guint row = 0; row < table.rows; row++) {
-        Weighted one = { .line = sheet_row(&table, row)->line };
-        if (!read_weight(&table, row, at[WEIGHT], &one.weight, error)) return NULL;
-        if (at[NAME] != SHEET_NONE) one.name = sheet_name(&table, row, at[NAME]);
+        Weighted one = { .guessed = names != at[NAME], .index = WEIGHTED_NO_INDEX,
+                         .line = sheet_row(&table, row)->line };
+        if (table.json && !*sheet_cell(&table, row, at[WEIGHT])) lacking++;     /* relays often have no stake */
+        else if (!sheet_check_row(&table, row, table.needed, error) ||
+                 !weight_read(&table, row, at[WEIGHT], &one.weight, error)) return NULL;
+        if (names != SHEET_NONE) one.name = sheet_name(&table, row, names);
         total += one.weight;
         g_array_append_val(rows, one);
     }
     if (total == 0)
         return text_fault(table.text, SIM_ERROR_RANGE, error, "no weight is above 0; write lines 'NAME, WEIGHT'"), NULL;
+    if (lacking) sheet_note(&table, "%u without a weight get%s the weight 0", lacking, lacking == 1 ? "s" : "");
+    if (!named) read_indices(&table, at, rows);
     sheet_tell(&table);
     return g_steal_pointer(&rows);
 }

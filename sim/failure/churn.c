@@ -17,7 +17,7 @@ typedef enum { MAPPING_SAMPLE, MAPPING_IN_ORDER } Mapping;
 
 typedef struct {
     Distribution session, downtime;
-    int begin, spare, format, mapping;
+    int begin, spare, format, mapping, unit;
     double graceful;
     SimTime at, until;
     Nodes nodes;
@@ -34,7 +34,9 @@ static const Param params[] = {
     { "begin", PARAM_CHOICE, FIELD(begin), "stationary", 0, 0,
       "how many nodes are up at the start; stationary: as many as in steady state; up: all; down: none",
       "stationary|up|down" },
-    { "trace", PARAM_FILE, FIELD(path), "", 0, 0, "file of recorded sessions, instead of session and downtime", NULL },
+    { "trace", PARAM_FILE, FIELD(path), "", 0, 0,
+      "file of recorded sessions, instead of session and downtime; table(FILE, time = COLUMN) chooses a column, as do "
+      "node, event, start and end", NULL },
     { "format", PARAM_CHOICE, FIELD(format), "guess", 0, 0, "format of the trace", TRACE_FORMATS },
     { "origin", PARAM_DURATION, FIELD(origin), "0 s", 0, 0,
       "time in the trace at which the replay starts, counted from the first record", NULL },
@@ -52,18 +54,21 @@ static const Param params[] = {
       "no departures after this time; nodes that are down still rejoin; off: end of the run", NULL },
     { "nodes", PARAM_NODES, FIELD(nodes), "all", 0, 0, "the nodes that leave and rejoin", NULL },
     FAILURE_SPARE(Config, spare),
+    { "unit", PARAM_CHOICE, FIELD(unit), "auto", 0, 0,
+      "unit of the times in the trace that have none; auto: that in the title of their column, else seconds",
+      "auto|ns|us|ms|s|min|h|d" },
     PARAM_END
 };
 
 KEY_CONDITIONS(params,
     { "graceful", "the overlay is live or overlay.detector != connection or protocol.over = connection" })
 
-KEY_FACTS(params, { "format origin", KEY_NEVER_VARIED, NULL }, { "begin mapping", KEY_ASSUMPTION, NULL })
+KEY_FACTS(params, { "format origin unit", KEY_NEVER_VARIED, NULL }, { "begin mapping", KEY_ASSUMPTION, NULL })
 
 KEY_FACTS(params, { "session downtime", KEY_PERIOD, NULL })
 
 static const char *const distribution_keys[] = { "session", "downtime", "begin", NULL };
-static const char *const trace_keys[] = { "format", "origin", "window", "speed", "mapping", NULL };
+static const char *const trace_keys[] = { "format", "origin", "window", "speed", "mapping", "unit", NULL };
 
 /* Lower limit for the mean time between two state changes of a node in the replay of a trace.  Without this limit, a
  * high value of the key `speed` would need too much time and memory. */
@@ -110,7 +115,8 @@ static void check(void *data, const Keys *keys)
         return;
     }
     reject(keys, distribution_keys, "conflicts with 'trace'; remove one of them");
-    config->trace = trace_load(config->path, (TraceFormat)config->format, &error);
+    static const double units[] = { 0, 1, 1e3, 1e6, 1e9, 60e9, 3600e9, 86400e9 };
+    config->trace = trace_load_in(config->path, (TraceFormat)config->format, units[config->unit], &error);
     if (!config->trace) keys_fault(keys, "trace", "%s", error->message);
     else if (config->origin > config->trace->last - config->trace->first)
         keys_fault(keys, "origin", "'%s' is after the end of the trace; use an earlier time",

@@ -6,6 +6,7 @@
 #include <math.h>
 
 #include "core/memory.h"
+#include "core/table/source.h"
 #include "dataset/cities.h"
 #include "graph/format/load.h"
 #include "network/network.h"
@@ -17,27 +18,35 @@ typedef struct {
     char *path;
     double detour;
     SimTime local;
+    char *name, *latitude, *longitude, *weight;     /* the chosen columns */
     City *cities;                               /* check() sets `cities`, `count` and `notes` */
     uint32_t count;
     char *notes;
 } Config;
 
-static const Param params[] = { { "file", PARAM_FILE, FIELD(path), NULL, 0, 0,
-                                  "table with the columns name, latitude, longitude and, if you like, weight; latitude "
-                                  "and longitude are in degrees",
-                                  NULL },
-                                { "detour", PARAM_NUMBER, FIELD(detour), "1.5", 1, 100,
-                                  "length of a path divided by the great-circle distance", NULL },
-                                { "local", PARAM_DURATION, FIELD(local), "1 ms", 0, 0,
-                                  "latency within a city; added to every path", NULL },
-                                PARAM_END };
+static const Param params[] = {
+    { "file", PARAM_FILE, FIELD(path), NULL, 0, 0,
+      "table with the columns name, latitude, longitude and, if you like, weight; latitude and longitude are in "
+      "degrees", NULL },
+    { "detour", PARAM_NUMBER, FIELD(detour), "1.5", 1, 100, "length of a path divided by the great-circle distance",
+      NULL },
+    { "local", PARAM_DURATION, FIELD(local), "1 ms", 0, 0, "latency within a city; added to every path", NULL },
+    { "weight", PARAM_TEXT, FIELD(weight), "", 0, 0, "column with the weights; not set: found by its title", NULL },
+    { "name", PARAM_TEXT, FIELD(name), "", 0, 0, "column with the names", NULL },
+    { "latitude", PARAM_TEXT, FIELD(latitude), "", 0, 0, "column with the latitudes", NULL },
+    { "longitude", PARAM_TEXT, FIELD(longitude), "", 0, 0, "column with the longitudes", NULL },
+    PARAM_END
+};
 
 static void check(void *data, const Keys *keys)
 {
     Config *config = data;
     g_autoptr(GError) error = NULL;
     g_autofree char *name = g_path_get_basename(config->path);
-    g_autoptr(GArray) towns = cities_load(config->path, &error);
+    const char *const choices[] = { "weight", config->weight, "name", config->name, "latitude", config->latitude,
+                                    "longitude", config->longitude, NULL };
+    g_autofree char *source = table_source_text("cities", config->path, choices);
+    g_autoptr(GArray) towns = cities_load(source, &error);
     if (!towns) {
         keys_fault(keys, "latency", "%s", error->message);
         return;

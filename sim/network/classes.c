@@ -9,9 +9,9 @@
 enum { WHO, UPLOAD, DOWNLOAD, NAME, COLUMNS };
 
 static const SheetColumn wanted[COLUMNS] = {
-    { "share", "share|fraction|nodes|percent|percentage|proportion|weight|who|anteil", false },
-    { "upload", "upload|up|uplink|upstream|ul", false }, { "download", "download|down|downlink|downstream|dl", false },
-    { "name", "name|class|label|type|access|technology|klasse", true },
+    { "share", "share|fraction|nodes|percent|percentage|proportion|weight|who|anteil", false, NULL },
+    { "upload", "upload|up|uplink|upstream|ul", false, NULL }, { "download", "download|down|downlink|downstream|dl", false, NULL },
+    { "name", "name|class|label|type|access|technology|klasse", true, NULL },
 };
 
 static bool read_rate(Sheet *table, guint row, guint column, double *rate, GError **error)
@@ -69,7 +69,7 @@ static bool read_name(const Sheet *table, guint row, guint column, GHashTable *r
 
 NetworkClass *network_classes_read(const char *path, uint32_t *count, GError **error)
 {
-    g_auto(Sheet) table = { 0 };
+    g_auto(Sheet) table = { .takes_unit = true };
     g_autoptr(GArray) classes = g_array_new(FALSE, FALSE, sizeof(NetworkClass));
     g_autoptr(GHashTable) rows = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     guint at[COLUMNS];

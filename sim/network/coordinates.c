@@ -3,11 +3,13 @@
  * between two nodes is the distance between their points. */
 #include <math.h>
 
+#include "core/table/source.h"
 #include "dataset/coordinates.h"
 #include "network/network.h"
 
 typedef struct {
-    char *path;
+    char *path, *x, *y;
+    int unit;
     GArray *points;                     /* array of Coordinates; set by check() */
     char *notes;
 } Config;
@@ -15,6 +17,9 @@ typedef struct {
 static const Param params[] = {
     { "file", PARAM_FILE, FIELD(path), NULL, 0, 0,
       "points in two dimensions, in ms: OverSim's <nodelist> or lines 'x y'; can be compressed with gzip", NULL },
+    { "x", PARAM_TEXT, FIELD(x), "", 0, 0, "column with the first coordinate; not set: found by its title", NULL },
+    { "y", PARAM_TEXT, FIELD(y), "", 0, 0, "column with the second coordinate", NULL },
+    { "unit", PARAM_CHOICE, FIELD(unit), "ms", 0, 0, "unit of the coordinates", "ns|us|ms|s" },
     PARAM_END
 };
 
@@ -22,13 +27,22 @@ static void check(void *data, const Keys *keys)
 {
     Config *config = data;
     g_autoptr(GError) error = NULL;
-    config->points = coordinates_load(config->path, &error);
+    const char *const choices[] = { "x", config->x, "y", config->y, NULL };
+    g_autofree char *source = table_source_text("coordinates", config->path, choices);
+    config->points = coordinates_load(source, &error);
     if (!config->points) {
         keys_fault(keys, "latency", "%s", error->message);
         return;
     }
     g_autofree char *name = g_path_get_basename(config->path);
-    config->notes = g_strdup_printf("%s: %u places", name, config->points->len);
+    static const struct { const char *name; double ms; } units[] = {
+        { "ns", 1e-6 }, { "us", 1e-3 }, { "ms; to choose another unit, add unit = us, for example", 1 }, { "s", 1e3 },
+    };
+    for (guint i = 0; i < config->points->len; i++) {
+        g_array_index(config->points, Coordinates, i).x *= units[config->unit].ms;
+        g_array_index(config->points, Coordinates, i).y *= units[config->unit].ms;
+    }
+    config->notes = g_strdup_printf("%s: %u places, in %s", name, config->points->len, units[config->unit].name);
 }
 
 static void clear(void *data)

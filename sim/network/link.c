@@ -41,8 +41,10 @@ static void *build(const void *data, const NetworkScope *scope, GError **error)
     g_autoptr(GError) reason = NULL;
     g_autoptr(Topology) placed = topology_copy(scope->overlay);
     if (config->missing) places_fill(placed);
+    bool unplaced = g_str_equal(config->attribute, "great-circle") && placed->geographic && !config->missing;
     if (!topology_latencies(placed, config->attribute, units[config->unit], ns, &reason))
-        return error_set(error, reason->code, "latency = link(%s): %s", config->attribute, reason->message), NULL;
+        return error_set(error, reason->code, "latency = link(%s): %s%s", config->attribute, reason->message,
+                         unplaced ? "; add missing = neighbors" : ""), NULL;
     for (uint32_t i = 0; config->direction && i < graph->first[graph->nodes]; i++) ns[i] /= 2;
     return paths_new(graph, ns, ROWS_MEMORY);
 }

@@ -78,14 +78,17 @@ static bool convert(Config *config, const Latencies *l, double factor)
 
 static bool columns_make_sense(const Config *config, const Keys *keys)
 {
-    if (!config->from == !config->to && !config->to == !config->value) return true;
     static const char *const policies[] = { "reverse", "two-hop", "drop", "refuse", NULL };
-    if (config->from && g_strv_contains(policies, config->from))
-        keys_fault(keys, "latency", "'%s' was read as a column name; write missing = %s", config->from,
-                   config->from);
-    else
-        keys_fault(keys, "latency", "some column names are missing; set all of: from, to, value");
+    if (!config->from || (config->to && config->value) || !g_strv_contains(policies, config->from)) return true;
+    keys_fault(keys, "latency", "'%s' was read as a column name; write missing = %s", config->from, config->from);
     return false;
+}
+
+static void note_weights(const Config *config, const char *note)
+{
+    g_auto(TableSource) source = { 0 };
+    table_source_parse(&source, config->weights);
+    file_note(source.path, note, "");
 }
 
 /* Finds the weight of each place by its name.  Rows of other places are left out, with a note. */
@@ -111,8 +114,15 @@ static bool weights_match(Config *config, const GArray *rows, const Keys *keys)
     }
     if (rows->len <= config->rows) return true;
     g_autofree char *note = g_strdup_printf("%u left out that the matrix does not have", rows->len - config->rows);
-    file_note(config->weights, note, "");
+    note_weights(config, note);
     return true;
+}
+
+static bool has_place(const Config *config, const char *name)
+{
+    for (uint32_t p = 0; p < config->rows; p++)
+        if (g_ascii_strcasecmp(config->names[p], name) == 0) return true;
+    return false;
 }
 
 static void weights_read(Config *config, const Keys *keys)
@@ -125,16 +135,21 @@ static void weights_read(Config *config, const Keys *keys)
     }
     const Weighted *row = (const Weighted *)(const void *)rows->data;
     config->shares = g_new0(Share, config->rows);
-    if (config->names && row->name) {
+    if (config->names && row->name && (!row->guessed || has_place(config, row->name))) {
         if (!weights_match(config, rows, keys)) return;
     } else if (rows->len != config->rows) {
         keys_fault(keys, "latency", "%s has %u weights, but the matrix has %u places; write one row for each place",
                    config->weights, rows->len, config->rows);
         return;
     } else {
-        if (row->name) config->names = g_new0(char *, config->rows + 1);
-        for (uint32_t p = 0; p < config->rows; p++) config->shares[p].weight = row[p].weight;
-        for (uint32_t p = 0; row->name && p < config->rows; p++) config->names[p] = g_strdup(row[p].name);
+        bool names = row->name && !config->names && (!row->guessed || g_ascii_isalpha(*row->name));
+        if (names) config->names = g_new0(char *, config->rows + 1);
+        for (uint32_t i = 0; i < config->rows; i++) {
+            uint32_t p = row->index == WEIGHTED_NO_INDEX ? i : row[i].index;
+            config->shares[p].weight = row[i].weight;
+            if (names) config->names[p] = g_strdup(row[i].name);
+        }
+        if (row->index != WEIGHTED_NO_INDEX) note_weights(config, "the column of indices assigns the rows");
     }
     double sum = 0;
     for (uint32_t p = 0; p < config->rows; p++) config->shares[p].up_to = sum += config->shares[p].weight;

@@ -55,12 +55,12 @@ static bool read_row(Sheet *table, guint row, const guint *at, uint32_t nodes, G
 LatencyOverride *network_overrides_read(const char *path, uint32_t nodes, uint32_t *count, GError **error)
 {
     static const SheetColumn wanted[COLUMNS] = {
-        { "first node", "from|source|src|node1|a", false },
-        { "second node", "to|target|destination|dst|node2|b", false },
-        { "latency", "latency|delay|there|value", false },
-        { "latency back", "back|reverse|return", true },
+        { "first node", "from|source|src|node1|a", false, NULL },
+        { "second node", "to|target|destination|dst|node2|b", false, NULL },
+        { "latency", "latency|delay|there|value", false, NULL },
+        { "latency back", "back|reverse|return", true, NULL },
     };
-    g_auto(Sheet) table = { 0 };
+    g_auto(Sheet) table = { .takes_unit = true };
     g_autoptr(GArray) list = g_array_new(FALSE, FALSE, sizeof(LatencyOverride));
     guint at[COLUMNS];
     if (!sheet_open(&table, path, 3, error) || !sheet_columns(&table, wanted, COLUMNS, at, error)) return NULL;

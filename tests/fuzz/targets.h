@@ -17,6 +17,7 @@
 #include "dataset/coordinates.h"
 #include "dataset/latencies.h"
 #include "dataset/trace.h"
+#include "dataset/weights.h"
 #include "experiment/wire.h"
 #include "graph/format/load.h"
 #include "graph/format/write.h"
@@ -38,7 +39,8 @@ static void expect_answer(bool result, GError *error)
 
 static void check_latencies(const Topology *topology)
 {
-    g_autofree char *hint = topology_latency_hint(topology);
+    LinkAdvice advice;
+    if (topology_advise(topology, &advice)) g_free(link_advice_text(&advice));
     g_autofree double *ns = g_new(double, topology->graph->first[topology->nodes] + 1);
     for (guint i = 0; i < topology->columns->len + 1; i++) {
         const LinkColumn *column = i < topology->columns->len ? topology->columns->pdata[i] : NULL;
@@ -105,11 +107,13 @@ static void feed_coordinates(const Input *input)
 /* The other loaders of tables. */
 static void feed_tables(const Input *input)
 {
-    GError *errors[4] = { NULL };
+    GError *errors[5] = { NULL };
     uint32_t count;
     Distribution law;
     g_autoptr(GArray) towns = cities_load(input->path, &errors[0]);
     expect_answer(towns, errors[0]);
+    g_autoptr(GArray) weights = weights_load(input->path, &errors[4]);
+    expect_answer(weights, errors[4]);
     g_autofree NetworkClass *classes = network_classes_read(input->path, &count, &errors[1]);
     expect_answer(classes, errors[1]);
     g_free(network_overrides_read(input->path, 100, &count, &errors[2]));       /* an empty list is NULL */
@@ -120,12 +124,12 @@ static void feed_tables(const Input *input)
     if (ok) distribution_clear(&law);
 }
 
-static void feed_trace(const Input *input)
+static void read_traces(const Input *input, TraceFormat first, double unit)
 {
     static const TraceWindow window = { 0, -1, 3.5, SIM_S, 100 * SIM_S };
-    for (TraceFormat format = TRACE_GUESS; format <= TRACE_LIST; format++) {
+    for (TraceFormat format = first; format <= TRACE_AVT; format++) {
         GError *error = NULL;
-        g_autoptr(Trace) trace = trace_load(input->path, format, &error);
+        g_autoptr(Trace) trace = trace_load_in(input->path, format, unit, &error);
         expect_answer(trace, error);
         for (uint32_t node = 0; trace && node < MIN(trace->nodes, 20); node++) {
             g_autoptr(GArray) absences = trace_absences(trace, node, &window);
@@ -135,6 +139,15 @@ static void feed_trace(const Input *input)
         }
         if (trace) g_array_unref(trace_cuts(trace, &window));
     }
+}
+
+static void feed_trace(const Input *input) { read_traces(input, TRACE_GUESS, 0); }
+
+static void feed_avt(const Input *input)
+{
+    read_traces(input, TRACE_AVT, 0);
+    read_traces(input, TRACE_AVT, 86400e9);
+    trace_free(trace_load(input->path, TRACE_GUESS, NULL));
 }
 
 static void check_quantity(const char *text, Unit unit)
@@ -268,7 +281,7 @@ static void feed_live(const Input *input)
 
 static const struct { const char *name; void (*feed)(const Input *); } targets[] = {
     { "latencies", feed_latencies }, { "coordinates", feed_coordinates }, { "trace", feed_trace },
-    { "tables", feed_tables }, { "units", feed_units },
+    { "avt", feed_avt }, { "tables", feed_tables }, { "units", feed_units },
     { "distribution", feed_distribution }, { "nodes", feed_nodes }, { "scenario", feed_scenario },
     { "run", feed_run }, { "wire", feed_wire }, { "database", feed_database }, { "live", feed_live },
 };

@@ -166,7 +166,9 @@ bool sheet_quantity(Sheet *table, guint row, guint column, Unit unit, double *ou
     bool found;
     if (!read_numeral(table, row, cell, &numeral, &found, error)) return false;
     bool bare = found && !*numeral.rest && table->titles && column < table->width;
-    const char *titled = bare ? title_unit(table->titles[column], unit) : NULL;
+    const char *titled = found && !*numeral.rest && unit != UNIT_SHARE ? table_source_value(&table->source, "unit")
+                                                                       : NULL;
+    if (bare && !titled) titled = title_unit(table->titles[column], unit);
     if (found && unit != UNIT_SHARE && *numeral.plain != '-') {
         *out = value_of(numeral.plain) * unit_size(table, titled ? titled : numeral.rest, unit);
         if (*out > 0 && isfinite(*out)) return true;
@@ -174,6 +176,9 @@ bool sheet_quantity(Sheet *table, guint row, guint column, Unit unit, double *ou
     bool usual = !found || (!titled && g_str_has_prefix(cell, numeral.plain));
     g_autofree char *text = usual ? NULL : g_strjoin(" ", numeral.plain, titled ? titled : numeral.rest, NULL);
     if (parse_quantity(usual ? cell : g_strchomp(text), unit, out, &reason)) return true;
-    return sheet_fault(table, row, reason->code, error, "%s%s", reason->message,
-                       bare && !titled ? "; the unit can also stand in the title of the column, in brackets" : "");
+    bool lacks = found && !*numeral.rest && !titled && table->takes_unit && unit != UNIT_SHARE;
+    g_autofree char *hint = sheet_choice_hint(table, "unit", "UNIT");
+    return sheet_fault(table, row, reason->code, error, "%s%s%s%s", reason->message,
+                       bare && !titled ? "; the unit can also stand in the title of the column, in brackets" : "",
+                       lacks ? "; for the whole file, write " : "", lacks ? hint : "");
 }

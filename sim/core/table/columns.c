@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "core/spelling.h"
-#include "core/table/sheet.h"
+#include "core/table/split.h"
 
 enum { HEADER_LATEST = 20, TITLES_MOST = 1000 };
 
@@ -68,17 +68,7 @@ char *title_key(const char *title, bool bare)
     return key;
 }
 
-/* True if `title` is `name`; with `loosely`, if one of its words is. */
-static bool has_name(const char *title, const char *name, bool loosely)
-{
-    if (strlen(title) > 200) return false;
-    if (!loosely) {
-        g_autofree char *whole = title_key(title, false), *bare = title_key(title, true);
-        return strcmp(whole, name) == 0 || strcmp(bare, name) == 0;
-    }
-    g_autofree char *words = words_of(title, strlen(title)), *word = g_strdup_printf("|%s|", name);
-    return strlen(name) > 2 && strstr(words, word);
-}
+char *title_words(const char *title) { return words_of(title, strlen(title)); }
 
 static bool is_taken(const guint *found, guint count, guint column)
 {
@@ -87,28 +77,41 @@ static bool is_taken(const guint *found, guint count, guint column)
     return false;
 }
 
+/* Returns the free column whose title in `row` fits best, and better than `least`; or SHEET_NONE. */
+static guint best_title(const Sheet *table, guint row, const SheetColumn *wanted, int least, const guint *found,
+                        guint count)
+{
+    guint best = SHEET_NONE;
+    for (guint c = 0; c < MIN(sheet_count(table, row), TITLES_MOST); c++) {
+        const char *title = sheet_cell(table, row, c);
+        if (!*title || g_ascii_isdigit(*title) || is_taken(found, count, c)) continue;
+        int rank = wanted->rank ? wanted->rank(title) : title_match(title, wanted->names);
+        guint moved = row + 1 < table->rows && sheet_count(table, row + 1) == sheet_count(table, row) + 1;
+        if (rank && wanted->rank && !sheet_has_numbers(table, row + 1, c + moved)) rank = 1;
+        if (rank > least) least = rank, best = c;
+    }
+    return best;
+}
+
 /* Finds the columns whose titles stand in `row`.  True if only optional ones are missing. */
 static bool match_titles(const Sheet *table, guint row, const SheetColumn *wanted, guint count, guint *found)
 {
-    guint cells = MIN(sheet_count(table, row), TITLES_MOST);
     bool all = true;
-    for (guint i = 0; i < count; i++) found[i] = SHEET_NONE;
-    for (int loosely = 0; loosely < 2; loosely++)
+    for (guint i = 0; i < count; i++) {
+        const char *chosen = sheet_chosen(table, &wanted[i]);
+        found[i] = chosen ? sheet_find_title(table, row, chosen) : SHEET_NONE;
+        if (chosen && found[i] == SHEET_NONE) found[i] = sheet_numbered_column(table, chosen);
+        all = all && (!chosen || found[i] != SHEET_NONE);
+    }
+    for (int least = TITLE_PART; least >= 0; least -= TITLE_PART)
         for (guint i = 0; i < count; i++) {
-            g_auto(GStrv) names = g_strsplit(wanted[i].names, "|", -1);
-            for (char **name = names; *name && found[i] == SHEET_NONE; name++)
-                for (guint c = 0; c < cells && found[i] == SHEET_NONE; c++) {
-                    const char *title = sheet_cell(table, row, c);
-                    if (*title && !g_ascii_isdigit(*title) && !is_taken(found, count, c) &&
-                        has_name(title, *name, loosely)) found[i] = c;
-                }
-            if (loosely) all = all && (wanted[i].optional || found[i] != SHEET_NONE);
+            if (found[i] == SHEET_NONE) found[i] = best_title(table, row, &wanted[i], least, found, count);
+            if (!least) all = all && (wanted[i].optional || found[i] != SHEET_NONE);
         }
     return all;
 }
 
-/* True if the row has a value: a number, a date, or the bandwidth "unlimited". */
-static bool has_value(const Sheet *table, guint row)
+bool sheet_has_value(const Sheet *table, guint row)
 {
     for (guint c = 0; c < sheet_count(table, row); c++) {
         const char *cell = sheet_cell(table, row, c);
@@ -121,7 +124,7 @@ static bool has_value(const Sheet *table, guint row)
 guint sheet_find_header(const Sheet *table, const SheetColumn *wanted, guint count, guint *found)
 {
     for (guint row = 0, values = 0; row < MIN(table->rows, HEADER_LATEST) && values < 4; row++) {
-        if (has_value(table, row)) values++;
+        if (sheet_has_value(table, row)) values++;
         else if (match_titles(table, row, wanted, count, found)) return row;
     }
     return SHEET_NONE;
@@ -223,9 +226,10 @@ static bool assign_others(Sheet *table, const SheetColumn *wanted, guint count, 
         if (unused < required || unused > open) {
             if (wanted[i].optional) continue;
             g_autofree char *all = g_strjoinv(", ", table->titles);
+            g_autofree char *key = g_strndup(wanted[i].names, strcspn(wanted[i].names, "|"));
+            g_autofree char *hint = sheet_choice_hint(table, key, "COLUMN");
             return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, error, "the columns are %s; give the column with "
-                               "the %s the title '%.*s'", all, wanted[i].what, (int)strcspn(wanted[i].names, "|"),
-                               wanted[i].names);
+                               "the %s the title '%s', or write %s", all, wanted[i].what, key, hint);
         }
         spare -= wanted[i].optional;
         while (is_taken(found, count, next) || sheet_is_index(table, next)) next++;
@@ -237,23 +241,30 @@ static bool assign_others(Sheet *table, const SheetColumn *wanted, guint count, 
 
 bool sheet_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error)
 {
+    if (!sheet_check_choices(table, wanted, count, error)) return false;
     guint header = sheet_find_header(table, wanted, count, found), required = 0;
     bool named = header != SHEET_NONE;
-    if (!named && table->rows && (!has_value(table, 0) || has_numbered_header(table)))
+    if (!named && table->rows && (!sheet_has_value(table, 0) || has_numbered_header(table)))
         match_titles(table, header = 0, wanted, count, found);
     for (guint i = 0; i < count; i++) required += !wanted[i].optional;
     if (header != SHEET_NONE) {
         guint moved = sheet_take_header(table, header);
         for (guint i = 0; i < count; i++) found[i] += found[i] == SHEET_NONE ? 0 : moved;
         if (!named && !assign_others(table, wanted, count, found, error)) return false;
+        sheet_note_choices(table, wanted, count, found);
     } else {
         /* Optional columns at the end can be in some rows only.  Others are present if the table is wide enough. */
         guint spare = table->width - MIN(table->width, required), next = 0, left = required;
         for (guint i = 0; i < count; i++) {
+            const char *chosen = sheet_chosen(table, &wanted[i]);
+            found[i] = chosen ? sheet_numbered_column(table, chosen) : SHEET_NONE;
+        }
+        for (guint i = 0; i < count; i++) {
             bool present = !wanted[i].optional || !left || spare;
             spare -= wanted[i].optional && spare;
             left -= !wanted[i].optional;
-            found[i] = present ? next++ : SHEET_NONE;
+            while (is_taken(found, count, next)) next++;
+            if (found[i] == SHEET_NONE && present) found[i] = next++;
         }
     }
     for (guint i = 0; i < count; i++) {

@@ -100,6 +100,7 @@ static void add_rows(GString *out, JsonArray *rows, JsonArray *labels)
 static JsonNode *wrapped(JsonObject *object)
 {
     JsonNode *found = json_member_among(object, "data|pingData|latencies|matrix|results|rows|events|items|records");
+    if (!found && json_map(json_member(object, "nodes"))) found = json_member(object, "nodes");
     if (json_map(found) || json_list(found)) return found;
     g_autoptr(GList) values = json_object_get_values(object);
     guint tables = 0;

@@ -109,3 +109,10 @@ JsonNode *json_member_among(JsonObject *from, const char *names)
     }
     return NULL;
 }
+
+char *json_node_id(JsonNode *value)
+{
+    JsonObject *object = json_map(value);
+    return json_value_text(object ? json_member_among(object, JSON_IDS "|nodeId|node|peer|address|addr|target|to")
+                                  : value);
+}

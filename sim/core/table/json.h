@@ -30,3 +30,8 @@ static inline JsonNode *json_member(JsonObject *from, const char *name)
 
 /* Returns the first member that has one of the names, which are separated by |; or NULL. */
 JsonNode *json_member_among(JsonObject *from, const char *names);
+
+#define JSON_IDS "id|key|pub_key|nodeid|node_id|ID|Id|PeerID|peer_id|name"
+
+/* Returns the id of a node: `value` itself, or the id in this object; or NULL.  Free it. */
+char *json_node_id(JsonNode *value);

@@ -4,6 +4,7 @@
 
 #include "core/file.h"
 #include "core/spelling.h"
+#include "core/table/from_yaml.h"
 #include "core/table/json.h"
 #include "core/table/split.h"
 
@@ -40,6 +41,15 @@ static void drop_empty_rows(Sheet *table)
     table->rows = kept;
 }
 
+/* True if `cell`, such as "about 12" or ">500", is a wrong value below the header `above`, and not the header. */
+static bool is_wrong_value(const char *above, const char *cell)
+{
+    const char *digit = strpbrk(cell, "0123456789");
+    bool number = digit && (digit == cell || !g_ascii_isalpha(digit[-1])) && !strchr(")]", cell[strlen(cell) - 1]);
+    bool header = !strchr(above, ' ') || title_unit(above, UNIT_TIME);
+    return header && (number || g_ascii_strcasecmp(cell, "timeout") == 0);
+}
+
 /* Returns the number of rows above the table.  They have one text; or they have fewer cells than a row of texts below
  * them, which is followed by numbers. */
 static guint count_titles(const Sheet *table)
@@ -53,7 +63,9 @@ static guint count_titles(const Sheet *table)
     if (!most && count > 1) most = rows[count - 1].filled;
     while (most > 1 && titles + 1 < count && rows[titles].filled == 1 && !rows[titles].numbers &&
            !(most == 2 && rows[titles].first > rows[titles + 1].first)) titles++;
-    while (most == 1 && titles + 2 < count && !rows[titles].numbers && !rows[titles + 1].numbers) titles++;
+    while (most == 1 && titles + 2 < count && !rows[titles].numbers && !rows[titles + 1].numbers &&
+           !is_wrong_value(sheet_cell(table, titles, rows[titles].first),
+                           sheet_cell(table, titles + 1, rows[titles + 1].first))) titles++;
     for (guint row = titles; row + 1 < count; row++) {
         guint cells = sheet_count(table, row), below = sheet_count(table, row + 1);
         bool fits = table->separator != ' ' || cells == below || cells + 1 == below;
@@ -117,7 +129,9 @@ bool sheet_read(Sheet *table, Text *text, guint least, GError **error)
     table->cells = g_array_new(FALSE, FALSE, sizeof(guint32));
     table->written = g_array_new(FALSE, FALSE, sizeof(SheetRow));
     table->kept = g_array_new(FALSE, FALSE, sizeof(SheetRow));
-    table->json = json_begins(text->data);
+    bool yaml = !json_begins(text->data) && text_is_yaml(text);
+    if (yaml && !text_yaml_to_json(text, error)) return false;
+    table->json = yaml || json_begins(text->data);
     if ((table->json && !sheet_from_json(text, error)) || !sheet_split(table, least, error)) return false;
     keep_all(table);
     drop_empty_rows(table);
@@ -133,7 +147,8 @@ bool sheet_read(Sheet *table, Text *text, guint least, GError **error)
 
 bool sheet_open(Sheet *table, const char *path, guint least, GError **error)
 {
-    return text_open(&table->own, path, error) && sheet_read(table, &table->own, least, error);
+    table_source_parse(&table->source, path);
+    return text_open(&table->own, table->source.path, error) && sheet_read(table, &table->own, least, error);
 }
 
 bool sheet_restore_square(Sheet *table, int extra)
@@ -161,6 +176,7 @@ void sheet_clear(Sheet *table)
     }
     g_strfreev(table->titles);
     text_clear(&table->own);
+    table_source_clear(&table->source);
     *table = (Sheet){ 0 };
 }
 

@@ -4,18 +4,20 @@
  * It settles encoding, separator, quotes, titles above and remarks below the table, empty rows and columns, the header,
  * and the decimal mark.  A loader asks for its columns by name, and for the values in them:
  *
- *     static const SheetColumn wanted[] = { { "node", "node|name|id", false }, { "weight", "weight|stake", false } };
+ *     static const SheetColumn wanted[] = { { "node", "node|id", false, NULL }, { "age", "age|days", false, NULL } };
  *     g_auto(Sheet) table = { 0 };
  *     guint at[2];
  *     if (!sheet_open(&table, path, 2, error) || !sheet_columns(&table, wanted, 2, at, error)) return false;
  *     for (guint row = 0; row < table.rows; row++)
  *         if (!sheet_check_row(&table, row, table.needed, error) ||
- *             !sheet_number(&table, row, at[1], "weight", &weight, error)) return false;
+ *             !sheet_number(&table, row, at[1], "age", &age, error)) return false;
  *     sheet_tell(&table);
  *
  * Errors have the form "FILE:LINE: cause; remedy".
  */
 #pragma once
+#include "core/table/source.h"
+#include "core/table/titles.h"
 #include "core/text.h"
 
 #define SHEET_NONE G_MAXUINT            /* in place of a column that the table does not have */
@@ -30,12 +32,14 @@ typedef struct {
     char separator;             /* ' ': blanks; '\n': the table has one column */
     GString *notes;             /* what was guessed or ignored, separated by "; " */
     GString *roles;             /* set by sheet_columns(): which column was taken for what */
+    TableSource source;         /* set by sheet_open(): what the user has chosen */
+    bool takes_unit;            /* set it before sheet_columns() if the user may choose the unit of bare numbers */
+    bool json;                  /* the file is JSON or YAML */
     /* The other members are private. */
     Text own;
     GArray *cells;              /* array of guint32: the position of each cell in text->data */
     GArray *written, *kept;     /* arrays of SheetRow: all rows of the file, and those of the table */
     guint top, left;            /* the first row in `kept` and the first column that belong to the table */
-    bool json;
     unsigned points, commas;    /* line of the first number with a decimal point, and with a decimal comma; or 0 */
     char doubts[2];             /* how 1.200 and 1,200 are read; 0: not yet decided */
     struct { char word[16]; Unit unit; double size; } last;     /* the unit of the last quantity */
@@ -43,7 +47,8 @@ typedef struct {
 } Sheet;
 
 /* Reads a file, or the rest of a text, which it changes and does not own.  `least` is the number of columns that the
- * caller needs at least; with 1, the line "21,5" is one number.  Call sheet_clear() also after a failure. */
+ * caller needs at least; with 1, the line "21,5" is one number.  Call sheet_clear() also after a failure.
+ * `path` can have choices (source.h). */
 bool sheet_open(Sheet *table, const char *path, guint least, GError **error);
 bool sheet_read(Sheet *table, Text *text, guint least, GError **error);
 void sheet_clear(Sheet *table);
@@ -94,12 +99,15 @@ bool sheet_restore_square(Sheet *table, int extra);
 
 typedef struct {
     const char *what;           /* the role of the column in messages, such as "latitude" */
-    const char *names;          /* its titles, the best first, in lower case and only letters and digits: "lat|y" */
+    const char *names;          /* its titles, the best first, in lower case and only letters and digits: "lat|y".
+                                 * The first one is also the key with which users choose the column */
     bool optional;
+    int (*rank)(const char *title);     /* for a weight or value, which any column of numbers could be; else NULL */
 } SheetColumn;
 
 /* Takes the header, if there is one, and sets found[i] to the column of wanted[i], or to SHEET_NONE.  Without known
- * titles, the columns are in the order of `wanted`.  Fails if a column is missing or cannot be identified. */
+ * titles, the columns are in the order of `wanted`.  Fails if a column is missing or cannot be identified.
+ * The choices of the user come first.  Where another column could be meant, a note says which one is used. */
 bool sheet_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *found, GError **error);
 
 /* Returns the first row near the top that has a title for each column that is not optional, and sets `found`.  Returns
@@ -109,6 +117,21 @@ guint sheet_find_header(const Sheet *table, const SheetColumn *wanted, guint cou
 /* Makes this row the header.  Removes the rows above it, a row of units below it, and its repetitions.  Adds the title
  * "" if the header leaves out the column of row names, as R does, and then returns 1: the columns have moved. */
 guint sheet_take_header(Sheet *table, guint row);
+
+/* Returns the cell of a row that has this title; if there is none, one that differs only in case, blanks or unit. */
+guint sheet_find_title(const Sheet *table, guint row, const char *title);
+
+/* True if the column has a number in one of the rows that begin with `first`. */
+bool sheet_has_numbers(const Sheet *table, guint first, guint column);
+
+/* Returns how to write a choice, such as "table(FILE, weight = stake)".  Free it. */
+char *sheet_choice_hint(const Sheet *table, const char *key, const char *value);
+
+/* Returns a title in a form that can be an argument in a scenario.  Free it. */
+char *title_typed(const char *title);
+
+/* Returns the words of a title in lower case, each with a | before and after it.  Free it. */
+char *title_words(const char *title);
 
 /* True if the column only numbers the rows, as pandas and R write it.  Needs a header. */
 bool sheet_is_index(const Sheet *table, guint column);
@@ -140,7 +163,7 @@ bool sheet_numeral(Sheet *table, guint row, guint column, double *out, const cha
 /* Reads a number without a unit.  `what` describes it in the error message. */
 bool sheet_number(Sheet *table, guint row, guint column, const char *what, double *out, GError **error);
 
-/* Reads a quantity like parse_quantity().  The unit stands in the cell or in the title of the column. */
+/* Reads a quantity like parse_quantity().  The unit is that of the cell, else the chosen one, else that of the title. */
 bool sheet_quantity(Sheet *table, guint row, guint column, Unit unit, double *out, GError **error);
 
 /* Reads a date, a time of day or both, as ns since 1970 or since midnight; UTC unless the cell names an offset.  Sets

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The first steps of sheet_read(). */
+/* The steps of sheet_read() and sheet_columns(). */
 #pragma once
 #include "core/table/sheet.h"
 
@@ -8,3 +8,18 @@ bool sheet_split(Sheet *table, guint least, GError **error);
 
 /* Replaces a text in JSON by the same table as CSV. */
 bool sheet_from_json(Text *text, GError **error);
+
+/* True if the row has a value: a number, a date, or the bandwidth "unlimited". */
+bool sheet_has_value(const Sheet *table, guint row);
+
+/* Returns the title or number of the column that the user has chosen for this role, or NULL. */
+const char *sheet_chosen(const Sheet *table, const SheetColumn *wanted);
+
+/* Returns the column that a number from 1 means; SHEET_NONE if `chosen` is no such number. */
+guint sheet_numbered_column(const Sheet *table, const char *chosen);
+
+/* Fails if a choice has an unknown key or names an unknown column.  Call it before the header is taken. */
+bool sheet_check_choices(const Sheet *table, const SheetColumn *wanted, guint count, GError **error);
+
+/* Notes for each role which column is used, if another one could be meant. */
+void sheet_note_choices(Sheet *table, const SheetColumn *wanted, guint count, const guint *found);

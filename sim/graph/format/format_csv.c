@@ -112,6 +112,11 @@ static bool find_ends(Reader *reader)
         return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->draft->error,
                            "the columns are %s; rename the two with the nodes of a link to source and target", names);
     }
+    if (title_rank_weight(table->titles[ends[1]]) > TITLE_PART && sheet_has_numbers(table, 0, ends[1]) &&
+        !title_match(table->titles[ends[1]], "nodes|peers|users"))
+        return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->draft->error, "the column %s has weights, not "
+                           "the ends of links; write 'weights = FILE', or use the titles source and target",
+                           table->titles[ends[1]]);
     draft_note(reader->draft, "the columns %s and %s are read as the ends of a link", table->titles[ends[0]],
                table->titles[ends[1]]);
     return true;

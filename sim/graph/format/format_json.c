@@ -1,18 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Graphs in JSON:
+/* Graphs in JSON and YAML:
  *
  *     {"nodes": […], "links": […]}            NetworkX, D3, vis.js, Cytoscape, graphology, Lightning (describegraph)
  *     [{"source": "a", "target": "b"}, …]     a list of links, also as [["a", "b", 5], …]
  *     {"a": ["b", "c"]}                       the neighbors of each node, also as {"a": {"b": {"delay": 5}}}
  *     {"PeerID": "a", "NeighborIDs": ["b"]}   one node per line, as crawlers write it
+ *     {"nodes": {"a": {"producers": {…}}}}    nodes with their peers, also as a list; the simulators of Cardano's Leios
+ *
+ * Every other shape is refused.
  */
 #include <string.h>
 
-#include "core/table/json.h"
+#include "core/table/from_yaml.h"
 #include "graph/format/draft.h"
-
-#define IDS "id|key|pub_key|nodeid|node_id|ID|Id|PeerID|peer_id|name"
-#define NEIGHBORS "NeighborIDs|neighbors|neighbours|Neighbors|peers|connections|adjacent"
+#include "graph/format/json_shape.h"
 
 static const struct { const char *from, *to; } ends[] = {
     { "source", "target" }, { "from", "to" }, { "node1_pub", "node2_pub" }, { "source", "destination" },
@@ -46,12 +47,6 @@ static void set_texts(Draft *draft, JsonObject *object, bool node)
     }
 }
 
-/* Returns the id in `value`, which is the id itself or an object with an id; or NULL.  Free it. */
-static char *id_of(JsonNode *value)
-{
-    return json_value_text(json_map(value) ? json_member_among(json_map(value), IDS) : value);
-}
-
 static bool read_nodes(Draft *draft, JsonNode *nodes)
 {
     JsonArray *list = json_list(nodes);
@@ -64,7 +59,7 @@ static bool read_nodes(Draft *draft, JsonNode *nodes)
     for (guint i = 0; list && i < json_array_get_length(list); i++) {
         JsonObject *object = item(list, i);
         g_autofree char *id = json_value_text(!object ? json_array_get_element(list, i)
-                                              : json_member_among(object, "id|name|" IDS));
+                                              : json_member_among(object, "id|name|" JSON_IDS));
         if (!id) return draft_fault(draft, "node %u of the list has no id; add \"id\" to each node", i);
         if (!draft_named_node(draft, id)) return false;
         set_texts(draft, object, true);
@@ -87,12 +82,12 @@ static bool find_end(Draft *draft, const char *id, Naming naming, NodeId *out)
     return true;
 }
 
-/* Sets an attribute of the last link from an object of attributes, or from a weight. */
-static void set_link_value(Draft *draft, JsonNode *value)
+/* Sets an attribute of the last link from an object of attributes, or from a number, which gets this name. */
+static void set_link_value(Draft *draft, JsonNode *value, const char *name)
 {
     g_autofree char *weight = json_map(value) ? NULL : json_value_text(value);
     set_texts(draft, json_map(value), false);
-    draft_text(draft, false, "weight", weight);
+    draft_text(draft, false, name, weight);
 }
 
 static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming)
@@ -102,14 +97,16 @@ static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming)
     guint length = list ? json_array_get_length(list) : 0;
     size_t e = 0;
     while (e + 1 < G_N_ELEMENTS(ends) && !(json_member(object, ends[e].from) && json_member(object, ends[e].to))) e++;
-    g_autofree char *from = id_of(length > 1 ? json_array_get_element(list, 0) : json_member(object, ends[e].from));
-    g_autofree char *to = id_of(length > 1 ? json_array_get_element(list, 1) : json_member(object, ends[e].to));
+    g_autofree char *from = json_node_id(length > 1 ? json_array_get_element(list, 0) : json_member(object, ends[e].from));
+    g_autofree char *to = json_node_id(length > 1 ? json_array_get_element(list, 1) : json_member(object, ends[e].to));
     NodeId a = 0, b = 0;
-    if (!from || !to) return draft_fault(draft, "link %u has no source or target; add \"source\" and \"target\"", i);
+    if (!from || !to || (list && !json_is_link(list)))
+        return draft_fault(draft, "link %u has no source or target; %s", i,
+                           i ? "add \"source\" and \"target\"" : JSON_SHAPES);
     if (!find_end(draft, from, naming, &a) || !find_end(draft, to, naming, &b)) return false;
     draft_link(draft, a, b);
     set_texts(draft, object, false);
-    if (length > 2) set_link_value(draft, json_array_get_element(list, length - 1));
+    if (length > 2) set_link_value(draft, json_array_get_element(list, length - 1), "weight");
     return true;
 }
 
@@ -121,19 +118,19 @@ static bool read_links(Draft *draft, JsonArray *links, Naming naming)
 }
 
 /* Adds the links from node `a` to its neighbors: a list of them, or an object with the attributes of each link. */
-static bool read_neighbors(Draft *draft, NodeId a, JsonNode *neighbors, Naming naming, bool once)
+static bool read_neighbors(Draft *draft, NodeId a, JsonNode *neighbors, Naming naming, bool once, const char *number)
 {
     JsonArray *list = json_list(neighbors);
     g_autoptr(GList) names = json_map(neighbors) ? json_object_get_members(json_map(neighbors)) : NULL;
     for (const GList *name = names; name; name = name->next) {
         JsonNode *value = json_member(json_map(neighbors), name->data);
         g_autofree char *id = g_utf8_make_valid(name->data, -1);
-        if (json_node_is_null(value)) continue;
+        if (json_node_is_null(value) && strcmp(number, "weight") == 0) continue;        /* a gap in a matrix */
         draft_link(draft, a, draft_mention(draft, id));
-        set_link_value(draft, value);
+        set_link_value(draft, value, number);
     }
     for (guint i = 0; list && i < json_array_get_length(list); i++) {
-        g_autofree char *id = id_of(json_array_get_element(list, i));
+        g_autofree char *id = json_node_id(json_array_get_element(list, i));
         NodeId b = 0;
         if (!id) return draft_fault(draft, "a neighbor of node %u has no id", a);
         if (!find_end(draft, id, naming, &b)) return false;
@@ -144,47 +141,86 @@ static bool read_neighbors(Draft *draft, NodeId a, JsonNode *neighbors, Naming n
     return true;
 }
 
-/* Reads a list of nodes, each of which lists its neighbors. */
-static bool read_crawl(Draft *draft, JsonArray *nodes)
+/* Keeps the place of the last node.  Its other members say nothing about the graph. */
+static void set_place(Draft *draft, JsonObject *node)
 {
-    draft->directed = true;
-    for (int pass = 0; pass < 2; pass++)
-        for (guint i = 0; i < json_array_get_length(nodes); i++) {
-            JsonNode *node = json_array_get_element(nodes, i);
-            g_autofree char *id = id_of(node);
-            if (!id) return draft_fault(draft, "node %u of the list has no id; add \"id\" to each node", i);
-            NodeId a = draft_mention(draft, id);
-            if (pass && !read_neighbors(draft, a, json_member_among(json_map(node), NEIGHBORS), WITHOUT_LIST, false))
-                return false;
-        }
+    static const char *const keys[] = { "longitude", "long", "lon", "lng", "latitude", "lat", "x", "y", "location" };
+    for (size_t i = 0; i < G_N_ELEMENTS(keys); i++) {
+        JsonNode *value = json_member(node, keys[i]);
+        g_autofree char *text = json_map(value) ? NULL : json_value_text(value);
+        if (text && json_list(value)) draft_text(draft, true, "pos", g_strdelimit(text, "\"", ' '));
+        else draft_text(draft, true, keys[i], text);
+    }
+}
+
+/* A node receives from its producers, so their links point to it, and a number is their latency. */
+static bool read_peers(Draft *draft, NodeId a, JsonNode *node)
+{
+    const char *key = json_peers_key(node);
+    size_t first = draft->links.count;
+    bool producers = g_strcmp0(key, "producers") == 0;
+    if (key && !read_neighbors(draft, a, json_member(json_map(node), key), WITHOUT_LIST, false,
+                               producers ? "latency" : "weight")) return false;
+    for (size_t i = first; producers && i < draft->links.count; i++) {
+        draft->links.a[i] = draft->links.b[i];
+        draft->links.b[i] = a;
+    }
     return true;
 }
 
-static bool is_crawl(JsonArray *list)
+/* Adds the nodes of a list or an object; with `links`, their links. */
+static bool read_group(Draft *draft, JsonNode *group, bool links)
 {
-    for (guint i = 0; list && i < json_array_get_length(list); i++)
-        if (json_list(json_member_among(item(list, i), NEIGHBORS))) return true;
-    return false;
+    JsonObject *map = json_map(group);
+    g_autoptr(GList) names = map ? json_object_get_members(map) : NULL;
+    const GList *name = names;
+    for (guint i = 0; map ? name != NULL : i < json_array_get_length(json_list(group)); i++) {
+        JsonNode *node = name ? json_member(map, name->data) : json_array_get_element(json_list(group), i);
+        g_autofree char *id = name ? g_utf8_make_valid(name->data, -1) : json_node_id(node);
+        if (!id) return draft_fault(draft, "node %u of the list has no id; add \"id\" to each node", i);
+        if (name && !json_map(node) && !json_node_is_null(node))
+            return draft_fault(draft, "'%s' stands among the nodes, but is no object; " JSON_SHAPES, id);
+        guint known = draft->ids->len;
+        NodeId a = draft_mention(draft, id);
+        if (a == known) set_place(draft, json_map(node));
+        if (links && !read_peers(draft, a, node)) return false;
+        if (name) name = name->next;
+    }
+    return true;
 }
+
+/* Reads nodes that list their peers.  They can be in several groups, such as coreNodes and relayNodes. */
+static bool read_groups(Draft *draft, const GList *groups)
+{
+    guint listed = 0;
+    draft->directed = true;
+    for (int links = 0; links < 2; links++) {
+        listed = draft->ids->len;
+        for (const GList *group = groups; group; group = group->next)
+            if (json_has_peers(group->data) && !read_group(draft, group->data, links)) return false;
+    }
+    guint added = draft->ids->len - listed, known = 0;
+    for (size_t i = 0; i < draft->links.count; i++) known += draft->links.a[i] < listed && draft->links.b[i] < listed;
+    if (added && !known && json_map(groups->data) && json_has_peers(groups->data))
+        return draft_fault(draft, "no peer is one of the nodes; " JSON_SHAPES);
+    if (added) draft_note(draft, "%u node%s named only as a peer", added, added == 1 ? " is" : "s are");
+    return true;
+}
+
+static bool read_crawl(Draft *draft, JsonNode *nodes) { return read_groups(draft, &(GList){ .data = nodes }); }
 
 /* Reads an object that maps each node to its neighbors. */
 static bool read_map(Draft *draft, JsonObject *map)
 {
-    g_autoptr(GList) names = map ? json_object_get_members(map) : NULL;
-    bool fits = names != NULL;
-    for (const GList *name = names; name && fits; name = name->next) {
-        JsonNode *value = json_member(map, name->data);
-        g_autofree char *id = g_utf8_make_valid(name->data, -1);
-        fits = json_list(value) || json_map(value);
-        if (fits) draft_mention(draft, id);
-    }
-    if (!fits) return draft_fault(draft, "no list 'nodes' found; export the graph with networkx.node_link_data()");
+    g_autoptr(GList) names = json_object_get_members(map);
     draft->directed = true;
-    for (const GList *name = names; name; name = name->next) {
-        g_autofree char *id = g_utf8_make_valid(name->data, -1);
-        if (!read_neighbors(draft, draft_mention(draft, id), json_member(map, name->data), WITHOUT_LIST, false))
-            return false;
-    }
+    for (int links = 0; links < 2; links++)
+        for (const GList *name = names; name; name = name->next) {
+            g_autofree char *id = g_utf8_make_valid(name->data, -1);
+            NodeId a = draft_mention(draft, id);
+            if (links && !read_neighbors(draft, a, json_member(map, name->data), WITHOUT_LIST, false, "weight"))
+                return false;
+        }
     return true;
 }
 
@@ -222,12 +258,14 @@ static bool read_node_link(Draft *draft, JsonObject *object, JsonNode *nodes, Js
     g_autofree char *directed = json_value_text(json_member(object, "directed"));
     g_autofree char *type = json_value_text(json_member(json_map(json_member(object, "options")), "type"));
     if (!links && !neighbors)
-        return is_crawl(list) ? read_crawl(draft, list) : draft_fault(draft, "no list 'links' or 'edges' found");
+        return json_has_peers(nodes) ? read_crawl(draft, nodes)
+                                     : draft_fault(draft, "no list 'links' or 'edges' found; " JSON_SHAPES);
     draft->directed = g_strcmp0(directed, "true") == 0 || g_strcmp0(type, "directed") == 0;
     if (!nodes) return read_links(draft, links, WITHOUT_LIST);
     if (!read_nodes(draft, nodes)) return false;
     for (NodeId a = 0; !links && a < MIN(draft->ids->len, json_array_get_length(neighbors)); a++)
-        if (!read_neighbors(draft, a, json_array_get_element(neighbors, a), BY_ID, !draft->directed)) return false;
+        if (!read_neighbors(draft, a, json_array_get_element(neighbors, a), BY_ID, !draft->directed, "weight"))
+            return false;
     if (!links) return true;
     Naming naming = list && draft->ids->len && !json_member(item(list, 0), "id") ? BY_EITHER : BY_ID;
     /* NetworkX 1 wrote the attributes of the graph as a list, and named the ends of links by their positions. */
@@ -238,14 +276,40 @@ static bool read_node_link(Draft *draft, JsonObject *object, JsonNode *nodes, Js
     return read_links(draft, links, naming);
 }
 
-static bool read_graph(Draft *draft, JsonNode *root)
+static bool read_list(Draft *draft, JsonNode *root)
 {
     JsonArray *list = json_list(root);
+    JsonNode *first = json_array_get_length(list) ? json_array_get_element(list, 0) : NULL;
+    if (json_has_peers(root)) return read_crawl(draft, root);
+    if (json_member(json_map(first), "data"))
+        return read_elements(draft, list) && (draft->links.count || draft_fault(draft, "no links found; " JSON_SHAPES));
+    if (json_is_matrix(list)) return format_matrix(draft);
+    draft->directed = true;             /* like a table of links */
+    return read_links(draft, list, WITHOUT_LIST);
+}
+
+static bool read_graph(Draft *draft, JsonNode *root);
+
+/* Reads an object that has no list of links. */
+static bool read_object(Draft *draft, JsonNode *root)
+{
     JsonObject *object = json_map(root);
-    if (list && is_crawl(list)) return read_crawl(draft, list);
-    if (list && json_array_get_length(list) && json_member(json_map(json_array_get_element(list, 0)), "data"))
-        return read_elements(draft, list);
-    if (list) return draft->directed = true, read_links(draft, list, WITHOUT_LIST);      /* like a table of links */
+    if (json_is_adjacency(object)) return read_map(draft, object);
+    g_autoptr(GList) values = object ? json_object_get_values(object) : NULL;
+    for (const GList *value = values; value; value = value->next)
+        if (json_list(value->data) && json_has_peers(value->data)) return read_groups(draft, values);
+    if (json_has_peers(root)) return read_crawl(draft, root);
+    const char *key = json_wrapped_key(object);
+    if (!key) return draft_fault(draft, "no graph of a known shape found; " JSON_SHAPES);
+    g_autofree char *shown = error_text(key);
+    draft_note(draft, "the graph is read from '%s'", shown);
+    return read_graph(draft, json_member(object, key));
+}
+
+static bool read_graph(Draft *draft, JsonNode *root)
+{
+    JsonObject *object = json_map(root);
+    if (json_list(root)) return read_list(draft, root);
     JsonNode *inner = json_member_among(object, "elements|graph|data"),
              *nodes = json_member_among(object, "nodes|vertices");
     if (json_list(json_member(object, "elements"))) return read_elements(draft, json_list(inner));
@@ -258,7 +322,7 @@ static bool read_graph(Draft *draft, JsonNode *root)
     JsonObject *sources = json_map(json_member_among(object, "source|from"));
     if (json_list(json_member(object, "columns")) || json_member(sources, "0") ||
         (json_member(object, "source") && json_member(object, "target"))) return format_csv(draft);     /* of pandas */
-    return read_map(draft, object);
+    return read_object(draft, root);
 }
 
 bool format_json(Draft *draft)
@@ -266,3 +330,5 @@ bool format_json(Draft *draft)
     g_autoptr(JsonNode) root = json_load(draft->text, draft->error);
     return root && read_graph(draft, root);
 }
+
+bool format_yaml(Draft *draft) { return text_yaml_to_json(draft->text, draft->error) && format_json(draft); }

@@ -34,7 +34,9 @@
     X(MATRIX, matrix, "matrix")             /* adjacency matrix, with or without labels; link attribute: weight */ \
     X(SIF, sif, "sif")                      /* SIF of Cytoscape: lines of the form NODE RELATION NODE */ \
     X(ADJLIST, adjlist, "adjlist")          /* a line for each node with its neighbors */ \
-    X(MATRIX_MARKET, matrix_market, "matrix-market")    /* .mtx; link attribute: weight */
+    X(MATRIX_MARKET, matrix_market, "matrix-market")    /* .mtx; link attribute: weight */ \
+    X(YAML, yaml, "yaml")                   /* the shapes of `json`, in YAML */ \
+    X(CCH, cch, "cch")                      /* maps of Rocketfuel: a line for each router with its neighbors */
 
 #define FORMAT_CONSTANT(constant, function, name) FORMAT_##constant,
 #define FORMAT_CHOICE(constant, function, name) name "|"
@@ -66,9 +68,20 @@ Topology *topology_load(const char *path, TopologyFormat format, GError **error)
 bool topology_latencies(const Topology *topology, const char *attribute, const char *unit, double *out_ns,
                         GError **error);
 
-/* Suggests a value for the key `latency` in [network], for example "link(delay, ms)".  It uses the column that most
- * likely contains latencies, or the coordinates.  Returns NULL if there is neither.  Free the result. */
-char *topology_latency_hint(const Topology *topology);
+/* Where the latencies of the links most likely are. */
+typedef struct {
+    const LinkColumn *column;   /* NULL: in the coordinates */
+    const char *unit;           /* for topology_latencies(); NULL: the values have their own */
+    bool guessed;               /* the file does not say the unit */
+    bool round_trip;
+    bool fills;                 /* nodes without coordinates must be placed between their neighbors */
+} LinkAdvice;
+
+/* Returns false if neither a column nor the coordinates give a latency for every link. */
+bool topology_advise(const Topology *topology, LinkAdvice *advice);
+
+/* Returns the value for the key `latency` in [network], for example "link(delay, ms)".  Free it. */
+char *link_advice_text(const LinkAdvice *advice);
 
 /* Returns the latency in ns of a fibre between two points on a sphere with radius 6371.0088 km, at 200 km per ms.
  * Their coordinates are in degrees. */

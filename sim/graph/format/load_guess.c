@@ -2,6 +2,7 @@
 /* Detection of the format of a file from its name and its first lines. */
 #include <string.h>
 
+#include "core/table/from_yaml.h"
 #include "dataset/latencies.h"
 #include "dataset/pair_ends.h"
 #include "graph/format/draft.h"
@@ -17,6 +18,7 @@ static const struct { const char *suffix; unsigned formats; } suffixes[] = {
     { ".dot", BIT(FORMAT_DOT) }, { ".gv", BIT(FORMAT_DOT) }, { ".sif", BIT(FORMAT_SIF) },
     { ".jsonl", BIT(FORMAT_JSON) }, { ".ndjson", BIT(FORMAT_JSON) }, { ".adjlist", BIT(FORMAT_ADJLIST) },
     { ".multiline_adjlist", BIT(FORMAT_ADJLIST) }, { ".mtx", BIT(FORMAT_MATRIX_MARKET) },
+    { ".yaml", BIT(FORMAT_YAML) }, { ".yml", BIT(FORMAT_YAML) }, { ".cch", BIT(FORMAT_CCH) },
     { ".matrix", BIT(FORMAT_MATRIX) }, { ".tsv", BIT(FORMAT_CSV) | BIT(FORMAT_MATRIX) },
     { ".csv", BIT(FORMAT_CSV) | BIT(FORMAT_MATRIX) | BIT(FORMAT_LIGHTNING) },
 };
@@ -86,6 +88,14 @@ static unsigned fits_opening(const char *data)
         if (*after == '[') return BIT(FORMAT_GML);
     }
     return 0;
+}
+
+/* True for a first line such as "1 @Oslo (1) -> <2>". */
+static bool is_router_map(const char *data)
+{
+    const char *line = after_comments(data), *place = line + strspn(line, "0123456789");
+    return place > line && place[strspn(place, " \t")] == '@' && g_strstr_len(line, (gssize)strcspn(line, "\n"), ") ") &&
+           g_strstr_len(line, (gssize)strcspn(line, "\n"), " ->");
 }
 
 /* Properties of a file that has one link per line, with blanks between the fields. */
@@ -232,7 +242,10 @@ static Look look_at(const Text *text)
  * formats that the file name allows. */
 static unsigned fits_content(Text *text, unsigned name)
 {
+    if (text_is_yaml(text) && !(name & BIT(FORMAT_ADJLIST))) return BIT(FORMAT_YAML);
+    if (is_router_map(text->data)) return BIT(FORMAT_CCH);
     unsigned fits = fits_opening(text->data), sparse = name & (BIT(FORMAT_ADJLIST) | BIT(FORMAT_MATRIX_MARKET));
+    if (name & BIT(FORMAT_CCH)) return name;
     if (fits || *text->data == '<') return fits;
     if (sparse) return sparse;
     bool networkx = g_strstr_len(text->data, 500, "\n# GMT ") != NULL;         /* the comment of write_adjlist() */
@@ -271,9 +284,9 @@ static bool undecided(const char *path, unsigned name, unsigned content, GError 
                          "add format=NAME", shown, by_name, by_content);
     if (content)
         return error_set(error, SIM_ERROR_UNKNOWN, "%s: the format can be %s; add format=NAME", shown, by_content);
-    return error_set(error, SIM_ERROR_UNKNOWN,
-                     "%s: unknown format; export the graph as GraphML or as CSV with the columns source and target",
-                     shown);
+    g_autofree char *all = names_of(BIT(FORMATS) - 1);
+    return error_set(error, SIM_ERROR_UNKNOWN, "%s: unknown format; export the graph as GraphML or as CSV with the "
+                     "columns source and target; Banyan reads %s", shown, all);
 }
 
 bool topology_guess(const char *path, TopologyFormat *format, char **reason, GError **error)

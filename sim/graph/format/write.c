@@ -8,6 +8,8 @@
 
 #include "core/error.h"
 #include "graph/format/entities.h"
+#include "graph/format/load.h"
+#include "graph/places.h"
 
 enum { COMPLETE_MOST = 20000 };
 
@@ -21,7 +23,7 @@ typedef struct {
     FILE *file;
     bool directed;              /* true if both directions of each link are written, because their values differ */
     bool latencies;             /* at least one link has a latency */
-    const LinkColumn *weights;  /* first link attribute that has a number for every link; NULL: none */
+    const double *weights;      /* for each link, if the form has no attributes; NULL: none */
     GHashTable *labels;         /* set of the labels written so far; only if the form needs labels */
     unsigned attributes;        /* number of attributes written for the current node or link */
 } Out;
@@ -131,14 +133,6 @@ static void dot_attribute(const Out *out, const char *id, const char *name, cons
     dot_quoted(out, value);
 }
 
-/* Starts a file with one line per link. */
-static void edges_head(const Out *out)
-{
-    fprintf(out->file, "# %u nodes, %s", out->graph->nodes, out->directed ? "directed; from to" : "undirected; a b");
-    if (out->weights || out->latencies) fputs(out->weights ? " weight" : " latency in ms", out->file);
-    fputc('\n', out->file);
-}
-
 static const Form forms[] = {
     { ".graphml", graphml_head, .node = "    <node id=\"%u\">", .node_end = "</node>\n", .attribute = graphml_attribute,
       .link = "    <edge source=\"%u\" target=\"%u\">", .link_end = "</edge>\n", .tail = "  </graph>\n</graphml>\n" },
@@ -146,7 +140,7 @@ static const Form forms[] = {
       .link = "  edge [ source %u target %u", .link_end = " ]\n", .tail = "]\n" },
     { ".dot", dot_head, .node = "  %u", .node_end = ";\n", .attribute = dot_attribute, .joins_x_and_y = true,
       .link = "  %u -- %u", .arc = "  %u -> %u", .link_end = ";\n", .list_end = "]", .tail = "}\n" },
-    { ".edges", edges_head, .link = "%u %u", .link_end = "\n", .tail = "" },
+    { ".edges", .link = "%u %u", .link_end = "\n", .tail = "" },
 };
 
 /* Writes one attribute, unless `value` is NULL. */
@@ -208,7 +202,7 @@ static void put_node(Out *out, NodeId v)
 static void put_weight(const Out *out, uint32_t place)
 {
     if (!out->weights && !out->latencies) return;
-    g_autofree char *weight = format_number(out->weights ? out->weights->values[place]
+    g_autofree char *weight = format_number(out->weights ? out->weights[place]
                                                          : (double)graph_latency(out->graph, place) / SIM_MS);
     fprintf(out->file, " %s", weight);
 }
@@ -260,8 +254,9 @@ static bool directions_differ(const Out *out)
 }
 
 /* Returns the first link attribute that has a number for every link.  Returns NULL if there is none. */
-static const LinkColumn *weights_of(const Topology *topology, const Graph *graph)
+static const LinkColumn *first_numbers(const Topology *topology)
 {
+    const Graph *graph = topology->graph;
     for (guint c = 0; c < topology->columns->len; c++) {
         const LinkColumn *column = topology->columns->pdata[c];
         uint32_t i = 0;
@@ -271,10 +266,34 @@ static const LinkColumn *weights_of(const Topology *topology, const Graph *graph
     return NULL;
 }
 
+double *topology_edge_weights(const Topology *topology, char **meaning)
+{
+    if (!topology->graph) return NULL;
+    LinkAdvice advice;
+    uint32_t links = topology->graph->first[topology->nodes];
+    bool advised = topology_advise(topology, &advice);
+    const LinkColumn *column = advised ? advice.column : first_numbers(topology);
+    if (column && column->values && (!advised || advice.guessed)) {
+        if (meaning) *meaning = g_strdup_printf("the column '%s'", column->name);
+        return g_memdup2(column->values, links * sizeof(double));
+    }
+    if (!advised) return NULL;
+    double *ms = g_new0(double, (gsize)links + 1);
+    g_autoptr(Topology) placed = topology_copy(topology);
+    places_fill(placed);
+    topology_latencies(placed, column ? column->name : "great-circle", advice.unit, ms, NULL);
+    bool plain = column && column->values && g_strcmp0(advice.unit, "ms") == 0;         /* no rounding errors then */
+    for (uint32_t i = 0; i < links; i++) ms[i] = plain ? column->values[i] : round(ms[i]) / SIM_MS;
+    if (meaning)
+        *meaning = column ? g_strdup_printf("the column '%s', in ms", column->name)
+                          : g_strdup("the latency of the great circle, in ms");
+    return ms;
+}
+
 static void write_all(Out *out)
 {
     const Graph *graph = out->graph;
-    out->form->head(out);
+    if (out->form->head) out->form->head(out);
     for (NodeId v = 0; out->form->node && v < graph->nodes; v++) put_node(out, v);
     for (NodeId v = 0; v < graph->nodes; v++)
         for (uint32_t i = graph->first[v]; i < graph->first[v + 1]; i++)
@@ -331,6 +350,7 @@ bool topology_write(const Topology *topology, const char *path, GError **error)
     g_autoptr(GHashTable) labels = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     if (form->needs_labels) out.labels = labels;
     out.directed = directions_differ(&out);
-    out.weights = weights_of(topology, out.graph);
+    g_autofree double *weights = form->attribute ? NULL : topology_edge_weights(topology, NULL);
+    out.weights = weights;
     return write_or_nothing(&out, path, error);
 }

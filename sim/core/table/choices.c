@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The columns that the user has chosen, and the note about those that Banyan has chosen. */
+#include <string.h>
+
+#include "core/suggest.h"
+#include "core/table/sheet.h"
+#include "core/table/split.h"
+
+enum { HEADER_LATEST = 20, SAMPLE = 20, RIVALS_SHOWN = 4, COLUMNS_MOST = 1000 };
+
+static char *key_of(const SheetColumn *wanted) { return g_strndup(wanted->names, strcspn(wanted->names, "|")); }
+
+const char *sheet_chosen(const Sheet *table, const SheetColumn *wanted)
+{
+    g_autofree char *key = key_of(wanted);
+    return table_source_value(&table->source, key);
+}
+
+guint sheet_find_title(const Sheet *table, guint row, const char *title)
+{
+    g_autofree char *key = title_key(title, false);
+    for (int loosely = 0; loosely < 3; loosely++)
+        for (guint c = 0; c < sheet_count(table, row); c++) {
+            g_autofree char *other = loosely ? title_key(sheet_cell(table, row, c), loosely == 2) : NULL;
+            if (other ? *key && strcmp(other, key) == 0 : strcmp(sheet_cell(table, row, c), title) == 0) return c;
+        }
+    return SHEET_NONE;
+}
+
+guint sheet_numbered_column(const Sheet *table, const char *chosen)
+{
+    uint64_t number;
+    return cell_whole(chosen, &number) && number >= 1 && number <= table->width ? (guint)number - 1 : SHEET_NONE;
+}
+
+bool sheet_has_numbers(const Sheet *table, guint first, guint column)
+{
+    for (guint row = first; row < MIN(table->rows, first + SAMPLE); row++)
+        if (cell_is_quantity(sheet_cell(table, row, column))) return true;
+    return false;
+}
+
+static bool check_title(const Sheet *table, const char *title, GError **error)
+{
+    g_autoptr(GPtrArray) titles = g_ptr_array_new();
+    if (!table->rows || sheet_numbered_column(table, title) != SHEET_NONE) return true;
+    for (guint row = 0; row < MIN(table->rows, HEADER_LATEST) && !sheet_has_value(table, row); row++) {
+        if (sheet_find_title(table, row, title) != SHEET_NONE) return true;
+        for (guint c = 0; c < sheet_count(table, row); c++) g_ptr_array_add(titles, (char *)sheet_cell(table, row, c));
+    }
+    g_autofree char *hint = titles->len ? suggest_from(title, titles)
+                          : g_strdup_printf("; the table has no header, so write a number from 1 to %u", table->width);
+    return sheet_fault(table, 0, SIM_ERROR_UNKNOWN, error, "unknown column '%s'%s", title, hint);
+}
+
+bool sheet_check_choices(const Sheet *table, const SheetColumn *wanted, guint count, GError **error)
+{
+    const TableSource *source = &table->source;
+    g_autoptr(GPtrArray) keys = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < count; i++) g_ptr_array_add(keys, key_of(&wanted[i]));
+    if (table->takes_unit) g_ptr_array_add(keys, g_strdup("unit"));
+    for (guint i = 0; source->keys && i < source->keys->len; i++) {
+        const char *key = source->keys->pdata[i], *value = source->values->pdata[i];
+        g_autofree char *hint = suggest_from(key, keys);
+        if (!g_ptr_array_find_with_equal_func(keys, key, g_str_equal, NULL))
+            return error_set(error, SIM_ERROR_UNKNOWN, "unknown argument '%s'%s", key, hint);
+        if (table_source_value(source, key) != value)
+            return error_set(error, SIM_ERROR_SYNTAX, "argument '%s' is repeated; remove one", key);
+        if (strcmp(key, "unit") != 0 && !check_title(table, value, error)) return false;
+    }
+    return true;
+}
+
+char *sheet_choice_hint(const Sheet *table, const char *key, const char *value)
+{
+    return g_strdup_printf("%s(FILE, %s = %s)", table->source.call ? table->source.call : "table", key, value);
+}
+
+char *title_typed(const char *title)
+{
+    return strpbrk(title, ",;=#()\"'$") ? title_key(title, false) : g_strdup(title);
+}
+
+/* Any column of numbers can be meant as a weight or a value; for other roles, its title must fit. */
+static bool is_rival(const Sheet *table, const SheetColumn *wanted, guint column)
+{
+    const char *title = table->titles[column];
+    if (!wanted->rank) return *title && title_match(title, wanted->names);
+    return *title && !sheet_is_index(table, column) && sheet_has_numbers(table, 0, column);
+}
+
+static void note_choice(Sheet *table, const SheetColumn *wanted, guint taken, const bool *used)
+{
+    g_autoptr(GString) others = g_string_new(NULL);
+    g_autofree char *key = key_of(wanted), *example = NULL;
+    guint rivals = 0;
+    for (guint c = 0; c < MIN(table->width, COLUMNS_MOST); c++) {
+        if (used[c] || !is_rival(table, wanted, c)) continue;
+        if (!example) example = title_typed(table->titles[c]);
+        if (rivals++ < RIVALS_SHOWN) g_string_append_printf(others, "%s'%s'", rivals > 1 ? ", " : "", table->titles[c]);
+    }
+    if (rivals > RIVALS_SHOWN) g_string_append_printf(others, " and %u more", rivals - RIVALS_SHOWN);
+    g_autofree char *hint = sheet_choice_hint(table, key, example ? example : "COLUMN");
+    if (rivals && taken == SHEET_NONE)
+        sheet_note(table, "%s %s not used; to choose the %s, write %s", others->str, rivals > 1 ? "are" : "is",
+                   wanted->what, hint);
+    else if (rivals)
+        sheet_note(table, "the column '%s' is used as the %s, not %s; to choose another, write %s",
+                   table->titles[taken], wanted->what, others->str, hint);
+    else if (taken != SHEET_NONE && wanted->rank && wanted->optional && !title_match(table->titles[taken], key))
+        sheet_note(table, "the column '%s' is used as the %s", table->titles[taken], wanted->what);
+}
+
+void sheet_note_choices(Sheet *table, const SheetColumn *wanted, guint count, const guint *found)
+{
+    g_autofree bool *used = g_new0(bool, table->width + 1);
+    for (guint i = 0; i < count; i++) used[MIN(found[i], table->width)] = true;
+    for (guint i = 0; table->titles && i < count; i++)
+        if (!sheet_chosen(table, &wanted[i]))
+            note_choice(table, &wanted[i], found[i] < table->width ? found[i] : SHEET_NONE, used);
+}

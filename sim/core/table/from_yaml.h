@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* YAML is read as the JSON with the same content.  Tags are ignored; aliases and merge keys (<<) are replaced. */
+#pragma once
+
+#include "core/text.h"
+
+/* True if the name of the file ends in .yaml or .yml, or the text starts with a key above a block of YAML. */
+bool text_is_yaml(const Text *text);
+
+/* Replaces the text by JSON.  Fails if it is not one document of YAML, has more than 128 MiB or 100 levels, or if its
+ * aliases stand for more than 1 MiB plus ten times its size. */
+bool text_yaml_to_json(Text *text, GError **error);

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What the title of a column says.  All readers choose names, weights and latencies by these rules. */
+#pragma once
+
+#include <stdbool.h>
+
+/* Titles in the form of title_key(), the best first. */
+#define NAME_TITLES "name|node|city|place|town|label|location|site|region|id|validator|identity|country|host|peer|" \
+                    "capital|stadt|ort|ville"
+#define WEIGHT_TITLES "weight|stake|activatedstake|activestake|totalstake|votingpower|power|balance|tokens|" \
+                      "population|pop|inhabitants|share|nodes|count|users|peers|einwohner|gewicht|value"
+
+enum {
+    TITLE_PART = 1000,          /* highest result of title_match() if only one word of the title fits */
+    TITLE_WHOLE = 2000,         /* highest result if the whole title fits, with or without its unit */
+    TITLE_LATENCY = 25,         /* lowest result of title_rank_latency() for a title that surely means a latency */
+};
+
+/* These functions return the more, the better the title fits; 0 if it does not.  `names` are separated by |. */
+int title_match(const char *title, const char *names);
+int title_rank_weight(const char *title);
+int title_rank_latency(const char *title);
+
+/* True if the title says that the values are round-trip times. */
+bool title_is_round_trip(const char *title);

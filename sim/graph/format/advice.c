@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Finds where the latencies of the links are. */
+#include <math.h>
+#include <string.h>
+
+#include "core/table/sheet.h"
+#include "graph/format/load.h"
+#include "graph/places.h"
+
+enum { RANK_WEIGHT = 2, RANK_PLACES, RANK_LENGTH, RANK_DISTANCE };     /* all below TITLE_LATENCY */
+
+/* The higher the result, the more likely the column gives the latencies. */
+static int rank_name(const char *name)
+{
+    int latency = title_rank_latency(name);
+    g_autofree char *lower = g_ascii_strdown(name, -1);
+    if (latency >= TITLE_LATENCY) return latency;
+    if (strstr(lower, "distance")) return RANK_DISTANCE;
+    if (strstr(lower, "length") || strstr(lower, "dist")) return RANK_LENGTH;
+    if (latency && (title_unit(name, UNIT_TIME) || title_match(name, "median|p50"))) return RANK_DISTANCE + latency / 2;
+    return strstr(lower, "weight") ? RANK_WEIGHT : 0;
+}
+
+/* Returns the unit at the end of a name such as "delay_ms" or "length (km)"; NULL if there is none. */
+static const char *unit_in_name(const char *name)
+{
+    const char *spelled = title_unit(name, UNIT_TIME);
+    g_autofree char *words = title_words(name);
+    if (g_str_has_suffix(words, "|km|")) return "km";
+    return spelled && strlen(spelled) < 3 && g_str_has_suffix(spelled, "s") ? spelled : NULL;
+}
+
+/* Sets the unit for a column, and returns true if all its values are latencies then. */
+static bool try_column(const Topology *topology, const LinkColumn *column, int rank, double *ns, LinkAdvice *advice)
+{
+    uint32_t links = topology->graph->first[topology->nodes], large = 0;
+    *advice = (LinkAdvice){ .column = column, .unit = unit_in_name(column->name),
+                            .round_trip = title_is_round_trip(column->name) };
+    if (topology_latencies(topology, column->name, advice->unit, ns, NULL)) return true;
+    if (advice->unit) return false;
+    for (uint32_t i = 0; column->values && i < links; i++) large += column->values[i] > 1000;
+    advice->guessed = true;
+    advice->unit = rank == RANK_LENGTH || rank == RANK_DISTANCE ? "km"
+                 : rank >= TITLE_LATENCY && large > links / 2 ? "us" : "ms";
+    return topology_latencies(topology, column->name, advice->unit, ns, NULL);
+}
+
+static bool try_places(const Topology *topology, double *ns, LinkAdvice *advice)
+{
+    g_autoptr(Topology) placed = topology_copy(topology);
+    *advice = (LinkAdvice){ .fills = !topology_latencies(topology, "great-circle", NULL, ns, NULL) };
+    if (advice->fills) places_fill(placed);
+    return topology_latencies(placed, "great-circle", NULL, ns, NULL);
+}
+
+bool topology_advise(const Topology *topology, LinkAdvice *advice)
+{
+    if (!topology->graph || !graph_links(topology->graph)) return false;
+    g_autofree double *ns = g_new(double, topology->graph->first[topology->nodes]);
+    int best = topology->geographic && try_places(topology, ns, advice) ? RANK_PLACES : 0;
+    for (guint i = 0; i < topology->columns->len; i++) {
+        const LinkColumn *column = topology->columns->pdata[i];
+        LinkAdvice other;
+        int rank = rank_name(column->name);
+        if (rank > best && try_column(topology, column, rank, ns, &other)) best = rank, *advice = other;
+    }
+    return best > 0;
+}
+
+char *link_advice_text(const LinkAdvice *advice)
+{
+    if (!advice->column) return g_strdup(advice->fills ? "link(great-circle, missing = neighbors)" : "link(great-circle)");
+    g_autofree char *name = title_typed(advice->column->name);
+    return g_strdup_printf("link(%s%s%s%s)", name, advice->unit ? ", " : "", advice->unit ? advice->unit : "",
+                           advice->round_trip ? ", direction = rtt" : "");
+}
