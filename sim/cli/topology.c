@@ -144,8 +144,8 @@ static void print_columns(const Topology *topology)
     }
 }
 
-/* Prints the lines with which a scenario uses the file. */
-static void print_advice(const Topology *topology, char *const *words, bool connected)
+/* Prints the lines with which a scenario uses the latencies and weights of the file. */
+static void print_advice(const Topology *topology, const char *path, bool connected)
 {
     g_autoptr(Topology) largest = connected ? NULL : topology_largest(topology);
     LinkAdvice advice;
@@ -153,16 +153,9 @@ static void print_advice(const Topology *topology, char *const *words, bool conn
         g_autofree char *latency = link_advice_text(&advice);
         row("latency", "latency = %s", latency);
         if (advice.guessed) row("", "the file has no unit; if it is not %s, write ns, us, ms, s or km", advice.unit);
+        if (!connected) row("in [overlay]", "disconnected = largest");
     }
-    row("in [overlay]", "kind = file");
-    row("", "path = %s", words[0]);
-    bool ruled = false;
-    for (int i = 1; words[i]; i++) {
-        row("", "%s", words[i]);
-        ruled = ruled || g_str_has_prefix(words[i], "disconnected");
-    }
-    if (!connected && !ruled) row("", "disconnected = largest");
-    else if (!words[1]) topology_show_node_weights(words[0], topology->nodes);
+    if (connected && strstr(topology->notes->str, "weights = FILE")) topology_show_node_weights(path, topology->nodes);
 }
 
 static bool draw(Topology *topology, const char *name, GError **error)
@@ -196,7 +189,7 @@ static bool run(char **arguments, GError **error)
     if (drawing && !draw(topology, arguments[0], error)) return false;
     print_figures(topology, &figures);
     print_columns(topology);
-    if (topology->found.links) print_advice(topology, arguments, figures.components == 1);
+    if (topology->found.links) print_advice(topology, path, figures.components == 1);
     g_autofree char *meaning = NULL;
     if (output && g_str_has_suffix(output, ".edges")) g_free(topology_edge_weights(topology, &meaning));
     if (meaning) row("written", "the weight in %s is %s", output, meaning);

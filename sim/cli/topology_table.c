@@ -186,12 +186,9 @@ static bool done(bool shown)
 
 void topology_show_node_weights(const char *path, uint32_t nodes)
 {
-    g_auto(Text) text = { 0 };
-    if (!text_open(&text, path, NULL) || !(json_begins(text.data) || text_is_yaml(&text)) || !strstr(text.data, "stake"))
-        return;
     listen_to_loader();
     g_autoptr(GArray) rows = weights_load(path, NULL);
-    if (done(rows && rows->len == nodes && strstr(roles, "stake"))) row("", "weights = %s", path);
+    if (done(rows && rows->len == nodes)) row("in [overlay]", "weights = %s", path);
 }
 
 /* Returns the unit of the latencies, if the title of their column names it; else NULL. */

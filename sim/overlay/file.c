@@ -89,8 +89,8 @@ const Overlay overlay_file = {
     .variant = {
         .name = "file",
         .summary = "nodes and links from a file, with names and measured values",
-        .source = "GraphML, GML, GEXF, DOT, JSON, CSV, Pajek, SNDlib, edge lists, matrices, BRITE, Inet, Orbis, "
-            "Rocketfuel, GT-ITM, REPETITA, Lightning",
+        .source = "GraphML, GML, GEXF, DOT, JSON, YAML, CSV, Pajek, SNDlib, edge lists, matrices, BRITE, Inet, "
+            "Orbis, Rocketfuel, GT-ITM, REPETITA, Lightning",
         .params = params, .config_size = sizeof(Config), .check = check, .clear = clear,
     },
     .from_file = true, .nodes = nodes, .names = names, .degree = degree, .build = build, .notes = notes,

@@ -181,7 +181,8 @@ static void wrong_files_are_refused_with_the_line(Place *place, gconstpointer un
 {
     (void)unused;
     static const struct { const char *content; int error; const char *says; } files[] = {
-        { "10 ms\n20\n", SIM_ERROR_SYNTAX, "delays:2: unit missing in '20'; use ns, us, ms, s, min or h" },
+        { "10 ms\n20\n", SIM_ERROR_SYNTAX, "delays:2: unit missing in '20'; use ns, us, ms, s, min or h; for the whole "
+                                           "file, write empirical(FILE, unit = UNIT)" },
         { "# nothing\n\n", SIM_ERROR_FILE, "delays:2: no values found; write one value with its unit per line" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(files); i++) {

@@ -6,38 +6,12 @@ program=$(realpath "${BANYAN:-./banyan}")
 here=$(realpath "$(dirname "$0")")
 # shellcheck source=tests/cli/functions
 . "$here/../cli/functions"
+# shellcheck source=tests/files/functions
+. "$here/functions"
 cp "$here"/cases/* .
-
-topology() {
-    what="topology $*"
-    rm -f x.dot
-    output=$("$program" topology "$@" 2>&1; echo "status $?"; cat x.dot 2> /dev/null)
-}
-
-# Runs a scenario.  The output ends with a line NAME=VALUE for each metric.
-run() {
-    what="run $*"
-    rm -rf out
-    output=$("$program" run "$@" -j 1 -o out 2>&1; echo "status $?"
-             sqlite3 out/results.db "SELECT name || '=' || printf('%.6g', value) FROM metric ORDER BY run, name" 2>&1)
-}
 
 matrix() { run probe.ini --set "network.latency=matrix($1, ms, one-way)" --set network.placement=in-order "${@:2}"; }
 churn() { run churn.ini --set "failure.c.trace=$1"; }
-
-# has PATTERN...: the last command has succeeded, unless a pattern names its status.  Its output matches each pattern,
-# but none that begins with !.
-has() {
-    local pattern wrong=0
-    [[ $1 = status* ]] || set -- '^status 0$' "$@"
-    for pattern; do
-        if [[ $pattern = !* ]]; then ! grep -qE -- "${pattern#!}" <<< "$output"
-        else grep -qE -- "$pattern" <<< "$output"
-        fi || { wrong=1; echo "# wanted $pattern"; }
-    done
-    [ $wrong = 0 ] || grep -v '^[a-z0-9_]*\(\[.*\]\)*=' <<< "$output" | head -20 | sed 's/^/# /'
-    outcome $wrong "$what"
-}
 
 # same FILE [--set KEY=VALUE]: the scenario has the results of plain.ini with this setting.
 same() {

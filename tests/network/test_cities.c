@@ -48,7 +48,7 @@ static void wrong_files_are_refused(void)
 {
     static const struct { const char *text, *said; } rows[] = {
         { "# nothing\n", "no cities found" }, { "A, 1\n", ":1: latitude 'A' is not" },
-        { "A, 1, 2, 3\nB, 91, 0, 1\n", ":2: 'B, 91, 0, 1' is out of range" }, { "A, 1, 2, 0\n", "is out of range" },
+        { "A, 1, 2, 3\nB, 91, 0, 1\n", ":2: 'B, 91, 0' is out of range" }, { "A, 1, 2, 0\n", "weight above 0" },
         { "A, x, 2, 3\n", ":1: " },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {

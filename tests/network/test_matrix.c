@@ -226,7 +226,7 @@ static void wrong_files_are_refused_with_their_line(void)
         { "<html>\n", "ms, rtt", "m.txt: is a web page, not data; download the raw file instead" },
         { "\x1f\x8bxyz", "ms, rtt", "m.txt: damaged or incomplete gzip data; copy the file again (" },
         { "a,b,c,d\n1,2,3,4\n", "ms, rtt",
-            "m.txt:1: the columns are a, b, c, d; set 'from', 'to' and 'value' to three of them" },
+            "m.txt:1: the columns are a, b, c, d; add value = COLUMN" },
         { "from,to,value\n1,2,3\n", "ms, rtt, from, to, vale",
             "m.txt:1: unknown column 'vale'; did you mean 'value'?" },
         { "from,to,value\n1,2\n", "ms, rtt",
@@ -259,7 +259,8 @@ static void wrong_files_are_refused_with_their_line(void)
             "by two, or one-way latencies" },
         { "0,1\n1,0\n", "min, rtt", "unknown value 'min'; did you mean 'ms'?" },
         { "0,1\n1,0\n", "ms, rtt, drop", "'drop' was read as a column name; write missing = drop" },
-        { "0,1\n1,0\n", "ms, rtt, a, b", "some column names are missing; set all of: from, to, value" },
+        { "p,q,r,s\n1,2,3,4\n", "ms, rtt",
+            "m.txt:1: the columns are p, q, r, s; set 'from', 'to' and 'value' to three of them" },
         { "0,1\n1,0\n", "ms, rtt, mising = drop", "unknown argument 'mising'; did you mean 'missing'?" },
         { "0,1\n1,0\n", "ms, rtt, unit = s", "argument 'unit' is repeated; remove one" },
     };

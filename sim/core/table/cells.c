@@ -176,6 +176,8 @@ bool sheet_quantity(Sheet *table, guint row, guint column, Unit unit, double *ou
     bool usual = !found || (!titled && g_str_has_prefix(cell, numeral.plain));
     g_autofree char *text = usual ? NULL : g_strjoin(" ", numeral.plain, titled ? titled : numeral.rest, NULL);
     if (parse_quantity(usual ? cell : g_strchomp(text), unit, out, &reason)) return true;
+    if (!found && *cell && reason->code == SIM_ERROR_SYNTAX)
+        return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "'%s' is not a number; write one, with its unit", cell);
     bool lacks = found && !*numeral.rest && !titled && table->takes_unit && unit != UNIT_SHARE;
     g_autofree char *hint = sheet_choice_hint(table, "unit", "UNIT");
     return sheet_fault(table, row, reason->code, error, "%s%s%s%s", reason->message,

@@ -32,6 +32,7 @@ typedef struct {
     GPtrArray *columns,         /* array of DraftColumn *: attributes of the links */
               *attributes;      /* array of DraftColumn *: attributes of the nodes */
     bool typed;                 /* the names of the nodes come from a table or list that people edit */
+    bool stakes;                /* some node that lists its peers has a stake */
     bool full;                  /* true if the file has too many attributes, so that some are ignored */
     GStringChunk *strings;      /* memory of all names and texts */
     GString *notes;

@@ -159,6 +159,7 @@ static bool read_peers(Draft *draft, NodeId a, JsonNode *node)
     const char *key = json_peers_key(node);
     size_t first = draft->links.count;
     bool producers = g_strcmp0(key, "producers") == 0;
+    draft->stakes = draft->stakes || json_member(json_map(node), "stake");
     if (key && !read_neighbors(draft, a, json_member(json_map(node), key), WITHOUT_LIST, false,
                                producers ? "latency" : "weight")) return false;
     for (size_t i = first; producers && i < draft->links.count; i++) {
@@ -203,6 +204,7 @@ static bool read_groups(Draft *draft, const GList *groups)
     for (size_t i = 0; i < draft->links.count; i++) known += draft->links.a[i] < listed && draft->links.b[i] < listed;
     if (added && !known && json_map(groups->data) && json_has_peers(groups->data))
         return draft_fault(draft, "no peer is one of the nodes; " JSON_SHAPES);
+    if (draft->stakes) draft_note(draft, "the stakes of the nodes are used only with 'weights = FILE' in [overlay]");
     if (added) draft_note(draft, "%u node%s named only as a peer", added, added == 1 ? " is" : "s are");
     return true;
 }

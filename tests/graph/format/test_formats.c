@@ -2,6 +2,7 @@
 /* Files as other programs write them: each is detected, and has the expected nodes and links. */
 #include <string.h>
 
+#include "graph/format/json_shape.h"
 #include "graph/written.h"
 
 /* "format: node node; a-b attribute=value …; …" with all links of the file. */
@@ -177,7 +178,7 @@ static void json_dot_and_gml_are_read(void)
         { "a.json", "{\"nodes\": [{\"id\": \"a\"}, {\"id\": \"b\"}], \"adjacency\": [[{\"ms\": 5, \"id\": \"b\"}], "
                     "[{\"id\": \"a\"}]]}",
           "json: a b; 0-1 ms=5" },
-        { "a.json", "{\"nodes\": [{\"id\": \"a\"}]}", "a.json:1: no list 'links' or 'edges' found" },
+        { "a.json", "{\"nodes\": [{\"id\": \"a\"}]}", "a.json:1: no list 'links' or 'edges' found; " JSON_SHAPES },
         { "a.dot", "graph \"x y\" {\n  rankdir=LR; node [shape=box] edge [ms=1]\n  // a comment\n  a [label=\"A "
           "\\\"1\\\"\", pos=\"1,2!\"];\n  a -- b -- {c; d} [ms=5]\n  subgraph cluster_0 { b -- e:n }\n}\n",
           "dot: A \"1\"@1,2 b@nan,nan c@nan,nan d@nan,nan e@nan,nan; 0-1 ms=5; 1-2 ms=5; 1-3 ms=5; 1-4 ms=1" },

@@ -84,7 +84,7 @@ static void special_characters_are_escaped(void)
           "  2 [\"label\"=\"e\\\\n\\n\xef\xbf\xbd'\"];\n"
           "  0 -- 1 [\"latency\"=\"2 ms\", \"cost\"=\"1\"];\n"
           "  1 -- 2 [\"latency\"=\"3 ms\", \"cost\"=\"2.5\", \"kind of link\"=\"\\\"w\\\"\"];\n}\n" },
-        { "a.edges", "# 3 nodes, undirected; a b weight\n0 1 1\n1 2 2.5\n" },
+        { "a.edges", "0 1 1\n1 2 2.5\n" },
     };
     g_autoptr(Topology) topology = awkward();
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
@@ -103,7 +103,7 @@ static void a_graph_without_attributes_is_written(void)
         { "b.gml", "graph [\n  directed 0\n  node [ id 0 label \"0\" ]\n  node [ id 1 label \"1\" ]\n"
                    "  edge [ source 0 target 1 ]\n]\n" },
         { "b.dot", "graph {\n  0;\n  1;\n  0 -- 1;\n}\n" },
-        { "b.edges", "# 2 nodes, undirected; a b\n0 1\n" },
+        { "b.edges", "0 1\n" },
     };
     g_autoptr(Topology) complete = topology_new(2, NULL), plain = topology_new(2, drawn(2, "0-1"));
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
@@ -120,7 +120,7 @@ static void different_directions_are_both_written(void)
     static const struct { const char *name, *part; } rows[] = {
         { "d.gml", "  edge [ source 0 target 1 latency \"2 ms\" ]\n  edge [ source 1 target 0 latency \"5 s\" ]\n" },
         { "d.dot", "  0 -> 1 [\"latency\"=\"2 ms\"];\n  1 -> 0 [\"latency\"=\"5 s\"];\n" },
-        { "d.edges", "# 2 nodes, directed; from to latency in ms\n0 1 2\n1 0 5000\n" },
+        { "d.edges", "0 1 2\n1 0 5000\n" },
         { "d.graphml", "<graph edgedefault=\"directed\">" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
@@ -138,7 +138,7 @@ static void an_edge_list_has_weights_only_if_all_links_have_one(void)
     g_autoptr(Topology) topology = topology_new(3, drawn(3, "0-1 1-2"));
     column_new(topology, "w")->values = g_memdup2((double[]){ 1, 1, NAN, NAN }, 4 * sizeof(double));
     g_autofree char *text = written(topology, "w.edges");
-    g_assert_cmpstr(text, ==, "# 3 nodes, undirected; a b\n0 1\n1 2\n");
+    g_assert_cmpstr(text, ==, "0 1\n1 2\n");
 }
 
 static void assert_same(const Topology *a, const Topology *b)

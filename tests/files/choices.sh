@@ -1,0 +1,105 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Files in which a column, a unit or a shape must be chosen (choices/).  The expected values follow from the few numbers
+# in each file.  In weights.ini node 1 crashes, so its share is its weight; churn.ini has 4 nodes and lasts 100 s.
+program=$(realpath "${BANYAN:-./banyan}")
+here=$(realpath "$(dirname "$0")")
+# shellcheck source=tests/cli/functions
+. "$here/../cli/functions"
+# shellcheck source=tests/files/functions
+. "$here/functions"
+cp "$here"/choices/* .
+
+weights() { run weights.ini --set "overlay.weights=$1"; }
+latency() { run base.ini --set "network.latency=$1" --set network.placement=in-order "${@:2}"; }
+graph() { run graph.ini --set "overlay.path=$1" "${@:2}"; }
+churn() { run churn.ini --set "failure.c.trace=$1" "${@:2}"; }
+write() { printf '%b\n' "$2" > "$1"; }
+
+weights index.csv; has 'c_weight_share=0.9$' 'note: .*indices assigns the rows'
+weights two-stakes.csv; has 'c_weight_share=0.9$' "note: .*'total_stake' is used.*not 'self_stake'.*weight = self_stake"
+weights 'table(two-stakes.csv, weight = self_stake)'; has 'c_weight_share=0.25$' '!is used as'
+weights 'table(two-stakes.csv, weight = totl_stake)'; has 'status 2' "did you mean 'total_stake'"
+weights 'table(two-stakes.csv, wieght = 2)'; has 'status 2' "unknown argument 'wieght'"
+weights 'table(two-stakes.csv, unit = ms)'; has 'status 2' "unknown argument 'unit'"
+write w.csv '"","stake"\n"3",0\n"2",90\n"4",0\n"1",10'; weights w.csv; has 'c_weight_share=0.9$'
+write w.csv 'a,7,1\nb,7,3\nc,7,0\nd,7,0'; weights 'table(w.csv, weight = 3)'; has 'c_weight_share=0.75$'
+write w.csv 'address,tokens\na,5\nb,5'; weights 'empirical(w.csv)'; has 'c_weight_share=0.25$'
+weights 'empirical(tokens.csv)'; has 'c_weight_share='
+topology stake.csv; has '4 weights' 'weights = stake.csv' '!^links'
+graph stake.csv; has 'status 2' 'has weights, not the ends'
+
+# One city has no active stake, so all nodes are in the other city, 1 ms apart.
+write c.csv 'name,lat,lon,stake_pools,active_stake\na,10,10,9,0\nb,20,20,9,5'
+run base.ini --set 'network.latency=cities(c.csv)' --set overlay.nodes=40; has 'latency_max_ms=1$'
+run base.ini --set 'network.latency=cities(c.csv, weight = stake_pools)' --set overlay.nodes=40; has '!latency_max_ms=1$'
+latency 'cities(cities-stake.csv)'; has "note: .*'active_stake' is used.*cities\(FILE, weight = stake_pools\)"
+latency 'cities(zero-weight.csv)'; has '3 cities' "'stake' is used"
+latency 'cities(validators.json)'; has '2 cities' "'active_stake' is used"
+latency 'cities(validators.json, weight = stake_pools_list)'; has 'status 2' "from the column 'stake_pools_list'"
+
+topology count.csv; has 'link\(rtt_avg, ms, direction = rtt\)' "latency: column 'rtt_avg'"
+latency 'matrix(pings.csv, ms, rtt, value=avg)' --set overlay.nodes=3; has 'latency_max_ms=10$'
+latency 'matrix(pings.csv, ms, rtt, value=max)' --set overlay.nodes=3; has 'latency_max_ms=10.5$'
+latency 'matrix(pings.csv, ms, rtt, to=destination)' --set overlay.nodes=3; has 'latency_max_ms=10$' 'add value = '
+latency 'matrix(mean-sd.json, ms, rtt)'; has 'status 2' 'is a list, not a number'
+latency 'empirical(dirty.csv)'; has 'status 2' "dirty.csv:2: 'about 12' is not a number"
+write e.csv 'rtt_cnt,rtt_avg\n500,7'; latency 'empirical(e.csv, unit = ms)'; has 'latency_max_ms=7$' "not 'rtt_cnt'"
+latency 'empirical(e.csv, value = rtt_cnt, unit = us)'; has 'latency_max_ms=0.5$'
+write p.csv 'a,b,c\n0,0,9\n3000,4000,9'
+latency 'coordinates(p.csv, x = a, y = b, unit = us)' --set overlay.nodes=2; has 'latency_max_ms=5$'
+write o.csv 'from,to,latency,p99\n0,1,20,70'
+latency '10 ms' --set 'network.overrides=table(o.csv, latency = p99, unit = ms)'; has 'latency_max_ms=70$'
+
+topology two-columns.csv -o x.edges; output+=$'\n'$(cat x.edges); has '^0 1 5$' '^1 2 7$' "is the column 'delay'" '!#'
+write l.csv 'source,target,cost,delay\na,b,9,500 us'; topology l.csv -o x.edges; output=$(cat x.edges; echo status 0)
+has '^0 1 0.5$'
+topology no-place.gml; has 'link\(great-circle, missing = neighbors\)'
+graph no-place.gml --set 'network.latency=link(great-circle)'; has 'status 2' 'add missing = neighbors'
+graph no-place.gml --set 'network.latency=link(great-circle, missing = neighbors)'; has 'deliveries=2$'
+topology map.cch; has '^nodes +3$' '^links +2$'
+
+topology wrapped.json; has '^nodes +4$' '^links +6$'
+graph data.json; has '^deliveries=2$'
+topology data.json; has '^nodes +3$' '^links +3$' 'matrix\(data.json'
+graph producers.json --set 'network.latency=link(latency, ms)'; has 'deliveries=2$' 'latency_max_ms=30$'
+topology topology.yaml; has '^nodes +2$' '^links +1$' 'link\(latency-ms, ms\)' 'weights = topology.yaml'
+graph topology.yaml --set 'network.latency=link(latency-ms)' --set overlay.weights=topology.yaml \
+    --set workload.w.source=b --set failure.c.kind=crash --set failure.c.nodes=a --set 'failure.c.at=1 ms'
+has 'c_weight_share=0.833333$'
+graph topology.yaml --set 'network.latency=link(latency-ms)'; has 'latency_max_ms=12$' 'stakes .* only with'
+for json in '{"server": {"port": 80}, "db": {"port": 5432}}' '{"validators": [{"name": "a", "stake": 5}]}' \
+    '{"name": ["a", "b"], "stake": [1, 2]}' '{"a": {"stake": 5}, "b": {"stake": 3}}' '[[59.9, 10.7], [56.9, 24.1]]' \
+    '{"hosts": ["a", "b"]}' '{"a": {"b": [10, 1]}, "b": {"a": [11, 1]}}' '[[1, 2, 3, 4, 5]]'; do
+    write g.json "$json"; graph g.json; what=$json; has 'status 2' '"links": '
+done
+
+write g.yaml 'x: &l {ms: 5, latency: 3}\nnodes:\n  a: {peers: {b: {latency: 7, <<: *l}}}\n  b: {peers: {c: *l}}'
+topology g.yaml; has '^nodes +3$' 'latency: 3 to 7' 'ms: 5 to 5' '1 node is named only as a peer'
+write g.yaml 'nodes:\n  a: {}\n  a: {}'; topology g.yaml; has 'status 2' 'g.yaml:3: the key "a" is repeated'
+write g.yaml 'nodes:\n\ta: 1'; topology g.yaml; has 'status 2' 'g.yaml:2: invalid YAML'
+write g.yaml 'a: &a [*a]'; topology g.yaml; has 'status 2' "unknown alias '.a'"
+write g.yaml "a: $(printf '[%.0s' {1..200})"; topology g.yaml; has 'status 2' 'more than 100 nested'
+echo 'k0: &k0 [x, x]' > g.yaml
+for i in {1..40}; do echo "k$i: &k$i [*k$((i - 1)), *k$((i - 1))]"; done >> g.yaml
+topology g.yaml; has 'status 2' 'aliases stand for more than'
+
+churn milliseconds.csv; has 'note: .*lasts 50000 s.*read as seconds.*unit = ms'
+churn milliseconds.csv --set failure.c.unit=ms; has 'lasts 50 s' 'c_down_share=0.125$' '!read as seconds'
+churn overlap.csv; has 'c_down_share=0.2$' '1 fault starts while another lasts'
+# Down: alpha for 10 + 70 s, beta for 5 + 50 s, gamma for 20 s.
+churn sessions.avt; has 'c_down_share=0.3875$' '3 nodes and lasts 80 s'
+cp sessions.avt sessions.txt; topology sessions.txt; has 'trace of 3 nodes' 'format: avt'
+write t.avt 'a 2 0 10'; churn t.avt; has 'status 2' 't.avt:1: the number of sessions is 2, but the line has 1'
+write t.csv 'node,outage_start,outage_end\na,10,30\na,20,50'; churn t.csv; has 'c_down_share=0.1$'
+write t.csv 'time,node,host,event\n10,a,x,down\n10,b,x,down'
+churn t.csv; has 'c_down_share=0.45$' "'node' is used as the node, not 'host'"
+churn 'table(t.csv, node = host)'; has 'c_down_share=0.225$'
+
+mapfile -t files < <(find "$here/cases" "$here/choices" "$here/../../topologies" -type f ! -name '*.ini' ! -name README.md)
+output=$("$here/advice.py" "$program" "${files[@]}")
+grep WRONG <<< "$output" | sed 's/^/# /'
+! grep -q WRONG <<< "$output" && [ "$(grep -c '^ok' <<< "$output")" -gt 90 ]
+outcome $? "the lines that topology recommends pass check"
+
+echo "1..$n"
