@@ -249,7 +249,7 @@ typedef enum {
     LIKE_ANY, LIKE_GRAPH, LIKE_CITIES, LIKE_CLASSES, LIKE_TRACE, LIKE_POINTS, LIKE_MATRIX, LIKE_WEIGHTS
 } Like;
 
-/* True if a title means weights.  Links have weights too, so below the title `weight` there must be one row per name. */
+/* True if a title means weights.  Links have weights too, so the title `weight` needs one row per name. */
 static bool has_weights(Sheet *table)
 {
     static const SheetColumn wanted = { "", WEIGHT_TITLES, false, title_rank_weight };

@@ -67,7 +67,7 @@ static bool check_encoding(Text *text, GError **error)
 bool text_open(Text *text, const char *path, GError **error)
 {
     if (g_str_has_prefix(path, "table(/"))
-        return error_set(error, SIM_ERROR_FILE, "table(…) cannot choose the columns of this file; write its name alone");
+        return error_set(error, SIM_ERROR_FILE, "table(…) cannot choose the columns of this file; remove it");
     *text = (Text){ .file = g_strdup(path) };
     if (!file_read(path, &text->data, &text->size, error) || !check_bytes(text, error) ||
         !check_encoding(text, error)) {

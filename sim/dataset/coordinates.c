@@ -43,7 +43,8 @@ static bool read_coordinate(Sheet *table, guint row, guint column, double *ms, G
 static bool read_lines(const char *source, Text *text, GArray *points, GError **error)
 {
     static const SheetColumn wanted[] = {
-        { "name", "name|node|id|label|host|peer|city", true, NULL }, { "x coordinate", "x|xcoord|posx|xpos|coordx", false, NULL },
+        { "name", "name|node|id|label|host|peer|city", true, NULL },
+        { "x coordinate", "x|xcoord|posx|xpos|coordx", false, NULL },
         { "y coordinate", "y|ycoord|posy|ypos|coordy", false, NULL },
     };
     g_auto(Sheet) table = { 0 };

@@ -41,7 +41,7 @@ typedef struct {
 /* Reads a file; TRACE_GUESS detects the format from the first lines.  Returns NULL and sets *error (SIM_ERROR:
  * FILE, SYNTAX, UNKNOWN or RANGE). */
 Trace *trace_load(const char *path, TraceFormat format, GError **error);
-/* Like trace_load(), but times without a unit have `unit`, in ns; 0: the usual one of the format, or that in their title.
+/* Like trace_load(), but times without a unit have `unit`, in ns; 0: that of their title or format.
  * Also tells file_note() how long the trace lasts, and which unit was assumed. */
 Trace *trace_load_in(const char *path, TraceFormat format, double unit, GError **error);
 

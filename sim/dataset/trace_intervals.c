@@ -34,7 +34,7 @@ static bool read_availability(TraceDraft *draft, char *line, GArray *intervals)
     TraceInterval one = { .node = trace_node(draft, name, false) };
     for (const char *start; (start = trace_field(&line)); found++) {
         const char *end = trace_field(&line);
-        if (!end) return trace_fault(draft, SIM_ERROR_SYNTAX, "the session that starts at %s has no end; add it", start);
+        if (!end) return trace_fault(draft, SIM_ERROR_SYNTAX, "the session from %s has no end; add it", start);
         if (!trace_time(draft, start, 1e9, &one.start) || !trace_time(draft, end, 1e9, &one.end)) return false;
         if (one.end < one.start)
             return trace_fault(draft, SIM_ERROR_RANGE, "the end %s is before the start %s; exchange them", end, start);

@@ -155,7 +155,8 @@ static bool read_time(List *list, guint row, guint column, bool span, SimTime *t
     double unit = list->unit;
     const char *titled = span && table->titles ? title_unit(table->titles[column], UNIT_TIME) : NULL;
     bool chosen = !*rest && list->draft->unit;
-    if (!*rest && !chosen && !titled && (span || list->assumed)) list->draft->assumed = span ? "seconds" : list->assumed;
+    if (!*rest && !chosen && !titled && (span || list->assumed))
+        list->draft->assumed = span ? "seconds" : list->assumed;
     if (chosen) {
         unit = list->draft->unit;
     } else if (*rest || span) {

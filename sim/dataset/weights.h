@@ -14,8 +14,8 @@ typedef struct {
     unsigned line;
 } Weighted;
 
-/* Returns an array of Weighted.  No weight is negative, and one is above 0.  On failure, returns NULL.  `path` can choose
- * the columns name and weight (core/table/source.h). */
+/* Returns an array of Weighted.  No weight is negative, and one is above 0.  On failure, returns NULL.  `path` can
+ * choose the columns name and weight (core/table/source.h). */
 GArray *weights_load(const char *path, GError **error);
 
 /* Reads the weight in a cell of any table: 0 or more, also in %. */

@@ -10,7 +10,8 @@ enum { WHO, UPLOAD, DOWNLOAD, NAME, COLUMNS };
 
 static const SheetColumn wanted[COLUMNS] = {
     { "share", "share|fraction|nodes|percent|percentage|proportion|weight|who|anteil", false, NULL },
-    { "upload", "upload|up|uplink|upstream|ul", false, NULL }, { "download", "download|down|downlink|downstream|dl", false, NULL },
+    { "upload", "upload|up|uplink|upstream|ul", false, NULL },
+    { "download", "download|down|downlink|downstream|dl", false, NULL },
     { "name", "name|class|label|type|access|technology|klasse", true, NULL },
 };
 

@@ -26,8 +26,8 @@ const Param overlay_params[] = {
       "seed that gives every replication the same overlay; if not set, each replication has a new overlay.  A live "
       "overlay also depends on latencies, loss and failures", NULL },
     { "weights", PARAM_TEXT, offsetof(OverlaySettings, weights), "", 0, 0,
-      "weight of each node, such as its stake: a table with one row per node, table(FILE, weight = COLUMN), or a "
-      "distribution such as pareto(1, 1.2); adds the metrics weight_…", NULL },
+      "weight of each node, such as its stake: a table with one row per node, or a distribution such as "
+      "pareto(1, 1.2); adds the metrics weight_…", NULL },
     { "detector", PARAM_CHOICE, DETECTOR(kind), "connection", 0, 0,
       "how a live overlay detects failed neighbors: broken connections, heartbeats, or SWIM probes; with a static "
       "overlay, detections are only measured", "connection|heartbeat|swim" },

@@ -63,7 +63,7 @@ static uint64_t node_of(const Making *making, const Weighted *rows, guint i, Way
     return number && parse_count(number, &node, NULL) ? node : UINT64_MAX;
 }
 
-/* Gives each node the weight of its row.  Returns the first row whose node is unknown or repeated, else their number. */
+/* Gives each node the weight of its row.  Returns the first row with a wrong node, else the number of rows. */
 static guint rows_try(const Making *making, const Weighted *rows, Way way)
 {
     Scenario *scenario = making->scenario;
@@ -85,7 +85,8 @@ static void rows_assign(const Making *making, const Config *config, const Keys *
     const guint all = scenario->nodes;
     g_auto(TableSource) source = { 0 };
     table_source_parse(&source, config->path);
-    g_autofree char *graph = keys_given(keys, "path") ? path_typed(keys_value(keys, "path"), keys_directory(keys)) : NULL;
+    const char *typed = keys_value(keys, "path");
+    g_autofree char *graph = typed ? path_typed(typed, keys_directory(keys)) : NULL;
     scenario->weights = g_new(double, all);
     /* In the file of the overlay, a number is the name of a node, and not its position. */
     if (g_strcmp0(graph, source.path) == 0 && rows_try(making, rows, BY_NAME) == all) return;

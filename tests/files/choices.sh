@@ -11,7 +11,8 @@ here=$(realpath "$(dirname "$0")")
 cp "$here"/choices/* .
 
 weights() { run weights.ini --set "overlay.weights=$1"; }
-latency() { run base.ini --set "network.latency=$1" --set network.placement=in-order "${@:2}"; }
+latency() { run base.ini --set "network.latency=$1" "${@:2}"; }
+placed() { latency "$1" --set network.placement=in-order --set "overlay.nodes=$2"; }
 graph() { run graph.ini --set "overlay.path=$1" "${@:2}"; }
 churn() { run churn.ini --set "failure.c.trace=$1" "${@:2}"; }
 write() { printf '%b\n' "$2" > "$1"; }
@@ -31,23 +32,23 @@ graph stake.csv; has 'status 2' 'has weights, not the ends'
 
 # One city has no active stake, so all nodes are in the other city, 1 ms apart.
 write c.csv 'name,lat,lon,stake_pools,active_stake\na,10,10,9,0\nb,20,20,9,5'
-run base.ini --set 'network.latency=cities(c.csv)' --set overlay.nodes=40; has 'latency_max_ms=1$'
-run base.ini --set 'network.latency=cities(c.csv, weight = stake_pools)' --set overlay.nodes=40; has '!latency_max_ms=1$'
+latency 'cities(c.csv)' --set overlay.nodes=40; has 'latency_max_ms=1$'
+latency 'cities(c.csv, weight = stake_pools)' --set overlay.nodes=40; has '!latency_max_ms=1$'
 latency 'cities(cities-stake.csv)'; has "note: .*'active_stake' is used.*cities\(FILE, weight = stake_pools\)"
 latency 'cities(zero-weight.csv)'; has '3 cities' "'stake' is used"
 latency 'cities(validators.json)'; has '2 cities' "'active_stake' is used"
 latency 'cities(validators.json, weight = stake_pools_list)'; has 'status 2' "from the column 'stake_pools_list'"
 
 topology count.csv; has 'link\(rtt_avg, ms, direction = rtt\)' "latency: column 'rtt_avg'"
-latency 'matrix(pings.csv, ms, rtt, value=avg)' --set overlay.nodes=3; has 'latency_max_ms=10$'
-latency 'matrix(pings.csv, ms, rtt, value=max)' --set overlay.nodes=3; has 'latency_max_ms=10.5$'
-latency 'matrix(pings.csv, ms, rtt, to=destination)' --set overlay.nodes=3; has 'latency_max_ms=10$' 'add value = '
+placed 'matrix(pings.csv, ms, rtt, value=avg)' 3; has 'latency_max_ms=10$'
+placed 'matrix(pings.csv, ms, rtt, value=max)' 3; has 'latency_max_ms=10.5$'
+placed 'matrix(pings.csv, ms, rtt, to=destination)' 3; has 'latency_max_ms=10$' 'add value = '
 latency 'matrix(mean-sd.json, ms, rtt)'; has 'status 2' 'is a list, not a number'
 latency 'empirical(dirty.csv)'; has 'status 2' "dirty.csv:2: 'about 12' is not a number"
 write e.csv 'rtt_cnt,rtt_avg\n500,7'; latency 'empirical(e.csv, unit = ms)'; has 'latency_max_ms=7$' "not 'rtt_cnt'"
 latency 'empirical(e.csv, value = rtt_cnt, unit = us)'; has 'latency_max_ms=0.5$'
 write p.csv 'a,b,c\n0,0,9\n3000,4000,9'
-latency 'coordinates(p.csv, x = a, y = b, unit = us)' --set overlay.nodes=2; has 'latency_max_ms=5$'
+placed 'coordinates(p.csv, x = a, y = b, unit = us)' 2; has 'latency_max_ms=5$'
 write o.csv 'from,to,latency,p99\n0,1,20,70'
 latency '10 ms' --set 'network.overrides=table(o.csv, latency = p99, unit = ms)'; has 'latency_max_ms=70$'
 
@@ -96,7 +97,7 @@ write t.csv 'time,node,host,event\n10,a,x,down\n10,b,x,down'
 churn t.csv; has 'c_down_share=0.45$' "'node' is used as the node, not 'host'"
 churn 'table(t.csv, node = host)'; has 'c_down_share=0.225$'
 
-mapfile -t files < <(find "$here/cases" "$here/choices" "$here/../../topologies" -type f ! -name '*.ini' ! -name README.md)
+mapfile -t files < <(find "$here"/{cases,choices,../../topologies} -type f ! -name '*.ini' ! -name README.md)
 output=$("$here/advice.py" "$program" "${files[@]}")
 grep WRONG <<< "$output" | sed 's/^/# /'
 ! grep -q WRONG <<< "$output" && [ "$(grep -c '^ok' <<< "$output")" -gt 90 ]

@@ -163,7 +163,7 @@ bool sheet_numeral(Sheet *table, guint row, guint column, double *out, const cha
 /* Reads a number without a unit.  `what` describes it in the error message. */
 bool sheet_number(Sheet *table, guint row, guint column, const char *what, double *out, GError **error);
 
-/* Reads a quantity like parse_quantity().  The unit is that of the cell, else the chosen one, else that of the title. */
+/* Reads a quantity like parse_quantity().  The unit is that of the cell, of the user, or of the title. */
 bool sheet_quantity(Sheet *table, guint row, guint column, Unit unit, double *out, GError **error);
 
 /* Reads a date, a time of day or both, as ns since 1970 or since midnight; UTC unless the cell names an offset.  Sets

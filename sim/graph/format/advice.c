@@ -69,7 +69,8 @@ bool topology_advise(const Topology *topology, LinkAdvice *advice)
 
 char *link_advice_text(const LinkAdvice *advice)
 {
-    if (!advice->column) return g_strdup(advice->fills ? "link(great-circle, missing = neighbors)" : "link(great-circle)");
+    if (!advice->column)
+        return g_strdup(advice->fills ? "link(great-circle, missing = neighbors)" : "link(great-circle)");
     g_autofree char *name = title_typed(advice->column->name);
     return g_strdup_printf("link(%s%s%s%s)", name, advice->unit ? ", " : "", advice->unit ? advice->unit : "",
                            advice->round_trip ? ", direction = rtt" : "");

@@ -5,7 +5,7 @@
  *     [{"source": "a", "target": "b"}, …]     a list of links, also as [["a", "b", 5], …]
  *     {"a": ["b", "c"]}                       the neighbors of each node, also as {"a": {"b": {"delay": 5}}}
  *     {"PeerID": "a", "NeighborIDs": ["b"]}   one node per line, as crawlers write it
- *     {"nodes": {"a": {"producers": {…}}}}    nodes with their peers, also as a list; the simulators of Cardano's Leios
+ *     {"nodes": {"a": {"producers": {…}}}}    nodes with their peers, also as a list; Cardano's Leios
  *
  * Every other shape is refused.
  */
@@ -97,8 +97,10 @@ static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming)
     guint length = list ? json_array_get_length(list) : 0;
     size_t e = 0;
     while (e + 1 < G_N_ELEMENTS(ends) && !(json_member(object, ends[e].from) && json_member(object, ends[e].to))) e++;
-    g_autofree char *from = json_node_id(length > 1 ? json_array_get_element(list, 0) : json_member(object, ends[e].from));
-    g_autofree char *to = json_node_id(length > 1 ? json_array_get_element(list, 1) : json_member(object, ends[e].to));
+    g_autofree char *from = json_node_id(length > 1 ? json_array_get_element(list, 0)
+                                                    : json_member(object, ends[e].from));
+    g_autofree char *to = json_node_id(length > 1 ? json_array_get_element(list, 1)
+                                                  : json_member(object, ends[e].to));
     NodeId a = 0, b = 0;
     if (!from || !to || (list && !json_is_link(list)))
         return draft_fault(draft, "link %u has no source or target; %s", i,

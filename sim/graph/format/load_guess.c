@@ -94,8 +94,9 @@ static unsigned fits_opening(const char *data)
 static bool is_router_map(const char *data)
 {
     const char *line = after_comments(data), *place = line + strspn(line, "0123456789");
-    return place > line && place[strspn(place, " \t")] == '@' && g_strstr_len(line, (gssize)strcspn(line, "\n"), ") ") &&
-           g_strstr_len(line, (gssize)strcspn(line, "\n"), " ->");
+    gssize length = (gssize)strcspn(line, "\n");
+    return place > line && place[strspn(place, " \t")] == '@' && g_strstr_len(line, length, ") ") &&
+           g_strstr_len(line, length, " ->");
 }
 
 /* Properties of a file that has one link per line, with blanks between the fields. */

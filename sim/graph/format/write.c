@@ -350,7 +350,7 @@ bool topology_write(const Topology *topology, const char *path, GError **error)
     g_autoptr(GHashTable) labels = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     if (form->needs_labels) out.labels = labels;
     out.directed = directions_differ(&out);
-    g_autofree double *weights = form->attribute ? NULL : topology_edge_weights(topology, NULL);
+    g_autofree double *weights = form->attribute || out.latencies ? NULL : topology_edge_weights(topology, NULL);
     out.weights = weights;
     return write_or_nothing(&out, path, error);
 }

@@ -21,6 +21,6 @@
 bool topology_write(const Topology *topology, const char *path, GError **error);
 
 /* Returns the weight of each link in an .edges file: the latency that topology_advise() finds, in ms if its unit is
- * known; else the first attribute with a number for every link; else NULL.  Sets *meaning, unless `meaning` or the result
- * is NULL.  Free both. */
+ * known; else the first attribute with a number for every link; else NULL.  Sets *meaning, unless `meaning` or the
+ * result is NULL.  Free both. */
 double *topology_edge_weights(const Topology *topology, char **meaning);

@@ -84,7 +84,7 @@ static void special_characters_are_escaped(void)
           "  2 [\"label\"=\"e\\\\n\\n\xef\xbf\xbd'\"];\n"
           "  0 -- 1 [\"latency\"=\"2 ms\", \"cost\"=\"1\"];\n"
           "  1 -- 2 [\"latency\"=\"3 ms\", \"cost\"=\"2.5\", \"kind of link\"=\"\\\"w\\\"\"];\n}\n" },
-        { "a.edges", "0 1 1\n1 2 2.5\n" },
+        { "a.edges", "0 1 2\n1 2 3\n" },
     };
     g_autoptr(Topology) topology = awkward();
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
