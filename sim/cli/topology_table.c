@@ -184,7 +184,7 @@ static bool done(bool shown)
     return shown;
 }
 
-void topology_show_node_weights(const char *path, uint32_t nodes)
+void topology_show_node_weights(const char *path, unsigned nodes)
 {
     listen_to_loader();
     g_autoptr(GArray) rows = weights_load(path, NULL);

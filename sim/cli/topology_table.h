@@ -20,4 +20,4 @@ bool topology_show_latencies(const char *path, bool after_graph);
 bool topology_show_rest(const char *path, GError **error);
 
 /* If the file of a graph also has a weight for each of its nodes, prints the line that uses them. */
-void topology_show_node_weights(const char *path, uint32_t nodes);
+void topology_show_node_weights(const char *path, unsigned nodes);

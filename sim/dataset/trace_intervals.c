@@ -70,8 +70,10 @@ bool trace_avt_is(const Text *text)
         double time, before = 0;
         const char *field = trace_field(&line) ? trace_field(&line) : NULL;
         if (!field || !parse_count(field, &count, NULL)) return false;
-        for (; (field = trace_field(&line)); times++, before = time)
+        for (; (field = trace_field(&line)); times++) {
             if (!text_is_number(field, &time) || (times % 2 && time < before)) return false;
+            before = time;
+        }
         if (times % 2 || times / 2 != count) return false;
         some = some || count;
         lines++;

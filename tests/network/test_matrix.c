@@ -257,7 +257,7 @@ static void wrong_files_are_refused_with_their_line(void)
         { "0,1\n1,0\n", "ms",
             "'direction' is missing; add it (rtt or one-way): type of the values: round-trip times, which are divided "
             "by two, or one-way latencies" },
-        { "0,1\n1,0\n", "min, rtt", "unknown value 'min'; did you mean 'ms'?" },
+        { "0,1\n1,0\n", "min, rtt", "unknown value 'min'; use one of: ns, us, ms, s" },
         { "0,1\n1,0\n", "ms, rtt, drop", "'drop' was read as a column name; write missing = drop" },
         { "p,q,r,s\n1,2,3,4\n", "ms, rtt",
             "m.txt:1: the columns are p, q, r, s; set 'from', 'to' and 'value' to three of them" },
