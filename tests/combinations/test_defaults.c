@@ -12,6 +12,7 @@
 static const char *const hints[][2] = {
     { "/overlay/file", BALTIC },
     { "/network/cities", "network.latency=cities(topologies/cities.csv)" },
+    { "/network/coordinates", "network.latency=coordinates(topologies/baltic.coordinates)" },
     { "/network/graph", "network.latency=graph(tests/combinations/cases/units.csv, attribute = latency)" },
     { "/network/link", "overlay.kind=file;overlay.path=tests/combinations/cases/units.csv;"
                        "network.latency=link(latency)" },
