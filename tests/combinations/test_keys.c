@@ -24,7 +24,7 @@ static const char elsewhere[] =
     "scenario/drain broker/port mq-queue/usage zmq/linger socket-server/type socket-client/type "
     "socket-client/time-wait socket-server/linger "
     "network/routing network/heal network/convergence record/sequence failure/partition/speed failure/churn/format "
-    "failure/churn/origin failure/churn/window failure/churn/speed failure/churn/mapping";
+    "failure/churn/origin failure/churn/window failure/churn/speed failure/churn/mapping failure/churn/unit";
 
 /* Keys for which the drawn scenarios show no effect within a second.  Most need topics, attackers or full queues; a
  * hint takes a key off these lists. */

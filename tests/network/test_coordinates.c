@@ -25,7 +25,8 @@ static void latency_is_the_distance_in_ms(void)
     for (size_t i = 0; i < G_N_ELEMENTS(files); i++) {
         Fixture *f = places_of(files[i], NULL);
         fixture_build(f, 3, 1, PLACEMENT_IN_ORDER);
-        g_assert_cmpstr(f->variant->notes(f->config), ==, "c.txt: 3 places");
+        g_assert_cmpstr(f->variant->notes(f->config), ==,
+                    "c.txt: 3 places, in ms; to choose another unit, add unit = us, for example");
         g_assert_cmpint(fixture_latency(f, 0, 1), ==, 50 * SIM_MS);
         g_assert_cmpint(fixture_latency(f, 2, 0), ==, 13 * SIM_MS);
         g_assert_cmpint(fixture_latency(f, 0, 0), ==, 0);

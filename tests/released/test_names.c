@@ -123,6 +123,12 @@ static bool still_holds(const char *line, GHashTable *lines, GHashTable *lasts)
     const char *now = g_hash_table_lookup(lasts, head);
     if (!now) return false;
     if (g_str_has_prefix(line, "range\t")) return range_contains(now, then);
+    /* A choice with yes and no takes the same spellings as a switch. */
+    if (g_str_has_prefix(line, "key\t") && strcmp(then, "bool") == 0 && strcmp(now, "choice") == 0) {
+        const char *key = head + strlen("key");
+        g_autofree char *yes = g_strconcat("choice", key, "yes", NULL), *no = g_strconcat("choice", key, "no", NULL);
+        return g_hash_table_contains(lines, yes) && g_hash_table_contains(lines, no);
+    }
     /* A key that takes a distribution also takes a constant. */
     if (g_str_has_prefix(line, "key\t")) return g_str_has_prefix(now, then) && g_str_has_suffix(now, "-law");
     /* 0.1.0 spelled two units in another way. */
