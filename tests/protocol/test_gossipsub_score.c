@@ -91,6 +91,7 @@ static void penalties(void)
     score_penalty(&score, 1);
     g_assert_cmpfloat(after(&rules, &score, 0), ==, -4);
     g_assert_cmpfloat_with_epsilon(after(&rules, &score, 1), -3.9204, 1e-12);
+    score_clear(&score);
 }
 
 int main(int argc, char **argv)
