@@ -7,13 +7,20 @@
 typedef struct {
     uint32_t count;
     NodeId *nodes;
-    uint32_t *places;           /* plan_shuffle(): the index in `nodes` of each node of the run; NODE_NONE: not there */
+    uint32_t *places;           /* plan_shuffle(): the index in `nodes` of each node for which plan_is_early() is true */
     double *up_to;              /* plan_roster(): the sum of the weights of nodes[0] to nodes[i] */
 } Order;
 
 /* The members without the source, shuffled for this packet.  The next place goes to one of the remaining nodes, with a
- * probability in proportion to its weight.  Nodes without weight come last. */
-const Order *plan_shuffle(Node *self, uint32_t packet, uint64_t key);
+ * probability in proportion to its weight.  Nodes without weight come last.  `early` is the number of first places
+ * whose nodes need to know their place; it must be the same in all calls. */
+const Order *plan_shuffle(Node *self, uint32_t packet, uint64_t key, uint32_t early);
+
+/* One bit per node follows the struct.  These bits stay in the cache, unlike the places of all nodes for all packets. */
+static inline bool plan_is_early(const Order *shuffle, NodeId node)
+{
+    return ((const uint64_t *)(shuffle + 1))[node / 64] >> node % 64 & 1;
+}
 
 /* The members by descending weight, the same for all packets of the publication `whole`.  If none of them has a weight,
  * each counts as 1. */

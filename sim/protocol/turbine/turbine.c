@@ -43,9 +43,16 @@ static double copies(const void *config, const RunSize *run) { return 1; }
 
 /* ---- Turbine ---- */
 
+/* No node after the first nodes / fanout + fanout places has children. */
+static const Order *shuffle_of(Node *self, const Message *packet)
+{
+    uint32_t fanout = ((const Config *)node_config(self))->fanout;
+    return plan_shuffle(self, packet->publication, key_of(self), node_count(self) / fanout + fanout + 1);
+}
+
 static void turbine_publish(Node *self, const Message *packet)
 {
-    const Order *order = plan_shuffle(self, packet->publication, key_of(self));
+    const Order *order = shuffle_of(self, packet);
     if (order->count) node_send(self, order->nodes[0], packet);
 }
 
@@ -53,7 +60,8 @@ static void turbine_publish(Node *self, const Message *packet)
  * in turn, so that all have about equally many children. */
 static void send_to_children(Node *self, const Message *packet)
 {
-    const Order *order = plan_shuffle(self, packet->publication, key_of(self));
+    const Order *order = shuffle_of(self, packet);
+    if (!plan_is_early(order, node_id(self))) return;
     uint64_t fanout = ((const Config *)node_config(self))->fanout, place = order->places[node_id(self)];
     uint64_t offset = place ? (place - 1) % fanout : 0, child = (place - offset) * fanout + offset + 1;
     for (uint64_t i = 0; i < fanout && child < order->count; i++, child += place ? fanout : 1)
