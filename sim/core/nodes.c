@@ -105,7 +105,7 @@ NodeId nodes_largest(const Nodes *nodes)
 
 static NodeId *listed(const Nodes *nodes, uint32_t total, uint32_t *count)
 {
-    GArray *found = g_array_new(FALSE, FALSE, sizeof(NodeId));
+    GArray *found = g_array_sized_new(FALSE, FALSE, sizeof(NodeId), 1);
     for (uint32_t i = 0; i < nodes->count; i++)
         for (NodeId node = nodes->ranges[i].first; node <= nodes->ranges[i].last && node < total; node++)
             g_array_append_val(found, node);
@@ -118,13 +118,14 @@ static NodeId *listed(const Nodes *nodes, uint32_t total, uint32_t *count)
     return (NodeId *)g_array_free(found, FALSE);
 }
 
+/* The result is never NULL, which means all nodes in a Disturbance. */
 NodeId *nodes_resolve(const Nodes *nodes, uint32_t total, const NodeId *members, uint32_t member_count,
                       Random *random, uint32_t *count)
 {
     if (nodes->kind == NODES_LISTED) return listed(nodes, total, count);
     if (nodes->kind == NODES_MEMBERS) {
         *count = member_count;
-        return g_memdup2(members, member_count * sizeof *members);
+        return member_count ? g_memdup2(members, member_count * sizeof *members) : g_new(NodeId, 1);
     }
     uint32_t take = total;
     if (nodes->kind == NODES_RANDOM || nodes->kind == NODES_COUNT) take = MIN(nodes->count, total);

@@ -9,6 +9,7 @@
 #define LIVE "[overlay]\nkind = hyparview\nnodes = 40\n[protocol]\nkind = flood\n"
 #define BASE NETWORK TREE WORK
 #define CRASH "[failure f]\nkind = crash\n"
+#define ON_NOBODY "[nodes few]\nmembers = 0 %\n[failure f]\nnodes = nodes(few)\n"
 #define RPC "[scenario]\nduration = 1 s\n" NETWORK "[overlay]\nkind = complete\nnodes = 4\n[process p]\nnode = 1\n" \
             "[rpc r]\nserver = p\n"
 
@@ -55,6 +56,11 @@ static const Case remarks[] = {
     { BASE CRASH "count = 3\nat = 15 s\n", "met no publication: it begins at 15 s" },
     { BASE "[failure f]\nkind = attack\ncount = 4\nevery = 10 s\nspare = source\n", "2 would fail after the run ends" },
     { BASE "[failure f]\nkind = mute\nfraction = 1 %\n", "hit nothing" },
+    { BASE ON_NOBODY "kind = mute\n", "hit nothing" },
+    { BASE ON_NOBODY "kind = pause\n", "hit nothing" },
+    { BASE ON_NOBODY "kind = slow\nfactor = 3\n", "hit nothing" },
+    { BASE ON_NOBODY "kind = loss\nloss = 50 %\n", "hit nothing" },
+    { BASE ON_NOBODY "kind = partition\n", "hit nothing" },
     { BASE "[failure f]\nkind = partition\nnodes = all\n", "hit nothing" },
     { BASE "[failure f]\nkind = link-cut\nlinks = 5-6\n", "its nodes are not neighbors" },
     { BASE "[failure f]\nkind = link-cut\nlinks = 2-6\n", NULL },
@@ -94,6 +100,13 @@ static void remark_is_right(gconstpointer data)
     expect(data, result->remarks->len, result->remarks->len ? g_array_index(result->remarks, RemarkRow, 0).text : "");
 }
 
+/* Without a list of nodes, a disturbance affects all nodes.  An empty list must not count as that. */
+static void an_empty_set_mutes_nobody(void)
+{
+    g_autoptr(RunResult) result = run_text(BASE ON_NOBODY "kind = mute\n", 0);
+    g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -104,5 +117,6 @@ int main(int argc, char **argv)
         g_autofree char *path = g_strdup_printf("/%s/%zu", first ? "warning" : "remark", row);
         g_test_add_data_func(path, first ? &warnings[row] : &remarks[row], first ? warning_is_right : remark_is_right);
     }
+    g_test_add_func("/failure/an_empty_set_mutes_nobody", an_empty_set_mutes_nobody);
     return g_test_run();
 }
