@@ -90,6 +90,18 @@ static void gossip_from_below_the_threshold_is_ignored(void)
     }
 }
 
+/* Node 1 wants a mesh, and would ask again after a second.  Node 0 wants none, and its PRUNE says: wait an hour. */
+static void a_prune_carries_its_backoff(void)
+{
+    for (int deployed = 0; deployed < 2; deployed++) {
+        g_autoptr(RunResult) result = run("latency = 10 ms", "kind = complete\nnodes = 2", "prune-backoff = 1 s\n",
+                                          deployed ? "real-sizes = yes" : "",
+                                          ONE "[nodes alone]\nmembers = 0..0\nprotocol.d = 0\nprotocol.d-low = 0\n"
+                                          "protocol.d-high = 0\nprotocol.prune-backoff = 1 h\n");
+        g_assert_cmpfloat(metric_value(result, "prunes"), ==, 1);
+    }
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -101,5 +113,6 @@ int main(int argc, char **argv)
     ADD(idontwant_goes_to_those_that_were_asked);
     ADD(neighbors_below_the_threshold_get_no_gossip);
     ADD(gossip_from_below_the_threshold_is_ignored);
+    ADD(a_prune_carries_its_backoff);
     return g_test_run();
 }

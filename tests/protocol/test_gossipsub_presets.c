@@ -81,6 +81,13 @@ static void js_ignores_idontwant(void)
     EXPECT(large, "duplicates", 0, 0, 2, 0);
 }
 
+/* The IDONTWANT is 2.99 s old when the validation ends.  Rust keeps it for 3 s, and Go until the third heartbeat. */
+static void rust_remembers_idontwant_longer(void)
+{
+    const Setting slow = { "latency = 10 ms", TRIANGLE, "validation = 3 s", ONE "size = 20 kB" };
+    EXPECT(slow, "copies_saved", 0, 2, 0, 0);
+}
+
 /* A node subscribes before it knows a neighbor, and so adds none before its first heartbeat. */
 static void rust_begins_its_heartbeats_late(void)
 {
@@ -165,6 +172,7 @@ int main(int argc, char **argv)
     ADD(go_and_js_answer_in_one_message);
     ADD(go_forwards_to_those_that_sent_a_copy);
     ADD(js_ignores_idontwant);
+    ADD(rust_remembers_idontwant_longer);
     ADD(rust_begins_its_heartbeats_late);
     ADD(rust_refuses_outbound_neighbors_too);
     ADD(only_js_keeps_a_mesh_of_d_high);

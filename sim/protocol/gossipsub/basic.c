@@ -12,6 +12,7 @@
 #include <math.h>
 
 #include "core/memory.h"
+#include "protocol/configs.h"
 #include "protocol/connection.h"
 #include "protocol/gossipsub/config.h"
 #include "protocol/held.h"
@@ -87,15 +88,14 @@ static bool backs_off(const Topic *topic, NodeId node, SimTime now)
     return at < topic->backoff_count && topic->backoffs[at].until > now;
 }
 
-/* Removes a node from the mesh.  The node cannot return until `prune-backoff` has passed. */
-static void drop(Node *self, Topic *topic, NodeId node)
+/* Removes a node from the mesh.  The node cannot return until the `prune-backoff` of the PRUNE's sender has passed. */
+static void drop(Node *self, Topic *topic, NodeId node, const Config *sender)
 {
-    const Config *config = node_config(self);
     mesh_remove(topic, node);
     uint32_t i = list_find(topic->backoffs, topic->backoff_count, node, node);
     list_grow(topic->backoffs, i, topic->backoff_capacity);
-    if (i == topic->backoff_count) topic->backoff_count++;
-    topic->backoffs[i] = (Backoff){ node_now(self) + config->prune_backoff, node };
+    if (i == topic->backoff_count) topic->backoffs[topic->backoff_count++] = (Backoff){ 0, node };
+    topic->backoffs[i].until = MAX(topic->backoffs[i].until, node_now(self) + sender->prune_backoff);
 }
 
 /* Chooses random neighbors that are in the group, but not in the mesh.  Returns their indices; free the result.  With
@@ -134,7 +134,7 @@ static Message control(uint8_t kind, uint32_t group, const GArray *list)
 
 static void prune(Node *self, Topic *topic, NodeId node)
 {
-    drop(self, topic, node);
+    drop(self, topic, node, node_config(self));
     Message message = control(PRUNE, topic->group, NULL);
     node_counter_add(self, PRUNES, 1);
     node_send(self, node, &message);
@@ -295,7 +295,7 @@ static void receive(Node *self, NodeId from, const Message *message)
     switch (message->kind) {
     case PUBLISH: receive_publication(self, from, message); break;
     case GRAFT: receive_graft(self, from, topic_of(self, (uint32_t)message->word)); break;
-    case PRUNE: drop(self, topic_of(self, (uint32_t)message->word), from); break;
+    case PRUNE: drop(self, topic_of(self, (uint32_t)message->word), from, node_config_of(self, from)); break;
     case IHAVE: receive_ihave(self, from, message); break;
     case IWANT:
         for (uint32_t i = 0; i < message->data_size / sizeof *list; i++)

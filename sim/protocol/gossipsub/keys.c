@@ -239,9 +239,9 @@ KEY_PRESETS(gossipsub_params,
       WIRE ", " LIMITS ", " GO ", send-queue = 32, max-size = 1 MiB" },
     { "rust", "rust-libp2p 6348a0be4 (August 2026), config.rs, behaviour.rs and queue.rs",
       WIRE ", " LIMITS ", graft-at-once = yes, full-mesh-refuses = all, prune-at-d-high = yes, publish-to-d = yes, "
-      "heartbeat-delay = 5 s, bundle = none, iwant-wait = 3 s, idontwant-size = 1000 B, idontwant-asked = yes, "
-      "idontwant-take-back = yes, send-queue = 5000, control-first = mesh, publish-expiry = 5 s, "
-      "forward-expiry = 1 s, max-size = 64 KiB" },
+      "heartbeat-delay = 5 s, bundle = none, iwant-wait = 3 s, idontwant-size = 1000 B, idontwant-heartbeats = 4, "
+      "idontwant-asked = yes, idontwant-take-back = yes, send-queue = 5000, control-first = mesh, "
+      "publish-expiry = 5 s, forward-expiry = 1 s, max-size = 64 KiB" },
     { "rust", "the same, peer_score/params.rs; for scores = yes", SCORES ", topic-cap = 3600" },
     { "js", "@chainsafe/libp2p-gossipsub 14.1.2, constants.ts and index.ts",
       WIRE ", " LIMITS ", d-low = 4, publish-to-d = yes, bundle = all, idontwant-size = 512 B, idontwant-obey = no, "
