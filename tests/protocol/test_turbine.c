@@ -166,6 +166,15 @@ static void restored_code_packets_help(void)
     g_assert_cmpfloat(with_all, >, 0.995);
 }
 
+/* Node 1 is the root of a data packet and a code packet, and gets each with probability 1/2.  With the code packet, it
+ * passes on both.  With only the data it does not decode, so it sends 1/2 · 2 + 1/4 · 1 packets on average. */
+static void complete_data_is_not_decoded(void)
+{
+    g_autoptr(Plan) plan = plan_of("[link 0-1]\nloss = 50 %", 3, "1\n1\n0\n", "turbine\nresend = all",
+                                   "publications = 1000\npackets = 2\nneeded = 1");
+    g_assert_cmpfloat_with_epsilon(metric_of(plan, 0, "messages") / 1000, 2 + 1.25, 0.105);     /* 4 standard errors */
+}
+
 /* Half of the packets of each group arrive after the node has restored it. */
 static void surplus_packets_are_duplicates(void)
 {
@@ -187,6 +196,7 @@ int main(int argc, char **argv)
     CASE(raptorcast_needs_its_redundancy);
     CASE(the_heaviest_node_is_served_first);
     CASE(restored_code_packets_help);
+    CASE(complete_data_is_not_decoded);
     CASE(surplus_packets_are_duplicates);
     return g_test_run();
 }

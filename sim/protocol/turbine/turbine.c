@@ -23,7 +23,8 @@ static const Param params[] = {
     { "fanout", PARAM_COUNT, FIELD(fanout), "200", 1, 1e6, "most children of a node in the tree of a packet", NULL },
     { "resend", PARAM_CHOICE, FIELD(resend), "yes", 0, 0,
       "a node that has restored a group of packets passes on those that it missed; yes: only the data, which are the "
-      "first `needed` packets, as in SIMD-0057; all: the code packets too, as Agave does", "no|yes|all" },
+      "first `needed` packets, as in SIMD-0057; all: the code packets too if data was missing, as Agave does",
+      "no|yes|all" },
     PARAM_END
 };
 
@@ -76,9 +77,10 @@ static void turbine_receive(Node *self, NodeId from, const Message *packet)
     if (resend == RESEND_NONE) return;
     PacketPlace place = node_packet(self, packet->publication);
     if (node_packets_received(self, packet->publication) != place.needed) return;
-    uint32_t end = place.first + (resend == RESEND_ALL ? place.count : place.needed);
-    for (uint32_t missed = place.first; missed < end; missed++) {
+    /* A node that lacks no data packet does not decode, and so restores no code packet either. */
+    for (uint32_t missed = place.first, end = place.first + place.needed; missed < end; missed++) {
         if (!node_restore_packet(self, missed)) continue;
+        if (resend == RESEND_ALL) end = place.first + place.count;
         Message restored = node_message(self, missed, packet->hops, packet->kind);
         send_to_children(self, &restored);
     }
@@ -90,7 +92,7 @@ const Protocol protocol_turbine = {
         .summary = "each packet has its own tree, a shuffle of the nodes by weight (Solana)",
         .source = "Turbine block propagation, in the documentation of the Agave validator; SIMD-0057",
         .omits = "requests for missing packets (repair); signatures and the time to check and decode packets; "
-                 "the limit of 10 nodes for each IP address; nodes without stake that others do not know yet",
+                 "the limit on nodes with one IP address; nodes without stake that others do not know yet",
         .note = "set `packets` and `needed` in [workload] and `weights` in [overlay]; the links of the overlay are not "
                 "used",
         .params = params, .config_size = sizeof(Config),
