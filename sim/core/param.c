@@ -62,10 +62,9 @@ static bool in_range(const Param *param, const char *text, double value, GError 
 static bool read_count(const Param *param, const char *text, void *field, GError **error)
 {
     uint64_t value;
-    if (!parse_count(text, &value, error)) return false;
+    if (!parse_count(text, &value, error) || !in_range(param, text, (double)value, error)) return false;
     if (param->type == PARAM_COUNT && value >= PARAM_NO_COUNT)
         return error_set(error, SIM_ERROR_RANGE, "'%s' is out of range; use at most 4294967294", text);
-    if (!in_range(param, text, (double)value, error)) return false;
     if (param->type == PARAM_COUNT) *(uint32_t *)field = (uint32_t)value;
     else *(uint64_t *)field = value;
     return true;

@@ -37,10 +37,17 @@ static const Param value_params[] = {
     PARAM_END
 };
 
-static void check(void *data, const Keys *keys)
+static void check_span(void *data, const Keys *keys)
 {
     const Config *config = data;
     failure_check_span(keys, config->at, config->until);
+}
+
+static void check_value(void *data, const Keys *keys)
+{
+    const Config *config = data;
+    if (config->value && g_ascii_isdigit(*config->value) && g_ascii_strtoull(config->value, NULL, 10) > UINT32_MAX)
+        keys_fault(keys, "value", "'%s' is out of range; use at most %u", config->value, UINT32_MAX);
 }
 
 static void plan_kind(const Config *config, FailureScope *scope, const char *kind, const char *repair)
@@ -57,7 +64,7 @@ static void plan_kind(const Config *config, FailureScope *scope, const char *kin
         .variant = { \
             .name = kind, .summary = text, .source = "defined for the communication models; no paper", \
             .params = keys, .config_size = sizeof(Config), \
-            .check = (repair) ? check : NULL, \
+            .check = (repair) ? check_span : check_value, \
         }, \
         .target = section, .plan = plan_##name_, \
     };

@@ -127,8 +127,19 @@ static void is_refused(gconstpointer data)
         g_autoptr(GError) error = NULL;
         uint64_t field;
         g_assert_false(param_read(&key, text, NULL, &field, &error));
-        g_assert_nonnull(strstr(error->message, "out of range; use "));
+        g_autofree char *range = param_range_text(&key);
+        g_assert_true(g_str_has_suffix(error->message, range));
     }
+}
+
+/* The key has a text, because other commands give it a word. */
+static void a_sequence_number_is_refused(void)
+{
+    const char *text = "[network]\nlatency = 1 ms\n[overlay]\nkind = ring\nnodes = 3\n[failure f]\n"
+                       "kind = channel-reset\ntarget = c\nvalue = 4294967297\n";
+    g_autoptr(GError) error = NULL;
+    g_assert_null(plan_parse(text, strlen(text), "s.ini", NULL, &error));
+    g_assert_nonnull(strstr(error->message, "use at most 4294967295"));
 }
 
 static void add_key(const char *name, const Subject *subject)
@@ -145,5 +156,6 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_set_nonfatal_assertions();
     subjects_visit(add_key);
+    g_test_add_func("/huge/failure/channel-reset/value", a_sequence_number_is_refused);
     return g_test_run();
 }

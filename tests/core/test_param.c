@@ -111,10 +111,14 @@ static void values_are_parsed_by_type(void)
 
 static void wrong_values_are_refused(void)
 {
+    static const Param any = ROW(count, PARAM_COUNT, "4", 0, 0, "a count without a range", NULL);
+    g_autoptr(GError) too_large = NULL;
+    g_assert_false(param_read(&any, "4294967295", NULL, &(Config){ 0 }, &too_large));
+    g_assert_cmpstr(too_large->message, ==, "'4294967295' is out of range; use at most 4294967294");
     static const struct { const char *key, *text; int error; const char *says; } rows[] = {
         { "count", "0", SIM_ERROR_RANGE, "'0' is out of range; use 1 to 255" },
         { "count", "256", SIM_ERROR_RANGE, "'256' is out of range; use 1 to 255" },
-        { "count", "4294967295", SIM_ERROR_RANGE, "'4294967295' is out of range; use at most 4294967294" },
+        { "count", "4294967295", SIM_ERROR_RANGE, "'4294967295' is out of range; use 1 to 255" },
         { "count", "4 nodes", SIM_ERROR_SYNTAX, "'4 nodes' is not a whole number" },
         { "count", "off", SIM_ERROR_SYNTAX, "'off' is not a whole number" },
         { "count", "", SIM_ERROR_SYNTAX, "value missing" },
