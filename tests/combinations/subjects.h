@@ -15,6 +15,7 @@ static const char *const hints[][2] = {
     { "turbine/resend", "protocol.fanout=2;workload.w.packets=8;workload.w.needed=3;network.loss=20 %" },
     { "publish/burst", WORKLOAD_BURSTS }, { "publish/burst-every", WORKLOAD_BURSTS },
     { "producer/burst", PRODUCER_BURSTS }, { "producer/burst-every", PRODUCER_BURSTS },
+    { "network/queue", "network.upload=1 Mbit/s;workload.w.interval=1 ms;workload.w.publications=5" },
     { "crash/pick", "overlay.weights=pareto(1, 1.5)" },
     { "record/stress", "network.latency=waxman(20, 20 ms)" },
     { "zmq/verbose", "zmq.a.type=XPUB;zmq.b.type=SUB;zmq.b.processes=s, m;zmq.a.connect=s.b, m.b;zmq.b.bind=s.b, m.b;"

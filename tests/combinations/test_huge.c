@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Each key for a size, a count or a duration, set just beyond 2^31 and 2^32, gives the right result or a refusal.
  *
- * A value that overflows gives a result unlike that of its neighbor just below the edge.  A size that is cut gives the
- * same result as twice that size, although half of it gives another. */
+ * A value that overflows gives a result unlike that of its neighbor just below the edge.  If a size is cut, a metric
+ * that has grown with it up to the edge is the same for twice that size. */
 #include "combinations/subjects.h"
 
 #define EDGE_31 (UINT64_C(1) << 31)
@@ -63,8 +63,15 @@ static void size_is_not_cut(const Trial *trial)
 {
     g_autoptr(GHashTable) twice = metrics_at(trial, 2 * EDGE_32, " B");
     g_autoptr(GHashTable) edge = twice ? metrics_at(trial, EDGE_32 + 1, " B") : NULL;
-    g_autoptr(GHashTable) half = edge && !difference(edge, twice, 0) ? metrics_at(trial, EDGE_31 + 1, " B") : NULL;
-    if (half && difference(half, edge, 0.02)) g_test_fail_printf("the size is cut at 2^32%s", culprit);
+    g_autoptr(GHashTable) half = edge ? metrics_at(trial, EDGE_31 + 1, " B") : NULL;
+    if (!half) return;
+    GHashTableIter all;
+    gpointer name, value;
+    for (g_hash_table_iter_init(&all, edge); g_hash_table_iter_next(&all, &name, &value);) {
+        const double *x = value, *less = g_hash_table_lookup(half, name), *more = g_hash_table_lookup(twice, name);
+        if (less && more && *x > 1.5 * fabs(*less) && *more == *x)
+            g_test_fail_printf("%s is cut at 2^32%s", (const char *)name, culprit);
+    }
 }
 
 /* A period of 68 years lies as far beyond the run as one of 24 days, but a few of them overflow the nanoseconds.
