@@ -18,21 +18,29 @@ const char *plot_script_text(const char *name)
 #define HOW_TO_INSTALL "Debian, Ubuntu: apt install gnuplot-nox; Fedora: dnf install gnuplot; without root: " \
                        "conda install -c conda-forge gnuplot"
 
-/* Returns the gnuplot in PATH, or else the one that was installed together with GLib: a wheel and an environment of
- * conda have both, and need not be in PATH.  Returns NULL if there is none; free the result. */
-static char *find_gnuplot(void)
+/* Returns the path of a program that was installed together with GLib, as in a wheel or an environment of conda. */
+static char *beside_glib(const char *name)
 {
-    char *program = g_find_program_in_path("gnuplot");
     Dl_info glib;
-    if (program || !dladdr(glib_check_version(0, 0, 0), &glib)) return program;     /* a text that lies in GLib */
+    if (!dladdr(glib_check_version(0, 0, 0), &glib)) return NULL;       /* a text that lies in GLib */
     g_autofree char *libraries = g_path_get_dirname(glib.dli_fname);
-    g_autofree char *beside = g_build_filename(libraries, "..", "bin", "gnuplot", NULL);
-    return g_find_program_in_path(beside);
+    return g_build_filename(libraries, "..", "bin", name, NULL);
+}
+
+/* Returns the gnuplot in PATH, or else the one beside GLib; or NULL.  A wheel always draws SVG with its own, because
+ * that of the system may be old.  Free the result. */
+static char *find_gnuplot(bool for_svg)
+{
+    g_autofree char *beside = beside_glib("gnuplot"), *of_wheel = beside_glib("libbanyan.so");
+    g_autofree char *own = beside ? g_find_program_in_path(beside) : NULL;
+    bool prefer_own = own && for_svg && g_file_test(of_wheel, G_FILE_TEST_EXISTS);
+    char *program = prefer_own ? NULL : g_find_program_in_path("gnuplot");
+    return program ? program : g_steal_pointer(&own);
 }
 
 bool plot_gnuplot_ready(GError **error)
 {
-    g_autofree char *program = find_gnuplot();
+    g_autofree char *program = find_gnuplot(false);
     return program || error_set(error, SIM_ERROR_MACHINE, "gnuplot not found; install it (" HOW_TO_INSTALL ")");
 }
 
@@ -67,7 +75,7 @@ static bool save_input(const PlotSheet *sheet, const char *style, const char *di
  * because gnuplot 6 otherwise warns that it cannot write a degree sign. */
 static bool run(const PlotSheet *sheet, const char *directory, const char *image, GError **error)
 {
-    g_autofree char *output = NULL, *program = find_gnuplot();
+    g_autofree char *output = NULL, *program = find_gnuplot(g_str_has_suffix(image, ".svg"));
     char *columns = sheet->width > 100 ? "2" : "1";
     char *command[] = { program, "-d", "-c", (char *)sheet->script, "drawing.tsv", (char *)image, columns, NULL };
     g_auto(GStrv) environment = g_environ_setenv(g_get_environ(), "LC_ALL", "C.UTF-8", TRUE);
@@ -76,8 +84,8 @@ static bool run(const PlotSheet *sheet, const char *directory, const char *image
     if (!g_spawn_sync(directory, command, environment, G_SPAWN_SEARCH_PATH | G_SPAWN_STDOUT_TO_DEV_NULL, NULL, NULL,
                       NULL, &output, &status, &why) || !g_spawn_check_wait_status(status, &why)) {
         if (output && strstr(output, "unknown or ambiguous terminal type"))
-            return error_set(error, SIM_ERROR_MACHINE, "%s: this format needs a complete gnuplot; use --format svg, or "
-                             "install one (" HOW_TO_INSTALL ")", image);
+            return error_set(error, SIM_ERROR_MACHINE, "the format %s needs a complete gnuplot; use --format svg, or "
+                             "install one (" HOW_TO_INSTALL ")", strrchr(image, '.') + 1);
         return error_set(error, SIM_ERROR_MACHINE, "gnuplot could not draw %s: %s%s%s", image, why->message,
                          output && *output ? "\n" : "", output ? g_strchomp(output) : "");
     }
