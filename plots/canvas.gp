@@ -13,9 +13,11 @@ data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1
 load ARG0[1:strlen(ARG0)-strlen("canvas.gp")]."style.gp"
 unset border; unset tics; unset grid; unset label
 set lmargin at screen 0; set rmargin at screen 1; set tmargin at screen 1; set bmargin at screen 0
-set xrange [0:width*96/25.4/number("zoom", 1)]
+edge = width*96/25.4/number("zoom", 1)
+set xrange [0:edge]
 set yrange [height*96/25.4/number("zoom", 1):0]
 written(s) = swap(plain(s), "\\", "\\\\")      # texts of a plot obey escapes
+inside(x) = x < 0.1 ? 0.1 : x > edge - 0.1 ? edge - 0.1 : x     # gnuplot 5.4.1 drops a text that is on the edge
 unused = "0xff000000"
 in_words = ending eq "tex" ? 4 : 3             # column of the text
 set multiplot
@@ -24,11 +26,11 @@ do for [i = 1:count("layer")] {
     if (kind eq "texts") {
         face = ending eq "tex" ? ",".fill : "Arial".(word(l, 4) eq "1" ? ":Bold," : ",").fill
         anchor = int(word(l, 5))
-        if (anchor == 0) { plot data index i using 1:2:(written(strcol(in_words))) \
+        if (anchor == 0) { plot data index i using (inside(column(1))):2:(written(strcol(in_words))) \
             with labels left font face textcolor rgb stroke }
-        if (anchor == 1) { plot data index i using 1:2:(written(strcol(in_words))) \
+        if (anchor == 1) { plot data index i using (inside(column(1))):2:(written(strcol(in_words))) \
             with labels center font face textcolor rgb stroke }
-        if (anchor == 2) { plot data index i using 1:2:(written(strcol(in_words))) \
+        if (anchor == 2) { plot data index i using (inside(column(1))):2:(written(strcol(in_words))) \
             with labels right font face textcolor rgb stroke }
     } else {
         has_edge = stroke ne "none"; has_area = fill ne "none"; wide = real(word(l, 4))
