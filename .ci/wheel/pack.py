@@ -17,7 +17,7 @@ import backend
 
 ON_EVERY_SYSTEM = "libgcc_s.so.1"       # and those of glibc, which are not in the environment
 LINKED_STATICALLY = "libgsl.a"
-SOURCES = """The wheel contains these programs and libraries, whose source is unchanged.
+SOURCES = """The wheel contains these programs and libraries; Debian and conda-forge publish their source.
 Their licences are in the directories here.  .ci/wheel/ in the source of Banyan builds the wheel from them.
 
 """
