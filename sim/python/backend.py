@@ -30,6 +30,9 @@ Requires-Dist: pandas; extra == "tables"
 """
 WHEEL = "Wheel-Version: 1.0\nGenerator: banyan\nRoot-Is-Purelib: {}\nTag: {}\n"
 ANYWHERE = "py3-none-any"
+# pip always shows the version, and does not take a wheel with another version for one that is installed already.
+WITHOUT_PROGRAM = "+module.only"
+MANUAL = "README.md", "LICENSE", ".github/RELEASES.md", ".github/CONTRIBUTING.md", "sim/README.md"
 
 
 def _version() -> str:
@@ -41,8 +44,9 @@ def _version() -> str:
 
 def _write(directory: str, files: dict[str, bytes], tag: str = ANYWHERE) -> str:
     """Write a wheel, always the same bytes for the same files.  Names that begin with INFO/ describe the package."""
-    stem = f"banyan_sim-{_version()}"
-    files["INFO/METADATA"] = METADATA.format(_version()).encode()
+    version = _version() + (WITHOUT_PROGRAM if tag == ANYWHERE else "")
+    stem = f"banyan_sim-{version}"
+    files["INFO/METADATA"] = METADATA.format(version).encode()
     files["INFO/WHEEL"] = WHEEL.format(str(tag == ANYWHERE).lower(), tag).encode()
     order = sorted(files, key=lambda path: (path.startswith("INFO/"), path))
     files = {re.sub("^INFO/", f"{stem}.dist-info/", path): files[path] for path in order}
@@ -70,8 +74,9 @@ def _files(directory: Path, name: str) -> dict[str, bytes]:
 def write_with_program(directory: str, built: Path, tag: str, licences: Path | None = None) -> str:
     """Write a wheel with the program.  `built` has bin/ with the files of library.mk, and perhaps lib/."""
     files = {**_files(HERE / "banyan", "banyan"), **_files(built, "banyan_sim")}
-    for data in "scenarios", "topologies":
+    for data in "scenarios", "topologies", "plots", "sim/docs":
         files.update(_files(SOURCE / data, f"banyan_sim/share/banyan/{data}"))
+    files.update({f"banyan_sim/share/banyan/{page}": (SOURCE / page).read_bytes() for page in MANUAL})
     files["banyan_sim/__init__.py"] = (HERE / "launcher.py").read_bytes()
     files["INFO/entry_points.txt"] = b"[console_scripts]\nbanyan = banyan_sim:main\n"
     files["INFO/licenses/LICENSE"] = (SOURCE / "LICENSE").read_bytes()
@@ -107,12 +112,16 @@ def _obstacle() -> str:
 
 
 def _build_program(directory: str) -> str:
-    headers = sysconfig.get_path("include")
-    hosts = f"{sys.implementation.cache_tag}{sys.abiflags}={headers}" if Path(headers, "Python.h").exists() else ""
-    if not hosts:
-        _say("the headers of this Python are missing (Debian: python3-dev), so banyan cannot run protocols in Python")
-    _say("compiling the program banyan, which takes some minutes")
-    with tempfile.TemporaryDirectory() as build, tempfile.TemporaryDirectory() as built:
+    headers = Path(sysconfig.get_path("include"))
+    # make cannot use paths with spaces, so it gets a link to the headers.
+    scratch = None if re.fullmatch(r"[\w/.-]+", tempfile.gettempdir()) else "/tmp"
+    with tempfile.TemporaryDirectory(dir=scratch) as build, tempfile.TemporaryDirectory() as built:
+        Path(build, "python").symlink_to(headers)
+        hosts = f"{sys.implementation.cache_tag}{sys.abiflags}={build}/python"
+        if not (headers / "Python.h").exists():
+            hosts = ""
+            _say("the headers of this Python are missing (Debian: python3-dev), so banyan cannot run protocols in Python")
+        _say("compiling the program banyan, which takes some minutes")
         subprocess.run(_make("library", f"BUILD={build}", f"HOSTS={hosts}", "MPI="), check=True)
         Path(built, "bin").mkdir()
         for library in Path(build).glob("*.so"):
@@ -131,4 +140,5 @@ def build_wheel(wheel_directory: str, config_settings: object = None, metadata_d
 
 
 def build_editable(wheel_directory: str, config_settings: object = None, metadata_directory: object = None) -> str:
+    _say("installing only the module banyan, without the program, because the installation is editable; make builds it")
     return _write(wheel_directory, {"banyan.pth": f"{HERE}\n".encode()})

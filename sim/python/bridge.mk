@@ -3,7 +3,7 @@
 PYTHON       := $(shell $(PKG_CONFIG) --atleast-version=3.9 python3-embed 2>/dev/null && echo python3-embed)
 BRIDGE       := $(BUILD)/python-bridge.so
 BRIDGE_OBJ   := $(patsubst %.c,$(BUILD)/%.o,$(sort $(wildcard sim/python/*.c))) $(BUILD)/python-sources.o
-BRIDGE_TEXTS := $(filter-out %/_core.py,$(sort $(wildcard sim/python/banyan/*.py)))
+BRIDGE_TEXTS := $(filter-out %/_core.py %/__main__.py,$(sort $(wildcard sim/python/banyan/*.py)))
 
 $(BUILD)/python-sources.c: $(BRIDGE_TEXTS) sim/python/bridge.mk
 	@mkdir -p $(@D)
@@ -12,6 +12,10 @@ $(BUILD)/python-sources.c: $(BRIDGE_TEXTS) sim/python/bridge.mk
 	echo '{ NULL, NULL } };'; } > $@
 
 ifneq ($(PYTHON),)
+ifeq ($(origin PYTHON)$(findstring -lpython,$(shell $(PKG_CONFIG) --libs $(PYTHON) 2>/dev/null)),command line)
+$(error PYTHON=$(PYTHON): this is not the name of a library of Python for pkg-config, such as python3-embed; leave it \
+        out, or write PYTHON= to build without Python.  To use another Python, install with its pip: pip install ./sim/python)
+endif
 PYTHON_FLAGS := $(patsubst -I%,-isystem %,$(shell $(PKG_CONFIG) --cflags $(PYTHON))) -DPYTHON_PROGRAM=\"$(shell \
                 $(PKG_CONFIG) --variable=exec_prefix $(PYTHON))/bin/python$(shell $(PKG_CONFIG) --modversion $(PYTHON))\"
 

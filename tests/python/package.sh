@@ -25,8 +25,10 @@ shows 0 'only the module.*source is not in this directory' "pip installs the mod
 MAKEFLAGS=PKGS=no-such-library \
     shows 0 'only the module.*are missing:.* no-such-library' "and from the checkout if libraries are missing, which it names" \
     pip "$tree/sim/python"
-grep -q 'Successfully installed banyan.sim-' <<< "${output:?}" && [ ! -e environment/bin/banyan ]
-outcome $? "the package is called banyan-sim, and hides no installed program"
+grep -q 'Successfully installed banyan.sim-.*+module.only' <<< "${output:?}" && [ ! -e environment/bin/banyan ]
+outcome $? "the package is called banyan-sim, says in its version that it is only the module, and hides no installed program"
+shows 2 "unknown command 'größe'" "python -m banyan is the program" environment/bin/python -m banyan größe
+BANYAN=./gone shows 1 '^banyan: cannot start ./gone' "or says that it cannot be started" environment/bin/python -m banyan
 packages=$(echo environment/lib/python*/site-packages)
 [ -e "$packages/banyan/py.typed" ] && [ -e "$packages/banyan/_core.py" ]
 outcome $? "with its type hints"
@@ -46,6 +48,8 @@ shows 2 "No module named 'only_here'" "a package of an environment that is not a
 export VIRTUAL_ENV=$scratch/environment
 shows 0 ',answer,42,' "the packages of the active environment, and compiled ones, can be imported" ring
 unset VIRTUAL_ENV
+shows 0 ',answer,42,' "python -m banyan needs no activation" \
+    environment/bin/python -m banyan run ring.ini --plugin mine.py --fresh --format csv
 
 printf '[sweep]\nprotocol.hops = 1, 2\n[expect none]\nmetric = messages\nop = eq\nvalue = 0\n' >> ring.ini
 cat > notebook.py <<'END'

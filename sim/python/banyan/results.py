@@ -62,15 +62,21 @@ def _program() -> list[str]:
     return [found]
 
 
-def call(arguments: list[str], **variables: str) -> subprocess.CompletedProcess[str]:
-    """Run the program with these arguments, and with more variables in its environment."""
-    import subprocess
-    environment = {**os.environ, **variables}
+def command(arguments: list[str]) -> tuple[list[str], dict[str, str]]:
+    """Return the words and the environment that start the program, so that it uses the packages of this Python."""
+    environment = dict(os.environ)
     if sys.prefix != sys.base_prefix:           # a notebook can use an environment without activating it
         environment["VIRTUAL_ENV"] = sys.prefix
     elif os.path.isdir(f"{sys.prefix}/conda-meta"):
         environment.update(VIRTUAL_ENV="", CONDA_PREFIX=sys.prefix)
-    return subprocess.run([*_program(), *arguments], env=environment, stdin=subprocess.DEVNULL, capture_output=True,
+    return [*_program(), *arguments], environment
+
+
+def call(arguments: list[str], **variables: str) -> subprocess.CompletedProcess[str]:
+    """Run the program with these arguments, and with more variables in its environment."""
+    import subprocess
+    words, environment = command(arguments)
+    return subprocess.run(words, env={**environment, **variables}, stdin=subprocess.DEVNULL, capture_output=True,
                           encoding="utf-8", errors="replace", check=False)
 
 
