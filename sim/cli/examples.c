@@ -77,8 +77,12 @@ static bool run(char **arguments, GError **error)
     g_autofree char *word = is_plain ? g_strdup(to) : g_shell_quote(to);
     g_print("Copied %u file%s to %s", copy.copied, copy.copied == 1 ? "" : "s", word);
     if (copy.equal) g_print("; %u %s there already", copy.equal, copy.equal == 1 ? "was" : "were");
-    g_print(".\nscenarios/README.md lists the question that each example answers.  To begin:\n\n"
-            "  cd %s\n  banyan run scenarios/tree-vs-mesh.ini\n  banyan plot results/tree-vs-mesh\n", word);
+    g_print(".\n");
+    g_autofree char *manual = g_build_filename(from, "README.md", NULL);
+    if (g_file_test(manual, G_FILE_TEST_EXISTS)) g_print("The manual starts at %s\n", manual);
+    g_print("scenarios/README.md lists the question that each example answers.  To begin:\n\n"
+            "  cd %s%s\n  banyan run scenarios/tree-vs-mesh.ini\n  banyan plot results/tree-vs-mesh\n",
+            *to == '-' ? "./" : "", word);
     return true;
 }
 

@@ -24,7 +24,7 @@ static void print_overview(void)
     words_print(0, "Simulate multicast over overlay networks: which nodes receive each message, how late and at what "
                    "cost, when nodes fail.");
     g_print("\n");
-    for (guint i = 0; commands[i]; i++) words_row(10, commands[i]->name, commands[i]->summary);
+    for (guint i = 0; commands[i]; i++) words_row(11, commands[i]->name, commands[i]->summary);
     g_print("\nbanyan help COMMAND   options of a command\n");
     g_print("banyan list           all overlays, protocols, failures, metrics and sections\n");
     g_print("banyan --version      versions of the program, its results and its libraries\n");

@@ -9,10 +9,13 @@ mv first moved
 installed=$scratch/moved/bin/banyan
 
 shows 0 'cd banyan-examples' "an installation that was moved finds its examples" "$installed" examples
+[ -s "$(sed -n 's/^The manual starts at //p' <<< "${output:?}")" ]
+outcome $? "and its manual"
 diff -r -x results -x __pycache__ "$tree/scenarios" banyan-examples/scenarios && diff -r "$tree/topologies" banyan-examples/topologies
 outcome $? "all files are copied"
 shows 0 . "a copy finds its data" "$installed" check banyan-examples/scenarios/real-topology.ini
 shows 0 "cd 'my work/new'" "the program of the source tree copies them too" "$BANYAN" examples 'my work/new'
+shows 0 'cd \./-x$' "a name that looks like an option gets a command that works" "$BANYAN" examples -- -x
 
 cd banyan-examples || exit 1
 echo '# mine' > scenarios/fanout.ini
