@@ -120,7 +120,7 @@ def _build_program(directory: str) -> str:
         hosts = f"{sys.implementation.cache_tag}{sys.abiflags}={build}/python"
         if not (headers / "Python.h").exists():
             hosts = ""
-            _say("the headers of this Python are missing (Debian: python3-dev), so banyan cannot run protocols in Python")
+            _say("the headers of this Python are missing (Debian: python3-dev), so protocols in Python cannot run")
         _say("compiling the program banyan, which takes some minutes")
         subprocess.run(_make("library", f"BUILD={build}", f"HOSTS={hosts}", "MPI="), check=True)
         Path(built, "bin").mkdir()

@@ -18,7 +18,7 @@ def _simulate() -> None:
     import signal
     here = os.path.dirname(os.path.realpath(__file__))
     sys.path[:] = [path for path in sys.path if os.path.realpath(path) != here]
-    if os.path.dirname(here) not in map(os.path.realpath, sys.path):        # after pip install --target
+    if os.path.dirname(here) not in [os.path.realpath(path) for path in sys.path]:      # after pip install --target
         sys.path.append(os.path.dirname(here))
     os.environ.pop("VIRTUAL_ENV", None)         # the packages are those of this Python, whatever else is activated
     # Undo what Python has changed, so that the simulator behaves as the program does.
