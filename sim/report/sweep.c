@@ -276,6 +276,14 @@ static void key_free(void *data)
     g_free(key);
 }
 
+/* True if the key gives the members of a set, and all its numbers are whole: they then count nodes. */
+static bool counts_members(const SweepKey *key)
+{
+    for (guint i = 0; i < key->count; i++)
+        if (fmod(key->values[i].value, 1) > 0) return false;
+    return g_str_has_prefix(key->key, "nodes.");
+}
+
 static void add_key(Samples *samples, const char *name, const GPtrArray *objects)
 {
     SweepKey *key = g_new0(SweepKey, 1);
@@ -285,7 +293,7 @@ static void add_key(Samples *samples, const char *name, const GPtrArray *objects
     key->values = g_new(SweepValue, objects->len);
     key->places = g_new(guint, objects->len);
     for (guint p = 0; p < objects->len; p++) place_of(key, objects->pdata[p], p);
-    write_texts(key, in_percent(samples, name) || known.of);
+    write_texts(key, in_percent(samples, name) || (known.of && !counts_members(key)));
     make_axis(samples, key);
     for (guint p = 0; p < objects->len; p++) key->places[p] = place_of(key, objects->pdata[p], p);
     g_ptr_array_add(samples->keys, key);
