@@ -44,10 +44,11 @@ static void add_cell(Table *table, const Finding *finding, Scale scale, int plac
     }
     double size = fabs(difference.value), half = estimate_half_width(&difference);
     while (significant && size * pow(10, places) < 0.5 && places < 9) places++;
-    g_autofree char *format = g_strdup_printf("%%.%df", places);
+    bool tiny = size > 0 && size < 1e-6 && places == 9;         /* as the values of a measure can be */
+    g_autofree char *format = tiny ? g_strdup("%.2g") : g_strdup_printf("%%.%df", places);
     g_autofree char *digits = digits_format(format, size), *reach = digits_format(format, half);
     g_autofree char *number = g_strconcat(difference.value > 0 ? "+" : difference.value < 0 ? "−" : "", digits, NULL);
-    bool shown = isfinite(half) && half * pow(10, places) >= 0.5;
+    bool shown = isfinite(half) && (tiny ? half >= 0.005 * size : half * pow(10, places) >= 0.5);
     g_autofree char *rest = g_strconcat(shown ? "± " : "", shown ? reach : "", shown && significant ? " " : "",
                                         significant ? "*" : "", NULL);
     table_add_pair(table, number, rest);
