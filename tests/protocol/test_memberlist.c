@@ -96,6 +96,16 @@ static void a_publication_must_fit_into_a_packet(void)
     g_assert_null(strstr(quiet, "udp-buffer-size"));
 }
 
+static void a_note_says_that_a_detector_hides_its_verdicts(void)
+{
+    g_autoptr(RunResult) alone = cluster(4, 2, "", 0);
+    g_autoptr(RunResult) both = run_text("[scenario]\nduration = 2 s\n[network]\nlatency = 10 ms\n[overlay]\n"
+                                         "kind = complete\nnodes = 4\ndetector = swim\n[protocol]\nkind = memberlist", 0);
+    g_autofree char *said = result_rows(both), *quiet = result_rows(alone);
+    g_assert_nonnull(strstr(said, "only the verdicts of [overlay] detector"));
+    g_assert_null(strstr(quiet, "only the verdicts"));
+}
+
 static void without_probes_nobody_is_declared_dead(void)
 {
     g_autoptr(RunResult) result = cluster(8, 100, "probe-interval = 0 s\ngossip-interval = 0 s\n"
@@ -122,6 +132,7 @@ int main(int argc, char **argv)
     ADD(nodes_join_and_restart);
     ADD(a_long_partition_stays_unless_nodes_join_again);
     ADD(without_probes_nobody_is_declared_dead);
+    ADD(a_note_says_that_a_detector_hides_its_verdicts);
     ADD(another_overlay_is_refused);
     ADD(a_publication_must_fit_into_a_packet);
     return g_test_run();

@@ -266,4 +266,4 @@ const Protocol protocol_memberlist = {
     .stop = stop, .value = value,
 };
 
-KIND_TRAITS(protocol_memberlist, { TRAIT_NEEDS_ALL_LINKED, NULL })
+KIND_TRAITS(protocol_memberlist, { TRAIT_NEEDS_ALL_LINKED, NULL }, { TRAIT_OWN_VERDICTS, NULL })

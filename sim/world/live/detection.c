@@ -47,9 +47,11 @@ static void detection_prepare(World *world)
     if (world->detector) *by = DETECTED_BY_DETECTOR;
     else if (judges_itself(world)) *by = DETECTED_BY_PROTOCOL;
     else *by = world->connected || world->hosts ? DETECTED_BY_CONNECTION : DETECTED_BY_NOTHING;
-    if (world->detector && judges_itself(world) && (world->live || descriptor_is_adopted(&world->protocol->variant)))
+    if (world->detector && judges_itself(world) &&
+        (world->live || descriptor_is_adopted(&world->protocol->variant) ||
+         part_has_trait(world->scenario, &world->scenario->protocol, TRAIT_OWN_VERDICTS)))
         node_note(&world->self, "verdicts", "the metrics of detection count only the verdicts of [overlay] detector, "
-                  "not those of found_down(); remove that key to measure your own");
+                  "not those of the protocol or overlay itself; remove that key to measure these");
     if (*by != DETECTED_BY_NOTHING) {
         uint32_t outages = world->availability->count;
         detection->first = g_new(SimTime, outages + 1);
