@@ -160,9 +160,22 @@ void fits_protocol_nodes(const Making *making, const Part *protocol, const Keys 
             check_nodes(making, keys, p->name, (const void *)((const char *)protocol->config + p->offset));
 }
 
+/* The network and the overlay of a plug-in cannot name a set, because its members can depend on them.  `key` is the key
+ * for the error; NULL: the one that names the set. */
+static void refuse_sets(const Keys *keys, const char *key, const Part *part)
+{
+    for (const Param *p = part->config ? part->variant->params : NULL; p && p->type; p++)
+        if ((p->type == PARAM_NODES || p->type == PARAM_MEMBERS) &&
+            ((const Nodes *)(const void *)((const char *)part->config + p->offset))->kind == NODES_SET)
+            keys_fault(keys, key ? key : p->name, "a set of nodes is not supported here; list the nodes, as in 0..9");
+}
+
 void fits_members(Making *making)
 {
     const Scenario *scenario = making->scenario;
+    refuse_sets(making_keys(making, "network", NULL), "latency", &scenario->latency);
+    refuse_sets(overlay_keys(making), NULL, &scenario->overlay);
+    refuse_sets(overlay_keys(making), NULL, &scenario->mesh);
     fits_protocol_nodes(making, &scenario->protocol, making_keys(making, "protocol", NULL));
     for (guint i = 0; i < scenario->groups->len; i++) check_group(making, scenario->groups->pdata[i]);
     for (guint i = 0; i < scenario->workloads->len; i++) {

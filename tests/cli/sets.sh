@@ -56,6 +56,12 @@ outcome $? "figures show the distribution over the nodes"
 grep -q 'delivery_ratio\[nodes.others\]' swept/runs.csv
 outcome $? "the metrics of sets are exported"
 
+printf '%s\n' '[sweep]' 'nodes.new.members = 2, 30' | cat a.ini - > counts.ini
+shows 0 'nodes in new.*=.*30 ' "swept numbers of nodes are not shown as shares" \
+    "$BANYAN" run counts.ini -o counts --metric messages
+sed 's/= 2, 30/= 0.25, 1.0/' counts.ini > shares.ini
+shows 0 '^25.*% of the nodes in new' "swept fractions are shown as shares" "$BANYAN" run shares.ini -o shares --metric messages
+
 tables() { sqlite3 "$1/results.db" 'SELECT * FROM node_result ORDER BY 1, 2; SELECT * FROM verdict ORDER BY 1, 2, 3, 4'; }
 "$BANYAN" run a.ini -o whole --format none --jobs 2 2> /dev/null
 for i in 0 1; do
@@ -112,6 +118,7 @@ shows 0 'Without (it|any of them), 0 are missing' "why lifts a capacity that onl
 
 cat > own.c << 'END'
 #include "core/facts.h"
+#include "overlay/overlay.h"
 #include "protocol/protocol.h"
 typedef struct { uint32_t local, shared; } Config;
 static const Param params[] = {
@@ -129,12 +136,21 @@ static const Protocol own = {
     .variant = { .name = "own", .summary = "counts", .source = "test", .params = params, .config_size = sizeof(Config) },
     .counters = counters, .prepare = prepare, .start = start, .publish = publish, .receive = receive,
 };
+static const Param hub_params[] = { { "hubs", PARAM_NODES, 0, "0", 0, 0, "nodes with many links", NULL }, PARAM_END };
+static Topology *build(const void *config, const OverlayScope *scope, GError **error) { return NULL; }
+static const Overlay hub = {
+    .variant = { .name = "hub", .summary = "-", .source = "test", .params = hub_params, .config_size = sizeof(Nodes) },
+    .build = build,
+};
 BANYAN_PLUGIN
 const Protocol *const banyan_protocols[] = { &own, NULL };
+const Overlay *const banyan_overlays[] = { &hub, NULL };
 END
 # shellcheck disable=SC2046  # the flags are several words
 cc -shared -fPIC -I "$here/../../sim" $(pkg-config --cflags glib-2.0) own.c -o own.so
 own() { "$BANYAN" run a.ini --plugin ./own.so --fresh --format csv --set protocol.kind=own --set "nodes.new.protocol.$1"; }
 shows 0 'locals\[nodes.new\]"?,140,' "a plug-in gets the key that it declares for each of 20 nodes" own local=7
 shows 2 "'own' needs the same value" "its other key is refused" own shared=7
+shows 2 'hubs: a set of nodes is not supported here' "an overlay cannot name a set" \
+    "$BANYAN" check a.ini --plugin ./own.so --set overlay.kind=hub --set 'overlay.hubs=nodes(new)'
 echo "1..$n"
