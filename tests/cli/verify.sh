@@ -60,7 +60,7 @@ ends_with() {
     for ((i = 0; i < 200; i++)); do [ "$(living $session)" = 0 ] && return 0; sleep 0.1; done
     return 1
 }
-ends_with KILL
+ends_with KILL 2> /dev/null
 outcome $? "all processes end when the first one is killed"
 ends_with INT
 outcome $? "all processes end after Ctrl-C"
