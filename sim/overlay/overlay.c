@@ -27,7 +27,7 @@ const Param overlay_params[] = {
       "overlay also depends on latencies, loss and failures", NULL },
     { "weights", PARAM_TEXT, offsetof(OverlaySettings, weights), "", 0, 0,
       "weight of each node, such as its stake: a table with one row per node, or a distribution such as "
-      "pareto(1, 1.2); adds the metrics weight_…", NULL },
+      "pareto(1, 1.2); table(FILE, weight = COLUMN) chooses a column; adds the metrics weight_…", NULL },
     { "detector", PARAM_CHOICE, DETECTOR(kind), "connection", 0, 0,
       "how a live overlay detects failed neighbors: broken connections, heartbeats, or SWIM probes; with a static "
       "overlay, detections are only measured", "connection|heartbeat|swim" },
