@@ -14,7 +14,8 @@ CFLAGS  ?= -O3 -g $(if $(CLANG),,-flto=auto)    # may be overridden; the flags b
 BUILD   ?= build/release
 PROGRAM ?= banyan
 PREFIX  ?= /usr/local
-LIBDIR  ?= $(PREFIX)/lib
+# Absolute, or below PREFIX.
+LIBDIR  ?= lib
 PKGS    := glib-2.0 gio-2.0 igraph gsl json-glib-1.0 sqlite3 yaml-0.1
 WERROR  ?=                                      # WERROR=-Werror, as in .ci/run: a warning is an error
 STRICT  := -std=c11 -Wall -Wextra -Wshadow -Wmissing-prototypes -Wstrict-prototypes $(WERROR) \

@@ -87,4 +87,9 @@ outcome $? "from then on make uses its compiler"
 : > "$scratch/calls"
 [ -z "$(as_user CONDA_EXE="$scratch/conda" make deps)$(cat "$scratch/calls")" ]
 outcome $? "and nothing is installed again"
+rm -r "$scratch/copy/.conda-env"
+mv "$scratch/copy" "$scratch/my copy"
+env -i PATH="$scratch/user" CONDA_EXE="$scratch/conda" make -C "$scratch/my copy" deps 2>&1 | grep -q 'a path without spaces' &&
+    ! grep -q '^conda create' "$scratch/calls"
+outcome $? "in a path with spaces it says that conda cannot help, and downloads nothing"
 echo "1..$n"

@@ -68,4 +68,21 @@ fi
 LIBDIR=/usr/lib64 .ci/install --remove "$root" /opt/here
 [ -z "$(find "$root" ! -type d)" ]
 outcome $? "nothing is left of that either"
+
+# shellcheck disable=SC2088  # as zsh passes it
+HOME=/home/me BRIDGE='' .ci/install "$program" "$root" '~/.local/' 2> /dev/null && [ -x "$root/home/me/.local/bin/banyan" ]
+outcome $? "a ~ in PREFIX is the home directory"
+
+# module_for TEXT: prints where the module goes in /usr/local, for a Python whose site.py has this text
+module_for() {
+    mkdir -p "$root/python/lib/python3.99"
+    echo "$1" > "$root/python/lib/python3.99/site.py"
+    printf '%s\n' "prefix=$root/python" 'Name: Python' 'Description: a stand-in' 'Version: 3.99' > "$root/python3-embed.pc"
+    PKG_CONFIG_PATH=$root BRIDGE='' .ci/install "$program" "$root/$1" /usr/local/ 2> /dev/null
+    (cd "$root/$1/usr/local" && echo lib/python*/*/banyan)
+}
+for directory in dist-packages site-packages; do
+    [ "$(module_for $directory)" = lib/python3.99/$directory/banyan ]
+    outcome $? "the module goes to $directory for a Python that looks there"
+done
 echo "1..$n"
