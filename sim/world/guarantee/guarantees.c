@@ -6,6 +6,7 @@
 #include "core/memory.h"
 #include "protocol/fail.h"
 #include "protocol/repeat.h"
+#include "registry/plugins.h"
 #include "world/guarantee/history.h"
 #include "world/measure/rows.h"
 #include "world/modules.h"
@@ -15,6 +16,7 @@
 typedef struct Guarantees {
     NodeLog *logs;
     bool logged;                /* false: only repeated deliveries are counted */
+    bool source_delivers;       /* a call of node_deliver() at the source is a delivery there */
 } Guarantees;
 
 /* ---- during the run ---- */
@@ -57,12 +59,13 @@ void guarantees_delivered(World *world, const PublicationState *publication, Nod
 {
     if (!is_member(world, publication, node)) return;
     if (publication->had != publication->seen && bit_get(publication->had, node)) repeat_add(world, publication, node);
-    if (node != publication->public.source || !world->protocol->once) log_add(world, node, LOG_DELIVERED, publication);
+    if (node != publication->public.source || world->guarantees->source_delivers)
+        log_add(world, node, LOG_DELIVERED, publication);
 }
 
 bool guarantees_duplicate(World *world, const PublicationState *publication, NodeId node)
 {
-    if (node == publication->public.source && !world->protocol->once && is_member(world, publication, node))
+    if (node == publication->public.source && world->guarantees->source_delivers && is_member(world, publication, node))
         log_add(world, node, LOG_DELIVERED, whole_of(world, publication));
     return false;
 }
@@ -220,8 +223,10 @@ static void guarantees_prepare(World *world)
 {
     bool logged = world->scenario->record.guarantees && !world->rehearsal;
     if (!logged && !world->protocol->repeats) return;
+    /* A built-in protocol makes this call only when a copy returns to the source, to learn that it is a duplicate. */
+    bool source_delivers = !world->protocol->once && registry_is_added(world->scenario->protocol.variant);
     world->guarantees = g_new(Guarantees, 1);
-    *world->guarantees = (Guarantees){ big_new(world->nodes, sizeof(NodeLog)), logged };
+    *world->guarantees = (Guarantees){ big_new(world->nodes, sizeof(NodeLog)), logged, source_delivers };
 }
 
 static void guarantees_free(World *world)

@@ -45,6 +45,24 @@ shows 0 'First of the FIFO violations \(replication 1\)' "--only tells that run"
 shows 0 'FIFO violations \(nodes.far\): 1' "a set has its own count" \
     told 'fifo_violations[nodes.far]' --set nodes.far.members=3..3
 
+cat > echo.ini <<'END'
+[network]
+latency = 10 ms
+jitter = uniform(0 ms, 20 ms)
+[overlay]
+kind = complete
+nodes = 2
+[protocol]
+kind = memberlist
+[workload news]
+kind = publish
+interval = 1 ms
+[record]
+guarantees = yes
+END
+shows 0 ',total_order_violations,0,' "one receiver has one order: a copy that returns to its source is no delivery" \
+    "$BANYAN" run echo.ini --format csv
+
 printf '%s\n' '[variant whole]' 'failure.cut.until = 1 ms' '[variant cut]' \
     '[expect kept]' 'metric = causal_violations' 'op = eq' 'value = 0' >> chain.ini
 shows 3 'First of the causal violations \(cut, replication 0\)' "an expectation names it" "$BANYAN" run chain.ini --fresh

@@ -2,6 +2,7 @@
 /* The guarantees against a second computation.  A protocol writes a log of every publish() and deliver(), and this test
  * applies the definitions to the log word for word. */
 #include "protocol/repeat.h"
+#include "registry/descriptors.h"
 #include "run_text.h"
 
 enum { NODES_MOST = 200, PUBLICATIONS_MOST = 100, GUARANTEES = 6, PARTS = 3 };
@@ -361,7 +362,8 @@ static void test_coded(void)
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
-    g_assert_true(registry_add("protocol", &logged.variant, NULL));
+    const Variant *as_plugin = descriptor_adopt("protocol", &logged.variant, BANYAN_CONTRACT, NULL);
+    g_assert_true(registry_add("protocol", as_plugin, NULL));
     g_test_add_func("/guarantees/random-scenarios", test_random_scenarios);
     g_test_add_func("/guarantees/threads", test_threads);
     g_test_add_func("/guarantees/cycle-of-three", test_cycle_of_three);
