@@ -29,10 +29,12 @@ typedef struct {
 
 bool tuning_is_exact(const Expect *goal)
 {
-    if (goal->against || !measure_is_share(goal->metric)) return false;
-    if (goal->op == EXPECT_EQ) return goal->value == 0 || goal->value == 1;
-    if (goal->op == EXPECT_WITHIN) return goal->value == 1 || goal->high == 0;
-    return (goal->op == EXPECT_GE && goal->value == 1) || (goal->op == EXPECT_LE && goal->value == 0);
+    const MetricName *declared = measure_find(goal->metric);
+    bool share = measure_is_share(goal->metric), all = share && goal->value == 1;
+    if (goal->against || !(share || (declared && declared->better == BETTER_LOWER))) return false;
+    if (goal->op == EXPECT_EQ) return goal->value == 0 || all;
+    if (goal->op == EXPECT_WITHIN) return all || goal->high == 0;
+    return (goal->op == EXPECT_GE && all) || (goal->op == EXPECT_LE && goal->value == 0);
 }
 
 /* ---- judging one setting ---- */

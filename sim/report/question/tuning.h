@@ -49,7 +49,8 @@ bool tuning_search(const Experiment *experiment, Plan *plan, const char *metric,
 void tuning_clear(Tuning *tuning);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Tuning, tuning_clear)
 
-/* True if the goal asks for exactly 0 or 100 %.  No interval can prove it; it is met if no run misses it. */
+/* True if the goal asks for exactly 0 or 100 % of a share, or for none of something bad, such as violations.  No
+ * interval can prove it; it is met if no run misses it. */
 bool tuning_is_exact(const Expect *goal);
 
 /* Stores what `banyan plot` needs to draw the result.  The key `tune` of the table `meta` gets six lines: the metrics
