@@ -219,7 +219,8 @@ static void conclude(Search *search)
     g_autoptr(GPtrArray) named = g_ptr_array_copy(sensitivity->tried, NULL, NULL);
     for (guint i = 0; i < sensitivity->variations->list->len; i++) {
         Variation *variation = sensitivity->variations->list->pdata[i];
-        if (!variation->obstacle || is_given_up(sensitivity, variation) || has_key(named, variation->key)) continue;
+        if (!variation->obstacle || is_given_up(sensitivity, variation)) continue;
+        if (has_key(named, variation->key) && !applies(sensitivity, variation)) continue;
         g_ptr_array_add(named, variation->key);
         g_ptr_array_add(sensitivity->left_out, variation);
     }

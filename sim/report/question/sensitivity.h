@@ -52,7 +52,8 @@ typedef struct {
     GPtrArray *tried;           /* array of const char *: the keys that were changed */
     GPtrArray *proportional;    /* of these, written quantities that act at most in proportion */
     GPtrArray *untested;        /* and those that passed the screening, but were not among the most promising */
-    GPtrArray *left_out;        /* array of const Variation *: one for each key that could not be changed */
+    GPtrArray *left_out;        /* array of const Variation *: those that only some variants allow, and one for each
+                                 * key that could not be changed */
     GPtrArray *failed;          /* array of const Variation *: a run failed, or would have been too expensive */
     uint64_t runs;
 } Sensitivity;

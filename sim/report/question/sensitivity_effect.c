@@ -110,11 +110,18 @@ static OrderChange order_of(Gap gap, double old, double new)
     return new <= -least ? ORDER_REVERSED : new < least && gap.clear ? ORDER_ERASED : ORDER_KEPT;
 }
 
+/* If one of two variants refuses a change that concerns both, their runs are not those of one scenario. */
+static bool can_compare(const Variation *variation, Gap gap)
+{
+    return !variation->of[gap.lower].refused && !variation->of[gap.higher].refused;
+}
+
 /* Sets for each variant what the first run suggests for its place in the order. */
 static void suspect(bool share, Laboratory *lab, const Variation *variation, const GArray *gaps, OrderChange *orders)
 {
     for (guint i = 0; i < gaps->len; i++) {
         Gap gap = g_array_index(gaps, Gap, i);
+        if (!can_compare(variation, gap)) continue;
         double new = steps(share, laboratory_ask(lab, variation, gap.lower, 0)->screened[0],
                            laboratory_ask(lab, variation, gap.higher, 0)->screened[0]);
         Steps old = gap_steps(share, lab, NULL, gap, NEW_SEEDS_FEW);
@@ -192,6 +199,7 @@ static bool judge_order(bool share, Laboratory *lab, const GArray *gaps, Effect 
     effect->order = ORDER_KEPT;
     for (guint i = 0; i < gaps->len; i++) {
         Gap gap = g_array_index(gaps, Gap, i);
+        if (!can_compare(effect->variation, gap)) continue;
         Steps old = gap_steps(share, lab, NULL, gap, effect->seeds);
         Steps new = gap_steps(share, lab, effect->variation, gap, effect->seeds);
         Test now = test_of(&new, NULL), shrunk = test_of(&old, &new);

@@ -321,6 +321,7 @@ static void make(Search *search, const Proposal *proposal)
         varied->scenario = whole ? scenario_with(search, key, whole, &problem) : NULL;
         if (varied->scenario) g_free(varied->to), varied->to = g_steal_pointer(&whole);
     }
+    varied->refused = !varied->scenario;
     if (varied->scenario) scale_filed(varied, key, variation->factor);
     else if (!variation->obstacle) variation->obstacle = g_steal_pointer(&problem);
 }

@@ -12,6 +12,7 @@ enum { VARIATIONS_MOST = 5000 };        /* limit for the changes of all variants
 typedef struct {
     char *from, *to;            /* values as in a scenario; `to` is "halved" or "doubled" if they come from a file */
     bool written;               /* the scenario or --set has the key */
+    bool refused;               /* the key applies, but this variant cannot have the new value */
     Scenario *scenario;         /* NULL: the variation does not apply to this variant */
     Network *stretched;         /* the network of `scenario` if all its latencies have a factor; else NULL */
 } Varied;
