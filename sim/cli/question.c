@@ -59,6 +59,13 @@ bool question_can_repeat(const Plan *plan, const Scenario *scenario, GError **er
                      "runs in the simulator", plan->path);
 }
 
+void question_notes(const GPtrArray *remarks, const char *variant)
+{
+    (void)fflush(stdout);
+    for (guint i = 0; i < remarks->len; i++)
+        g_printerr("note: %s%s%s\n", variant ? variant : "", variant ? ": " : "", (char *)remarks->pdata[i]);
+}
+
 bool question_wants_json(void) { return g_strcmp0(question_options.format, "json") == 0; }
 
 void question_print(char *answer)

@@ -32,6 +32,9 @@ Plan *question_plan_using(Experiment *experiment, const char *path, const char *
 /* Refuses a scenario without publications, and one that runs on sockets. */
 bool question_can_repeat(const Plan *plan, const Scenario *scenario, GError **error);
 
+/* Prints what the runs have remarked (report/caution.h) to standard error.  `variant` may be NULL. */
+void question_notes(const GPtrArray *remarks, const char *variant);
+
 bool question_wants_json(void);
 
 /* Prints an answer, which is JSON or has the marks of report/layout.h, and frees it. */

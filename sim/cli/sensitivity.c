@@ -7,6 +7,7 @@
 #include "cli/question.h"
 #include "experiment/store.h"
 #include "report/answer/answer.h"
+#include "report/caution.h"
 #include "report/figure/plot_gnuplot.h"
 #include "report/layout.h"
 #include "report/question/sensitivity.h"
@@ -15,6 +16,7 @@
 /* The most replications of the scenario itself: to choose the metric, and also the sweep point. */
 enum { OWN_FOR_METRIC = 3, OWN_FOR_POINT = 20 };
 
+#define WORTH_TELLING_S 2.0
 #define REACHED "delivery_ratio"
 #define LATENCY "latency_p50_ms"
 
@@ -95,37 +97,62 @@ static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError *
 
 /* ---- the command ---- */
 
-static bool announce(const Experiment *experiment, const Sensitivity *sensitivity, GError **error)
+/* Prints the cost, for runs that take `slowness` times as long as estimated.  *told is the longest time that was printed
+ * before, in seconds, or 0; the cost is printed again only if it is much higher. */
+static void announce(const Experiment *experiment, const Sensitivity *sensitivity, unsigned workers, double slowness,
+                     double *told)
 {
-    unsigned workers;
-    if (!experiment_workers(experiment, &workers, error)) return false;
     SensitivityCost cost = sensitivity_cost(sensitivity);
     double runs = 0, seconds = 0;
     for (uint32_t i = 0; experiment->plan->scenarios[i]; i++) {
         runs += experiment->wanted[i];
         if (experiment->wanted[i]) seconds += experiment->wanted[i] * world_seconds(experiment->plan->scenarios[i]);
     }
-    g_autofree char *least = budget_time_text((seconds + cost.seconds[0]) / workers);
-    g_autofree char *most = budget_time_text((seconds + cost.seconds[1]) / workers);
-    g_printerr("note: %u keys need about %.0f to %.0f runs, which take %s%s%s on %u core%s.  After Ctrl-C, the same "
-               "command continues.\n", cost.keys, runs + cost.runs[0], runs + cost.runs[1], least,
-               strcmp(least, most) != 0 ? " to " : "", strcmp(least, most) != 0 ? most + strlen("about ") : "", workers,
-               workers == 1 ? "" : "s");
-    return true;
+    double longest = (seconds + slowness * cost.seconds[1]) / workers;
+    if (*told > 0 && longest < fmax(2 * *told, WORTH_TELLING_S)) return;
+    g_autofree char *least = budget_time_text((seconds + slowness * cost.seconds[0]) / workers);
+    g_autofree char *most = budget_time_text(longest);
+    g_printerr("note: %s%u keys need about %.0f to %.0f runs, which take %s%s%s on %u core%s.  After Ctrl-C, the same "
+               "command continues.\n", *told > 0 ? "the first runs show a higher cost: " : "", cost.keys,
+               runs + cost.runs[0], runs + cost.runs[1], least, strcmp(least, most) != 0 ? " to " : "",
+               strcmp(least, most) != 0 ? most + strlen("about ") : "", workers, workers == 1 ? "" : "s");
+    *told = longest;
+}
+
+/* Returns how many times as long as estimated the runs of the scenario itself took; at least 1. */
+static double slowness_of(const Samples *samples, const Sensitivity *sensitivity)
+{
+    const Plan *plan = sensitivity->plan;
+    int p = samples_find(samples->points, plan->points[sensitivity->point].json);
+    int m = samples_find(samples->metrics, "wall_s");
+    double measured = 0, estimated = 0;
+    for (uint32_t i = 0; p >= 0 && m >= 0 && i < plan->variant_count; i++) {
+        int v = samples_find(samples->variants, plan->variants[i]);
+        if (v >= 0) measured += samples_mean(samples, (guint)v, (guint)p, (guint)m).value;
+        estimated += world_seconds(plan->scenarios[i * plan->point_count + sensitivity->point]);
+    }
+    return measured > estimated ? measured / estimated : 1;
 }
 
 /* Runs the scenario itself, and chooses the metrics and the sweep point. */
 static bool prepare(const Experiment *experiment, Sensitivity *sensitivity, GError **error)
 {
     uint32_t guess = sensitivity->point;
+    unsigned workers;
+    double told = 0;
     sensitivity->variations = variations_new(sensitivity->plan, guess, error);
-    if (!sensitivity->variations || !announce(experiment, sensitivity, error)) return false;
+    if (!sensitivity->variations || !experiment_workers(experiment, &workers, error)) return false;
+    announce(experiment, sensitivity, workers, 1, &told);
     g_autoptr(Samples) samples = run_to_samples(experiment, error);
     if (!samples || !choose_question(samples, sensitivity, error)) return false;
-    if (sensitivity->point == guess) return true;
-    variations_free(sensitivity->variations);
-    sensitivity->variations = variations_new(sensitivity->plan, sensitivity->point, error);
-    return sensitivity->variations != NULL;
+    g_autoptr(GPtrArray) remarks = caution_remarks(samples);
+    question_notes(remarks, NULL);
+    if (sensitivity->point != guess) {
+        variations_free(sensitivity->variations);
+        if (!(sensitivity->variations = variations_new(sensitivity->plan, sensitivity->point, error))) return false;
+    }
+    announce(experiment, sensitivity, workers, slowness_of(samples, sensitivity), &told);
+    return true;
 }
 
 static bool draw(const char *place, GError **error)

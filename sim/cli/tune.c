@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "cli/question.h"
+#include "report/caution.h"
 #include "report/export.h"
 #include "report/layout.h"
 #include "report/question/tuning.h"
@@ -33,12 +34,13 @@ static bool run(char **arguments, GError **error)
     if (!tuning_search(&experiment, plan, metric ? metric : "messages", &tuning, error) ||
         !export_write(tuning.samples, place, NULL, error)) return false;
     g_autofree char *answer = question_wants_json() ? tuning_json(&tuning) : tuning_text(&tuning, print_width());
+    g_autoptr(GPtrArray) remarks = caution_remarks(tuning.samples);
     g_clear_pointer(&tuning.samples, samples_free);
     if (!tuning_store(&tuning, place, error)) return false;
     question_print(g_steal_pointer(&answer));
     g_autofree char *quoted = layout_shell(place);
     if (!question_wants_json()) printf("Benefit against cost: banyan plot %s\n", quoted);
-    (void)fflush(stdout);
+    question_notes(remarks, NULL);
     return tuning.best || error_set(error, SIM_ERROR_EXPECTATION, "no setting meets the [expect] sections; sweep more "
                                     "values, or lower the goal");
 }

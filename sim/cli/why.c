@@ -118,6 +118,7 @@ static bool run(char **arguments, GError **error)
                          "banyan gives %" G_GUINT64_FORMAT "; run the scenario again, or name the scenario file",
                          arguments[0], misses, why->missed);
     question_print(question_wants_json() ? why_json(why, &chosen) : why_text(why, &chosen, print_width()));
+    question_notes(why->remarks, NULL);
     return true;
 }
 

@@ -3,7 +3,11 @@
 #include <stdio.h>
 
 #include "cli/question.h"
+#include "core/condition.h"
+#include "report/caution.h"
 #include "report/question/worst_text.h"
+#include "scenario/effect/effects.h"
+#include "world/remark/note.h"
 
 enum { RUNS_USUAL = 300, RUNS_MOST = 1000000, FAILURES_MOST = 1000 };
 
@@ -60,6 +64,20 @@ static bool search(const Experiment *experiment, WorstAnswer *answer, GArray *fo
     return done;
 }
 
+/* The failures strike at the first publication on purpose, so only an overlay that has not formed is worth a note. */
+static void print_remarks(const WorstAnswer *answer)
+{
+    const Plan *plan = answer->plan;
+    for (uint32_t v = 0; v < plan->variant_count; v++) {
+        const Worst *worst = &answer->found[v];
+        const Scenario *scenario = plan->scenarios[v * plan->point_count + answer->point];
+        bool forming = !worst->at && scenario_overlay(scenario)->live &&
+                       !condition_holds(&(Subject){ .scenario = scenario }, "overlay.begin = ready");
+        g_autoptr(GPtrArray) remarks = caution_remarks_of_run(worst->result, forming ? NULL : REMARK_START);
+        question_notes(remarks, plan->variant_count > 1 ? plan->variants[v] : NULL);
+    }
+}
+
 static bool run(char **arguments, GError **error)
 {
     Experiment experiment;
@@ -74,7 +92,7 @@ static bool run(char **arguments, GError **error)
     question_print(question_wants_json() ? worst_json(&answer) : worst_text(&answer, print_width()));
     g_autofree char *place = directory ? g_strdup(directory) : g_strconcat("results/", plan->stem, "-worst", NULL);
     g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
-    (void)fflush(stdout);
+    print_remarks(&answer);
     if (!worst_draw(&answer, place, drawn, error)) return false;
     if (!question_wants_json()) printf("# Picture: %s\n", (const char *)drawn->pdata[0]);
     return true;

@@ -8,7 +8,6 @@
 #include "report/query.h"
 #include "report/sweep.h"
 #include "world/remark/note.h"
-#include "world/result.h"
 
 enum { TOPICS_MOST = 20 };
 
@@ -134,6 +133,25 @@ GPtrArray *caution_notes(const Samples *samples)
     GPtrArray *notes = g_ptr_array_new_with_free_func(g_free);
     add_remarks(samples, true, notes);
     return notes;
+}
+
+GPtrArray *caution_remarks(const Samples *samples)
+{
+    GPtrArray *remarks = g_ptr_array_new_with_free_func(g_free);
+    add_remarks(samples, false, remarks);
+    add_remarks(samples, true, remarks);
+    return remarks;
+}
+
+GPtrArray *caution_remarks_of_run(const RunResult *result, const char *except)
+{
+    GPtrArray *remarks = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < result->remarks->len; i++) {
+        const RemarkRow *row = &g_array_index(result->remarks, RemarkRow, i);
+        g_autofree char *valid = g_utf8_make_valid(row->text, -1);
+        if (g_strcmp0(row->topic, except) != 0) g_ptr_array_add(remarks, error_text(valid));
+    }
+    return remarks;
 }
 
 /* ---- expectations ---- */

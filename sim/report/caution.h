@@ -3,6 +3,7 @@
 #pragma once
 #include "report/samples.h"
 #include "scenario/plan.h"
+#include "world/result.h"
 
 enum { CAUTIONS_SHOWN = 2 };            /* number of warnings that the overview has room for */
 enum { CAUTION_CRASHES = 100 };         /* so many crashes in all runs of a setting are enough */
@@ -12,6 +13,12 @@ GPtrArray *caution_list(const Samples *samples);
 
 /* Likewise the notes of the runs (world/remark/note.h), which are no warnings. */
 GPtrArray *caution_notes(const Samples *samples);
+
+/* The warnings and notes of the runs, but not that these are too few.  For searches, which choose their own number. */
+GPtrArray *caution_remarks(const Samples *samples);
+
+/* Likewise for a single run, without the remark whose topic is `except`, which may be NULL. */
+GPtrArray *caution_remarks_of_run(const RunResult *result, const char *except);
 
 /* True for the metric that counts the crashes of a [failure] section. */
 bool caution_counts_crashes(const char *metric);

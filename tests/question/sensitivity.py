@@ -3,7 +3,9 @@
 import json
 import math
 import os
+import re
 import sqlite3
+import statistics
 import subprocess
 import sys
 
@@ -74,6 +76,13 @@ equal(ask("sensitivity", idle, "-o", "one", "-j", 1), answer, "one worker gives 
 check(banyan("sensitivity", idle, "-o", "idle", "--set", "overlay.nodes=7").returncode != 0,
       "the runs of another scenario are not used")
 
+with sqlite3.connect("idle/results.db") as db:
+    db.execute("UPDATE metric SET value = 60 WHERE name = 'wall_s'")
+db.close()
+said = banyan("sensitivity", idle, "-o", "idle", "-j", 1).stderr
+hours = re.search(r"higher cost: .* to (\d+) runs, which take .* to (\d+) h", said)
+check(hours and abs(int(hours[2]) / (int(hours[1]) / 60) - 1) < 0.5, "runs of a minute correct the cost", said)
+
 # ---- the order of the variants ----
 
 # The last node is 2 hops from the root of the tree and 4 from a leaf; in the ring of 7 nodes, it is always 3.
@@ -86,6 +95,27 @@ equal(members(answer["keys"][0], "key", "variant", "before", "after", "order"),
 says(0, "tree 100 ms → 200 ms: now slower than ring", "and is told", "sensitivity", shapes)
 answer = ask("sensitivity", write("eight.ini", read(shapes) + "overlay.nodes = 8\n"))
 equal(members(effect(answer, "workload.news.source"), "after", "order"), (200, "erased"), "a ring of 8 has 4 hops too")
+
+# With 6 nodes the ring needs 3 hops, as the tree does with 12.  But a tree of 6 has no node 11, and cannot be compared.
+answer = ask("sensitivity", write("twelve.ini", read(shapes).replace("nodes = 7", "nodes = 12").replace(
+    "arity = 2\n", "arity = 2\nfailure.c.kind = crash\nfailure.c.nodes = 11\n")))
+equal(effect(answer, "overlay.nodes").get("order", "kept"), "kept", "a change that a variant refuses changes no order")
+check(("overlay.nodes", "halved") in [members(left, "key", "change") for left in answer["not_tried"]],
+      "and is listed as not tried", answer)
+
+# The lead of `noisy` passes Student's test (t > 2.09), but not the one for all 15 pairs of variants (t > 3.88).
+noisy = write("noisy.ini", "[scenario]\nanswer = latency_max_ms\n" + NETWORK + "[overlay]\nkind = chain\nnodes = 2\n"
+              "[protocol]\nkind = flood\n" + NEWS + "[variant noisy]\nnetwork.latency = uniform(10 ms, 100 ms)\n"
+              "protocol.kind = gossip\n" +
+              "".join(f"[variant at{ms}]\nnetwork.latency = {ms} ms\n" for ms in (70, 2000, 3000, 4000, 5000)))
+answer = ask("sensitivity", noisy, "-o", "noisy")
+leads = [math.log(70 / ms) for ms, in query("noisy")(
+    "SELECT value FROM changed_run JOIN changed_metric ON run = id WHERE variant = 'noisy' AND key = '' "
+    "AND replication >= 1000 AND name = 'latency_max_ms'")]
+student = statistics.mean(leads) / statistics.stdev(leads) * math.sqrt(len(leads))
+check(len(leads) == 20 and 2.09 < student < 3.88, "a noisy variant is ahead, but not clearly", student)
+check({"lower": "noisy", "higher": "at70", "order": "reversed"} in effect(answer, "protocol.mode").get("pairs", []),
+      "waiting for a round of pulls reverses this order, too", answer)
 
 # ---- latencies from a file ----
 
@@ -101,6 +131,8 @@ plain = write("plain.ini", "[scenario]\nanswer = delivery_ratio, messages\n" + N
               "[overlay]\nkind = complete\nnodes = 12\n[protocol]\nkind = flood\n" + NEWS)
 says(0, "none found", "nothing decides", "sensitivity", plain)
 says(0, "--metric messages", "the next metric of the answer is suggested", "sensitivity", plain)
+says(0, "note: the failure 'few' hit nothing", "a failure that hits nothing", "sensitivity",
+     write("few.ini", read(plain) + "[failure few]\nkind = crash\nfraction = 1 %\n"))
 says(2, "did you mean 'messages'", "an unknown metric", "sensitivity", plain, "--metric", "mesages")
 says(2, "depends on the machine", "a metric of the machine", "sensitivity", plain, "--metric", "wall_s")
 says(2, "--point", "a point that does not exist", "sensitivity", plain, "--point", 1)

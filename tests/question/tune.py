@@ -63,6 +63,18 @@ with open(shapes, "a", encoding="utf-8") as longer:
     longer.write("of = all\n")
 equal(ask("tune", shapes)["best"]["variant"], "all", "a setting without a goal cannot win")
 
+# Node 2 lacks the publication in one of 20 runs, whose copy is lost.  No number of runs makes this 0 again.
+NONE = (NETWORK + "[scenario]\nreplications-max = 60\n[overlay]\nkind = chain\nnodes = 3\n[protocol]\nkind = flood\n"
+        "[workload news]\nkind = publish\npublications = 1\n[record]\nguarantees = yes\n[variant lossy]\n"
+        "link.1-2.loss = 5 %\n[variant safe]\noverlay.kind = ring\n"
+        "[expect goal]\nmetric = agreement_violations\nop = eq\nvalue = 0\n")
+answer = ask("tune", write("violations.ini", NONE))
+equal({s["variant"]: s["verdict"] for s in answer["settings"]}, {"lossy": "misses", "safe": "meets"},
+      "one violation misses a goal of none")
+check(abs((1 - answer.get("miss_bound", 0)) ** 60 - 0.05) < 1e-9, "which is met like a goal of 100 %", answer)
+says(0, "the failure 'few' hit nothing", "a winner that met no failure gets a note", "tune",
+     write("spared.ini", NONE + "[failure few]\nkind = crash\nfraction = 1 %\n"))
+
 # With the fanout 3, gossip reaches 94 % of the nodes, so hardly any publication reaches 99 %.  It does with 6: a node
 # is missed with the probability (1 - 6 / 99) ** 99 = 0.002, and 98 % of the publications miss at most one of 99.
 REACH = (NETWORK + "[overlay]\nkind = complete\nnodes = 100\n[protocol]\nkind = gossip\n[workload news]\n"

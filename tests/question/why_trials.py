@@ -74,6 +74,9 @@ got = ask("why", file)
 check(got["causes"]["partition"] == table(got)["failure.split"][2] > 15 and got["disturbances"][0]["indirect"] == 0,
       "a connection that gives up behind a partition is charged to it, also if its last attempt was lost", got)
 
+says(0, "note: the failure 'few' hit nothing", "a failure that hits nothing is not just harmless", "why",
+     scenario("latency = 10 ms", "chain\nnodes = 4", "flood", "", failure("few", "crash", "fraction = 1 %")))
+
 # ---- disturbances that need each other, or stand in for each other ----
 
 RING = "latency = 10 ms", "ring\nnodes = 10", "flood", "publications = 1"
@@ -126,6 +129,15 @@ says(0, "[protocol] availability was too small", "the story names the key", "why
 file = scenario("latency = 10 ms", "chain\nnodes = 4", "mesh-pull", "publications = 3",
                 failure("c", "crash", "nodes = 2"))
 equal(list(table(ask("why", file))), ["failure.c"], "a store that is large enough is not listed")
+
+OWN = "[nodes small]\nmembers = 0..0\nprotocol."
+file = scenario("latency = 10 ms", "chain\nnodes = 4", "mesh-pull", "publications = 5\ninterval = 0 s",
+                OWN + "availability = 2")
+equal(table(ask("why", file)), {"protocol.availability": (9, 0, 9)}, "a set of nodes keeps 2 of 5 publications")
+file = scenario("latency = 1 ms\nupload = 1 Gbit/s", "chain\nnodes = 2", "gossipsub\nover = connection",
+                "publications = 100\ninterval = 0 s\nstart = 5 s", OWN + "send-queue = 5")
+real = misses(file)
+equal(table(ask("why", file)), {"protocol.send-queue": (real, 0, real)}, "a set of nodes with a short send queue")
 
 flags = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], encoding="utf-8").split()
 subprocess.run([os.environ.get("CC", "cc"), "-std=gnu11", "-fPIC", "-shared", f"-I{HERE}/../../sim", *flags, "-o",

@@ -3,7 +3,7 @@
 import itertools
 import random
 
-from lab import IDLE, SLOW, ask, check, end, equal, run, says, write
+from lab import IDLE, SLOW, ask, banyan, check, end, equal, run, says, write
 
 
 def regular(nodes, degree, draw):
@@ -115,6 +115,13 @@ write("links.edgelist", "".join(f"{a} {b}\n" for a, b in itertools.combinations(
 found = worst(write("joint.ini", GOSSIP.format("kind = file\npath = links.edgelist", 4)), "--crash", 1)
 check(found["nodes"] == [9] and 0.4 < found["confirmed"] <= 8 / 17 and found["weak_spot"],
       "the node between two cliques stays a weak spot", found)
+three = write("three.ini", GOSSIP.format("kind = complete\nnodes = 20", 2) + "[variant gossip]\nprotocol.fanout = 2\n"
+              "[variant ring]\noverlay.kind = ring\n[variant chain]\noverlay.kind = chain\n")
+says(0, "For gossip, new seeds show that the worst may be only bad luck", "also with three variants", "worst", three,
+     "--crash", 1)
+says(0, "the failure 'worst' met no publication", "crashes that come too late get a note", "worst",
+     scenario("kind = chain\nnodes = 4"), "--crash", 1, "--at", "3s")
+equal(banyan("worst", repaired, "--crash", 1).stderr, "", "but not those at the first publication")
 says(2, "a receiver must stay up", "too many crashes", "worst", scenario("kind = ring\nnodes = 5"), "--crash", 4)
 says(2, "either --crash K or --cut K", "no number of failures", "worst", "s.ini")
 says(2, "has no publications", "a scenario without publications", "worst",

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "report/caution.h"
 #include "report/question/why_blame.h"
 #include "world/availability.h"
 
@@ -131,7 +132,8 @@ static Why *why_new(const World *world)
     Why *why = g_new(Why, 1);
     *why = (Why){ .nodes = world->nodes, .end = world->end, .deadline = world->scenario->settings.deadline,
                   .several_workloads = world->scenario->workloads->len + world->protocol->publishes > 1,
-                  .culprits = g_array_new(FALSE, FALSE, sizeof(Culprit)) };
+                  .culprits = g_array_new(FALSE, FALSE, sizeof(Culprit)),
+                  .remarks = caution_remarks_of_run(world->result, NULL) };
     if (world->topology->names) why->names = g_new0(char *, world->nodes + 1);
     for (NodeId v = 0; why->names && v < world->nodes; v++) why->names[v] = g_strdup(world->topology->names[v]);
     if (world->witness->question->each)
@@ -183,6 +185,7 @@ void why_free(Why *why)
     g_free(why->story);
     g_array_unref(why->suspects);
     g_array_unref(why->culprits);
+    g_ptr_array_unref(why->remarks);
     g_strfreev(why->names);
     g_free(why->blames);
     g_free(why->parents);

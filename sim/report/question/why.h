@@ -84,6 +84,7 @@ typedef struct {
     uint32_t runs;              /* number of the different runs that were compared */
     GArray *culprits;           /* array of Culprit, the most misses first */
     Story *story;               /* NULL if nothing was missed and the question names no node */
+    GPtrArray *remarks;         /* array of char *: the failures that hit nothing, and the notes of the protocol */
     Blame *blames;              /* for each node; the cause is CAUSES if it missed nothing */
     NodeId *parents;            /* for each node: from whom it gets its first copy in the trials, or NODE_NONE */
 } Why;

@@ -102,6 +102,22 @@ static Table *table_of(const WorstAnswer *answer)
     return table;
 }
 
+/* With many variants, the sentences have no room to say what the new seeds show. */
+static char *luck_text(const WorstAnswer *answer)
+{
+    const Plan *plan = answer->plan;
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    for (uint32_t v = 0; plan->variant_count >= SENTENCES_MOST && v < plan->variant_count; v++) {
+        const Worst *worst = &answer->found[v];
+        if (!worst->weak_spot && !isnan(worst->confirmed_random) && worst->ratio < worst->random)
+            g_ptr_array_add(names, layout_variant(plan->variants[v], v));
+    }
+    if (!names->len) return g_strdup("");
+    g_autofree char *list = names->len > SENTENCES_MOST ? g_strdup_printf("%u variants", names->len)
+                                                        : layout_list(names);
+    return g_strdup_printf("For %s, new seeds show that the worst may be only bad luck.  ", list);
+}
+
 static char *method_text(const WorstAnswer *answer)
 {
     const Plan *plan = answer->plan;
@@ -114,7 +130,8 @@ static char *method_text(const WorstAnswer *answer)
     g_autoptr(GString) unbroken = g_string_new(label);
     g_string_replace(unbroken, " %", NO_BREAK "%", 0);
     const char *point = unbroken->str;
-    return g_strdup_printf("%s  Replication %u%s%s%s%s.",
+    g_autofree char *luck = luck_text(answer);
+    return g_strdup_printf("%s%s  Replication %u%s%s%s%s.", luck,
                            complete == plan->variant_count ? "All choices were tried."
                                                            : "This is the worst that was found; worse may exist.",
                            answer->replication, *point ? ", " : "", point, answer->links ? "" : "; sources are spared",

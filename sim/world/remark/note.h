@@ -4,3 +4,6 @@
 /* A remark whose topic begins like this is a note, not a warning: it is printed to standard error in every format, and
  * --strict ignores it. */
 #define REMARK_NOTE "note: "
+
+/* The topic of the remark that the first publication comes before the overlay has formed, or before any repair. */
+#define REMARK_START "start"
