@@ -108,6 +108,8 @@ static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming)
     if (!find_end(draft, from, naming, &a) || !find_end(draft, to, naming, &b)) return false;
     draft_link(draft, a, b);
     set_texts(draft, object, false);
+    if (length == 4 && !i && !json_map(json_array_get_element(list, 3)))
+        draft_note(draft, "the last of the four values of a link is read as its weight");
     if (length > 2) set_link_value(draft, json_array_get_element(list, length - 1), "weight");
     return true;
 }
@@ -287,15 +289,19 @@ static bool read_list(Draft *draft, JsonNode *root)
     if (json_has_peers(root)) return read_crawl(draft, root);
     if (json_member(json_map(first), "data"))
         return read_elements(draft, list) && (draft->links.count || draft_fault(draft, "no links found; " JSON_SHAPES));
-    if (json_is_matrix(list)) return format_matrix(draft);
+    bool matrix = json_is_matrix(list);
+    if (matrix && json_array_get_length(list) == 3)
+        draft_note(draft, "the three lists are read as the rows of a matrix; for three links, write "
+                   "{\"links\": […]}");
+    if (matrix) return format_matrix(draft);
     draft->directed = true;             /* like a table of links */
     return read_links(draft, list, WITHOUT_LIST);
 }
 
-static bool read_graph(Draft *draft, JsonNode *root);
+static bool read_graph(Draft *draft, JsonNode *root, bool whole);
 
-/* Reads an object that has no list of links. */
-static bool read_object(Draft *draft, JsonNode *root)
+/* Reads an object that has no list of links.  `whole`: it is the whole file, and not a part of it. */
+static bool read_object(Draft *draft, JsonNode *root, bool whole)
 {
     JsonObject *object = json_map(root);
     if (json_is_adjacency(object)) return read_map(draft, object);
@@ -303,14 +309,18 @@ static bool read_object(Draft *draft, JsonNode *root)
     for (const GList *value = values; value; value = value->next)
         if (json_list(value->data) && json_has_peers(value->data)) return read_groups(draft, values);
     if (json_has_peers(root)) return read_crawl(draft, root);
+    if (whole && json_may_be_adjacency(object)) {
+        draft_note(draft, "each key is read as a node with its neighbors, although no neighbor is a key");
+        return read_map(draft, object);
+    }
     const char *key = json_wrapped_key(object);
     if (!key) return draft_fault(draft, "no graph of a known shape found; " JSON_SHAPES);
     g_autofree char *shown = error_text(key);
     draft_note(draft, "the graph is read from '%s'", shown);
-    return read_graph(draft, json_member(object, key));
+    return read_graph(draft, json_member(object, key), false);
 }
 
-static bool read_graph(Draft *draft, JsonNode *root)
+static bool read_graph(Draft *draft, JsonNode *root, bool whole)
 {
     JsonObject *object = json_map(root);
     if (json_list(root)) return read_list(draft, root);
@@ -318,7 +328,7 @@ static bool read_graph(Draft *draft, JsonNode *root)
              *nodes = json_member_among(object, "nodes|vertices");
     if (json_list(json_member(object, "elements"))) return read_elements(draft, json_list(inner));
     if (json_member_among(json_map(inner), "nodes|edges|links") && (!nodes || json_member(object, "elements")))
-        return read_graph(draft, inner);
+        return read_graph(draft, inner, false);
     JsonArray *links = json_list(json_member(object, "links"));
     if (!links) links = json_list(json_member_among(object, "edges|channels"));
     if (!json_list(nodes) && !json_map(nodes)) nodes = NULL;
@@ -326,13 +336,13 @@ static bool read_graph(Draft *draft, JsonNode *root)
     JsonObject *sources = json_map(json_member_among(object, "source|from"));
     if (json_list(json_member(object, "columns")) || json_member(sources, "0") ||
         (json_member(object, "source") && json_member(object, "target"))) return format_csv(draft);     /* of pandas */
-    return read_object(draft, root);
+    return read_object(draft, root, whole);
 }
 
 bool format_json(Draft *draft)
 {
     g_autoptr(JsonNode) root = json_load(draft->text, draft->error);
-    return root && read_graph(draft, root);
+    return root && read_graph(draft, root, true);
 }
 
 bool format_yaml(Draft *draft) { return text_yaml_to_json(draft->text, draft->error) && format_json(draft); }

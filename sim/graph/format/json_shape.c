@@ -8,6 +8,8 @@
 
 static bool is_container(JsonNode *node) { return json_list(node) || json_map(node); }
 
+static bool is_text(JsonNode *node) { return json_node_get_value_type(node) == G_TYPE_STRING; }
+
 static GList *values_of(JsonNode *node)
 {
     return json_list(node) ? json_array_get_elements(json_list(node))
@@ -52,7 +54,8 @@ static bool is_link_value(JsonNode *value)
            strcmp(text, "true") == 0;
 }
 
-typedef struct { JsonObject *map; bool shared, alike; } Evidence;
+/* `words`: some link has a word as its value. */
+typedef struct { JsonObject *map; bool shared, alike, words; } Evidence;
 
 static void weigh(Evidence *evidence, const char *node, const char *neighbor)
 {
@@ -65,7 +68,9 @@ static bool has_neighbors(Evidence *evidence, const char *node)
     JsonNode *value = json_member(evidence->map, node);
     g_autoptr(GList) names = json_map(value) ? json_object_get_members(json_map(value)) : NULL;
     for (const GList *name = names; name; name = name->next) {
-        if (!is_link_value(json_member(json_map(value), name->data))) return false;
+        JsonNode *link = json_member(json_map(value), name->data);
+        if (!is_link_value(link) && !is_text(link)) return false;
+        evidence->words = evidence->words || !is_link_value(link);
         weigh(evidence, node, name->data);
     }
     for (guint i = 0; json_list(value) && i < json_array_get_length(json_list(value)); i++) {
@@ -83,13 +88,79 @@ static bool has_neighbors(Evidence *evidence, const char *node)
 bool json_is_adjacency(JsonObject *map)
 {
     g_autoptr(GList) names = map ? json_object_get_members(map) : NULL;
-    Evidence evidence = { map, false, true };
+    Evidence evidence = { map, false, true, false };
     bool some = false;
     for (const GList *name = names; name; name = name->next) {
         if (!has_neighbors(&evidence, name->data)) return false;
         some = some || is_container(json_member(map, name->data));
     }
-    return some && (evidence.shared || evidence.alike);
+    return some && (evidence.words ? evidence.shared && evidence.alike : evidence.shared || evidence.alike);
+}
+
+/* True for a word that names a column or a collection, and hardly a node. */
+static bool is_title(const char *key)
+{
+    static const char *const titles[] = {
+        NAME_TITLES, WEIGHT_TITLES, "latency|delay|rtt|ping|time|lat|lon|lng|latitude|longitude|source|target|src|dst|"
+        "from|to|data|result|list|index",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(titles); i++)
+        if (!strpbrk(key, "0123456789") && title_match(key, titles[i]) > TITLE_PART) return true;
+    return false;
+}
+
+static bool has_link_attribute(JsonObject *link)
+{
+    g_autoptr(GList) names = json_object_get_members(link);
+    for (const GList *name = names; name; name = name->next)
+        if (title_match(name->data, "weight|cost|latency|delay|rtt|bandwidth|capacity")) return true;
+    return !names;
+}
+
+/* True for names, or for objects with a name and the attributes of a link.  `numbers`: names can be whole numbers. */
+static bool lists_leaves(JsonArray *list, bool numbers)
+{
+    for (guint i = 0; i < json_array_get_length(list); i++) {
+        JsonNode *one = json_array_get_element(list, i);
+        JsonObject *link = json_map(one);
+        if (link ? !has_link_attribute(link) || json_member_among(link, "source|from|src")
+                 : !is_text(one) && !(numbers && json_node_get_value_type(one) == G_TYPE_INT64)) return false;
+    }
+    return true;
+}
+
+/* True if each member has the attributes of a link, or a number and a name like the others.  If `other`, the object of
+ * another key, has the same members, these numbers are the columns of a table. */
+static bool maps_leaves(JsonObject *map, JsonObject *other)
+{
+    g_autoptr(GList) names = json_object_get_members(map);
+    bool columns = names && other && json_object_get_size(other) == json_object_get_size(map);
+    for (const GList *name = names; name; name = name->next) {
+        JsonObject *link = json_map(json_member(map, name->data));
+        if (is_title(name->data) || !(link ? has_link_attribute(link) : look_alike(names->data, name->data)))
+            return false;
+        columns = columns && !link && json_member(other, name->data);
+    }
+    return !columns;
+}
+
+bool json_may_be_adjacency(JsonObject *map)
+{
+    g_autoptr(GList) names = map ? json_object_get_members(map) : NULL;
+    Evidence evidence = { map, false, true, false };
+    bool some = false, plurals = true;
+    for (const GList *name = names; name; name = name->next) {
+        const char *key = name->data;
+        JsonNode *value = json_member(map, key);
+        JsonObject *next = name->next ? json_map(json_member(map, name->next->data)) : NULL;
+        if (is_title(key) || !has_neighbors(&evidence, key) || evidence.words) return false;
+        if (json_list(value) && !lists_leaves(json_list(value), !names->next || strpbrk(key, "0123456789")))
+            return false;
+        if (json_map(value) && !maps_leaves(json_map(value), next)) return false;
+        some = some || is_container(value);
+        plurals = plurals && g_ascii_islower(*key) && g_str_has_suffix(key, "s");
+    }
+    return some && !plurals;
 }
 
 bool json_is_matrix(JsonArray *rows)
@@ -109,7 +180,9 @@ bool json_is_matrix(JsonArray *rows)
 bool json_is_link(JsonArray *list)
 {
     guint length = json_array_get_length(list);
-    if (length < 2 || length > 4 || (length == 4 && !json_map(json_array_get_element(list, 3)))) return false;
+    if (length < 2 || length > 4) return false;
+    if (length == 4 && !json_map(json_array_get_element(list, 3)) && !is_text(json_array_get_element(list, 1)))
+        return false;
     for (guint i = 0; i < 2; i++) {
         JsonNode *end = json_array_get_element(list, i);
         if (JSON_NODE_HOLDS_VALUE(end) && json_node_get_value_type(end) == G_TYPE_DOUBLE &&

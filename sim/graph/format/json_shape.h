@@ -16,10 +16,13 @@ bool json_has_peers(JsonNode *nodes);
 /* True for an object that maps each node to its neighbors. */
 bool json_is_adjacency(JsonObject *map);
 
+/* True for an object whose neighbors are no keys, as {"hub": ["x", "y"]}, unless it looks like a table or settings. */
+bool json_may_be_adjacency(JsonObject *map);
+
 /* True for a square list of lists of numbers that is no list of links. */
 bool json_is_matrix(JsonArray *rows);
 
-/* True for a list such as ["a", "b"], ["a", "b", 5] or ["a", "b", 0, {"delay": 5}]. */
+/* True for a list such as ["a", "b"], ["a", "b", 5], ["a", "b", 0, 5] or ["a", "b", 0, {"delay": 5}]. */
 bool json_is_link(JsonArray *list);
 
 /* Returns the name of the member that has the data, if the object only wraps it; else NULL. */
