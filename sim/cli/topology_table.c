@@ -99,13 +99,26 @@ static bool show_classes(const char *path)
     return true;
 }
 
+/* Lines `TIME 0` and `TIME 1` can also be links.  Their file name, a period or many changes in turn show a profile. */
+static bool is_profile(const Trace *trace, const char *path)
+{
+    enum { FEWEST_LINES = 5 };
+    if (trace->format != TRACE_SIMGRID) return false;
+    if (trace->period || g_regex_match_simple("[.](profile|trace|fail)([.]gz)?$", path, 0, 0)) return true;
+    const TraceChange *changes = (const TraceChange *)(const void *)trace->changes->data;
+    for (guint i = 1; i < trace->changes->len; i++)
+        if (changes[i].up == changes[i - 1].up) return false;
+    return trace->lines >= FEWEST_LINES && trace->changes->len + 1 >= trace->lines;
+}
+
 static bool show_trace(const char *path, bool sure)
 {
     listen_to_loader();
     g_autoptr(Trace) trace = trace_load_in(path, TRACE_GUESS, 0, NULL);
     if (!trace) return false;
     /* Three columns of numbers, the last of which has only 0 and 1, can also be links with weights. */
-    bool words = trace->format == TRACE_OVERSIM || trace->format == TRACE_VIEWER || trace->format == TRACE_AVT;
+    bool words = trace->format == TRACE_OVERSIM || trace->format == TRACE_VIEWER || trace->format == TRACE_AVT ||
+                 is_profile(trace, path);
     if (sure && !words && !is_titled("event") && !is_titled("end") && !(trace->worded && trace->format == TRACE_LIST))
         return false;
     g_auto(GStrv) formats = g_strsplit(TRACE_FORMATS, "|", -1);

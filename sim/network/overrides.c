@@ -6,6 +6,7 @@
 #include "core/compare.h"
 #include "core/condition.h"
 #include "core/facts.h"
+#include "core/file.h"
 #include "core/table/sheet.h"
 #include "network/network.h"
 
@@ -67,6 +68,7 @@ LatencyOverride *network_overrides_read(const char *path, uint32_t nodes, uint32
     for (guint row = 0; row < table.rows; row++)
         if (!read_row(&table, row, at, nodes, list, error)) return NULL;
     sheet_tell(&table);
+    if (!list->len) file_note(path, "no pairs of nodes found, so the file has no effect", "");
     g_array_sort(list, compare_u64);
     for (guint i = 1; i < list->len; i++) {
         uint64_t pair = g_array_index(list, LatencyOverride, i).pair;
