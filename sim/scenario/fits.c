@@ -105,7 +105,9 @@ static void check_nodes(const Making *making, const Keys *keys, const char *key,
     if (!total) return;
     if (largest != NODE_NONE && largest >= total)
         keys_fault(keys, key, "unknown node %u; use 0 to %u", largest, total - 1);
-    if (drawn && nodes->count > total)
+    if (drawn && nodes->count == NODE_NONE)             /* a larger number is stored as this one */
+        keys_fault(keys, key, "'%s' is out of range; use at most %u nodes", keys_value(keys, key), total);
+    else if (drawn && nodes->count > total)
         keys_fault(keys, key, "%u nodes selected, but there are only %u; use fewer", nodes->count, total);
     if (drawn && !nodes->count) keys_fault(keys, key, "no nodes selected; use 1 or more");
 }

@@ -6,6 +6,7 @@
 #include "core/memory.h"
 #include "graph/analyse.h"
 #include "graph/tree.h"
+#include "world/remarks.h"
 #include "world/sets/sets.h"
 #include "world/start/start.h"
 #include "world/topics.h"
@@ -176,6 +177,28 @@ static bool overlay_make(World *world, const Members *members_only, GError **err
     return true;
 }
 
+static void remark_beyond(World *world, const char *section, const char *name, const Nodes *members)
+{
+    NodeId largest = nodes_largest(members);
+    if (largest == NODE_NONE || largest < world->nodes) return;
+    g_autofree char *topic = g_strdup_printf("%s.%s", section, name);
+    run_remark(world, topic, "some members of [%s %s] do not exist: disconnected = largest leaves only the nodes 0 to "
+               "%u, with new numbers.  Use these numbers, or disconnected = keep.", section, name, world->nodes - 1);
+}
+
+/* Members are checked against all nodes, before the overlay is reduced to its largest component. */
+static void remark_removed(World *world)
+{
+    const NodeSets *sets = world->scenario->sets;
+    const GPtrArray *groups = world->scenario->groups;
+    for (uint32_t s = 0; sets && s < sets->count; s++)
+        remark_beyond(world, "nodes", sets->list[s].name, &sets->list[s].members);
+    for (guint i = 0; i < groups->len; i++) {
+        const Group *group = groups->pdata[i];
+        remark_beyond(world, "group", group->name, &group->members);
+    }
+}
+
 bool world_build(World *world, GError **error)
 {
     const GPtrArray *groups = world->scenario->groups;
@@ -194,5 +217,6 @@ bool world_build(World *world, GError **error)
     if (world->graph) reuse_latencies(world, world->topology->graph);
     cost->network_s += world_lap(&since);
     if (!members_only) groups_draw(world);
+    if (world->nodes < world->scenario->nodes) remark_removed(world);
     return weights_draw(world, error);
 }

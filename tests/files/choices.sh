@@ -51,6 +51,7 @@ write p.csv 'a,b,c\n0,0,9\n3000,4000,9'
 placed 'coordinates(p.csv, x = a, y = b, unit = us)' 2; has 'latency_max_ms=5$'
 write o.csv 'from,to,latency,p99\n0,1,20,70'
 latency '10 ms' --set 'network.overrides=table(o.csv, latency = p99, unit = ms)'; has 'latency_max_ms=70$'
+write o.csv 'from,to,latency'; latency '10 ms' --set network.overrides=o.csv; has 'note: o.csv: no pairs'
 
 topology two-columns.csv -o x.edges; output+=$'\n'$(cat x.edges); has '^0 1 5$' '^1 2 7$' "is the column 'delay'" '!#'
 write l.csv 'source,target,cost,delay\na,b,9,500 us'; topology l.csv -o x.edges; output=$(cat x.edges; echo status 0)
@@ -71,9 +72,29 @@ has 'c_weight_share=0.833333$'
 graph topology.yaml --set 'network.latency=link(latency-ms)'; has 'latency_max_ms=12$' 'stakes .* only with'
 for json in '{"server": {"port": 80}, "db": {"port": 5432}}' '{"validators": [{"name": "a", "stake": 5}]}' \
     '{"name": ["a", "b"], "stake": [1, 2]}' '{"a": {"stake": 5}, "b": {"stake": 3}}' '[[59.9, 10.7], [56.9, 24.1]]' \
+    '{"regions": ["eu", "us"]}' '{"x": [1, 2], "y": [3, 4]}' '{"a": {"p50": 1, "p99": 2}, "b": {"p50": 3, "p99": 4}}' \
+    '{"src": ["a", "b"], "dst": ["c", "d"]}' '{"build": {"include": ["src"]}}' '{"a": {"b": false}, "b": {"a": true}}' \
     '{"hosts": ["a", "b"]}' '{"a": {"b": [10, 1]}, "b": {"a": [11, 1]}}' '[[1, 2, 3, 4, 5]]'; do
     write g.json "$json"; graph g.json; what=$json; has 'status 2' '"links": '
 done
+# No neighbor is a key here.
+for json in '{"hub": ["x", "y"]}' '{"root": [1, 2]}' '{"r1": ["h1"], "r2": ["h1"]}' '{"hub": {"h1": 5, "h2": 7}}' \
+    '{"hub": {"x": {"delay": 5}, "y": {"delay": 7}}}' '{"hub": [{"id": "x", "delay": 5}, {"id": "y", "delay": 7}]}'; do
+    write g.json "$json"; graph g.json; what=$json; has '^deliveries=2$' 'note: .*each key is read as a node'
+done
+for json in '{"0": [1, 2], "1": [3]}' '{"a": {"b": "fiber", "c": "air"}, "b": {"d": "copper"}}' \
+    '[["a", "b", 0, 5], ["a", "c", 0, 7], ["b", "d", 0, 9]]'; do
+    write g.json "$json"; graph g.json; what=$json; has '^deliveries=3$'
+done
+write g.json '[[0, 1, 5], [1, 0, 7], [2, 1, 0]]'; topology g.json; has '^links +3$' 'rows of a matrix'
+write g.json '{"links": [[0, 1, 5], [1, 0, 7], [2, 1, 0]]}'; topology g.json; has '^links +2$'
+
+write g.edges '0 1\n1 2\n2 3\n4 5'
+largest() { graph g.edges --set overlay.disconnected=largest --set "$1"; }
+largest nodes.x.members=4..5; has 'Warning: .*nodes x' 'only the nodes 0 to 3'
+largest group.g.members=2..4; has 'Warning: .*group g' 'only the nodes 0 to 3'
+largest nodes.x.members=2..3; has '!only the nodes'
+for key in nodes.x group.g; do run base.ini --set $key.members=4294967297; has 'status 2' '4294967297' '!4294967295'; done
 
 write g.yaml 'x: &l {ms: 5, latency: 3}\nnodes:\n  a: {peers: {b: {latency: 7, <<: *l}}}\n  b: {peers: {c: *l}}'
 topology g.yaml; has '^nodes +3$' 'latency: 3 to 7' 'ms: 5 to 5' '1 node is named only as a peer'
@@ -91,6 +112,9 @@ churn overlap.csv; has 'c_down_share=0.2$' '1 fault starts while another lasts'
 # Down: alpha for 10 + 70 s, beta for 5 + 50 s, gamma for 20 s.
 churn sessions.avt; has 'c_down_share=0.3875$' '3 nodes and lasts 80 s'
 cp sessions.avt sessions.txt; topology sessions.txt; has 'trace of 3 nodes' 'format: avt'
+write t.profile '1 0\n2 1'; topology t.profile; has 'trace of 1 node' 'format: simgrid'
+write t.txt '0 1\n10 0\n11 1\n60 0\n61 1'; topology t.txt; has 'departures: 2' 'format: simgrid'
+write t.txt '2 0\n3 0\n4 1\n5 1\n6 0\n7 1'; topology t.txt; has '^links +6$'
 write t.avt 'a 2 0 10'; churn t.avt; has 'status 2' 't.avt:1: the number of sessions is 2, but the line has 1'
 write t.csv 'node,outage_start,outage_end\na,10,30\na,20,50'; churn t.csv; has 'c_down_share=0.1$'
 write t.csv 'time,node,host,event\n10,a,x,down\n10,b,x,down'
