@@ -28,7 +28,11 @@ char *measure_object(const char *metric)
     const char *open = strchr(metric, '[');
     if (!open) return NULL;
     const char *close = strrchr(open, ']');
-    return close ? g_strndup(open + 1, (gsize)(close - open - 1)) : g_strdup(open + 1);
+    g_autofree char *object = close ? g_strndup(open + 1, (gsize)(close - open - 1)) : g_strdup(open + 1);
+    char *dot = strchr(object, '.');
+    if (!dot || metric_of_communication(metric)) return g_steal_pointer(&object);
+    *dot = '\0';
+    return g_strconcat(strcmp(object, "nodes") == 0 ? "set" : object, " ", dot + 1, NULL);
 }
 
 /* Makes a label from the name of a metric that has no declaration, such as a metric of a plug-in: "queue length" for

@@ -26,8 +26,8 @@ char *measure_label(const char *metric);
 /* Like measure_label(), but always returns a noun: "messages received" instead of "received".  Free the result. */
 char *measure_noun(const char *metric);
 
-/* Returns the text in the brackets of a name: "reader" for "consumer_taken[reader]"; NULL if there is none.  Free
- * it. */
+/* Returns words for the text in the brackets of a name: "reader" for "consumer_taken[reader]", "group a" for
+ * "deliveries[group.a]", "set slow" for "deliveries[nodes.slow]"; NULL if there are no brackets.  Free it. */
 char *measure_object(const char *metric);
 
 /* Returns a name without its brackets: "consumer_taken" for "consumer_taken[reader]".  Free the result. */

@@ -47,7 +47,7 @@ static void roles_split(PlotRoles *roles, const Samples *samples, GArray *shown)
     g_ptr_array_set_size(roles->names, 0);
     for (guint curve = 0; curve < shown->len; curve++) {
         g_autofree char *set = measure_object(samples_metric(samples, g_array_index(shown, guint, curve)));
-        g_ptr_array_add(roles->names, g_strdup(set ? set + strlen("nodes.") : "all nodes"));
+        g_ptr_array_add(roles->names, g_strdup(set ? set + strlen("set ") : "all nodes"));
     }
     for (guint part = 0; part < roles->titles->len * shown->len; part++)
         for (guint i = 0; i < cells->len; i++) {
