@@ -194,7 +194,7 @@ static char *limits_text(const Samples *samples, guint metric)
 }
 
 /* Chooses the two sweep points with the lowest and the highest mean, in the order of the sweep.  Takes the two ends of
- * the sweep instead if they differ almost as much. */
+ * the sweep instead if they differ almost as much, and in one key only. */
 static void choose_settings(Answer *answer, guint metric)
 {
     const Samples *samples = answer->samples;
@@ -206,7 +206,7 @@ static void choose_settings(Answer *answer, guint metric)
         if (values[i] > values[high] || isnan(values[high])) high = i;
     }
     bool nearly = fabs(values[count - 1] - values[0]) > 0.9 * (values[high] - values[low]);
-    bool ends = low == high || (sweep_key(samples, 0)->numeric && nearly);
+    bool ends = low == high || (samples->keys->len == 1 && sweep_key(samples, 0)->numeric && nearly);
     answer->point = samples->order[ends ? 0 : MIN(low, high)];
     answer->other = samples->order[ends ? count - 1 : MAX(low, high)];
 }
