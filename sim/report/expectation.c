@@ -7,6 +7,7 @@
 #include "core/error.h"
 #include "report/caveat.h"
 #include "report/sweep.h"
+#include "scenario/own/own.h"
 
 /* The name of each comparison in a scenario, and the sign that the results show for it. */
 static const struct { const char *name, *sign; } ops[] = {
@@ -200,6 +201,48 @@ static char *cases_note(const Expect *expect, const Plan *plan, const Samples *s
     return error_text(text->str);
 }
 
+/* ---- metrics without a value ---- */
+
+static bool has_value(const Samples *samples, const char *metric)
+{
+    int found = samples_find(samples->metrics, metric);
+    double least, most;
+    return found >= 0 && samples_extremes(samples, (guint)found, &least, &most);
+}
+
+/* Returns the note for a section that names a metric which no run has, with the forms of it that the runs have. */
+static char *absence_note(const Plan *plan, const Samples *samples, const char *kind, const char *name,
+                          const char *metric)
+{
+    enum { MOST_FORMS = 6 };
+    g_autoptr(GString) text = g_string_new("");
+    g_string_printf(text, "%s: [%s %s] has no value, because no run has one for %s", plan->path, kind, name, metric);
+    size_t length = strcspn(metric, "[");
+    for (guint m = 0, forms = 0; m < samples->metrics->len && forms <= MOST_FORMS; m++) {
+        const char *other = samples_metric(samples, m);
+        if (strcspn(other, "[") != length || strncmp(other, metric, length) != 0 || !has_value(samples, other)) continue;
+        g_string_append_printf(text, "%s%s", forms ? ", " : "; the runs have ", forms < MOST_FORMS ? other : "…");
+        forms++;
+    }
+    return error_text(text->str);
+}
+
+static void add_absences(const Plan *plan, const Samples *samples, GPtrArray *notes)
+{
+    const GPtrArray *ratios = plan->scenarios[0]->ratios;
+    for (guint i = 0; ratios && i < ratios->len; i++) {
+        const Ratio *ratio = ratios->pdata[i];
+        const char *operand = has_value(samples, ratio->of) ? ratio->per : ratio->of;
+        if (!has_value(samples, operand))
+            g_ptr_array_add(notes, absence_note(plan, samples, "metric", ratio->name, operand));
+    }
+    for (guint i = 0; i < plan->expects->len; i++) {
+        const Expect *expect = plan->expects->pdata[i];
+        if (strchr(expect->metric, '[') && !has_value(samples, expect->metric))
+            g_ptr_array_add(notes, absence_note(plan, samples, "expect", expect->name, expect->metric));
+    }
+}
+
 GPtrArray *expectation_notes(const Plan *plan, const Samples *samples)
 {
     GPtrArray *notes = g_ptr_array_new_with_free_func(g_free);
@@ -207,5 +250,6 @@ GPtrArray *expectation_notes(const Plan *plan, const Samples *samples)
         char *note = cases_note(plan->expects->pdata[i], plan, samples);
         if (note) g_ptr_array_add(notes, note);
     }
+    if (samples->metrics->len) add_absences(plan, samples, notes);
     return notes;
 }

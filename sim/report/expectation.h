@@ -28,7 +28,7 @@ bool expectation_applies(const Expect *expect, const Plan *plan, uint32_t varian
 const char *expectation_share(const Expect *expect, const Plan *plan, const Samples *samples, uint32_t variant,
                               uint32_t point);
 
-/* Returns a note "FILE:LINE: …" (char *) for each expectation that a setting meets with too few of the cases. */
+/* Returns notes (char *) on expectations that are met with too few cases, and on named metrics without a value. */
 GPtrArray *expectation_notes(const Plan *plan, const Samples *samples);
 
 /* True if the value meets the condition of the expectation. */
