@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/compare.h"
+#include "registry.h"
 #include "report/figure/plot_private.h"
 
 enum {
@@ -178,12 +179,27 @@ static void read_failures(const Reader *reader)
     }
 }
 
-/* Returns the value of a key of the workload, or NULL.  The sweep point and the variant can override the scenario. */
-static char *workload_key(const Reader *reader, const char *key)
+/* Selects the number of partitions that exist at some time from ?2 to ?3, and of the nodes that are paused at ?2. */
+static const char unseen[] =
+    "SELECT total(kind = 'part' AND time_s <= ?3) - total(kind = 'heal' AND time_s <= ?2), "
+    "(SELECT count(DISTINCT node) FROM (SELECT node FROM event WHERE run = ?1 AND time_s <= ?2 GROUP BY failure, node "
+    "  HAVING total(kind = 'pause') > total(kind = 'normal'))) FROM event WHERE run = ?1";
+
+/* Reads the failures that have no mark in the picture. */
+static void read_unseen(const Reader *reader)
+{
+    g_autoptr(sqlite3_stmt) row = query_new(reader->samples, unseen, "idd", reader->run, reader->published,
+                                            reader->last);
+    if (!query_next(reader->samples, row)) return;
+    reader->picture->partitioned = sqlite3_column_double(row, 0) > 0;
+    reader->picture->paused = (guint)sqlite3_column_int(row, 1);
+}
+
+/* Returns the value of a key of a section, or NULL.  The sweep point and the variant can override the scenario. */
+static char *setting_of(const Reader *reader, const char *section, const char *key)
 {
     Samples *samples = reader->samples;
-    g_autofree char *path = g_strdup_printf("workload.%s.%s", reader->picture->workload, key);
-    g_autofree char *section = g_strconcat("workload ", reader->picture->workload, NULL);
+    g_autofree char *path = g_strdelimit(g_strconcat(section, ".", key, NULL), " ", '.');
     g_autoptr(sqlite3_stmt) row = query_new(samples, "SELECT variant, point FROM run WHERE id = ?", "i", reader->run);
     char *value = NULL;
     if (query_next(samples, row)) {
@@ -207,7 +223,8 @@ static const char members[] =
  * members, so each node that received any publication of the workload counts as one. */
 static void set_members(const Reader *reader)
 {
-    g_autofree char *group = reader->picture->workload ? workload_key(reader, "group") : NULL;
+    g_autofree char *section = g_strconcat("workload ", reader->picture->workload, NULL);
+    g_autofree char *group = reader->picture->workload ? setting_of(reader, section, "group") : NULL;
     if (!group || strcmp(g_strstrip(group), "all") == 0) return;
     Picture *picture = reader->picture;
     g_autoptr(sqlite3_stmt) rows = query_new(reader->samples, members, "isii", reader->run, picture->workload,
@@ -228,6 +245,13 @@ static void set_members(const Reader *reader)
         if (picture->node[i].state == PICTURE_CUT_OFF && !member[i]) picture->node[i].state = PICTURE_ASIDE;
 }
 
+static bool is_live(const Reader *reader)
+{
+    g_autofree char *name = setting_of(reader, "overlay", "kind");
+    const Variant *kind = name ? category_find(category_of("overlay"), g_strstrip(name), NULL) : NULL;
+    return kind && ((const Overlay *)kind)->live;
+}
+
 Picture *plot_picture_read(Samples *samples, gint64 run, const Picture *like)
 {
     Reader reader = { .samples = samples, .run = run, .published = INFINITY, .last = INFINITY };
@@ -239,7 +263,9 @@ Picture *plot_picture_read(Samples *samples, gint64 run, const Picture *like)
     choose_publication(&reader, like);
     read_deliveries(&reader);
     read_failures(&reader);
+    read_unseen(&reader);
     set_members(&reader);
+    reader.picture->live = is_live(&reader);
     return reader.picture;
 }
 

@@ -77,8 +77,11 @@ void plot_describe(PlotSheet *sheet, const char *what, const char *against, cons
 void plot_explain(PlotSheet *sheet, Samples *samples, const char *metric, const char *mean, const char *interval)
 {
     const MetricName *known = metric ? measure_find(metric) : NULL;
-    if (known && *known->label)
-        plot_sheet_explain(sheet, "%c%s: %s.", g_ascii_toupper(*known->label), known->label + 1, known->help);
+    if (known && *known->label) {
+        const char *advice = strstr(known->help, "; needs [");      /* is for the writer of the scenario */
+        g_autofree char *help = advice ? g_strndup(known->help, (gsize)(advice - known->help)) : g_strdup(known->help);
+        plot_sheet_explain(sheet, "%c%s: %s.", g_ascii_toupper(*known->label), known->label + 1, help);
+    }
     const char *caveat = metric ? caveat_of(samples, metric) : NULL;
     if (caveat) {
         plot_sheet_explain(sheet, "%s", caveat);

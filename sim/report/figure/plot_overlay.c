@@ -34,30 +34,87 @@ static double add_title(Canvas *canvas, const PlotAsk *ask, const char *where, d
     return add_remark(canvas, where, width, y);
 }
 
-/* Returns the part of the caption that explains the marks of this figure.  Free it. */
-static char *key_of(const PlotAsk *ask, const GPtrArray *pictures)
+/* What at least one of the pictures has. */
+typedef struct {
+    bool state[PICTURE_ASIDE + 1];
+    bool published, links, live, cut, later;
+    bool relayed;               /* a node got the message from one that is not in the group */
+} Seen;
+
+static Seen seen_in(const GPtrArray *pictures)
 {
-    if (strcmp(ask->y, "degree") == 0 || strcmp(ask->y, "latency") == 0)
-        return g_strdup("Each dot is a node, each line a link.");
-    bool cut = false, published = false, later = false, seen[PICTURE_ASIDE + 1] = { false };
+    Seen seen = { 0 };
     for (guint i = 0; i < pictures->len; i++) {
         const Picture *picture = pictures->pdata[i];
-        for (guint k = 0; k < picture->links->len; k++) cut |= g_array_index(picture->links, PictureLink, k).cut;
-        for (guint k = 0; k < picture->nodes; k++) seen[picture->node[k].state] = true;
-        for (guint k = 0; k < picture->nodes; k++) later |= picture->node[k].crashed_later;
-        published |= picture->number >= 0;
+        for (guint k = 0; k < picture->links->len; k++) seen.cut |= g_array_index(picture->links, PictureLink, k).cut;
+        for (guint k = 0; k < picture->nodes; k++) {
+            const PictureNode *node = &picture->node[k];
+            seen.state[node->state] = true;
+            seen.later |= node->crashed_later;
+            seen.relayed |= node->sender < picture->nodes && picture->node[node->sender].state == PICTURE_ASIDE;
+        }
+        seen.published |= picture->number >= 0;
+        seen.links |= picture->links->len > 0;
+        seen.live |= picture->live;
     }
-    if (!published)
-        return g_strconcat("Each dot is a node that is up at the end of the run, each cross one that is down, each "
-                           "line a link", cut ? "; dashed red lines: failed links." : ".", NULL);
-    GString *key = g_string_new("One message spreads from the source in the centre.  Coloured lines: path of the "
-                                "message; grey lines: unused links");
-    g_string_append(key, cut ? "; dashed red lines: failed links." : ".");
-    if (seen[PICTURE_CUT_OFF]) g_string_append(key, "  \"Cut off\" means that a node is up, but was not reached.");
-    if (seen[PICTURE_DOWN]) g_string_append(key, "  A bold cross marks a crashed node next to a reached node.");
-    if (later) g_string_append(key, "  \"Down\" counts the nodes at the moment when the message was sent; \"crashed "
-                                    "meanwhile\" those that crashed after it, without the message.");
+    return seen;
+}
+
+/* Returns the caption of pictures whose colours show the degree or the latency.  Free it. */
+static char *key_of_shades(const PlotAsk *ask, const GPtrArray *pictures, const Seen *seen)
+{
+    return g_strconcat("Each dot is a node", seen->links ? ", each line a link" : "", ".  Its shade shows ",
+                       strcmp(ask->y, "degree") == 0 ? "its number of neighbors" : "when one message reached it",
+                       pictures->len > 1 ? "; each panel has its own scale." : ".",
+                       seen->state[PICTURE_CUT_OFF] ? "  A ring is a node that is up, but was not reached." : "",
+                       seen->state[PICTURE_DOWN] ? "  A cross is a crashed node." : "", NULL);
+}
+
+/* Returns the part of the caption that explains the marks of this figure.  Free it. */
+static char *key_of(Samples *samples, const PlotAsk *ask, const GPtrArray *pictures)
+{
+    Seen seen = seen_in(pictures);
+    if (strcmp(ask->y, "degree") == 0 || strcmp(ask->y, "latency") == 0) return key_of_shades(ask, pictures, &seen);
+    const char *end = seen.cut ? "; dashed red lines: failed links." : ".";
+    if (!seen.published)
+        return g_strconcat("Each dot is a node that is up at the end of the run, each cross one that is down",
+                           seen.links ? ", each line a link" : "", end, NULL);
+    const char *workload = ((const Picture *)pictures->pdata[0])->workload;
+    for (guint i = 1; i < pictures->len; i++)
+        if (g_strcmp0(workload, ((const Picture *)pictures->pdata[i])->workload) != 0) workload = NULL;
+    g_autoptr(sqlite3_stmt) other = query_new(samples, "SELECT 1 FROM publication WHERE workload <> ? LIMIT 1", "s",
+                                              workload);
+    GString *key = g_string_new("One message");
+    if (query_next(samples, other)) g_string_append_printf(key, " of the workload %s", workload);
+    g_string_append_printf(key, " spreads from the source in the centre.  Coloured lines: path of the message%s%s",
+                           !seen.links ? "; the other links are not drawn" :
+                           seen.live ? "; grey lines: other links, at the end of the run" : "; grey lines: unused links",
+                           end);
+    if (seen.relayed)
+        g_string_append(key, "  Nodes outside the group also pass the message on; its path to them is not drawn.");
+    if (seen.state[PICTURE_CUT_OFF]) g_string_append(key, "  \"Cut off\" means that a node is up, but was not reached.");
+    if (seen.state[PICTURE_DOWN] && seen.links)
+        g_string_append(key, "  A bold cross marks a crashed node next to a reached node.");
+    if (seen.later) g_string_append(key, "  \"Down\" counts the nodes at the moment when the message was sent; \"crashed "
+                                         "meanwhile\" those that crashed after it, without the message.");
     return g_string_free(key, FALSE);
+}
+
+/* Adds a sentence on a failure that has no mark, with the panels that have it unless all do. */
+static void add_unmarked(GString *text, const GPtrArray *pictures, const PlotRoles *roles, bool pause)
+{
+    g_autoptr(GString) names = g_string_new("");
+    guint count = 0;
+    for (guint i = 0; i < pictures->len; i++) {
+        const Picture *picture = pictures->pdata[i];
+        if (!(pause ? picture->paused : picture->partitioned)) continue;
+        g_autofree char *name = plot_picture_name(roles, plot_cell(roles, i));
+        g_string_append_printf(names, "%s%s", count++ ? "; " : " (", name);
+    }
+    g_string_append_c(names, ')');
+    if (count) g_string_append_printf(text, " %s at this time%s; %s.", pause ? "Some nodes are paused" :
+                                      "The network is partitioned", count < pictures->len ? names->str : "",
+                                      pause ? "they are not marked" : "the parts are not marked");
 }
 
 /* Returns sentences on what a reader cannot see in the pictures.  Free the text. */
@@ -74,6 +131,8 @@ static char *remarks_of(const GPtrArray *pictures, const PlotRoles *roles)
     }
     GString *text = g_string_new(roles->omitted->str);
     if (source_down) g_string_append(text, " The source is down in this run, so nothing is published.");
+    add_unmarked(text, pictures, roles, false);
+    add_unmarked(text, pictures, roles, true);
     if (sent.most > sent.least) {
         g_autofree char *first = measure_duration(sent.least), *last = measure_duration(sent.most);
         g_string_append_printf(text, " The panels show different moments, from %s to %s, because their runs did not "
@@ -131,7 +190,7 @@ PlotSheet *plot_overlay(Samples *samples, const PlotAsk *ask)
     }
     guint rows = (pictures->len + across - 1) / across;
     double height = add_remark(canvas, remarks, width, top + step * rows);
-    g_autofree char *marks = key_of(ask, pictures);
+    g_autofree char *marks = key_of(samples, ask, pictures);
     g_autofree char *key = g_strconcat("The overlay in one run", *where ? " (" : "", where, *where ? "). " : ". ",
                                        marks, remarks[roles->omitted->len] ? " " : "",
                                        g_strchug(remarks + roles->omitted->len), NULL);

@@ -39,6 +39,9 @@ typedef struct {
     double published;           /* time of the publication, s */
     bool unpublished;           /* the scenario has a workload, but its source was down for every publication */
     bool members_unknown;       /* some nodes in the state PICTURE_ASIDE are members that were cut off */
+    bool partitioned;           /* the network was partitioned when the publication was made, or before it had spread */
+    bool live;                  /* the overlay maintains itself, so `links` are those at the end of the run */
+    guint paused;               /* number of the nodes that stood still when the publication was made */
     NodeId source;              /* node that published; NODE_NONE: no publication was made */
     GArray *links;              /* array of PictureLink */
 } Picture;

@@ -98,7 +98,7 @@ static GArray *spans_of(Samples *samples, const PlotCell *cell, double last, boo
     while (query_next(samples, row)) {
         double from = query_number(row, 0);
         bool ended = sqlite3_column_type(row, 1) != SQLITE_NULL && sqlite3_column_int(row, 2) <= 0;
-        Span span = { from, ended ? CLAMP(sqlite3_column_double(row, 1), from, last) : from,
+        Span span = { from, ended ? fmax(sqlite3_column_double(row, 1), from) : from,
                       g_intern_string(query_text(row, 3)), sqlite3_column_int(row, 4) };
         if (sqlite3_column_int(row, 5) > MOST_BEGINNINGS) *many = true;
         else if (from >= 0 && from <= last) g_array_append_val(found, span);
@@ -138,6 +138,11 @@ static void add_failures(PlotCurves *chart, PlotSheet *sheet, double last)
         g_autofree char *when = measure_duration(span->from);
         if (failure.until < chart->x.low) plot_sheet_explain(sheet, "Before the time shown, at %s: %s.", when, text);
         if (failure.from > chart->x.high || failure.until < chart->x.low) continue;
+        bool goes_on = failure.until > chart->x.high;
+        g_autofree char *end = measure_duration(span->until);
+        if (goes_on)
+            plot_sheet_explain(sheet, "The failure that begins at %s ends at %s, after the time shown.", when, end);
+        plot_sheet_number(sheet, "ends", !goes_on);
         plot_sheet_number(sheet, "from", failure.from = fmax(failure.from, chart->x.low));
         plot_sheet_number(sheet, "until", failure.until = fmin(failure.until, chart->x.high));
         g_array_append_val(chart->failures, failure);
