@@ -19,9 +19,9 @@ sed -n '/^## Misses/,/^## /p' scenarios/papers/README.md | tr -d '`' |
     awk -F '|' '$2 ~ /\.ini $/ { for (i = split($3, names, " "); i; i--) print "scenarios/papers/" substr($2, 2) names[i] }' > $misses
 known() { awk -v scenario="$1" '$1 == scenario { print $2 }' $misses | sort; }
 
-# True if exactly the known expectations failed.
+# True if exactly the known expectations failed.  Notes and warnings also name expectations that hold.
 as_known() {
-    failed=$(sed -n 's/.*:[0-9]*: \[expect \([^]]*\)\].*/\1/p' "$2" | sort -u)
+    failed=$(sed -n '/^note: /d; /^warning: /d; s/.*:[0-9]*: \[expect \([^]]*\)\].*/\1/p' "$2" | sort -u)
     [ "$failed" = "$(known "$1")" ] || return 1
     [ -z "$failed" ] || echo "# misses the published value, as known:" $failed
 }
