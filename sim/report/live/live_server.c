@@ -152,6 +152,9 @@ static void joined(SoupServer *server, SoupServerMessage *message, const char *p
         return;
     }
     soup_websocket_connection_set_max_incoming_payload_size(viewer, LIVE_GATE_BYTES);
+    /* libsoup 3.8, and older versions as some distributions repair them, have a second and lower limit. */
+    if (g_object_class_find_property(G_OBJECT_GET_CLASS(viewer), "max-total-message-size"))
+        g_object_set(viewer, "max-total-message-size", (guint64)LIVE_GATE_BYTES, NULL);
     soup_websocket_connection_set_keepalive_interval(viewer, 30);
     g_ptr_array_add(live->viewers, g_object_ref(viewer));
     g_signal_connect(viewer, "message", G_CALLBACK(received), live);
