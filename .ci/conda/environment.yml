@@ -12,7 +12,7 @@ dependencies:
   - igraph>=0.10
   - gsl
   - json-glib
-  - sqlite
+  - sqlite>=3.38
   - yaml
   - libsoup=3
   - python=3.13

@@ -54,13 +54,14 @@ living() { cat /proc/[0-9]*/stat 2> /dev/null | awk -v session="$1" '$6 == sessi
 ends_with() {
     setsid "$program" verify small.ini --set 'scenario.drain=100 s' -o "long$1" > /dev/null 2>&1 &
     local session=$! i
+    disown              # or the shell reports that it was killed
     for ((i = 0; i < 200; i++)); do [ "$(living $session)" -ge 4 ] && break; sleep 0.1; done
     [ "$(living $session)" -ge 4 ] || return 1
     kill "-$1" $session
     for ((i = 0; i < 200; i++)); do [ "$(living $session)" = 0 ] && return 0; sleep 0.1; done
     return 1
 }
-ends_with KILL 2> /dev/null
+ends_with KILL
 outcome $? "all processes end when the first one is killed"
 ends_with INT
 outcome $? "all processes end after Ctrl-C"

@@ -43,4 +43,7 @@ int fcntl64(int file, int command, ...)
     return (int)syscall(SYS_fcntl, file, command, argument);
 }
 
+/* SQLite uses this name if it was built for a glibc before 2.28. */
+int fcntl(int file, int command, ...) __attribute__((alias("fcntl64")));
+
 /* NOLINTEND(readability-inconsistent-declaration-parameter-name) */

@@ -9,8 +9,9 @@ cp "$tree/scenarios/write/solutions/loss.py" mine.py
 shows 0 ',delivery_ratio,1,' "the installed program runs a protocol" usr/bin/banyan run ring.ini --plugin mine.py \
     --format csv
 python=$(pkg-config --variable=exec_prefix python3-embed)/bin/python3
+searched=$("$python" -c 'import site, sys; print(*site.getsitepackages(sys.argv[1:]), sep=":")' "$scratch/usr")
 shows 0 "$scratch/usr" "the package is installed for the system's Python" \
-    env PYTHONPATH="$scratch/usr/lib/python3/dist-packages" "$python" -B -c 'import banyan; print(banyan.__file__)'
+    env PYTHONPATH="$searched" "$python" -B -c 'import banyan; print(banyan.__file__)'
 
 if ! "$python" -c 'import pandas, pip, venv' 2> /dev/null; then
     echo "ok $((n += 1)) # SKIP pandas, pip or venv is not installed"

@@ -2,6 +2,7 @@
 /* Figures with axes: which ones are drawn, and what their data say. */
 #include "report/figure/plot.h"
 
+#include <dlfcn.h>
 #include <string.h>
 
 #include "core/error.h"
@@ -291,9 +292,23 @@ static void a_plot_of_unknown_things_is_refused(Made *made, gconstpointer unused
     }
 }
 
+/* True in an environment of conda, and where GLib lies directly in /usr/lib.  Then Banyan needs no PATH to find it. */
+static bool gnuplot_is_beside_glib(void)
+{
+    Dl_info glib;
+    g_assert_true(dladdr(glib_check_version(0, 0, 0), &glib));
+    g_autofree char *libraries = g_path_get_dirname(glib.dli_fname);
+    g_autofree char *program = g_build_filename(libraries, "..", "bin", "gnuplot", NULL);
+    return g_file_test(program, G_FILE_TEST_IS_EXECUTABLE);
+}
+
 static void a_missing_gnuplot_is_named_and_how_to_get_it(Made *made, gconstpointer unused)
 {
     (void)unused;
+    if (gnuplot_is_beside_glib()) {
+        g_test_skip("gnuplot is installed beside GLib");
+        return;
+    }
     made_scenario(made, "[plot a]\nx = variant\n");
     made_runs(made, two, plain);
     g_autofree char *path = g_strdup(g_getenv("PATH"));
