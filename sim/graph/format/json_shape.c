@@ -101,8 +101,8 @@ bool json_is_adjacency(JsonObject *map)
 static bool is_title(const char *key)
 {
     static const char *const titles[] = {
-        NAME_TITLES, WEIGHT_TITLES, "latency|delay|rtt|ping|time|lat|lon|lng|latitude|longitude|source|target|src|dst|"
-        "from|to|data|result|list|index",
+        NAME_TITLES, WEIGHT_TITLES, "latency|delay|rtt|ping|time|lat|lon|lng|latitude|longitude",
+        "source|target|src|dst|from|to|data|result|list|index",
     };
     for (size_t i = 0; i < G_N_ELEMENTS(titles); i++)
         if (!strpbrk(key, "0123456789") && title_match(key, titles[i]) > TITLE_PART) return true;
