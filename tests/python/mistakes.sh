@@ -94,6 +94,19 @@ first=$(drawn --replications 2 -j 1)
 same "generators without a seed, and a late import, give the same numbers" "$first" "$(drawn --replications 2 -j 2)"
 same "which differ between generators and runs" "$(wc -l <<< "$first")" "$("$python" -c 'import numpy' 2> /dev/null && echo 10 || echo 4)"
 
+# Each worker's line must be one write.  The write in the middle stands for another worker.
+mine <<'END'
+def publish(self, p):
+    import os, sys
+    for stream in sys.stdout, sys.stderr:
+        print("one", end=" ", file=stream)
+        os.write(stream.fileno(), b"other\n")
+        print("line", file=stream)
+END
+for unbuffered in '' 1; do
+    same "printed lines stay whole with PYTHONUNBUFFERED=$unbuffered" 2 "$(PYTHONUNBUFFERED=$unbuffered ring 2>&1 | grep -cx 'one line')"
+done
+
 mine <<'END'
 import os, sys, threading
 if not hasattr(sys, "forked"):

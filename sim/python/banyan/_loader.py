@@ -256,4 +256,5 @@ def explain(error: BaseException) -> bytes:
 _seeds.install()
 for _stream in sys.stdout, sys.stderr:
     if hasattr(_stream, "reconfigure"):
-        getattr(_stream, "reconfigure")(line_buffering=True)    # a worker may be ended at any time
+        # Whole lines, and at once: the workers share the stream, and one may be ended at any time.
+        getattr(_stream, "reconfigure")(line_buffering=True, write_through=False)
