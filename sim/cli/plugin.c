@@ -2,6 +2,7 @@
 #include "cli/plugin.h"
 
 #include <dlfcn.h>
+#include <stdio.h>
 
 #include "cli/home.h"
 #include "cli/plugin_python.h"
@@ -33,6 +34,8 @@ static bool load(const char *path, GError **error)
 
 bool plugins_load(GError **error)
 {
+    /* A plug-in may print.  Whole lines, and at once: the workers share the stream, and one may be ended at any time. */
+    if (plugin_paths) (void)setvbuf(stdout, NULL, _IOLBF, 0);
     for (char **path = plugin_paths; path && *path; path++) {
         if (!load(*path, error) || !declarations_check_added(error))
             return g_prefix_error(error, "--plugin %s: ", *path), false;

@@ -114,6 +114,14 @@ shows 2 "unknown protocol 'echo'.*add --plugin" "without the plug-in the protoco
 shows 2 'cannot open shared object' "a missing file is an error" "$BANYAN" run star.ini --plugin none.so
 shows 2 "'echo' exists already" "a repeated name is refused" "$BANYAN" run star.ini --plugin echo.so --plugin ./echo.so
 
+# Each worker's line must be one write, and none may be lost.  The write in the middle stands for another worker.
+sed 's/^BANYAN_PLUGIN/#include <stdio.h>\n#include <unistd.h>\n&/
+     s/^    (void)from;/    printf("from %u ", from); if (write(1, "other\\n", 6) == 6) puts("came a copy");/' echo.c > prints.c
+build prints
+"$BANYAN" run star.ini --plugin prints.so -o prints -j 2 --replications 100 --format none > printed
+[ "$(grep -cx 'from 0 came a copy' printed)" = $((101 * 30)) ]        # one run is repeated for the figures
+outcome $? "all lines that a plug-in prints arrive whole"
+
 # A plug-in's own functions may have any name, also one of the program's.
 cat > helper.c << 'END'
 unsigned random_below(unsigned copies), engine_run(unsigned copies);
