@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Drives the live page; usage: node live.js PORT URL DIRECTORY
+// Drives the live page; usage: node live.js DRIVER_LOG URL DIRECTORY
 //
 // Writes into DIRECTORY the saved scenario (class.ini) and what the page showed for each variant (counts).
 "use strict";
 const fs = require("fs"), path = require("path");
 const { Browser, result, wait } = require("../page/browser.js");
-const [port, url, directory] = process.argv.slice(2), browser = new Browser(port);
+const [driverLog, url, directory] = process.argv.slice(2), browser = new Browser(driverLog);
 const text = (selector) => browser.run("return document.querySelector(arguments[0]).textContent", selector);
 const click = (selector) => browser.run("document.querySelector(arguments[0]).click()", selector);
 const state = () => browser.run(`return { panels: live.panels.map((p) => ({ name: p.name, messages: p.messages, copies: p.copies, dots: p.dots.length,

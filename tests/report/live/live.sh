@@ -27,10 +27,9 @@ status() { curl -s -o /dev/null -w '%{http_code}' "$@"; }
 [ "$(status -H 'Origin: http://evil.example' "$url")" = 404 ]; outcome $? "another web page is refused"
 [ "$(ss -Hltn "sport = :${host#*:}" | awk '{ print $4 }')" = "127.0.0.1:${host#*:}" ]; outcome $? "only this machine can connect"
 
-port=$((20000 + $$ % 20000))
-HOME=$work chromedriver --port=$port >/dev/null 2>&1 &
+HOME=$work chromedriver --port=0 >"$work/driver.log" 2>&1 &
 driver=$!
-timeout 120 node "$here/live.js" $port "$url" "$work" > steps
+timeout 120 node "$here/live.js" "$work/driver.log" "$url" "$work" > steps
 while read -r line; do
     case $line in ok*|not\ ok*) outcome "$([ "${line%% *}" = ok ]; echo $?)" "${line#*ok * }" ;; *) echo "$line" ;; esac
 done < steps

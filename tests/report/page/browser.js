@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Headless Chromium, driven through chromedriver, and TAP output.
 "use strict";
+const fs = require("fs");
 const FLAGS = ["--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
                "--disable-component-update", "--disable-sync", "--hide-scrollbars"];
 const KEYS = { ArrowLeft: "\uE012", ArrowUp: "\uE013", ArrowRight: "\uE014", ArrowDown: "\uE015", Escape: "\uE00C" };
@@ -14,7 +15,8 @@ function result(good, name, why) {
 }
 
 class Browser {
-    constructor(port) { this.base = `http://127.0.0.1:${port}`, this.session = ""; }
+    /* `log` is the file with the output of chromedriver, which chooses a free port and names it there. */
+    constructor(log) { this.log = log, this.session = ""; }
     async ask(method, path, body) {
         const answer = await fetch(this.base + this.session + path, { method, body: body && JSON.stringify(body) });
         const { value } = await answer.json();
@@ -22,9 +24,12 @@ class Browser {
         return value;
     }
     async start(profile) {
-        for (let i = 0; ; i++) {
-            try { await this.ask("GET", "/status"); break; } catch (error) { if (i > 100) throw error; }
-            await wait(100);
+        for (let i = 0; !this.base; i++) {
+            const said = fs.existsSync(this.log) ? fs.readFileSync(this.log, "utf8") : "";
+            const port = /started successfully on port (\d+)\./.exec(said);
+            if (port) this.base = `http://127.0.0.1:${port[1]}`;
+            else if (i > 600) throw new Error(`chromedriver has not started: ${said}`);
+            else await wait(100);
         }
         const made = await this.ask("POST", "/session", { capabilities: { alwaysMatch: { browserName: "chrome",
             "goog:chromeOptions": { args: [...FLAGS, `--user-data-dir=${profile}`] }, "goog:loggingPrefs": { browser: "ALL" } } } });

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Checks report pages in headless Chromium; usage: node page.js PORT DIRECTORY
+// Checks report pages in headless Chromium; usage: node page.js DRIVER_LOG DIRECTORY
 //
 // DIRECTORY has the pages sweep, variants, single and talk, the numbers of their databases (expected.json), and the names
 // that the sweep's table of failures has (labels).
 "use strict";
 const fs = require("fs"), path = require("path");
 const { Browser, result, wait, done } = require("./browser.js");
-const [port, directory] = process.argv.slice(2);
+const [driverLog, directory] = process.argv.slice(2);
 const expected = JSON.parse(fs.readFileSync(path.join(directory, "expected.json"), "utf8"));
 const labels = fs.readFileSync(path.join(directory, "labels"), "utf8").trimEnd().split("\n");
 const layout = fs.readFileSync(path.join(__dirname, "layout.js"), "utf8"), WIDTHS = [390, 800, 1280, 1920], MOST_BYTES = 1.5e6;
-const browser = new Browser(port);
+const browser = new Browser(driverLog);
 const text = (selector) => browser.run(`const e = document.querySelector(arguments[0]); return e && e.textContent.trim()`, selector);
 
 /* ---- every kind of page ---- */

@@ -88,10 +88,9 @@ sql sweep "
 for name in sweep variants single talk; do write $name; done
 "$banyan" plot "$work/talk" >/dev/null || exit 1
 [ -z "${KEEP:-}" ] || cp "$work"/*.html "$work/expected.json" "$KEEP"
-port=$((20000 + $$ % 20000))
 set -m                                      # a process group of its own
-HOME=$work chromedriver --port=$port >/dev/null 2>&1 &
+HOME=$work chromedriver --port=0 >"$work/driver.log" 2>&1 &
 driver=$!
 set +m
-timeout 120 node "$here/page.js" $port "$work" &
+timeout 120 node "$here/page.js" "$work/driver.log" "$work" &
 wait $!
