@@ -77,8 +77,8 @@ shows 2 'changed: delays.txt' "results of a changed input file are refused" "$BA
 shows 0 '' "--fresh replaces results of a changed input file" "$BANYAN" run file.ini -o file-results --replications 1 --format none --fresh
 
 "$BANYAN" run two.ini -o cut --replications 4000 --format none 2> err & pid=$!
-for _ in $(seq 100); do [ -s cut/results.db-wal ] && break; sleep 0.05; done
-sleep 0.3; workers=$(wc -w < /proc/$pid/task/$pid/children); kill -INT $pid; wait $pid; status=$?
+await_runs cut $pid
+workers=$(wc -w < /proc/$pid/task/$pid/children); kill -INT $pid; wait $pid; status=$?
 [ "$workers" = "$(nproc)" ]; outcome $? "all cores are used ($workers workers)"
 [ $status = 130 ] && grep -q 'repeat the command to continue' err
 outcome $? "Ctrl-C exits with 130 and explains how to continue"

@@ -60,8 +60,8 @@ outcome $? "and a warning if other ranks can do the runs"
 # After a rank is killed, the same command continues.
 for victim in 1 ${slow:+2}; do
     mpirun $options -n 3 "$BANYAN" run two.ini -o cut$victim --replications 800 --format none > out 2> err & pid=$!
-    for _ in $(seq 200); do [ -s cut$victim/results.db-wal ] && break; sleep 0.05; done
-    sleep 0.3; kill -KILL "$(pgrep -P $pid | sed -n ${victim}p)"; wait $pid; status=$?
+    await_runs cut$victim $pid
+    kill -KILL "$(pgrep -P $pid | sed -n ${victim}p)"; wait $pid; status=$?
     kept=$(sqlite3 cut$victim/results.db "SELECT count(*) FROM run")
     ranks 3 run two.ini -o cut$victim --replications 800 --format none > out 2> err
     again=$?
@@ -73,8 +73,8 @@ done
 # The exit status after Ctrl-C is 130, except if the launcher of Open MPI was interrupted: it returns 1.
 for whom in ${slow:+launcher} rank; do
     mpirun $options -n 2 "$BANYAN" run two.ini -o stop$whom --replications 8000 --format none > out 2> err & pid=$!
-    for _ in $(seq 200); do [ -s stop$whom/results.db-wal ] && break; sleep 0.05; done
-    sleep 0.3; [ $whom = rank ] && kill -INT "$(pgrep -P $pid | head -1)" || kill -INT $pid
+    await_runs stop$whom $pid
+    [ $whom = rank ] && kill -INT "$(pgrep -P $pid | head -1)" || kill -INT $pid
     wait $pid; status=$?
     [ $status = 130 ] || { [ $whom = launcher ] && [ $status != 0 ]; } &&
         [ "$(grep -c 'interrupted: [1-9][0-9]* of 32000 runs are stored' err)" = 1 ] &&

@@ -218,22 +218,25 @@ static void no_jobs_start_after_enough_results(void)
     clear(&log);
 }
 
+static int interrupt_signal;
+
+/* A worker sends the signal, because only then is it certain that the pool handles it. */
+static RunResult *interrupt_and_hang(void *data, uint64_t job, GError **error)
+{
+    if (job == 1) kill(getppid(), interrupt_signal);
+    return hang(data, job, error);
+}
+
 static void an_interrupt_ends_all_workers(void)
 {
     static const int signals[] = { SIGINT, SIGTERM };
     for (size_t i = 0; i < G_N_ELEMENTS(signals); i++) {
         Log log = { 0 };
-        Pool pool = pool_of(2, &log, hang);
-        pid_t self = getpid(), child = fork();
-        if (child == 0) {
-            g_usleep(50000);
-            kill(self, signals[i]);
-            _exit(0);
-        }
+        Pool pool = pool_of(2, &log, interrupt_and_hang);
+        interrupt_signal = signals[i];
         g_autoptr(GError) error = NULL;
         g_assert_false(pool_run(&pool, &error));
         g_assert_error(error, SIM_ERROR, SIM_ERROR_INTERRUPTED);
-        waitpid(child, NULL, 0);
         no_child_is_left();
         clear(&log);
     }

@@ -356,13 +356,15 @@ static void failed_runs_do_not_block_a_corrected_scenario(Place *place, gconstpo
     answers(place, "SELECT value, (SELECT count(*) FROM problem) FROM meta WHERE key = 'hash'", "bbbb|0");
 }
 
-static int open_fresh(Place *place)
+/* Keeps the store until all processes have closed the pipe `tried`. */
+static int open_fresh(Place *place, const int tried[2])
 {
     GError *error = NULL;
     Store *store = store_open(place->directory, place->plan, NULL, true, &error);
     if (!store) return strstr(error->message, "in use by another program") ? 2 : 1;
     put(store, 1);
-    g_usleep(300000);
+    close(tried[1]);
+    if (read(tried[0], &(char){ 0 }, 1) != 0) return 1;
     store_free(store);
     return 0;
 }
@@ -371,9 +373,11 @@ static void one_of_two_programs_with_fresh_wins(Place *place, gconstpointer unus
 {
     (void)unused;
     for (int round = 0; round < 5; round++) {
-        int status, outcomes[3] = { 0 };
+        int status, outcomes[3] = { 0 }, tried[2];
+        g_assert_cmpint(pipe(tried), ==, 0);
         for (int i = 0; i < 2; i++)
-            if (fork() == 0) _exit(open_fresh(place));
+            if (fork() == 0) _exit(open_fresh(place, tried));
+        close(tried[0]), close(tried[1]);
         for (int i = 0; i < 2; i++) {
             wait(&status);
             g_assert_true(WIFEXITED(status) && WEXITSTATUS(status) < 3);
