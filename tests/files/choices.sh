@@ -74,7 +74,8 @@ for json in '{"server": {"port": 80}, "db": {"port": 5432}}' '{"validators": [{"
     '{"name": ["a", "b"], "stake": [1, 2]}' '{"a": {"stake": 5}, "b": {"stake": 3}}' '[[59.9, 10.7], [56.9, 24.1]]' \
     '{"regions": ["eu", "us"]}' '{"x": [1, 2], "y": [3, 4]}' '{"a": {"p50": 1, "p99": 2}, "b": {"p50": 3, "p99": 4}}' \
     '{"src": ["a", "b"], "dst": ["c", "d"]}' '{"build": {"include": ["src"]}}' '{"a": {"b": false}, "b": {"a": true}}' \
-    '{"hosts": ["a", "b"]}' '{"a": {"b": [10, 1]}, "b": {"a": [11, 1]}}' '[[1, 2, 3, 4, 5]]'; do
+    '{"hosts": ["a", "b"]}' '[[1, 2, 3, 4, 5]]' '[[1, 2, 3, 4], [5, 6, 7, 8]]' '[[0, 5, 7, 9], [5, 0, 3, 4], [7, 3, 0, 2]]' \
+    '{"server": {"db": "main"}, "db": {"host": "x"}}'; do
     write g.json "$json"; graph g.json; what=$json; has 'status 2' '"links": '
 done
 # No neighbor is a key here.
@@ -83,9 +84,17 @@ for json in '{"hub": ["x", "y"]}' '{"root": [1, 2]}' '{"r1": ["h1"], "r2": ["h1"
     write g.json "$json"; graph g.json; what=$json; has '^deliveries=2$' 'note: .*each key is read as a node'
 done
 for json in '{"0": [1, 2], "1": [3]}' '{"a": {"b": "fiber", "c": "air"}, "b": {"d": "copper"}}' \
-    '[["a", "b", 0, 5], ["a", "c", 0, 7], ["b", "d", 0, 9]]'; do
+    '[["a", "b", 0, 5], ["a", "c", 0, 7], ["b", "d", 0, 9]]' '{"a": {"b": [10, 1], "c": [11, 1]}, "b": {"d": [9, 1]}}' \
+    '{"paris": {"rome": "fiber", "oslo": "air"}, "rome": {"bern": "copper"}}'; do
     write g.json "$json"; graph g.json; what=$json; has '^deliveries=3$'
 done
+# The last value is the weight, so the farthest node is 5 + 9 ms away.  The second file is square.
+for json in '[[0, 1, 0, 5], [0, 2, 0, 7], [1, 3, 0, 9]]' '[[0, 1, 0, 5], [0, 2, 0, 7], [1, 3, 0, 9], [2, 3, 0, 11]]' \
+    '[["a", "b", 1, 2, 5], ["a", "c", 1, 2, 7], ["b", "d", 1, 2, 9]]' '{"links": [[0, 1, 7, 5], [1, 2.5, 7, 9]]}'; do
+    write g.json "$json"; graph g.json --set 'network.latency=link(weight, ms)'; what=$json
+    has 'latency_max_ms=14$' 'note: .*read as a link'
+done
+write g.json '[[1, 10, 20, 30], [10, 2, 10, 20], [20, 10, 1, 10], [30, 20, 10, 1]]'; topology g.json; has '^nodes +4$' '^links +6$'
 write g.json '[[0, 1, 5], [1, 0, 7], [2, 1, 0]]'; topology g.json; has '^links +3$' 'rows of a matrix'
 write g.json '{"links": [[0, 1, 5], [1, 0, 7], [2, 1, 0]]}'; topology g.json; has '^links +2$'
 

@@ -102,14 +102,14 @@ static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming)
     g_autofree char *to = json_node_id(length > 1 ? json_array_get_element(list, 1)
                                                   : json_member(object, ends[e].to));
     NodeId a = 0, b = 0;
-    if (!from || !to || (list && !json_is_link(list)))
+    if (!from || !to)
         return draft_fault(draft, "link %u has no source or target; %s", i,
                            i ? "add \"source\" and \"target\"" : JSON_SHAPES);
     if (!find_end(draft, from, naming, &a) || !find_end(draft, to, naming, &b)) return false;
     draft_link(draft, a, b);
     set_texts(draft, object, false);
-    if (length == 4 && !i && !json_map(json_array_get_element(list, 3)))
-        draft_note(draft, "the last of the four values of a link is read as its weight");
+    if (length > 3 && !i && !json_map(json_array_get_element(list, length - 1)))
+        draft_note(draft, "each list is read as a link, and the last of its %u values as its weight", length);
     if (length > 2) set_link_value(draft, json_array_get_element(list, length - 1), "weight");
     return true;
 }
@@ -294,6 +294,7 @@ static bool read_list(Draft *draft, JsonNode *root)
         draft_note(draft, "the three lists are read as the rows of a matrix; for three links, write "
                    "{\"links\": […]}");
     if (matrix) return format_matrix(draft);
+    if (!json_are_links(list)) return draft_fault(draft, "the lists are no links and no square matrix; " JSON_SHAPES);
     draft->directed = true;             /* like a table of links */
     return read_links(draft, list, WITHOUT_LIST);
 }

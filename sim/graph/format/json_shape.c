@@ -6,6 +6,8 @@
 
 #include "core/table/sheet.h"
 
+enum { MOST_LINK_VALUES = 8 };
+
 static bool is_container(JsonNode *node) { return json_list(node) || json_map(node); }
 
 static bool is_text(JsonNode *node) { return json_node_get_value_type(node) == G_TYPE_STRING; }
@@ -45,6 +47,18 @@ static bool look_alike(const char *a, const char *b)
            !title_match(b, WEIGHT_TITLES "|" NAME_TITLES);
 }
 
+/* True for a word that names a column or a collection, and hardly a node. */
+static bool is_title(const char *key)
+{
+    static const char *const titles[] = {
+        NAME_TITLES, WEIGHT_TITLES, "latency|delay|rtt|ping|time|lat|lon|lng|latitude|longitude",
+        "source|target|src|dst|from|to|data|result|list|index",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(titles); i++)
+        if (!strpbrk(key, "0123456789") && title_match(key, titles[i]) > TITLE_PART) return true;
+    return false;
+}
+
 /* True for what can stand with a neighbor: a number, or attributes that are not the nodes of a graph. */
 static bool is_link_value(JsonNode *value)
 {
@@ -54,12 +68,13 @@ static bool is_link_value(JsonNode *value)
            strcmp(text, "true") == 0;
 }
 
-/* `words`: some link has a word as its value. */
-typedef struct { JsonObject *map; bool shared, alike, words; } Evidence;
+/* `shared`: the links from one key to another.  `words`: some link has a word or a list as its value.  `titles`: such a
+ * neighbor is no key, and looks like a title. */
+typedef struct { JsonObject *map; guint shared; bool alike, words, titles; } Evidence;
 
 static void weigh(Evidence *evidence, const char *node, const char *neighbor)
 {
-    evidence->shared = evidence->shared || (json_member(evidence->map, neighbor) && strcmp(node, neighbor) != 0);
+    evidence->shared += json_member(evidence->map, neighbor) && strcmp(node, neighbor) != 0;
     evidence->alike = evidence->alike && look_alike(node, neighbor);
 }
 
@@ -69,8 +84,10 @@ static bool has_neighbors(Evidence *evidence, const char *node)
     g_autoptr(GList) names = json_map(value) ? json_object_get_members(json_map(value)) : NULL;
     for (const GList *name = names; name; name = name->next) {
         JsonNode *link = json_member(json_map(value), name->data);
-        if (!is_link_value(link) && !is_text(link)) return false;
-        evidence->words = evidence->words || !is_link_value(link);
+        if (!is_link_value(link) && !is_text(link) && !json_list(link)) return false;
+        bool word = !is_link_value(link);
+        evidence->words = evidence->words || word;
+        evidence->titles = evidence->titles || (word && !json_member(evidence->map, name->data) && is_title(name->data));
         weigh(evidence, node, name->data);
     }
     for (guint i = 0; json_list(value) && i < json_array_get_length(json_list(value)); i++) {
@@ -84,29 +101,19 @@ static bool has_neighbors(Evidence *evidence, const char *node)
 }
 
 /* Every object of objects could be read as a graph.  It is one only if some neighbor is also a key, or if all
- * neighbors have names like the keys. */
+ * neighbors have names like the keys.  Words as values are more usual in settings, so they need both, or enough links
+ * to join all keys. */
 bool json_is_adjacency(JsonObject *map)
 {
     g_autoptr(GList) names = map ? json_object_get_members(map) : NULL;
-    Evidence evidence = { map, false, true, false };
+    Evidence evidence = { .map = map, .alike = true };
     bool some = false;
     for (const GList *name = names; name; name = name->next) {
         if (!has_neighbors(&evidence, name->data)) return false;
         some = some || is_container(json_member(map, name->data));
     }
-    return some && (evidence.words ? evidence.shared && evidence.alike : evidence.shared || evidence.alike);
-}
-
-/* True for a word that names a column or a collection, and hardly a node. */
-static bool is_title(const char *key)
-{
-    static const char *const titles[] = {
-        NAME_TITLES, WEIGHT_TITLES, "latency|delay|rtt|ping|time|lat|lon|lng|latitude|longitude",
-        "source|target|src|dst|from|to|data|result|list|index",
-    };
-    for (size_t i = 0; i < G_N_ELEMENTS(titles); i++)
-        if (!strpbrk(key, "0123456789") && title_match(key, titles[i]) > TITLE_PART) return true;
-    return false;
+    if (!some || !evidence.words) return some && (evidence.shared || evidence.alike);
+    return evidence.shared && (evidence.alike || (!evidence.titles && evidence.shared + 1 >= json_object_get_size(map)));
 }
 
 static bool has_link_attribute(JsonObject *link)
@@ -147,7 +154,7 @@ static bool maps_leaves(JsonObject *map, JsonObject *other)
 bool json_may_be_adjacency(JsonObject *map)
 {
     g_autoptr(GList) names = map ? json_object_get_members(map) : NULL;
-    Evidence evidence = { map, false, true, false };
+    Evidence evidence = { .map = map, .alike = true };
     bool some = false, plurals = true;
     for (const GList *name = names; name; name = name->next) {
         const char *key = name->data;
@@ -163,6 +170,57 @@ bool json_may_be_adjacency(JsonObject *map)
     return some && !plurals;
 }
 
+/* Returns NaN for what is no number. */
+static double number_at(JsonArray *row, guint i)
+{
+    g_autofree char *text = i < json_array_get_length(row) ? json_value_text(json_array_get_element(row, i)) : NULL;
+    double value = 0;
+    return text && text_is_number(text, &value) ? value : NAN;
+}
+
+/* True if the way from each node to itself is the shortest of its row, as in a matrix of latencies. */
+static bool has_low_diagonal(JsonArray *rows)
+{
+    for (guint i = 0; i < json_array_get_length(rows); i++) {
+        JsonArray *row = json_list(json_array_get_element(rows, i));
+        if (!row || i >= json_array_get_length(row)) return false;
+        double own = number_at(row, i);
+        for (guint k = 0; own > 0 && k < json_array_get_length(row); k++)
+            if (number_at(row, k) < own) return false;
+    }
+    return true;
+}
+
+/* True if the first two values of the rows name so few nodes that the rows can join them all. */
+static bool joins_ends(JsonArray *rows)
+{
+    g_autoptr(GHashTable) ends = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (guint i = 0; i < 2 * json_array_get_length(rows); i++) {
+        JsonArray *row = json_list(json_array_get_element(rows, i / 2));
+        char *id = row && json_array_get_length(row) > 1 ? json_node_id(json_array_get_element(row, i % 2)) : NULL;
+        if (id) g_hash_table_add(ends, id);
+    }
+    return g_hash_table_size(ends) > 2 && g_hash_table_size(ends) <= json_array_get_length(rows) + 1;
+}
+
+bool json_are_links(JsonArray *rows)
+{
+    bool numbers = false;               /* a long row could be one of a matrix or a table */
+    for (guint i = 0; i < json_array_get_length(rows); i++) {
+        JsonArray *row = json_list(json_array_get_element(rows, i));
+        guint length = row ? json_array_get_length(row) : 0;
+        for (guint k = 0; k < MIN(length, 2); k++) {
+            JsonNode *end = json_array_get_element(row, k);
+            if (JSON_NODE_HOLDS_VALUE(end) && json_node_get_value_type(end) == G_TYPE_DOUBLE &&
+                json_node_get_double(end) != floor(json_node_get_double(end))) return false;
+        }
+        if (length > MOST_LINK_VALUES) return false;
+        numbers = numbers || (length > 3 && !json_map(json_array_get_element(row, length - 1)) &&
+                              !is_text(json_array_get_element(row, 1)));
+    }
+    return !numbers || (joins_ends(rows) && !has_low_diagonal(rows));
+}
+
 bool json_is_matrix(JsonArray *rows)
 {
     guint count = json_array_get_length(rows);
@@ -174,21 +232,7 @@ bool json_is_matrix(JsonArray *rows)
         double value = 0;
         if (own && (!text_is_number(own, &value) || (count < 4 && value != 0))) return false;
     }
-    return count > 2;
-}
-
-bool json_is_link(JsonArray *list)
-{
-    guint length = json_array_get_length(list);
-    if (length < 2 || length > 4) return false;
-    if (length == 4 && !json_map(json_array_get_element(list, 3)) && !is_text(json_array_get_element(list, 1)))
-        return false;
-    for (guint i = 0; i < 2; i++) {
-        JsonNode *end = json_array_get_element(list, i);
-        if (JSON_NODE_HOLDS_VALUE(end) && json_node_get_value_type(end) == G_TYPE_DOUBLE &&
-            json_node_get_double(end) != floor(json_node_get_double(end))) return false;
-    }
-    return true;
+    return count == 3 || (count > 3 && (has_low_diagonal(rows) || !json_are_links(rows)));
 }
 
 const char *json_wrapped_key(JsonObject *object)

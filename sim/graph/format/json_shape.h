@@ -22,8 +22,8 @@ bool json_may_be_adjacency(JsonObject *map);
 /* True for a square list of lists of numbers that is no list of links. */
 bool json_is_matrix(JsonArray *rows);
 
-/* True for a list such as ["a", "b"], ["a", "b", 5], ["a", "b", 0, 5] or ["a", "b", 0, {"delay": 5}]. */
-bool json_is_link(JsonArray *list);
+/* False if a list has rows that are hardly links: places, or the numbers of a matrix or a table. */
+bool json_are_links(JsonArray *rows);
 
 /* Returns the name of the member that has the data, if the object only wraps it; else NULL. */
 const char *json_wrapped_key(JsonObject *object);
