@@ -40,13 +40,13 @@ outcome $? "a full standard output is an error"
 "$BANYAN" run two.ini -o good >&- 2> err; [ $? = 1 ]; outcome $? "a closed standard output is an error"
 "$BANYAN" list | head -1 > out; [ -s out ]; outcome $? "a program that reads the output may stop early"
 
-"$BANYAN" run two.ini -o both --replications 300 --format none 2> err & pid=$!
+"$BANYAN" run two.ini -o both --replications 1000 --format none 2> err & pid=$!
 until [ -s both/results.db-wal ] || ! kill -0 $pid; do sleep 0.01; done
 kill -STOP $pid         # so that it cannot end before the second program starts
 shows 2 'both/results.db: in use by another program' "a second program cannot use the directory" "$BANYAN" run two.ini -o both
 shows 2 'in use by another program' "a second program cannot delete the results with --fresh" "$BANYAN" run two.ini -o both --fresh
 kill -CONT $pid
-wait $pid; [ $? = 0 ] && [ "$(runs both)" = 600 ]; outcome $? "a second program does not disturb the first"
+wait $pid; [ $? = 0 ] && [ "$(runs both)" = 2000 ]; outcome $? "a second program does not disturb the first"
 
 # Other users may read results, but not write them.
 if [ "$(id -u)" = 0 ] && command -v setpriv > /dev/null; then
