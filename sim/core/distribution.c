@@ -30,11 +30,20 @@ const ValueForm distribution_forms[] = {
 
 #define TIME_TITLES "value|latency|delay|rtt|ping|duration|session|downtime|interval"
 
+/* True if the title is about a time, unlike "avg_load" and "ping_id". */
+static bool means_time(const char *title)
+{
+    g_autofree char *words = title_words(title);
+    if (title_unit(title, UNIT_TIME) || title_match(title, "avg|mean|average") > TITLE_PART) return true;
+    return title_match(title, TIME_TITLES "|time") &&
+           !g_regex_match_simple("\\|(id|no|nr|number|seq|index|size)\\|$", words, G_REGEX_RAW, 0);
+}
+
 static int rank_time(const char *title)
 {
     int named = title_match(title, TIME_TITLES "|time|ms"), latency = title_rank_latency(title);
     if (title_match(title, TIME_TITLES) > TITLE_PART) return named;
-    if (latency >= TITLE_LATENCY) return TITLE_PART + 500 + latency;
+    if (latency >= TITLE_LATENCY) return means_time(title) ? TITLE_PART + 500 + latency : latency;
     return named > TITLE_PART ? named - 500 : named;
 }
 

@@ -9,7 +9,7 @@
 enum { NAME, LATITUDE, LONGITUDE, WEIGHT, COLUMNS };
 
 static const SheetColumn wanted[COLUMNS] = {
-    { "name", NAME_TITLES, true, NULL },
+    { "name", PLACE_NAME_TITLES, true, NULL },
     { "latitude", "latitude|lat|breite|breitengrad|latitud|y", false, NULL },
     { "longitude", "longitude|lon|lng|long|länge|längengrad|longitud|x", false, NULL },
     { "weight", WEIGHT_TITLES, true, title_rank_weight },
@@ -45,6 +45,17 @@ static bool read_town(Sheet *table, guint row, const guint *at, Town *town, GErr
     return at[WEIGHT] >= table->width || weight_read(table, row, at[WEIGHT], &town->weight, error);
 }
 
+/* Without the name of a place, another name will do, such as that of a validator. */
+static void find_other_names(Sheet *table, guint *at)
+{
+    int most = 0;
+    for (guint c = 0; c < table->width; c++) {
+        int rank = title_match(table->titles[c], NAME_TITLES);
+        if (rank > most && c != at[LATITUDE] && c != at[LONGITUDE] && c != at[WEIGHT]) most = rank, at[NAME] = c;
+    }
+    if (most) sheet_role(table, "name", at[NAME]);
+}
+
 static void town_clear(gpointer town) { g_free(((Town *)town)->name); }
 
 GArray *cities_load(const char *path, GError **error)
@@ -55,6 +66,7 @@ GArray *cities_load(const char *path, GError **error)
     if (!table.rows)
         return text_fault(table.text, SIM_ERROR_SYNTAX, error,
                           "no cities found; write lines 'NAME, LATITUDE, LONGITUDE, WEIGHT'"), NULL;
+    if (table.titles && at[NAME] == SHEET_NONE) find_other_names(&table, at);
     bool unnamed = table.width < COLUMNS && cell_is_quantity(sheet_cell(&table, 0, 0));
     if (!table.titles && !table.source.keys->len && (table.width > COLUMNS || unnamed))
         return sheet_fault(&table, 0, SIM_ERROR_SYNTAX, error, "%u columns without titles; write 'NAME, LATITUDE, "

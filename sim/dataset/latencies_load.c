@@ -83,17 +83,24 @@ static bool check_lists(const Sheet *table, GError **error)
                                 "write one latency for each pair, or an object such as {\"mean\": 10}", list);
 }
 
+static Latencies *read_form(Sheet *table, bool king, const LatencyFile *file, GError **error)
+{
+    LatencyLabels labels = { 0, 0 };
+    LatencyForm form = king ? FORM_LIST : latency_form(table, file, &labels, error);
+    if (form == FORM_WRONG) return NULL;
+    return form == FORM_LIST || form == FORM_TABLE ? latencies_of_pairs(table, form == FORM_TABLE, file, error)
+                                                   : latencies_of_matrix(table, form, labels, file, error);
+}
+
 Latencies *latencies_read(Text *text, const LatencyFile *file, GError **error)
 {
     g_auto(Sheet) table = { 0 };
-    LatencyLabels labels = { 0, 0 };
+    g_autoptr(GError) lists = NULL;             /* the better cause, if the table cannot be read */
     bool king = false;
-    if ((!latency_has_choice(file) && !convert_king(text, &king, error)) || !sheet_read(&table, text, 2, error) ||
-        !check_lists(&table, error)) return NULL;
-    LatencyForm form = king ? FORM_LIST : latency_form(&table, file, &labels, error);
-    if (form == FORM_WRONG) return NULL;
-    Latencies *l = form == FORM_LIST || form == FORM_TABLE ? latencies_of_pairs(&table, form == FORM_TABLE, file, error)
-                                                           : latencies_of_matrix(&table, form, labels, file, error);
+    if ((!latency_has_choice(file) && !convert_king(text, &king, error)) || !sheet_read(&table, text, 2, error))
+        return NULL;
+    Latencies *l = read_form(&table, king, file, check_lists(&table, &lists) ? error : NULL);
+    if (!l && lists) g_propagate_error(error, g_steal_pointer(&lists));
     if (!l) return NULL;
     g_autofree char *cases = l->names ? names_case_note(l->names, l->rows) : NULL;
     if (cases) sheet_note(&table, "%s", cases);

@@ -17,7 +17,6 @@ static const struct { const char *from, *to; bool weak; } titles[] = {
     { "peer1", "peer2", false }, { "peera", "peerb", false }, { "city1", "city2", false }, { "citya", "cityb", false },
     { "id1", "id2", false }, { "vertex1", "vertex2", false }, { "startid", "endid", false }, { "von", "nach", false },
     { "quelle", "ziel", false }, { "origen", "destino", false }, { "source", "cible", false },
-    { "cty1", "cty2", false }, { "country1", "country2", false }, { "region1", "region2", false },
     { "parent", "child", false }, { "start", "end", true }, { "x", "y", true }, { "head", "tail", true },
     { "v1", "v2", true }, { "client", "server", true },
 };
@@ -44,6 +43,16 @@ static bool find_compounds(const GPtrArray *keys, guint ends[2])
     return false;
 }
 
+/* Finds two titles such as country1 and country2.  Beside other ends, they only say where those are. */
+static bool find_areas(GPtrArray *keys, guint ends[2])
+{
+    static const char *const areas[][2] = { { "cty1", "cty2" }, { "country1", "country2" }, { "region1", "region2" } };
+    for (size_t i = 0; i < G_N_ELEMENTS(areas); i++)
+        if (g_ptr_array_find_with_equal_func(keys, areas[i][0], g_str_equal, &ends[0]) &&
+            g_ptr_array_find_with_equal_func(keys, areas[i][1], g_str_equal, &ends[1])) return true;
+    return false;
+}
+
 guint pair_ends_find(const Sheet *table, guint ends[2], bool weak)
 {
     for (guint row = 0; row < MIN(table->rows, HEADER_LATEST); row++) {
@@ -60,7 +69,8 @@ guint pair_ends_find(const Sheet *table, guint ends[2], bool weak)
                 g_ptr_array_find_with_equal_func(keys, titles[i].from, g_str_equal, &ends[0]) &&
                 g_ptr_array_find_with_equal_func(keys, titles[i].to, g_str_equal, &ends[1])) return row;
         }
-        if (!row && !numbers && find_compounds(keys, ends)) return row;
+        bool areas = weak || keys->len < 4;         /* with fewer columns, there are no other ends */
+        if (!row && !numbers && (find_compounds(keys, ends) || (areas && find_areas(keys, ends)))) return row;
     }
     return SHEET_NONE;
 }

@@ -254,7 +254,9 @@ static bool read_session(List *list, guint row, bool span, bool faults, TraceInt
 static bool read_sessions(List *list)
 {
     g_autofree char *key = title_key(list->table.titles[list->at[END]], true);
-    bool faults = title_match(list->table.titles[list->at[START]], "fault|failure|outage|downtime|down|offline");
+    const char *title = list->table.titles[list->at[START]];
+    g_autofree char *start = g_strndup(title, strcspn(title, "(["));
+    bool faults = title_match(start, "fault|failure|outage|downtime|down|offline");
     g_autoptr(GArray) sessions = g_array_new(FALSE, FALSE, sizeof(TraceInterval));
     for (guint row = 0; row < list->table.rows; row++) {
         TraceInterval session;

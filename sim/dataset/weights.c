@@ -9,7 +9,7 @@
 enum { NAME, WEIGHT, COLUMNS, GUESSED_MOST = 50 };
 
 static const SheetColumn wanted[COLUMNS] = {
-    { "name", NAME_TITLES, true, NULL }, { "weight", WEIGHT_TITLES, false, title_rank_weight },
+    { "name", NODE_NAME_TITLES, true, NULL }, { "weight", WEIGHT_TITLES, false, title_rank_weight },
 };
 
 static void row_clear(gpointer row) { g_free(((Weighted *)row)->name); }
@@ -66,15 +66,25 @@ static bool has_own_names(const Sheet *table, guint column)
     return true;
 }
 
-/* Returns the column that seems to have names, although its title does not say so; or SHEET_NONE. */
+/* Returns the column that seems to have names, although its title leaves a doubt; or SHEET_NONE. */
 static guint guess_names(const Sheet *table, guint weights)
 {
+    guint best = SHEET_NONE;
+    int most = -1;
     for (guint c = 0; table->titles && c < MIN(table->width, GUESSED_MOST); c++) {
-        bool numbers = sheet_has_numbers(table, 0, c);
-        if (c != weights && (!numbers || table->width == COLUMNS) && !title_match(table->titles[c], INDEX_TITLES) &&
-            !title_match(table->titles[c], "rank|position") && has_own_names(table, c)) return c;
+        int rank = title_match(table->titles[c], NAME_TITLES);
+        bool possible = rank > TITLE_PART || table->width == COLUMNS || !sheet_has_numbers(table, 0, c);
+        if (c != weights && rank > most && possible && !title_match(table->titles[c], INDEX_TITLES "|rank|position") &&
+            has_own_names(table, c)) most = rank, best = c;
     }
-    return SHEET_NONE;
+    return best;
+}
+
+/* "number_of_cores" counts something, and is no index. */
+static bool means_index(const char *title)
+{
+    g_autofree char *words = title_words(title);
+    return title_match(title, INDEX_TITLES) && !strstr(words, "|number|of|");
 }
 
 /* Sets the index of each row, if a column has indices. */
@@ -83,7 +93,7 @@ static void read_indices(Sheet *table, const guint *at, GArray *rows)
     Weighted *all = (Weighted *)(void *)rows->data;
     for (guint c = 0; table->titles && c < MIN(table->width, GUESSED_MOST); c++) {
         guint first;
-        if (c == at[WEIGHT] || (!sheet_is_index(table, c) && !title_match(table->titles[c], INDEX_TITLES)) ||
+        if (c == at[WEIGHT] || (!sheet_is_index(table, c) && !means_index(table->titles[c])) ||
             !sheet_has_numbers(table, 0, c)) continue;
         if (!counts_rows(table, c, &first)) {
             sheet_note(table, "column %u is not used as an index, because it does not have each number from 0 to %u",
@@ -107,7 +117,7 @@ GArray *weights_load(const char *path, GError **error)
     if (!table_open(&table, path, error)) return NULL;
     guint skip = table.width == 1;              /* a single column has the weights */
     if (!sheet_columns(&table, wanted + skip, COLUMNS - skip, at + skip, error)) return NULL;
-    if (skip && table.titles && title_match(table.titles[0], NAME_TITLES) > TITLE_PART)
+    if (skip && table.titles && title_match(table.titles[0], NODE_NAME_TITLES) > TITLE_PART)
         return sheet_fault(&table, SHEET_NONE, SIM_ERROR_SYNTAX, error, "the only column is '%s'; add a column "
                            "'weight'", table.titles[0]), NULL;
     if (!table.titles && table.width > COLUMNS && !table_source_value(&table.source, "weight"))

@@ -30,6 +30,36 @@ weights 'empirical(tokens.csv)'; has 'c_weight_share='
 topology stake.csv; has '4 weights' 'weights = stake.csv' '!^links'
 graph stake.csv; has 'status 2' 'has weights, not the ends'
 
+# Other columns beside the node and its weight do not disturb.
+for table in 'node,name,stake\n2,a,0\n0,b,1\n3,c,0\n1,d,9' 'id,city,stake\n2,a,0\n0,a,1\n3,c,0\n1,c,9' \
+    'stake,peer_count\n1,8\n9,8\n0,5\n0,7' 'stake,number_of_cores\n1,2\n9,4\n0,1\n0,3' 'capital\n1\n9\n0\n0' \
+    'pop,amount\na,1\nb,9\nc,0\nd,0' 'Source:\n  site: x\nnode,stake\n0,1\n1,9\n2,0\n3,0'; do
+    write w.csv "$table"; weights w.csv; what=$table; has 'c_weight_share=0.9$'
+done
+write w.csv 'node,peer,stake\n0,2,0\n1,0,1\n2,3,0\n3,1,9'; weights 'table(w.csv, name = peer)'; has 'c_weight_share=0.9$'
+write w.csv 'key,peer,stake\na,2,0\nb,0,1\nc,3,0\nd,1,9'; weights w.csv; has 'c_weight_share=0.9$'
+for table in 'key,value\n0,1\n1,2\n2,3' 'stake_pool_a,stake_pool_b\n0,1\n1,2\n2,3' \
+    'u,v,country1,country2\n0,1,NO,SE\n1,2,SE,NO\n2,3,NO,SE' 'r1,r2,region1,region2\na,b,x,y\nb,c,y,x\nc,d,x,y' \
+    'n,cty1,cty2,rtt\n9,a,b,5\n8,b,c,5\n7,c,d,5'; do
+    write g.csv "$table"; graph g.csv; what=$table; has '^deliveries=3$'
+done
+write g.txt 'region1 region2\na b\nb c'; topology g.txt; has '^nodes +3$'
+write g.csv 'node,value\n0,70\n1,2\n2,30'; graph g.csv; has 'status 2' 'has weights, not the ends'
+for table in 'id,city_name,lat,lon\n7,Oslo,60,11' 'country,capital,lat,lon\nNorway,Oslo,60,11' 'host,lat,lon\nOslo,60,11' \
+    'name,lat,lon,power_source\nOslo,60,11,water' 'name,lat,lon,value\nOslo,60,11,-4'; do
+    write c.csv "$table"
+    latency 'cities(c.csv)' --set failure.c.kind=region --set failure.c.place=Oslo --set failure.c.spare=source
+    what=$table; has '^deliveries=0$'
+done
+for table in 'ping_id,time_ms\n1,7' 'avg_load,time (ms)\n1,7' 'Pings\nrun 3\nlatency_ms\n7\n7'; do
+    write e.csv "$table"; latency 'empirical(e.csv)'; what=$table; has 'latency_max_ms=7$'
+done
+for table in 'src_city,dst_city,country1,country2,rtt\na,b,NO,NO,7\nb,a,NO,NO,7' 'from,to,received_ms,hops\na,b,7,1\nb,a,7,1' \
+    'from,to,rtt_samples (ms),hops\na,b,7,1\nb,a,7,1' \
+    '[{"rtt": 7, "from": "a", "to": "b", "via": ["x"]}, {"rtt": 7, "from": "b", "to": "a", "via": ["x"]}]'; do
+    write m.txt "$table"; placed 'matrix(m.txt, ms, one-way)' 2; what=$table; has 'latency_max_ms=7$'
+done
+
 # One city has no active stake, so all nodes are in the other city, 1 ms apart.
 write c.csv 'name,lat,lon,stake_pools,active_stake\na,10,10,9,0\nb,20,20,9,5'
 latency 'cities(c.csv)' --set overlay.nodes=40; has 'latency_max_ms=1$'
@@ -126,6 +156,7 @@ write t.txt '0 1\n10 0\n11 1\n60 0\n61 1'; topology t.txt; has 'departures: 2' '
 write t.txt '2 0\n3 0\n4 1\n5 1\n6 0\n7 1'; topology t.txt; has '^links +6$'
 write t.avt 'a 2 0 10'; churn t.avt; has 'status 2' 't.avt:1: the number of sessions is 2, but the line has 1'
 write t.csv 'node,outage_start,outage_end\na,10,30\na,20,50'; churn t.csv; has 'c_down_share=0.1$'
+write t.csv 'node,start (after failure),end\na,10,30'; churn t.csv; has 'c_down_share=0.2$'
 write t.csv 'time,node,host,event\n10,a,x,down\n10,b,x,down'
 churn t.csv; has 'c_down_share=0.45$' "'node' is used as the node, not 'host'"
 churn 'table(t.csv, node = host)'; has 'c_down_share=0.225$'

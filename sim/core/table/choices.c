@@ -8,11 +8,15 @@
 
 enum { HEADER_LATEST = 20, SAMPLE = 20, RIVALS_SHOWN = 4, COLUMNS_MOST = 1000 };
 
-static char *key_of(const SheetColumn *wanted) { return g_strndup(wanted->names, strcspn(wanted->names, "|")); }
+char *sheet_key(const SheetColumn *wanted)
+{
+    g_auto(GStrv) names = g_strsplit(wanted->names, "|", -1);
+    return g_strdup(g_strv_contains((const char *const *)names, wanted->what) ? wanted->what : names[0]);
+}
 
 const char *sheet_chosen(const Sheet *table, const SheetColumn *wanted)
 {
-    g_autofree char *key = key_of(wanted);
+    g_autofree char *key = sheet_key(wanted);
     return table_source_value(&table->source, key);
 }
 
@@ -57,7 +61,7 @@ bool sheet_check_choices(const Sheet *table, const SheetColumn *wanted, guint co
 {
     const TableSource *source = &table->source;
     g_autoptr(GPtrArray) keys = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < count; i++) g_ptr_array_add(keys, key_of(&wanted[i]));
+    for (guint i = 0; i < count; i++) g_ptr_array_add(keys, sheet_key(&wanted[i]));
     if (table->takes_unit) g_ptr_array_add(keys, g_strdup("unit"));
     for (guint i = 0; source->keys && i < source->keys->len; i++) {
         const char *key = source->keys->pdata[i], *value = source->values->pdata[i];
@@ -92,7 +96,7 @@ static bool is_rival(const Sheet *table, const SheetColumn *wanted, guint column
 static void note_choice(Sheet *table, const SheetColumn *wanted, guint taken, const bool *used)
 {
     g_autoptr(GString) others = g_string_new(NULL);
-    g_autofree char *key = key_of(wanted), *example = NULL;
+    g_autofree char *key = sheet_key(wanted), *example = NULL;
     guint rivals = 0;
     for (guint c = 0; c < MIN(table->width, COLUMNS_MOST); c++) {
         if (used[c] || !is_rival(table, wanted, c)) continue;

@@ -77,6 +77,23 @@ static bool is_taken(const guint *found, guint count, guint column)
     return false;
 }
 
+/* Returns the rank of a column of weights or values after a look at its cells, from the row `first` on.  One without
+ * numbers comes last, so that an error can name it.  It does not count if the table makes sense without it. */
+static int rank_by_cells(const Sheet *table, guint first, guint column, const SheetColumn *wanted, guint count,
+                         const char *title, int rank)
+{
+    bool numbers = sheet_has_numbers(table, first, column), negative = false;
+    if (wanted->optional && title_is_vague(title)) {
+        for (guint row = first; row < table->rows && !negative; row++) {
+            const char *cell = sheet_cell(table, row, column);
+            negative = *cell == '-' && cell_is_quantity(cell);
+        }
+        return numbers && !negative ? rank : 0;
+    }
+    if (numbers) return rank;
+    return count == 2 && table->width == 2 && sheet_has_numbers(table, first, !column) ? 0 : 1;
+}
+
 /* Returns the free column whose title in `row` fits best, and better than `least`; or SHEET_NONE. */
 static guint best_title(const Sheet *table, guint row, const SheetColumn *wanted, int least, const guint *found,
                         guint count)
@@ -87,7 +104,7 @@ static guint best_title(const Sheet *table, guint row, const SheetColumn *wanted
         if (!*title || g_ascii_isdigit(*title) || is_taken(found, count, c)) continue;
         int rank = wanted->rank ? wanted->rank(title) : title_match(title, wanted->names);
         guint moved = row + 1 < table->rows && sheet_count(table, row + 1) == sheet_count(table, row) + 1;
-        if (rank && wanted->rank && !sheet_has_numbers(table, row + 1, c + moved)) rank = 1;
+        if (rank > least && wanted->rank) rank = rank_by_cells(table, row + 1, c + moved, wanted, count, title, rank);
         if (rank > least) least = rank, best = c;
     }
     return best;
@@ -226,7 +243,7 @@ static bool assign_others(Sheet *table, const SheetColumn *wanted, guint count, 
         if (unused < required || unused > open) {
             if (wanted[i].optional) continue;
             g_autofree char *all = g_strjoinv(", ", table->titles);
-            g_autofree char *key = g_strndup(wanted[i].names, strcspn(wanted[i].names, "|"));
+            g_autofree char *key = sheet_key(&wanted[i]);
             g_autofree char *hint = sheet_choice_hint(table, key, "COLUMN");
             return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, error, "the columns are %s; give the column with "
                                "the %s the title '%s', or write %s", all, wanted[i].what, key, hint);

@@ -42,6 +42,7 @@ bool text_is_yaml(const Text *text)
     const char *line = filled_line(text->data);
     if (g_str_has_prefix(line, "%YAML")) return true;
     if (g_str_has_prefix(line, "---")) line = filled_line(line + 3);
+    else if (g_regex_match_simple("\\.[ct]sv(\\.gz)?$", text->file, G_REGEX_CASELESS | G_REGEX_RAW, 0)) return false;
     const char *rest = after_key(line);
     if (!rest || rest[strspn(rest, " \r")] != '\n') return false;
     line = filled_line(rest);

@@ -45,9 +45,20 @@ static void drop_empty_rows(Sheet *table)
 static bool is_wrong_value(const char *above, const char *cell)
 {
     const char *digit = strpbrk(cell, "0123456789");
-    bool number = digit && (digit == cell || !g_ascii_isalpha(digit[-1])) && !strchr(")]", cell[strlen(cell) - 1]);
+    bool number = digit && (digit == cell || !g_ascii_isalpha(digit[-1])) && !g_str_has_suffix(cell, ")") &&
+                  !g_str_has_suffix(cell, "]");
     bool header = !strchr(above, ' ') || title_unit(above, UNIT_TIME);
     return header && (number || g_ascii_strcasecmp(cell, "timeout") == 0);
+}
+
+/* True if `row` of a single column is the header, and wrong values begin below it.  Another text below them would be
+ * the header. */
+static bool heads_wrong_values(const Sheet *table, const Content *rows, guint row)
+{
+    const char *above = sheet_cell(table, row, rows[row].first);
+    const char *next = sheet_cell(table, row + 2, rows[row + 2].first);
+    return is_wrong_value(above, sheet_cell(table, row + 1, rows[row + 1].first)) &&
+           (rows[row + 2].numbers || cell_is_missing(next) || is_wrong_value(above, next));
 }
 
 /* Returns the number of rows above the table.  They have one text; or they have fewer cells than a row of texts below
@@ -64,8 +75,7 @@ static guint count_titles(const Sheet *table)
     while (most > 1 && titles + 1 < count && rows[titles].filled == 1 && !rows[titles].numbers &&
            !(most == 2 && rows[titles].first > rows[titles + 1].first)) titles++;
     while (most == 1 && titles + 2 < count && !rows[titles].numbers && !rows[titles + 1].numbers &&
-           !is_wrong_value(sheet_cell(table, titles, rows[titles].first),
-                           sheet_cell(table, titles + 1, rows[titles + 1].first))) titles++;
+           !heads_wrong_values(table, rows, titles)) titles++;
     for (guint row = titles; row + 1 < count; row++) {
         guint cells = sheet_count(table, row), below = sheet_count(table, row + 1);
         bool fits = table->separator != ' ' || cells == below || cells + 1 == below;

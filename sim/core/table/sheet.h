@@ -100,7 +100,7 @@ bool sheet_restore_square(Sheet *table, int extra);
 typedef struct {
     const char *what;           /* the role of the column in messages, such as "latitude" */
     const char *names;          /* its titles, the best first, in lower case and only letters and digits: "lat|y".
-                                 * The first one is also the key with which users choose the column */
+                                 * Users choose the column with the key `what` if that is among them, else with the first */
     bool optional;
     int (*rank)(const char *title);     /* for a weight or value, which any column of numbers could be; else NULL */
 } SheetColumn;

@@ -12,6 +12,9 @@ bool sheet_from_json(Text *text, GError **error);
 /* True if the row has a value: a number, a date, or the bandwidth "unlimited". */
 bool sheet_has_value(const Sheet *table, guint row);
 
+/* Returns the key with which users choose the column.  Free it. */
+char *sheet_key(const SheetColumn *wanted);
+
 /* Returns the title or number of the column that the user has chosen for this role, or NULL. */
 const char *sheet_chosen(const Sheet *table, const SheetColumn *wanted);
 

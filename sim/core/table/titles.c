@@ -30,18 +30,24 @@ int title_rank_weight(const char *title)
     return title_match(title, "weight|stake|staked") ? TITLE_WHOLE - TITLE_PART - 50 + rank : rank;
 }
 
+bool title_is_vague(const char *title)
+{
+    return title_match(title, "power|balance|tokens|value") && !title_match(title, "weight|stake|voting");
+}
+
 int title_rank_latency(const char *title)
 {
     static const struct { const char *part; int points; } parts[] = {
         { "latency", 42 }, { "delay", 41 }, { "rtt", 40 }, { "ping", 40 }, { "value", 20 }, { "avg", 30 },
         { "mean", 30 }, { "average", 30 }, { "median", 20 }, { "p50", 20 }, { "max", -90 }, { "dev", -90 },
-        { "std", -90 }, { "jitter", -90 }, { "loss", -90 }, { "count", -90 }, { "cnt", -90 }, { "samples", -90 },
+        { "std", -90 }, { "jitter", -90 }, { "loss", -90 }, { "count", -90 }, { "cnt", -90 },
         { "variance", -90 }, { "p9", -90 }, { "timestamp", -90 }, { "bandwidth", -90 }, { "min", -10 },
     };
     g_autofree char *key = title_key(title, false);
     int rank = title_unit(title, UNIT_TIME) ? 10 : 0;
+    if (!rank && title_match(title, "num|sent|lost|received|samples")) return 0;
     for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) rank += strstr(key, parts[i].part) ? parts[i].points : 0;
-    return title_match(title, "num|sent|lost|received") ? 0 : MAX(rank, 0);
+    return MAX(rank, 0);
 }
 
 bool title_is_round_trip(const char *title)

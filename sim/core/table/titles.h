@@ -4,7 +4,10 @@
 
 #include <stdbool.h>
 
-/* Titles in the form of title_key(), the best first. */
+/* Titles in the form of title_key(), the best first.  In a table with several names, that of a node is another one than
+ * that of a place.  NAME_TITLES has all titles that can mean a name. */
+#define NODE_NAME_TITLES "node|name|place|region|id|validator|identity|city|country|location|site|label"
+#define PLACE_NAME_TITLES "name|city|place|town|label|location|site|region|node|capital|stadt|ort|ville"
 #define NAME_TITLES "name|node|city|place|town|label|location|site|region|id|validator|identity|country|host|peer|" \
                     "capital|stadt|ort|ville"
 #define WEIGHT_TITLES "weight|stake|activatedstake|activestake|totalstake|votingpower|power|balance|tokens|" \
@@ -20,6 +23,9 @@ enum {
 int title_match(const char *title, const char *names);
 int title_rank_weight(const char *title);
 int title_rank_latency(const char *title);
+
+/* True for a title such as "power" or "value", which often means something else than a weight. */
+bool title_is_vague(const char *title);
 
 /* True if the title says that the values are round-trip times. */
 bool title_is_round_trip(const char *title);

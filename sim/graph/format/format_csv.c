@@ -76,6 +76,19 @@ static void make_titles(Sheet *table)
         table->titles[c] = c < G_N_ELEMENTS(defaults) ? g_strdup(defaults[c]) : g_strdup_printf("column%u", c + 1);
 }
 
+/* True if the column `second` has weights.  If its title leaves a doubt, as "value" and "stake_pool" do, it has none
+ * if most of its numbers are nodes of the column `first`. */
+static bool has_weights(const Sheet *table, guint first, guint second)
+{
+    const char *title = table->titles[second];
+    if (title_rank_weight(title) <= TITLE_PART || !sheet_has_numbers(table, 0, second) ||
+        title_match(title, "nodes|peers|users")) return false;
+    if (title_match(title, WEIGHT_TITLES) > TITLE_PART && !title_match(title, "value")) return true;
+    guint rows = MIN(table->rows, SAMPLE), nodes = 0;
+    for (guint row = 0; row < rows; row++) nodes += occurs(table, 0, first, first, sheet_cell(table, row, second));
+    return 2 * nodes < rows;
+}
+
 /* Takes the header, and finds the two columns with the ends of a link, by titles such as "source" and "target".
  * Without such titles, they are the first two columns, if the table is narrow or they share names. */
 static bool find_ends(Reader *reader)
@@ -112,8 +125,7 @@ static bool find_ends(Reader *reader)
         return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->draft->error,
                            "the columns are %s; rename the two with the nodes of a link to source and target", names);
     }
-    if (title_rank_weight(table->titles[ends[1]]) > TITLE_PART && sheet_has_numbers(table, 0, ends[1]) &&
-        !title_match(table->titles[ends[1]], "nodes|peers|users"))
+    if (has_weights(table, ends[0], ends[1]))
         return sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, reader->draft->error, "the column %s has weights, not "
                            "the ends of links; write 'weights = FILE', or use the titles source and target",
                            table->titles[ends[1]]);
