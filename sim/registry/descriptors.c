@@ -19,6 +19,8 @@ static const size_t sizes[][SHAPES] = {
       UP_TO(Failure, up), UP_TO(Metric, deliveries), UP_TO(LiveOverlay, release) },
     { UP_TO(Network, weighted), UP_TO(Overlay, notes), offsetof(Protocol, restores) + sizeof(bool),
       UP_TO(Workload, plan), UP_TO(Failure, up), UP_TO(Metric, deliveries), UP_TO(LiveOverlay, release) },
+    { UP_TO(Network, weighted), UP_TO(Overlay, notes), UP_TO(Protocol, at_end), UP_TO(Workload, plan),
+      UP_TO(Failure, up), UP_TO(Metric, deliveries), offsetof(LiveOverlay, one_thread) + sizeof(bool) },
     { sizeof(Network), sizeof(Overlay), sizeof(Protocol), sizeof(Workload),
       sizeof(Failure), sizeof(Metric), sizeof(LiveOverlay) },
 };
