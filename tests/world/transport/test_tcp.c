@@ -81,32 +81,29 @@ static void loss_limits_the_throughput(void)
         }
 }
 
-/* Latencies of a flood over CUBIC in Linux 7.3, one run each, with 50 ms on each link.  Node 0 publishes.
- * The last two rows are one experiment.  On a busy machine the emulator of the links was late by up to 5.4 ms, which
- * is added here; without it, Banyan misses that p99 by 29 %.  The last row is the median of 12 runs in which the
- * emulator was late by less than 1 ms. */
+/* Latencies of a flood over CUBIC in Linux 7.3, with 50 ms on each link.  Node 0 publishes.  The first rows are one run
+ * each; the last is the value of three equal runs whose emulated links were punctual to 0.3 ms. */
 static void a_flood_takes_as_long_as_on_linux(void)
 {
 #define TREE "kind = kary-tree\narity = 2\nnodes = 15"
     static const struct {
         const char *overlay, *network;
         uint32_t bytes, count, gap_ms;
-        double late_ms, p50, p99, tolerance;
+        double p50, p99, tolerance;
     } rows[] = {
-        { "kind = star\nnodes = 7", "classes = %s/one-slow.classes", 500000, 3, 8000, 0, 2367, 4907, 0.25 },
-        { TREE, "loss = 1 %\nupload = 10 Mbit/s\ndownload = 50 Mbit/s", 200, 1000, 20, 0, 155, 308, 0.25 },
+        { "kind = star\nnodes = 7", "classes = %s/one-slow.classes", 500000, 3, 8000, 2367, 4907, 0.25 },
+        { TREE, "loss = 1 %\nupload = 10 Mbit/s\ndownload = 50 Mbit/s", 200, 1000, 20, 155, 308, 0.25 },
         { "kind = file\npath = %s/twelve.edges", "loss = 1 %\nupload = 10 Mbit/s\ndownload = 50 Mbit/s", 100000, 12,
-          3000, 0, 1007, 1968, 0.25 },
-        { TREE, "upload = 50 Mbit/s\ndownload = 50 Mbit/s", 200000, 8, 4000, 5.4, 1293, 1658, 0.25 },
-        { TREE, "upload = 50 Mbit/s\ndownload = 50 Mbit/s", 200000, 8, 4000, 0, 1128, 1172, 0.05 },
+          3000, 1007, 1968, 0.25 },
+        { TREE, "upload = 50 Mbit/s\ndownload = 50 Mbit/s", 200000, 8, 4000, 1128, 1162, 0.05 },
     };
     enum { RUNS = 10 };
     g_autofree char *directory = g_canonicalize_filename("tests/real/tcp", NULL);
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autoptr(GString) text = g_string_new(NULL);
-        g_string_printf(text, "[scenario]\ndrain = 30 s\n[network]\nlatency = %g ms\n%s\n[overlay]\n%s\n[protocol]\n"
+        g_string_printf(text, "[scenario]\ndrain = 30 s\n[network]\nlatency = 50 ms\n%s\n[overlay]\n%s\n[protocol]\n"
                         "kind = flood\nover = connection\nover-idle = restart\n[workload w]\nkind = publish\n"
-                        "size = %u B\npublications = %u\ninterval = %u ms\n", 50 + rows[i].late_ms, rows[i].network,
+                        "size = %u B\npublications = %u\ninterval = %u ms\n", rows[i].network,
                         rows[i].overlay, rows[i].bytes, rows[i].count, rows[i].gap_ms);
         (void)g_string_replace(text, "%s", directory, 1);
         double p50 = 0, p99 = 0;
