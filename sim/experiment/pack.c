@@ -225,7 +225,7 @@ GByteArray *pack_tables(const RunResult *result)
         const GArray *rows = result_array(result, table);
         guint more = rows == result->metrics ? G_N_ELEMENTS(times) : 0;
         g_autofree Cell *cells = g_new0(Cell, ((size_t)rows->len + more + 1) * pack_columns(table));
-        guint late = more ? MIN(result->late_metrics, rows->len) : 0, early = rows->len - late;
+        guint early = more ? MIN(result->first_columns, rows->len) : rows->len, late = rows->len - early;
         Cell *next = add_cells(add_cells(cells, table, rows->data, early), table, times, more);
         if (late) add_cells(next, table, &g_array_index(rows, MetricRow, early), late);
         pack_rows(out, table, cells, rows->len + more);

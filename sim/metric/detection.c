@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Detection: time until neighbors detect a crash, false suspicions, and repairs. */
 #include "core/facts.h"
-#include "core/metric_since.h"
 #include "metric/metric.h"
 
 static const MetricName names[] = {
@@ -40,8 +39,6 @@ METRIC_CASES(names,
       "Time to detect counts only the crashes that were detected." })
 
 METRIC_FACTS(names, { "detected_share", METRIC_OF_TRIALS }, { "false_victims", METRIC_OF_SETS })
-
-METRICS_SINCE(names, { "false_victims", "0.4.0" })
 
 static void report(const Observation *seen, Report *out)
 {

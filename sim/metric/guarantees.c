@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Guarantees of a broadcast: order, agreement, and no duplication.  world/guarantee/ counts and reports them. */
 #include "core/facts.h"
-#include "core/metric_since.h"
 #include "metric/metric.h"
 
 #define ON_REQUEST "; needs [record] guarantees = yes"
@@ -25,8 +24,6 @@ static const MetricName names[] = {
       ", or a protocol that forgets" },
     METRIC_END
 };
-
-METRICS_SINCE(names, { "*", "0.4.0" })
 
 METRIC_FACTS(names, { "fifo_violations causal_violations total_order_violations agreement_violations "
                       "uniform_agreement_violations repeated_deliveries", METRIC_OF_SETS })

@@ -7,7 +7,6 @@
 #include "core/message_size.h"
 #include "model/keys.h"
 #include "core/hash.h"
-#include "core/metric_since.h"
 #include "model/zeromq_sections.h"
 
 #include <math.h>
@@ -363,8 +362,6 @@ static const MetricName names[] = {
     { "consumer_last_s", "s", "last message received", BETTER_NEITHER, 0, "time of the last message received" },
     METRIC_END
 };
-
-METRICS_SINCE(names, { "consumer_latency_slowest_ms consumer_latency_fastest_ms", "0.4.0" })
 
 static void report_producer(void *built, ModelScope *scope)
 {

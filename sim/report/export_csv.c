@@ -3,11 +3,10 @@
 #include <math.h>
 #include <string.h>
 
-#include "core/metric_since.h"
 #include "core/units.h"
 #include "report/export.h"
 #include "report/sweep.h"
-#include "scenario/metrics.h"
+#include "scenario/columns.h"
 
 /* True if a spreadsheet would calculate the text as a formula.  A number such as "-1" is not a formula. */
 static bool is_formula(const char *text)
@@ -143,7 +142,7 @@ typedef struct { guint metric, place; const char *since; const Sample *next; gui
 static int by_release(const void *a, const void *b)
 {
     const MetricColumn *x = a, *y = b;
-    int order = strverscmp(x->since, y->since);
+    int order = column_releases_compare(x->since, y->since);
     return order ? order : (x->place > y->place) - (x->place < y->place);
 }
 
@@ -154,7 +153,7 @@ static GArray *columns_of(const Samples *samples)
     for (guint m = 0; m < samples->metrics->len; m++) {
         guint place = m < samples->places->len ? g_array_index(samples->places, guint, m) : 0;
         MetricColumn column = { .metric = m, .place = place ? place : samples->placed + 1 + m,
-                                .since = metric_since(metric_find(samples_metric(samples, m))) };
+                                .since = column_release(samples_metric(samples, m)) };
         if (!samples_measures_machine(samples_metric(samples, m))) g_array_append_val(columns, column);
     }
     g_array_sort(columns, by_release);

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "core/declared.h"
-#include "core/metric_since.h"
 #include "core/suggest.h"
 #include "registry/plugins.h"
+#include "scenario/columns.h"
 #include "scenario/own/own.h"
 
 /* Metrics of the speed of the simulator itself. */
@@ -167,15 +167,8 @@ bool metric_is_of_machine(const char *name) { return find_in(run_metrics, name) 
 
 bool metric_is_reserved(const char *name)
 {
-    const MetricName *found = metric_is_of_machine(name) ? run_metrics : metric_of_communication(name);
-    for (guint i = 0; metrics[i] && !found && !registry_is_added(&metrics[i]->variant); i++)
-        found = find_in(metrics[i]->names, name);
-    for (guint i = 0; protocols[i] && (!found || *metric_since(found)); i++) {
-        const MetricName *own = find_in(protocols[i]->counters, name);
-        if (!own) own = find_in(protocols[i]->values, name);
-        if (own && !registry_is_added(&protocols[i]->variant)) found = own;
-    }
-    return found && !*metric_since(found);
+    g_autofree char *plain = g_strndup(name, strcspn(name, "["));
+    return column_is_first(name) || find_accounting(plain) || (metric_of_model(plain) && column_is_first(plain));
 }
 
 /* Finds a metric of a set of nodes, such as load_max[nodes.NAME]. */

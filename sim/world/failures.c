@@ -163,7 +163,7 @@ void failure_flap_pairs(FailureScope *scope, const Flapping *flapping)
 {
     uint64_t key = random_bits(&scope->random);
     g_autofree char *name = note_name(scope, "links");
-    recorder_note_late(scope->world, name, flap_pairs(flapping, key, scope->world->nodes), 0);
+    recorder_note(scope->world, name, flap_pairs(flapping, key, scope->world->nodes), 0);
     if (flapping->fraction == 0 || flapping->at > scope->world->end) return;
     flap_add(scope->world, scope->name, flapping, key);
     scope->hits++;

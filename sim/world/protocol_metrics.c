@@ -4,7 +4,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "core/metric_since.h"
 #include "registry/plugins.h"
 #include "world/availability.h"
 #include "world/measure/measures.h"
@@ -79,24 +78,16 @@ void protocol_values_add(World *world)
         }
 }
 
-/* Another protocol may have had a metric of this name for longer, so the name alone cannot place its column. */
-static void report_own(World *world, Report *report, const MetricName *metric, double value, double denominator)
-{
-    if (*metric_since(metric)) recorder_note_late(world, metric->name, value, denominator);
-    else if (denominator != 0) report_ratio(report, metric->name, value, denominator);
-    else report_value(report, metric->name, value);
-}
-
 void protocol_metrics_report(World *world, Report *report)
 {
     const Protocol *protocol = world->protocol;
     for (uint32_t i = 0; i < protocol_metrics_count(protocol->counters); i++)
-        report_own(world, report, &protocol->counters[i], (double)world->protocol_counters[i], 0);
+        report_value(report, protocol->counters[i].name, (double)world->protocol_counters[i]);
     protocol_values_add(world);
     double up = protocol->values ? members_up(world, 0, world->up) : 0;
     for (uint32_t i = 0, count = protocol_metrics_count(protocol->values); i < count; i++) {
         double nodes = up - world->protocol_values[count + i];
-        if (nodes > 0) report_own(world, report, &protocol->values[i], world->protocol_values[i], nodes);
+        if (nodes > 0) report_ratio(report, protocol->values[i].name, world->protocol_values[i], nodes);
     }
 }
 

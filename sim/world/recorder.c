@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/memory.h"
+#include "scenario/columns.h"
 #include "world/availability.h"
 #include "world/breakdown.h"
 #include "world/deliveries.h"
@@ -46,27 +47,17 @@ void report_ratio(Report *report, const char *name, double numerator, double den
 
 void report_part(Report *report, const char *part) { report->part = part; }
 
-static void note_add(Report report, const char *name, double value, double denominator)
-{
-    if (denominator != 0) report_ratio(&report, name, value, denominator);
-    else report_value(&report, name, value);
-}
-
 void recorder_note(World *world, const char *name, double value, double denominator)
 {
-    note_add((Report){ world->result, world->recorder->notes, NULL }, name, value, denominator);
-}
-
-void recorder_note_late(World *world, const char *name, double value, double denominator)
-{
-    note_add((Report){ world->result, world->recorder->late, NULL }, name, value, denominator);
+    Report report = { world->result, world->recorder->notes, NULL };
+    if (denominator != 0) report_ratio(&report, name, value, denominator);
+    else report_value(&report, name, value);
 }
 
 static void recorder_prepare(World *world)
 {
     world->recorder = g_new0(Recorder, 1);
     world->recorder->notes = g_array_new(FALSE, FALSE, sizeof(MetricRow));
-    world->recorder->late = g_array_new(FALSE, FALSE, sizeof(MetricRow));
     for (uint32_t i = 0; world->recording.series && i < SERIES_STEPS; i++)
         engine_at(world->engine, series_time(world, i), EVENT_SAMPLE, 0, 0, 0);
 }
@@ -75,7 +66,6 @@ static void recorder_free(World *world)
 {
     if (!world->recorder) return;
     g_array_unref(world->recorder->notes);
-    g_array_unref(world->recorder->late);
     g_free(world->recorder);
 }
 
@@ -232,6 +222,32 @@ void recorder_completion(World *world, const Histogram *times, const Deliveries 
     metric_rows_yield(world, &metric_reach, before);
 }
 
+/* Moves the rows that the first release did not have from `rows`, beginning at `first`, to the end of `added`. */
+static void added_columns_take(const World *world, GArray *rows, guint first, GArray *added)
+{
+    for (guint i = first; i < rows->len;) {
+        const MetricRow *row = &g_array_index(rows, MetricRow, i);
+        if (column_was_added(row->name, world->protocol, world->topology->graph != NULL)) {
+            g_array_append_vals(added, row, 1);
+            g_array_remove_index(rows, i);
+        } else {
+            i++;
+        }
+    }
+}
+
+/* Adds the notes to the metrics, and orders them and the protocol's metrics as scenario/columns.h says. */
+static void columns_arrange(World *world, guint of_protocol)
+{
+    GArray *rows = world->result->metrics, *notes = world->recorder->notes;
+    g_autoptr(GArray) added = g_array_new(FALSE, FALSE, sizeof(MetricRow));
+    added_columns_take(world, notes, 0, added);
+    added_columns_take(world, rows, of_protocol, added);
+    g_array_append_vals(rows, notes->data, notes->len);
+    world->result->first_columns = rows->len;
+    g_array_append_vals(rows, added->data, added->len);
+}
+
 static gint by_time(gconstpointer a, gconstpointer b)
 {
     const EventRow *x = a, *y = b;
@@ -276,10 +292,9 @@ void recorder_end(World *world)
     }
     deliveries_report(world);
     if (world->tallies) tallies_report(world, &report);
+    guint of_protocol = report.rows->len;
     protocol_metrics_report(world, &report);
-    g_array_append_vals(report.rows, world->recorder->notes->data, world->recorder->notes->len);
-    g_array_append_vals(report.rows, world->recorder->late->data, world->recorder->late->len);
-    world->result->late_metrics = world->recorder->late->len;
+    columns_arrange(world, of_protocol);
     own_metrics_report(world);
     world->result->event_count = seen->counters.reached + seen->counters.timers + seen->counters.publications +
                                  world->packets.arrived;

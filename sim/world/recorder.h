@@ -14,7 +14,6 @@ static inline SimTime series_time(const World *world, uint32_t step)
 typedef struct Recorder {
     Counters before;            /* counters at the end of the warm-up */
     GArray *notes;              /* array of MetricRow: the metrics from recorder_note() */
-    GArray *late;               /* array of MetricRow: those from recorder_note_late() */
     uint64_t deliveries;        /* number of first deliveries since the start of the run */
     uint32_t samples;           /* number of samples of the time series so far */
     double connected;           /* last result of connected_share(); 0: not computed yet */
@@ -52,6 +51,3 @@ void report_part(Report *report, const char *part);
 
 /* Adds a metric of a failure or a communication model: value / denominator, or only value if denominator is 0. */
 void recorder_note(World *world, const char *name, double value, double denominator);
-
-/* The same for a metric whose name is old, but which 0.3.0 did not report for such a scenario. */
-void recorder_note_late(World *world, const char *name, double value, double denominator);

@@ -178,8 +178,7 @@ typedef struct {
 typedef struct {
     RESULT_TABLES(RESULT_ARRAY)
     GStringChunk *texts;
-    guint late_metrics;         /* the last so many metrics are stored after wall_s: their names are old, but 0.3.0 did
-                                 * not report them for such a scenario, so runs.csv has them after its columns */
+    guint first_columns;        /* so many metrics are stored before wall_s (scenario/columns.h) */
     uint64_t event_count;       /* number of handled events: the metric `events` */
     double wall_s;              /* real time that the event loop took, s */
     const char *one_thread;     /* why the run used one thread although more were requested; else NULL */

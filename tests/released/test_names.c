@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Every name, key, value, default and flag of a release still exists.
  *
- * `test_names --print` lists those of this version: one fact per line, with tabs between the fields. */
+ * `test_names --print` lists those of this version: one fact per line, with tabs between the fields.
+ * names.tsv has those of all releases, each after the first release that had it. */
 #include <stdio.h>
 #include <string.h>
 
 #include "cli/cli.h"
 #include "cli/words.h"
-#include "core/metric_since.h"
 #include "registry.h"
+#include "scenario/columns.h"
 #include "scenario/metrics.h"
 #include "scenario/sections.h"
 
@@ -136,11 +137,20 @@ static bool still_holds(const char *line, GHashTable *lines, GHashTable *lasts)
                                                   (strcmp(then, "bytes") == 0 && strcmp(now, "B") == 0));
 }
 
-static void names_of_a_release_still_exist(gconstpointer file)
+/* Returns the lines of names.tsv.  Free them. */
+static char **released_lines(void)
 {
-    g_autofree char *present = names_text(), *released = NULL;
-    g_assert_true(g_file_get_contents(file, &released, NULL, NULL));
-    g_auto(GStrv) now = g_strsplit(g_strchomp(present), "\n", -1), then = g_strsplit(g_strchomp(released), "\n", -1);
+    g_autofree char *text = NULL;
+    g_assert_true(g_file_get_contents("tests/released/names.tsv", &text, NULL, NULL));
+    char **lines = g_strsplit(g_strchomp(text), "\n", -1);
+    g_assert_cmpuint(g_strv_length(lines), >, 2000);
+    return lines;
+}
+
+static void released_names_still_exist(void)
+{
+    g_autofree char *present = names_text();
+    g_auto(GStrv) now = g_strsplit(g_strchomp(present), "\n", -1), then = released_lines();
     g_autoptr(GHashTable) lines = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) lasts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (char **line = now; *line; line++) {
@@ -148,27 +158,35 @@ static void names_of_a_release_still_exist(gconstpointer file)
         g_hash_table_add(lines, *line);
         g_hash_table_insert(lasts, g_strndup(*line, (gsize)(last - *line)), last);
     }
-    g_assert_cmpuint(g_strv_length(then), >, 2000);
     for (char **line = then; *line; line++) {
-        if (still_holds(*line, lines, lasts) || (strstr(file, "/0.1.0/") && g_strv_contains(changed, *line))) continue;
+        const char *fact = strchr(*line, '\t') + 1;
+        bool was_changed = g_str_has_prefix(*line, "0.1.0\t") && g_strv_contains(changed, fact);
+        if (was_changed || still_holds(fact, lines, lasts)) continue;
         g_test_message("no longer true: %s", *line);
         g_test_fail();
     }
 }
 
-/* Without METRICS_SINCE, the column of a new metric would move the columns of a release. */
-static void new_metrics_name_their_release(gconstpointer version)
+/* Returns the first release that had a metric; NULL if none had it.  Free it. */
+static char *first_release(char **lines, const char *metric)
 {
-    g_autofree char *file = g_build_filename("tests/released", version, "names.tsv", NULL), *released = NULL;
-    g_assert_true(g_file_get_contents(file, &released, NULL, NULL));
+    g_autofree char *fact = g_strdup_printf("\tmetric\t%s\t", metric);
+    for (char **line = lines; *line; line++)
+        if (g_str_has_prefix(strchr(*line, '\t'), fact)) return g_strndup(*line, strcspn(*line, "\t"));
+    return NULL;
+}
+
+/* A released metric that the list of columns lacks would be moved by the next new one. */
+static void columns_follow_the_releases(void)
+{
+    g_auto(GStrv) lines = released_lines();
     g_autoptr(GPtrArray) declared = metrics_declared(true);
     for (guint i = 0; i < declared->len; i++) {
-        const MetricName *metric = declared->pdata[i];
-        g_autofree char *line = g_strdup_printf("\nmetric\t%s\t", metric->name);
-        bool had = strstr(released, line) != NULL, later = strverscmp(metric_since(metric), version) > 0;
-        if (had != later) continue;
-        g_test_message("%s %s %s, but METRICS_SINCE says '%s'", (const char *)version, had ? "has" : "lacks",
-                       metric->name, metric_since(metric));
+        const char *name = ((const MetricName *)declared->pdata[i])->name;
+        g_autofree char *release = first_release(lines, name);
+        const char *expected = release && strverscmp(release, COLUMNS_FIRST) < 0 ? COLUMNS_FIRST : release;
+        if (g_strcmp0(column_release(name), expected) == 0 || (!release && metric_is_added(name))) continue;
+        g_test_message("%s was released in %s, but columns.c does not say so", name, release ? release : "no version");
         g_test_fail();
     }
 }
@@ -180,16 +198,7 @@ int main(int argc, char **argv)
         return fputs(text, stdout) < 0;
     }
     g_test_init(&argc, &argv, NULL);
-    g_autoptr(GDir) releases = g_dir_open("tests/released", 0, NULL);
-    g_assert_nonnull(releases);
-    for (const char *version; (version = g_dir_read_name(releases));) {
-        g_autofree char *test = g_strconcat("/released/names/", version, NULL);
-        if (g_ascii_isdigit(*version))
-            g_test_add_data_func_full(test, g_build_filename("tests/released", version, "names.tsv", NULL),
-                                      names_of_a_release_still_exist, g_free);
-        g_autofree char *since = g_strconcat("/released/new-metrics/", version, NULL);
-        if (g_ascii_isdigit(*version) && strverscmp(version, "0.3.0") >= 0)
-            g_test_add_data_func_full(since, g_strdup(version), new_metrics_name_their_release, g_free);
-    }
+    g_test_add_func("/released/names", released_names_still_exist);
+    g_test_add_func("/released/columns", columns_follow_the_releases);
     return g_test_run();
 }

@@ -48,7 +48,7 @@ enum { MESH_DEGREE, MESH_SYBILS, MESH_OUTBOUND, SCORE_MEAN };           /* indic
 
 /* The two differ only in their tables of metrics; see metrics.c. */
 extern const Protocol gossipsub_basic, gossipsub_plain;
-extern const MetricName gossipsub_counters[], gossipsub_values[], gossipsub_plain_counters[], gossipsub_plain_values[];
+extern const MetricName gossipsub_counters[], gossipsub_values[];
 extern const Param gossipsub_params[];
 
 void gossipsub_check(void *data, const Keys *keys);

@@ -1,39 +1,32 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The metrics of GossipSub.  Both implementations report all of them. */
-#include "core/metric_since.h"
 #include "protocol/gossipsub/config.h"
 #include "protocol/measured.h"
 
-#define COUNTERS \
-    METRIC_GRAFTS, METRIC_PRUNES, METRIC_REQUESTS, \
-    { "idontwants", "messages", "IDONTWANT messages", BETTER_NEITHER, 0, \
-      "messages (IDONTWANT) that tell a neighbor not to send a publication" }, \
-    { "copies_saved", "messages", "copies saved by IDONTWANT", BETTER_NEITHER, 0, \
-      "copies of publications that were not sent, because the receiver had sent IDONTWANT" }, \
-    { "send_queue_drops", "messages", "messages refused by send queues", BETTER_LOWER, 0, \
-      "messages that were not sent, because [protocol] send-queue messages waited for the neighbor" }, \
-    { "penalties", "1", "penalties for neighbors", BETTER_NEITHER, 0, \
-      "penalties in peer scores, for a GRAFT during the backoff or an IWANT without an answer" }, \
-    { "graylisted", "messages", "messages ignored for a low score", BETTER_NEITHER, 0, \
-      "messages that were ignored, because the score of their sender was below [protocol] graylist-threshold" }, \
+const MetricName gossipsub_counters[] = {
+    METRIC_GRAFTS, METRIC_PRUNES, METRIC_REQUESTS,
+    { "idontwants", "messages", "IDONTWANT messages", BETTER_NEITHER, 0,
+      "messages (IDONTWANT) that tell a neighbor not to send a publication" },
+    { "copies_saved", "messages", "copies saved by IDONTWANT", BETTER_NEITHER, 0,
+      "copies of publications that were not sent, because the receiver had sent IDONTWANT" },
+    { "send_queue_drops", "messages", "messages refused by send queues", BETTER_LOWER, 0,
+      "messages that were not sent, because [protocol] send-queue messages waited for the neighbor" },
+    { "penalties", "1", "penalties for neighbors", BETTER_NEITHER, 0,
+      "penalties in peer scores, for a GRAFT during the backoff or an IWANT without an answer" },
+    { "graylisted", "messages", "messages ignored for a low score", BETTER_NEITHER, 0,
+      "messages that were ignored, because the score of their sender was below [protocol] graylist-threshold" },
     METRIC_END
+};
 
-#define VALUES \
-    { "mesh_degree", "nodes", "neighbors in a mesh", BETTER_NEITHER, 0, \
-      "mean number of neighbors in a mesh of a node at the end of the run; a node without a mesh counts as 0" }, \
-    { "mesh_sybils", "nodes", "sybils in a mesh", BETTER_LOWER, 0, \
-      "like mesh_degree, but counts only the neighbors that are in [protocol] sybils; the mean is over " \
-      "the other nodes" }, \
-    { "mesh_outbound", "nodes", "outbound neighbors in a mesh", BETTER_NEITHER, 0, \
-      "like mesh_degree, but counts only the neighbors to which the node has opened the connection" }, \
-    { "score_mean", "1", "mean peer score", BETTER_NEITHER, 0, \
-      "mean score that a node gives its neighbors at the end of the run" }, \
+const MetricName gossipsub_values[] = {
+    { "mesh_degree", "nodes", "neighbors in a mesh", BETTER_NEITHER, 0,
+      "mean number of neighbors in a mesh of a node at the end of the run; a node without a mesh counts as 0" },
+    { "mesh_sybils", "nodes", "sybils in a mesh", BETTER_LOWER, 0,
+      "like mesh_degree, but counts only the neighbors that are in [protocol] sybils; the mean is over "
+      "the other nodes" },
+    { "mesh_outbound", "nodes", "outbound neighbors in a mesh", BETTER_NEITHER, 0,
+      "like mesh_degree, but counts only the neighbors to which the node has opened the connection" },
+    { "score_mean", "1", "mean peer score", BETTER_NEITHER, 0,
+      "mean score that a node gives its neighbors at the end of the run" },
     METRIC_END
-
-const MetricName gossipsub_counters[] = { COUNTERS }, gossipsub_values[] = { VALUES };
-
-/* In 0.3.0, a scenario without a preset and the keys after it had only the first three counters. */
-const MetricName gossipsub_plain_counters[] = { COUNTERS }, gossipsub_plain_values[] = { VALUES };
-
-METRICS_SINCE(gossipsub_plain_counters, { "idontwants copies_saved send_queue_drops penalties graylisted", "0.4.0" })
-METRICS_SINCE(gossipsub_plain_values, { "*", "0.4.0" })
+};

@@ -12,7 +12,6 @@
 
 #include "core/condition.h"
 #include "core/facts.h"
-#include "core/metric_since.h"
 #include "core/preset.h"
 #include "protocol/note.h"
 
@@ -94,9 +93,6 @@ static const MetricName values[] = {
       "number of publications that a node has not sent often enough at the end of the run" },
     METRIC_END
 };
-
-METRICS_SINCE(counters, { "*", "0.4.0" })
-METRICS_SINCE(values, { "*", "0.4.0" })
 
 static double value(Node *self, uint32_t i)
 {

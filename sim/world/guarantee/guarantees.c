@@ -215,7 +215,6 @@ void guarantees_report(World *world)
         g_free(found->text);
     }
     metric_rows_yield(world, &metric_guarantees, before);
-    world->result->late_metrics += world->result->metrics->len - before;
     g_free(history.ranked);
 }
 

@@ -170,7 +170,7 @@ static void part_report(const World *world, const MetricName *names, Quantity *m
         bool pools = m == MEASURE_MEAN && isfinite(sum);
         MetricRow row = { metric_in_part(world, names[m].name, part), values[m], pools ? sum : NAN,
                           pools ? (double)total->count : NAN };
-        metric_row_add(world->result, row);
+        g_array_append_val(world->result->metrics, row);
     }
 }
 
@@ -191,7 +191,7 @@ static void counter_report(World *world, Table table, uint32_t i)
     for (uint32_t part = 0; part < world->measures->parts; part++) {
         const Quantity *counter = &parts_of(world->measures, table, i)[part];
         MetricRow row = { metric_in_part(world, name, part), (double)counter->total.count, NAN, NAN };
-        if (table == OVERLAY_COUNTERS) metric_row_add(world->result, row);
+        if (table == OVERLAY_COUNTERS) g_array_append_val(world->result->metrics, row);
         for (uint32_t s = 0; over_time && s < SERIES_STEPS; s++)
             series_row(world, row.name, s, (double)counter->steps[s].count);
     }

@@ -29,7 +29,7 @@ static void metrics_divide(RunResult *result, const Ratio *ratio)
         g_array_append_val(found, row);
     }
     metric_rows_remove(result, ratio->name);
-    for (guint i = 0; i < found->len; i++) metric_row_add(result, g_array_index(found, MetricRow, i));
+    g_array_append_vals(result->metrics, found->data, found->len);
 }
 
 static char *point_key(const char *part, const SeriesRow *row) { return g_strdup_printf("%s %a", part, row->time_s); }

@@ -13,12 +13,6 @@ const char *metric_in_part(const World *world, const char *name, uint32_t part)
     return result_text(world->result, full ? full : name);
 }
 
-void metric_row_add(RunResult *result, MetricRow row)
-{
-    g_array_append_val(result->metrics, row);
-    result->late_metrics++;
-}
-
 const char *part_after(const char *name, const char *metric)
 {
     size_t length = strlen(metric);
@@ -30,7 +24,7 @@ void metric_rows_remove(RunResult *result, const char *name)
 {
     for (guint i = result->metrics->len; i-- > 0;) {
         if (!part_after(g_array_index(result->metrics, MetricRow, i).name, name)) continue;
-        result->late_metrics -= i + result->late_metrics >= result->metrics->len;
+        if (i < result->first_columns) result->first_columns--;
         g_array_remove_index(result->metrics, i);
     }
 }

@@ -1,13 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The rows of the metrics on request.  They are late ones (RunResult.late_metrics), so older columns keep their
- * places. */
+/* The rows of the metrics on request. */
 #pragma once
 #include "world/world_private.h"
 
 /* Returns the name of a metric of the whole run (part 0), or of set number part - 1.  The result owns the text. */
 const char *metric_in_part(const World *world, const char *name, uint32_t part);
-
-void metric_row_add(RunResult *result, MetricRow row);
 
 /* Removes the rows of the metric `name` and of its parts, so that a metric of the user can have this name. */
 void metric_rows_remove(RunResult *result, const char *name);

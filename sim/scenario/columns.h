@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The order of the columns of runs.csv.  A column keeps the place that it had in a release, so the columns are sorted
+ * by the release that has added their metric, and those of one release by their first appearance in the runs.  A new
+ * metric needs no declaration: it comes last. */
+#pragma once
+#include "protocol/protocol.h"
+
+#define COLUMNS_FIRST "0.3.0"           /* the first release that has promised the places of its columns */
+
+/* Returns the release that has added a metric, at least COLUMNS_FIRST; NULL for a built-in metric that no release has.
+ * The user's metrics, and those that are named after a section, count as the first ones. */
+const char *column_release(const char *name);
+
+/* Compares two results of column_release(), like strcmp(). */
+int column_releases_compare(const char *a, const char *b);
+
+/* True for the name of a built-in metric of the release COLUMNS_FIRST. */
+bool column_is_first(const char *name);
+
+/* True if the first release did not report this metric for such a run, although the name does not show that.  A run
+ * stores these metrics and the user's measures after wall_s, and their columns come after the others of their
+ * release. */
+bool column_was_added(const char *name, const Protocol *running, bool has_graph);
