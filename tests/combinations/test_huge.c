@@ -11,23 +11,74 @@
 static bool is_duration(const Param *key) { return key->type == PARAM_DURATION || key->type == PARAM_DURATION_LAW; }
 static bool is_size(const Param *key) { return key->type == PARAM_SIZE || key->type == PARAM_SIZE_LAW; }
 
-typedef struct { Draft *draft; char *key; } Trial;
+typedef struct {
+    Draft *draft;
+    char *key;
+    guint compared, refused, expensive;         /* how often a value had each of these outcomes */
+} Trial;
 
-/* Returns the metrics as a table from name to value.  NULL: the scenario is refused, or too expensive for a test. */
-static GHashTable *metrics_at(const Trial *trial, uint64_t value, const char *unit)
+typedef struct { double bytes, messages, seconds; } Cost;
+
+/* Returns the plan with this value of the key; NULL, and *error, if the scenario is refused. */
+static Plan *plan_at(const Trial *trial, uint64_t value, const char *unit, GError **error)
 {
     Draft *draft = trial->draft;
     draft_set(draft, "%s=%" G_GUINT64_FORMAT "%s", trial->key, value, unit);
-    g_autoptr(Plan) plan = draft_plan(draft);
     culprit_set(draft);
+    g_ptr_array_add(draft->sets, NULL);
+    Plan *plan = plan_parse("", 0, "empty.ini", (const char *const *)draft->sets->pdata, error);
+    g_ptr_array_set_size(draft->sets, (gint)draft->sets->len - 1);
     draft_undo(draft, draft->sets->len - 1);
-    if (!plan) return NULL;
+    return plan;
+}
+
+static Cost cost_of(const Plan *plan)
+{
     uint64_t bytes;
     double messages;
     world_estimate(plan->scenarios[0], &bytes, &messages);
-    if (bytes > 100e6 || world_seconds(plan->scenarios[0]) > 0.1) return NULL;
-    g_autoptr(RunResult) result = world_run(plan->scenarios[0], 1, &(Recording){ .threads = 1 }, NULL);
-    if (!result) return NULL;
+    return (Cost){ (double)bytes, messages, world_seconds(plan->scenarios[0]) };
+}
+
+/* A run that is too expensive for a test is judged by its estimate, which must not jump at the value either. */
+static void estimate_is_smooth(const Trial *trial, const Cost *cost, uint64_t value, const char *unit)
+{
+    g_autoptr(Plan) plan = plan_at(trial, value - value / 1000, unit, NULL);
+    Cost below = plan ? cost_of(plan) : *cost;
+    if (!(fabs(cost->seconds / below.seconds - 1) < 0.02 && fabs(cost->bytes / below.bytes - 1) < 0.02))
+        g_test_fail_printf("the estimate jumps from %g s and %g B to %g s and %g B at %" G_GUINT64_FORMAT "%s%s",
+                           below.seconds, below.bytes, cost->seconds, cost->bytes, value, unit, culprit);
+}
+
+/* A refusal, before the run or at its start, must name the key, its section or the value. */
+static void refusal_names_its_cause(const Trial *trial, uint64_t value, const GError *error)
+{
+    g_autofree char *section = g_strdup_printf("[%.*s", (int)strcspn(trial->key, "."), trial->key);
+    g_autofree char *number = g_strdup_printf("%" G_GUINT64_FORMAT, value);
+    const char *said = error->message;
+    if (!strstr(said, strrchr(trial->key, '.') + 1) && !strstr(said, section) && !strstr(said, number))
+        g_test_fail_printf("the refusal does not name %s: %s%s", trial->key, said, culprit);
+}
+
+/* Returns the metrics as a table from name to value.  NULL: the scenario is refused, or too expensive for a test; each
+ * of these has a check of its own. */
+static GHashTable *metrics_at(Trial *trial, uint64_t value, const char *unit)
+{
+    g_autoptr(GError) error = NULL;
+    g_autoptr(Plan) plan = plan_at(trial, value, unit, &error);
+    Cost cost = plan ? cost_of(plan) : (Cost){ 0 };
+    if (cost.bytes > 100e6 || cost.seconds > 0.1) {
+        estimate_is_smooth(trial, &cost, value, unit);
+        trial->expensive++;
+        return NULL;
+    }
+    g_autoptr(RunResult) result = plan ? world_run(plan->scenarios[0], 1, &(Recording){ .threads = 1 }, &error) : NULL;
+    if (!result) {
+        refusal_names_its_cause(trial, value, error);
+        trial->refused++;
+        return NULL;
+    }
+    trial->compared++;
     GHashTable *values = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     for (guint i = 0; i < result->metrics->len; i++) {
         const MetricRow *row = &g_array_index(result->metrics, MetricRow, i);
@@ -49,7 +100,7 @@ static const char *difference(GHashTable *a, GHashTable *b, double tolerance)
 }
 
 /* Times of events can change their order at any value, so a jump must also be missing between two values below. */
-static void edge_is_smooth(const Trial *trial, uint64_t edge, const char *unit)
+static void edge_is_smooth(Trial *trial, uint64_t edge, const char *unit)
 {
     g_autoptr(GHashTable) above = metrics_at(trial, edge + 1, unit);
     g_autoptr(GHashTable) below = above ? metrics_at(trial, edge - 2, unit) : NULL;
@@ -59,7 +110,7 @@ static void edge_is_smooth(const Trial *trial, uint64_t edge, const char *unit)
         g_test_fail_printf("%s jumps at %" G_GUINT64_FORMAT "%s%s", name, edge, unit, culprit);
 }
 
-static void size_is_not_cut(const Trial *trial)
+static void size_is_not_cut(Trial *trial)
 {
     g_autoptr(GHashTable) twice = metrics_at(trial, 2 * EDGE_32, " B");
     g_autoptr(GHashTable) edge = twice ? metrics_at(trial, EDGE_32 + 1, " B") : NULL;
@@ -76,7 +127,7 @@ static void size_is_not_cut(const Trial *trial)
 
 /* A period of 68 years lies as far beyond the run as one of 24 days, but a few of them overflow the nanoseconds.
  * A random phase can take other random numbers, so the counts need not be equal. */
-static void years_do_not_overflow(const Trial *trial)
+static void years_do_not_overflow(Trial *trial)
 {
     g_autoptr(GHashTable) days = metrics_at(trial, EDGE_31 + 1, " ms");
     for (uint64_t edge = EDGE_31; days && edge <= EDGE_32; edge *= 2) {
@@ -114,15 +165,17 @@ static void huge_values(gconstpointer data)
         if (!section) continue;
         if (!of_model && !draw_context(&draft, &subject, attempt)) return;      /* the key needs a file */
         g_autofree char *name = g_strconcat(section, ".", key->name, NULL);
-        Trial trial = { &draft, name };
+        Trial trial = { .draft = &draft, .key = name };
         if (attempt + 1 < ATTEMPTS && !can_act(&trial, key)) continue;
         const char *unit = is_duration(key) ? " ns" : is_size(key) ? " B" : "";
         edge_is_smooth(&trial, EDGE_31, unit);
         edge_is_smooth(&trial, EDGE_32, unit);
         if (is_size(key)) size_is_not_cut(&trial);
         if (is_duration(key)) years_do_not_overflow(&trial);
+        g_test_message("%u runs, %u refusals, %u estimates", trial.compared, trial.refused, trial.expensive);
         return;
     }
+    g_test_fail_printf("no scenario has a section with this key");
 }
 
 static void is_refused(gconstpointer data)
