@@ -55,7 +55,13 @@ SCRIPTS := $(sort $(wildcard tests/*/*.sh tests/*/*/*.sh))
 REAL_TIME  := %/world/real/test_agreement
 STATISTICS := %/combinations/test_keys %/overlay/test_narada %/overlay/test_scamp \
               $(patsubst %.c,\%/%,$(wildcard tests/validation/test_*.c))
-RUN_TESTS  := $(filter-out $(LEAVE_OUT),$(TESTS))
+# `make test` leaves out the tests for which tests/times has SLOW_SECONDS or more, except those that try each command and
+# each file format.  WHICH is quick, slow or all.
+SLOW_SECONDS := 3
+EACH_KIND  := %/cli/each_command.sh %/graph/format/test_formats
+SLOW       := $(filter-out $(EACH_KIND),$(shell awk '/^[0-9]/ && $$1 >= $(SLOW_SECONDS) { print "%/" $$2 }' tests/times))
+chosen      = $(if $(filter quick,$(WHICH)),$(filter-out $(SLOW),$1),$(if $(filter slow,$(WHICH)),$(filter $(SLOW),$1),$1))
+RUN_TESTS  := $(call chosen,$(filter-out $(LEAVE_OUT),$(TESTS)))
 # The scripts that `make asan` runs, in addition to the tests in C.
 SAMPLE  := $(wildcard $(patsubst %,tests/cli/%.sh,faults merge plugin test_run topology verify) \
                       tests/files/cases.sh tests/question/*.sh tests/report/live/large.sh \
@@ -73,13 +79,14 @@ ALL_CORES = $(if $(findstring -j,$(MAKEFLAGS)),,-j$(shell nproc 2>/dev/null || e
 
 # Other builds than the release; each has its own directory.  PRECOMPILED=1 halves the time of gcc: every file then
 # begins with tests/precompiled.h.  The release does without it, and so notices a missing #include.
-PCH            := $(if $(PRECOMPILED),$(if $(CLANG),,$(BUILD)/precompiled.h))
-PCH_FLAGS      := $(FLAGS)
+PCH            := $(if $(PRECOMPILED),$(if $(CLANG),,$(BUILD)/first.h))
+PCH_FILES      := $(PCH:=.gch/usual) $(if $(QUICK_BUILD),$(PCH:=.gch/plain))
+PCH_FLAGS      := $(filter-out -MMD -MP,$(FLAGS))
 DEBUG          := -g1
 SYSTEMS        :=
 QUICK_LINKER   := $(shell command -v mold > /dev/null && $(CC) -fuse-ld=mold -E -x c /dev/null > /dev/null 2>&1 && \
                           echo 'LDFLAGS="$(LDFLAGS) -fuse-ld=mold"')
-TEST_BUILD     := BUILD=build/test PROGRAM=build/test/banyan PRECOMPILED=1 CFLAGS="-O1 $(DEBUG)" $(QUICK_LINKER)
+TEST_BUILD     := BUILD=build/test PROGRAM=build/test/banyan PRECOMPILED=1 QUICK_BUILD=1 CFLAGS="-O1 $(DEBUG)" $(QUICK_LINKER)
 ASAN_BUILD     := BUILD=build/asan PROGRAM=build/asan/banyan PRECOMPILED=1 \
                   CFLAGS="-O1 -g1 -fno-omit-frame-pointer -fsanitize=address,undefined -fno-sanitize-recover=all" $(QUICK_LINKER)
 TSAN_BUILD     := BUILD=build/tsan PRECOMPILED=1 CFLAGS="-O1 -g1 -fsanitize=thread -DWRAPPED_LOCKS"
@@ -87,14 +94,14 @@ FUZZ_BUILD     := BUILD=build/fuzz CC=clang CFLAGS="-O1 -g -fsanitize=fuzzer-no-
 PGO_BUILD      := BUILD=build/pgo PROGRAM=build/pgo/banyan
 VALIDATE_BUILD := BUILD=build/validate PROGRAM=build/validate/banyan CFLAGS="-O3 -g"
 
-.PHONY: all deps demo test test-real lint asan tsan fuzz validate verify bench bench-ratios bench-peers build-tests run-tests run-tsan run-real run-verify layers reference pgo install uninstall deb wheel conda missing help clean compile_commands.json FORCE
+.PHONY: all deps demo test test-all test-times test-program test-real lint asan tsan fuzz validate verify bench bench-ratios bench-peers build-tests run-tests run-tsan run-real run-verify layers reference pgo install uninstall deb wheel conda missing help clean compile_commands.json FORCE
 .SECONDARY:
 
 all:                            ## build the optimised program ./banyan (the default)
 	@$(MAKE) $(ALL_CORES) $(PROGRAM)
 
 deps:                           ## install the compiler, libraries and programs that are missing
-	@CC="$(CC)" TOOLS="$(TOOLS)" .ci/deps $(PKGS) $(if $(filter deps deb test asan validate,$(MAKECMDGOALS)),python3-embed)
+	@CC="$(CC)" TOOLS="$(TOOLS)" .ci/deps $(PKGS) $(if $(filter deps deb test test-all test-times asan validate,$(MAKECMDGOALS)),python3-embed)
 
 missing:
 	@CC="$(CC)" .ci/deps --missing $(PKGS)
@@ -108,9 +115,18 @@ demo: deps                      ## build, compare a tree with a mesh, show answe
 	@echo; echo "Figures, drawn now:"; sed 's/^/  /' results/tree-vs-mesh/figures.txt
 	@echo "Report page, to open in a browser:"; echo "  $(CURDIR)/results/tree-vs-mesh/report.html"
 
-test asan validate: TOOLS = sqlite3
-test: deps                      ## run all tests except the slow ones
+test test-all test-times asan validate: TOOLS = sqlite3
+test: deps                      ## run the quick tests
+	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) WHICH=quick LEAVE_OUT="$(REAL_TIME)" $(if $(ONLY_BUILD),build-tests,run-tests)
+
+test-all: deps                  ## run the quick and the slow tests; WHICH=slow: only the slow ones
 	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) LEAVE_OUT="$(REAL_TIME)" $(if $(ONLY_BUILD),build-tests,run-tests)
+
+test-times: deps                ## run all tests, and write their times to tests/times
+	@RECORD_TIMES=1 $(MAKE) $(ALL_CORES) $(TEST_BUILD) LEAVE_OUT="$(REAL_TIME)" run-tests
+
+test-program:                   ## build one test in build/test/tests, such as NAME=world/test_golden
+	@$(MAKE) $(ALL_CORES) $(TEST_BUILD) build/test/tests/$(NAME)
 
 asan: deps                      ## run most tests in C and some scripts with the address and undefined-behaviour sanitizers
 	@LIMIT=$${LIMIT:-1200} $(MAKE) $(ALL_CORES) $(ASAN_BUILD) SCRIPTS="$(SAMPLE)" LEAVE_OUT="$(REAL_TIME) $(STATISTICS)" \
@@ -153,7 +169,7 @@ bench-peers: $(PROGRAM)         ## compare the speed with other simulators that 
 build-tests: $(if $(wildcard sim/main.c),$(PROGRAM)) $(RUN_TESTS)
 
 run-tests: build-tests
-	@BANYAN="$(abspath $(PROGRAM))" MODE="$(MODE)" tests/run $(RUN_TESTS) $(SCRIPTS)
+	@BANYAN="$(abspath $(PROGRAM))" MODE="$(MODE)" tests/run $(RUN_TESTS) $(call chosen,$(SCRIPTS))
 
 # Serial code comes from the build of `make test`.  The sanitizer of gcc 12 fails if addresses are too random.
 run-tsan: $(patsubst %.c,$(BUILD)/%.o,tests/world/test_threads.c $(filter-out $(SERIAL),$(SRC)))
@@ -222,14 +238,25 @@ $(LIB): $(filter-out $(BUILD)/sim/main.o,$(OBJ))
 	@rm -f $@
 	@$(AR) rcsT $@ $^
 
-$(BUILD)/%.o: %.c $(BUILD)/flags $(PCH:=.gch)
+$(BUILD)/%.o: %.c $(BUILD)/flags $(PCH_FILES)
 	@mkdir -p $(@D)
 	$(if $(V),,@echo "  CC    $<")
-	$(Q)$(CC) $(FLAGS) $(PCH:%=-include %) $(STRICT) $(CFLAGS) -c -o $@ $<
+	$(Q)$(CC) $(FLAGS) $(PCH:%=-include %) $(STRICT) $(CFLAGS) $(PLAIN) -c -o $@ $<
 
-$(BUILD)/precompiled.h.gch: tests/precompiled.h $(BUILD)/flags
-	@cp $< $(@:.gch=)
-	$(Q)$(CC) $(PCH_FLAGS) $(STRICT) $(CFLAGS) -x c-header -o $@ $(@:.gch=)
+# QUICK_BUILD=1 does not optimise the code in which the tests spend little time.
+ifdef QUICK_BUILD
+$(addprefix $(BUILD)/,$(addsuffix /%.o,sim/cli sim/report sim/registry sim/model sim/graph/format)): private PLAIN := -O0
+$(addsuffix .o,$(filter-out $(SLOW),$(TESTS))): private PLAIN := -O0
+endif
+
+# gcc takes the file of the directory NAME.h.gch that suits its flags.
+$(PCH_FILES): $(PCH) $(BUILD)/flags
+	@mkdir -p $(@D)
+	$(Q)$(CC) $(PCH_FLAGS) $(STRICT) $(CFLAGS) $(if $(filter %/plain,$@),-O0) -x c-header -o $@ $(PCH)
+
+$(BUILD)/first.h: tests/precompiled.h
+	@mkdir -p $(@D)
+	@cp $< $@
 
 # The scripts of plots/ and of the report page as C strings, so that the program needs no files at run time.
 $(BUILD)/plots.c: $(PLOTS) Makefile
@@ -267,4 +294,4 @@ $(BUILD)/flags: FORCE
 
 include sim/python/bridge.mk sim/python/library.mk
 
--include $(PCH:=.d) $(OBJ:.o=.d) $(TESTS:=.d) $(BENCHES:=.d) $(BUILD)/tests/fuzz/fuzz.d
+-include $(OBJ:.o=.d) $(TESTS:=.d) $(BENCHES:=.d) $(BUILD)/tests/fuzz/fuzz.d
