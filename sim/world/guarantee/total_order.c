@@ -182,13 +182,24 @@ static void cycle_tell(History *history, const Vertex *vertices, uint32_t rank)
     violation_tell(history, TOTAL_ORDER, steps[last].second->time, steps[last].node, "%s", text->str);
 }
 
+/* Returns the number of publications that lie on a cycle in the graph of a part.  Tells the first cycle of part 0. */
+static uint64_t cycles_count(History *history, uint32_t part)
+{
+    g_autofree Vertex *vertices = graph_of(history, part);
+    uint64_t count = 0;
+    for (uint32_t rank = 0; rank < history->count; rank++) {
+        if (!vertices[rank].on_cycle) continue;
+        if (part == 0 && count == 0) cycle_tell(history, vertices, rank);
+        count++;
+    }
+    for (uint32_t rank = 0; rank < history->count; rank++) g_free(vertices[rank].next);
+    return count;
+}
+
 void check_total_order(History *history)
 {
     uint64_t *counts = history->found[TOTAL_ORDER].counts;
-    for (uint32_t part = 0; part <= sets_count(history->world) && (!part || counts[0]); part++) {
-        g_autofree Vertex *vertices = graph_of(history, part);
-        for (uint32_t rank = 0; rank < history->count; rank++)
-            if (vertices[rank].on_cycle && !counts[part]++ && !part) cycle_tell(history, vertices, rank);
-        for (uint32_t rank = 0; rank < history->count; rank++) g_free(vertices[rank].next);
-    }
+    counts[0] += cycles_count(history, 0);
+    if (counts[0] == 0) return;                 /* then no set of nodes has a cycle either */
+    for (uint32_t part = 1; part <= sets_count(history->world); part++) counts[part] += cycles_count(history, part);
 }
