@@ -54,3 +54,9 @@ static inline const TimerSlot *engine_timer_slots(const Engine *engine)
 {
     return ((const EngineFront *)engine)->timers;
 }
+
+/* Returns the tag of a timer without taking the timer.  `word` is that of its event. */
+static inline uint32_t engine_timer_tag(const Engine *engine, uint32_t word)
+{
+    return engine_timer_slots(engine)[word].tag;
+}

@@ -3,6 +3,7 @@
 
 #include "graph/tree.h"
 #include "world/availability.h"
+#include "world/deliveries.h"
 
 #define DEPTHS_MOST ((uint64_t)100 << 20)   /* maximum memory for the distances from all sources, bytes */
 enum { BINS = 96, BIN_NONE = 255, DEPTH_SINGLE = 64 };      /* hop counts below DEPTH_SINGLE have one bin each */
@@ -45,8 +46,8 @@ static bool count_complete(World *world, const PublicationState *publication, So
             if (v != publication->public.source && source->depths[v] != BIN_NONE) source->by_depth[source->depths[v]]++;
     }
     for (int b = 0; b < BINS; b++) {
-        world->breakdown->by_depth.expected[b] += source->by_depth[b];
-        world->breakdown->by_depth.delivered[b] += source->by_depth[b];
+        world->subtotals->breakdown->by_depth.expected[b] += source->by_depth[b];
+        world->subtotals->breakdown->by_depth.delivered[b] += source->by_depth[b];
     }
     return true;
 }
@@ -64,14 +65,15 @@ void breakdown_count(World *world, const PublicationState *publication)
     const uint8_t *depths = depths_of(world, publication->public.source);
     SimTime published = publication->public.published;
     bool ages = availability_changes(world);
-    if (!world->breakdown) world->breakdown = g_new0(Breakdown, 1);
+    if (!world->subtotals->breakdown) world->subtotals->breakdown = g_new0(Breakdown, 1);
+    Breakdown *breakdown = world->subtotals->breakdown;
     if ((!depths && !ages) || (depths && count_complete(world, publication, source))) return;
     for (uint32_t i = 0; i < members->count; i++) {
         NodeId node = members->members ? members->members[i] : i;
         if (node == publication->public.source || !up_at(world, node, published)) continue;
         bool delivered = bit_get(publication->had, node);
-        if (depths && depths[node] != BIN_NONE) count(&world->breakdown->by_depth, depths[node], delivered);
-        if (ages) count(&world->breakdown->by_age, age_bin(published - up_since(world, node, published)), delivered);
+        if (depths && depths[node] != BIN_NONE) count(&breakdown->by_depth, depths[node], delivered);
+        if (ages) count(&breakdown->by_age, age_bin(published - up_since(world, node, published)), delivered);
     }
 }
 
@@ -89,7 +91,7 @@ static void rows_add(World *world, const char *name, const uint64_t *counts, uin
 
 void breakdown_report(World *world)
 {
-    const Breakdown *breakdown = world->breakdown;
+    const Breakdown *breakdown = world->subtotals->breakdown;
     if (!breakdown) return;
     rows_add(world, "expected_by_depth", breakdown->by_depth.expected, DEPTH_SINGLE);
     rows_add(world, "delivered_by_depth", breakdown->by_depth.delivered, DEPTH_SINGLE);

@@ -23,7 +23,7 @@ void changes_schedule(World *world)
     for (guint i = 0; i < list->len; i++) {
         const Change *change = &g_array_index(list, Change, i);
         bool alone = change->time > 0 && !is_at(list, i + 1, change->time) && !is_at(list, i - 1, change->time);
-        if (alone && change->type == CHANGE_NODE && world->any_order) {
+        if (alone && change->type == CHANGE_NODE && world->shortcuts.any_order) {
             changes_record(world, change->time, change->failure, change->kind, change->node, change->other);
             if (change->effective)
                 engine_at(shard_of(world, change->node)->engine, change->time, EVENT_NODE, change->node, 0, i);
@@ -72,7 +72,7 @@ void changes_apply(World *world, uint32_t index)
 static Needs changes_needs(const World *world)
 {
     const Disturbances *disturbances = world->disturbances;
-    return (Needs){ .channel = world->link_cuts || world->partitions || disturbances->list->len,
+    return (Needs){ .channel = world->cuts.links || world->cuts.partitions || disturbances->list->len,
                     .one_thread = disturbances->lose_bursts ? "a failure loses messages in bursts" : NULL };
 }
 

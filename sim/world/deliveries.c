@@ -51,6 +51,7 @@ static void deliveries_free(World *world)
     deliveries_clear(&world->seen.all);
     histogram_clear(&subtotals->completion);
     g_free(subtotals->cells);
+    g_free(subtotals->breakdown);
     g_free(subtotals);
 }
 

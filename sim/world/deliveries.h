@@ -2,6 +2,7 @@
 /* Counts deliveries and messages per workload and group.  sets/tallies.h counts them by node. */
 #pragma once
 #include "world/coding.h"
+#include "world/host/models.h"
 #include "world/publications.h"
 #include "world/sets/tallies.h"
 #include "world/stress.h"
@@ -9,6 +10,7 @@
 typedef struct Subtotals {
     Deliveries **cells;         /* counts for each pair of workload and group; NULL for a pair without publications */
     uint32_t workloads;         /* number of workloads in the scenario, plus 1 if the protocol creates publications */
+    struct Breakdown *breakdown;        /* deliveries by hop count and by uptime of the node; may be NULL */
     Histogram completion;       /* for each publication that reached all expected members: its largest latency, ns */
 } Subtotals;
 
@@ -63,8 +65,8 @@ static ALWAYS_INLINE void count_sent(World *world, NodeId from, const Message *m
     uint32_t payload = message->flags & MESSAGE_PAYLOAD;
     uint64_t bytes = (uint64_t)copies * (message->size + world->scenario->network.header);
     if (G_UNLIKELY(message->flags & MESSAGE_IPC)) {
-        world->packets.sent += copies;
-        world->packets.bytes += bytes;
+        world->models->packets.sent += copies;
+        world->models->packets.bytes += bytes;
         return;
     }
     NodeLoad *load = &world->load[from];

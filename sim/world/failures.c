@@ -16,6 +16,7 @@
 #include "world/transport/cut.h"
 #include "world/transport/disturbance.h"
 #include "world/transport/flap.h"
+#include "world/weights.h"
 
 uint32_t failure_node_count(const FailureScope *scope) { return scope->world->nodes; }
 SimTime failure_end(const FailureScope *scope) { return scope->world->end; }
@@ -23,7 +24,7 @@ Random *failure_random(FailureScope *scope) { return &scope->random; }
 
 double failure_weight(const FailureScope *scope, NodeId node)
 {
-    return scope->world->weights ? scope->world->weights[node] : 1;
+    return weight_of(scope->world, node);
 }
 
 const Topology *failure_overlay(const FailureScope *scope)
@@ -265,8 +266,8 @@ static void nodes_report(FailureScope *scope, guint first_change, guint first_ab
     if (!world->weights) return;
     double weight = 0, total = 0;
     for (NodeId v = 0; v < world->nodes; v++) {
-        total += world->weights[v];
-        if (bit_get(affected, v)) weight += world->weights[v];
+        total += world->weights->of_node[v];
+        if (bit_get(affected, v)) weight += world->weights->of_node[v];
     }
     failure_note(scope, "weight_share", weight / total, NAN);
 }

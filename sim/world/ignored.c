@@ -7,7 +7,7 @@
 bool ignored_can_remove(const World *world)
 {
     bool ignores = world->protocol->once || world->protocol->announcements;
-    return ignores && !world->every_copy;
+    return ignores && !world->shortcuts.every_copy;
 }
 
 static void counters_count(World *world, uint32_t copies)

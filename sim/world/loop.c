@@ -5,12 +5,14 @@
 #include "core/error.h"
 #include "world/availability.h"
 #include "world/changes.h"
+#include "world/host/models.h"
 #include "world/modules.h"
 #include "world/prefetch_connections.h"
 #include "world/publications.h"
 #include "world/recorder.h"
 #include "world/recording.h"
 #include "world/shard.h"
+#include "world/timers.h"
 #include "world/transport/pause.h"
 #include "world/transport/resend.h"
 #include "world/transport/signal.h"
@@ -18,18 +20,19 @@
 void world_timer_fire(World *world, const Event *event)
 {
     uint32_t incarnation, tag;
-    if (pause_holds(world, event->to, WAITS_TIMER, event->to, event->word)) return;
+    NodeId node = event->to;
+    if (pause_holds(world, node, WAITS_TIMER, node, event->word)) return;
     if (!engine_timer_take(world->engine, event->word, &incarnation, &tag)) return;
-    if (world->incarnations && (world->incarnations[event->to] != incarnation || !bit_get(world->up, event->to)))
-        return;
-    world->counters.timers++;
+    if (world->incarnations && (world->incarnations[node] != incarnation || !bit_get(world->up, node))) return;
+    OwnedTimer timer = timer_owned(tag);
+    world->counters.timers += timer.owner != TIMER_PAUSE;
     world->sender = NODE_NONE;
-    uint32_t owner = tag >> TIMER_OWNER_SHIFT, own = tag & ((1u << TIMER_OWNER_SHIFT) - 1);
-    if (owner == TIMER_PROTOCOL) world->protocol->timer(world_node(world, event->to), own);
-    else if (owner == TIMER_OVERLAY) world->live->timer(world_node(world, event->to), own);
-    else if (owner == TIMER_IPC) ipc_timer(world->ipc, own);
-    else if (own >= TAG_RESEND) resend_timer(world, event->to, own - TAG_RESEND);
-    else world->detector->timer(world_node(world, event->to), own);
+    if (timer.owner == TIMER_PROTOCOL) world->protocol->timer(world_node(world, node), timer.tag);
+    else if (timer.owner == TIMER_OVERLAY) world->live->timer(world_node(world, node), timer.tag);
+    else if (timer.owner == TIMER_DETECTOR) world->detector->timer(world_node(world, node), timer.tag);
+    else if (timer.owner == TIMER_RESEND) resend_timer(world, node, timer.tag);
+    else if (timer.owner == TIMER_IPC) ipc_timer(world->models->ipc, timer.tag);
+    else pause_timer(world, node);
 }
 
 static void trace_event(World *world, const Event *event)

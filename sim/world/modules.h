@@ -10,6 +10,7 @@
 /* The shortcuts that a module rules out for a run.  All zero: none. */
 typedef struct {
     bool channel;               /* messages must pass through transport/, not only take their latency */
+    bool holds_arrivals;        /* a message that has arrived can wait before the node handles it */
     bool every_copy;            /* copies that the protocol ignores must arrive, too (ignored.h) */
     const char *time_order;     /* why all events must be handled in the order of time, and so by one thread */
     const char *one_thread;     /* another reason why the run cannot use several threads */
@@ -34,13 +35,14 @@ typedef struct {
     X(recorder) \
     X(changes) \
     X(flap) \
+    X(pauses) \
     X(availability) \
+    X(stress) \
     X(publications) \
     X(recording) \
     X(access) \
     X(deliveries) \
     X(tallies) \
-    X(stress) \
     X(topics) \
     X(weights) \
     X(link_rules) \

@@ -10,7 +10,7 @@
  * If a piece or a downlink turn brings a message to the protocol, steps 2 to 4 also load what the protocol needs. */
 #pragma once
 #include "world/prefetch.h"
-#include "world/transport/connection_private.h"
+#include "world/transport/connection_state.h"
 
 /* The part of a connection that an event uses. */
 typedef enum { PART_NONE, PART_UPLINK, PART_ACK, PART_PIECE, PART_DOWNLINK } LinkPart;
@@ -36,7 +36,7 @@ static inline void incoming_slot_fetch(const World *world, NodeId node, NodeId f
 static inline void link_step_1(const Prefetch *prefetch, const Pending *event)
 {
     const World *world = prefetch->world;
-    const Host *host = &world->hosts[event->to];
+    const Host *host = &world->connections->hosts[event->to];
     const void *content = word_is_signal(event->word) ? (const void *)signal_at(world, event->word) : host;
     if (G_UNLIKELY(event->word < TURN_UPLINK)) content_fetch(prefetch, event);
     line_fetch(content);
@@ -59,7 +59,7 @@ static inline void delivery_plan(const Prefetch *prefetch, FetchPlan *plan, Node
 static inline void signal_step_2(const Prefetch *prefetch, FetchPlan *plan, const Pending *event)
 {
     const World *world = prefetch->world;
-    const Host *host = &world->hosts[event->to];
+    const Host *host = &world->connections->hosts[event->to];
     const Signal *signal = signal_at(world, event->word);
     if (!signal_is_piece(signal)) {
         plan->part = PART_ACK;
@@ -77,7 +77,7 @@ static inline void signal_step_2(const Prefetch *prefetch, FetchPlan *plan, cons
 static ALWAYS_INLINE void link_step_2(Prefetch *prefetch, const Pending *event)
 {
     const World *world = prefetch->world;
-    const Host *host = &world->hosts[event->to];
+    const Host *host = &world->connections->hosts[event->to];
     FetchPlan *plan = plan_of(prefetch, event);
     *plan = (FetchPlan){ .from = event->from };
     if (word_is_signal(event->word)) {
@@ -113,7 +113,7 @@ static inline const Flow *flow_expected(const Host *host, const FetchPlan *plan)
 
 static inline const Incoming *incoming_expected(const World *world, const Pending *event)
 {
-    const Host *host = &world->hosts[event->to];
+    const Host *host = &world->connections->hosts[event->to];
     if (!host->receiving || host->receiving_from == event->from) return host->receiving;
     return map_find(&world->connections->waiting, incoming_key(event->to, event->from));
 }
@@ -121,7 +121,7 @@ static inline const Incoming *incoming_expected(const World *world, const Pendin
 static ALWAYS_INLINE void link_step_3(Prefetch *prefetch, const Pending *event)
 {
     const World *world = prefetch->world;
-    const Host *host = &world->hosts[event->to];
+    const Host *host = &world->connections->hosts[event->to];
     FetchPlan *plan = plan_of(prefetch, event);
     if (plan->part == PART_UPLINK || plan->part == PART_ACK) {
         flow_fetch(flow_expected(host, plan));
@@ -142,7 +142,7 @@ static ALWAYS_INLINE void link_step_3(Prefetch *prefetch, const Pending *event)
 static inline void link_step_4(Prefetch *prefetch, const Pending *event)
 {
     const World *world = prefetch->world;
-    const Host *host = &world->hosts[event->to];
+    const Host *host = &world->connections->hosts[event->to];
     const FetchPlan *plan = plan_of(prefetch, event);
     if (plan->part != PART_UPLINK && plan->part != PART_ACK) {
         last_fetch(prefetch, event);

@@ -34,35 +34,35 @@ uint32_t protocol_values_length(const World *world) { return 2 * protocol_metric
 static void protocol_metrics_prepare(World *world)
 {
     if (world->sets) world->sets->counters = protocol_metrics_count(world->protocol->counters);
-    world->protocol_counters = g_new0(uint64_t, counters_length(world));
-    world->protocol_values = g_new0(double, protocol_values_length(world));
+    world->protocol_nodes.counters = g_new0(uint64_t, counters_length(world));
+    world->protocol_nodes.values = g_new0(double, protocol_values_length(world));
 }
 
 static void protocol_metrics_free(World *world)
 {
-    g_free(world->protocol_counters);
-    g_free(world->protocol_values);
+    g_free(world->protocol_nodes.counters);
+    g_free(world->protocol_nodes.values);
 }
 
 void protocol_metrics_warmup(World *world)
 {
     size_t count = counters_length(world);
-    if (count) memset(world->protocol_counters, 0, count * sizeof *world->protocol_counters);
+    if (count) memset(world->protocol_nodes.counters, 0, count * sizeof *world->protocol_nodes.counters);
 }
 
 static void protocol_metrics_add(World *world, World *shard)
 {
     for (size_t i = 0, count = counters_length(world); i < count; i++)
-        world->protocol_counters[i] += shard->protocol_counters[i];
+        world->protocol_nodes.counters[i] += shard->protocol_nodes.counters[i];
     protocol_metrics_warmup(shard);
 }
 
 void node_counter_add(Node *self, uint32_t i, uint64_t amount)
 {
     World *world = self->world;
-    world->protocol_counters[i] += amount;
+    world->protocol_nodes.counters[i] += amount;
     for (uint64_t in = G_UNLIKELY(world->sets != NULL) ? sets_of(world, self->id) : 0; in; in &= in - 1)
-        world->protocol_counters[counter_of_set(world, i, (uint32_t)__builtin_ctzll(in))] += amount;
+        world->protocol_nodes.counters[counter_of_set(world, i, (uint32_t)__builtin_ctzll(in))] += amount;
     if (G_UNLIKELY(world->measures != NULL)) measures_count(self, i, amount);
 }
 
@@ -73,8 +73,8 @@ void protocol_values_add(World *world)
         for (NodeId v = 0; v < world->nodes; v++) {
             if (!bit_get(world->up, v) || !node_is_here(world, v)) continue;
             double value = world->protocol->value(world_node(world, v), i);
-            if (isnan(value)) world->protocol_values[count + i]++;
-            else world->protocol_values[i] += value;
+            if (isnan(value)) world->protocol_nodes.values[count + i]++;
+            else world->protocol_nodes.values[i] += value;
         }
 }
 
@@ -82,12 +82,12 @@ void protocol_metrics_report(World *world, Report *report)
 {
     const Protocol *protocol = world->protocol;
     for (uint32_t i = 0; i < protocol_metrics_count(protocol->counters); i++)
-        report_value(report, protocol->counters[i].name, (double)world->protocol_counters[i]);
+        report_value(report, protocol->counters[i].name, (double)world->protocol_nodes.counters[i]);
     protocol_values_add(world);
     double up = protocol->values ? members_up(world, 0, world->up) : 0;
     for (uint32_t i = 0, count = protocol_metrics_count(protocol->values); i < count; i++) {
-        double nodes = up - world->protocol_values[count + i];
-        if (nodes > 0) report_ratio(report, protocol->values[i].name, world->protocol_values[i], nodes);
+        double nodes = up - world->protocol_nodes.values[count + i];
+        if (nodes > 0) report_ratio(report, protocol->values[i].name, world->protocol_nodes.values[i], nodes);
     }
 }
 
@@ -97,7 +97,7 @@ void protocol_metrics_of_set(World *world, uint32_t set, Report *report)
     const uint64_t *is_member = world->sets->list[set].is_member;
     for (uint32_t i = 0; i < world->sets->counters; i++)
         report_value(report, protocol->counters[i].name,
-                     (double)world->protocol_counters[counter_of_set(world, i, set)]);
+                     (double)world->protocol_nodes.counters[counter_of_set(world, i, set)]);
     for (uint32_t i = 0; i < protocol_metrics_count(protocol->values); i++) {
         double sum = 0, up = 0;
         for (NodeId v = 0; v < world->nodes; v++) {

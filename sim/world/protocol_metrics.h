@@ -10,10 +10,10 @@ void protocol_metrics_of_set(World *world, uint32_t set, Report *report);      /
 /* Returns the length of a list of metric names.  The list may be NULL. */
 uint32_t protocol_metrics_count(const MetricName *names);
 
-/* Adds the protocol's metrics of each node to world->protocol_values.  Skips nodes that are down or run elsewhere. */
+/* Adds the protocol's metrics of each node to ProtocolNodes.values.  Skips nodes that are down or run elsewhere. */
 void protocol_values_add(World *world);
 
-/* World.protocol_values has the sums, and then for each metric the number of nodes whose value is NaN. */
+/* ProtocolNodes.values has the sums, and then for each metric the number of nodes whose value is NaN. */
 uint32_t protocol_values_length(const World *world);
 
 /* `metric` has added the rows of the result from index `first` on.  If it is built in, removes those whose name a

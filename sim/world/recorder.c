@@ -193,11 +193,11 @@ static void ledger_fill(World *world)
             calendar_visit(shard->shard->mail[s].calendar, count_in_flight, &ledger->in_flight);
         ledger->in_flight += (shard->access ? shard->access->waiting.count : 0) + shard->parked - shard->resets;
     }
-    ledger->in_flight += world->in_flight_elsewhere;
-    if (!world->ipc) return;
+    if (!world->models) return;
     /* `in_flight` also counts the packets of the communication models, which are not messages.  Subtract them. */
-    ledger->in_flight -= world->packets.sent - world->packets.arrived - world->packets.dropped;
-    if (world->carrier) ledger->in_flight += carrier_held(world->carrier);
+    const PacketCounts *packets = &world->models->packets;
+    ledger->in_flight -= packets->sent - packets->arrived - packets->dropped;
+    if (world->models->carrier) ledger->in_flight += carrier_held(world->models->carrier);
 }
 
 void recorder_deliveries(World *world, const Deliveries *deliveries, const char *part)
@@ -276,7 +276,7 @@ void recorder_end(World *world)
     seen->end = world->end;
     seen->beyond_end = world->publishing->beyond_end;
     seen->load = world->load;
-    seen->packets = world->ipc ? &world->packets : NULL;
+    seen->packets = world->models ? &world->models->packets : NULL;
     if (world->recording.series) ratios_add(world);
     /* changes_schedule() has added some rows in advance, so the rows are not in the order of time yet. */
     g_array_sort(world->result->events, by_time);
@@ -297,7 +297,7 @@ void recorder_end(World *world)
     columns_arrange(world, of_protocol);
     own_metrics_report(world);
     world->result->event_count = seen->counters.reached + seen->counters.timers + seen->counters.publications +
-                                 world->packets.arrived;
+                                 (seen->packets ? seen->packets->arrived : 0);
 }
 
 static void recorder_divide(World *whole, World *shard) { shard->recorder = own_lines_new(sizeof(Recorder)); }

@@ -174,7 +174,7 @@ static void publications_write(World *world)
 void recording_end(World *world)
 {
     if (world->recording.deliveries) publications_write(world);
-    if (world->node_order) g_array_sort(world->result->deliveries, by_time);
+    if (world->shortcuts.node_order) g_array_sort(world->result->deliveries, by_time);
     if (world->recording.overlay && !world->result->nodes->len) recording_overlay(world);
 }
 

@@ -110,7 +110,8 @@ static inline uint32_t join(const World *world, uint32_t *parent, uint32_t x, co
 {
     if (G_LIKELY(parent[hop->to] == x) || !bit_get(world->up, hop->to)) return x;
     uint32_t y = root_of(parent, hop->to);
-    if (x == y || ((hop->link != LINK_NONE || world->flaps) && link_is_cut(world, hop->from, hop->to, hop->link)) ||
+    bool can_be_cut = hop->link != LINK_NONE || world->cuts.flaps;
+    if (x == y || (can_be_cut && link_is_cut(world, hop->from, hop->to, hop->link)) ||
         partition_divides(world, hop->from, hop->to)) return x;
     --*count;
     parent[MAX(x, y)] = MIN(x, y);
@@ -151,13 +152,13 @@ static double connected_share(const World *world)
 
 bool connected_measure(World *world, uint32_t sample, double *share)
 {
-    bool may_change = world->live || availability_changes(world) || world->link_cuts || world->partitions;
+    bool may_change = world->live || availability_changes(world) || world->cuts.links || world->cuts.partitions;
     double work = world->nodes + (world->graph ? world_links(world) : 16.0 * world->nodes);
     uint32_t stride = (uint32_t)ceil(100 * work / CONNECTED_WORK);
     bool links_known = world->graph || (world->live && !world->real);
     if (!may_change || !links_known || sample % MAX(stride, 1) || !members_up(world, 0, world->up)) return false;
     Recorder *recorder = world->recorder;
-    if (!recorder->connected || world->flaps || recorder->connected_changes != world->link_changes)
+    if (!recorder->connected || world->cuts.flaps || recorder->connected_changes != world->link_changes)
         recorder->connected = connected_share(world);
     recorder->connected_changes = world->link_changes;
     *share = recorder->connected;

@@ -48,11 +48,13 @@ static void calendars_choose(World *world)
 {
     const Division *division = world->division;
     uint32_t blocks = ((world->nodes - 1) >> division->block_bits) + 1;
-    world->block_bits = division->block_bits;
-    world->calendars = own_lines_new(blocks * sizeof(Calendar *));
+    Calendars *calendars = &world->calendars;
+    calendars->own = engine_calendar(world->engine);
+    calendars->block_bits = division->block_bits;
+    calendars->of_block = own_lines_new(blocks * sizeof(Calendar *));
     for (uint32_t i = 0; i < blocks; i++) {
         uint32_t owner = i % division->count;
-        world->calendars[i] = owner == world->shard->index ? world->calendar : world->shard->mail[owner].calendar;
+        calendars->of_block[i] = owner == world->shard->index ? calendars->own : world->shard->mail[owner].calendar;
     }
 }
 
@@ -63,7 +65,6 @@ static World *world_of_shard(World *whole, uint32_t index)
     world->self.world = world;
     world->shard = shard_new(whole, index);
     world->engine = world_engine(whole, whole->division->count);
-    world->calendar = engine_calendar(world->engine);
     calendars_choose(world);
     world->bodies.replaced = g_ptr_array_new_with_free_func(g_free);
     modules_divide(whole, world);
@@ -83,7 +84,7 @@ static void shard_free(World *world)
     modules_free_shard(world);
     for (uint32_t i = 0; i < world->division->count; i++) mail_clear(&shard->mail[i]);
     free(shard->mail);
-    free(world->calendars);
+    free(world->calendars.of_block);
     g_array_unref(shard->unused);
     free(shard);
     engine_free(world->engine);

@@ -10,6 +10,13 @@
 
 #define STRETCH_MEMORY ((uint64_t)32 << 20)     /* maximum size of the stored latencies from sources to nodes, bytes */
 
+typedef struct Stress {
+    /* direct[s][v]: latency from source s to node v, ns; 0 or NULL: not computed yet.  NULL: no stretch is measured. */
+    SimTime **direct;
+    uint32_t free;              /* number of arrays direct[s] that may still be allocated (see STRETCH_MEMORY) */
+    uint32_t physical_links;    /* number of physical links on which copies are counted; may be 0 */
+} Stress;
+
 /* Returns true if stretch or stress is measured.  `when` is the value of the key `stretch` or `stress` in [record]. */
 bool stress_recorded(const Scenario *scenario, int when);
 

@@ -55,7 +55,7 @@ void threads_prepare(World *world, uint32_t count)
         engine_limit_width(shard->engine, world->division->window_bits);
         world_order(shard);
     }
-    world->node_order = true;
+    world->shortcuts.node_order = true;
 }
 
 /* Waits until all threads have called this function. */

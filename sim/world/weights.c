@@ -10,7 +10,7 @@
 #include "world/availability.h"
 #include "world/modules.h"
 
-double node_weight(const Node *self, NodeId node) { return self->world->weights ? self->world->weights[node] : 1; }
+double node_weight(const Node *self, NodeId node) { return weight_of(self->world, node); }
 
 double *weights_new(const World *world, uint32_t nodes)
 {
@@ -28,11 +28,12 @@ bool weights_draw(World *world, GError **error)
 {
     if (!world->scenario->weights && !world->scenario->weight_law) return true;
     double total = 0;
-    world->weights = weights_new(world, world->nodes);
-    for (NodeId v = 0; v < world->nodes; v++) total += world->weights[v];
+    world->weights = g_new0(Weights, 1);
+    world->weights->of_node = weights_new(world, world->nodes);
+    for (NodeId v = 0; v < world->nodes; v++) total += world->weights->of_node[v];
     if (!(total >= 1e-200))
         return error_set(error, SIM_ERROR_RANGE, "[overlay] weights: all nodes drew the weight 0; use larger weights");
-    world->weight_scale = ldexp(1, 60 - ilogb(total));
+    world->weights->scale = ldexp(1, 60 - ilogb(total));
     return true;
 }
 
@@ -47,14 +48,14 @@ static int by_latency(const void *a, const void *b)
 /* The level of Observation.weights whose unit suits a sum of weights. */
 static int level_of(const World *world, double sum)
 {
-    return sum > 0 ? CLAMP((60 - ilogb(world->weight_scale) - ilogb(sum)) / WEIGHT_STEP, 0, WEIGHT_LEVELS - 1) : 0;
+    return sum > 0 ? CLAMP((60 - ilogb(world->weights->scale) - ilogb(sum)) / WEIGHT_STEP, 0, WEIGHT_LEVELS - 1) : 0;
 }
 
 static uint64_t units_of(const World *world, NodeId node, int level)
 {
-    double weight = world->weights[node];
-    return (uint64_t)(level ? ldexp(weight, ilogb(world->weight_scale) + level * WEIGHT_STEP)
-                            : weight * world->weight_scale);
+    double weight = world->weights->of_node[node];
+    return (uint64_t)(level ? ldexp(weight, ilogb(world->weights->scale) + level * WEIGHT_STEP)
+                            : weight * world->weights->scale);
 }
 
 static bool is_expected(const World *world, const PublicationState *publication, NodeId node)
@@ -68,8 +69,8 @@ void weights_evaluate(World *world, const PublicationState *publication)
     double of_members = 0, of_expected = 0;
     for (uint32_t i = 0; i < members->count; i++) {
         NodeId node = members->members ? members->members[i] : i;
-        of_members += world->weights[node];
-        of_expected += is_expected(world, publication, node) ? world->weights[node] : 0;
+        of_members += world->weights->of_node[node];
+        of_expected += is_expected(world, publication, node) ? world->weights->of_node[node] : 0;
     }
     int coarse = level_of(world, of_members), fine = level_of(world, of_expected);
     g_autofree Arrival *list = g_new(Arrival, members->count + 1);
@@ -97,6 +98,10 @@ void weights_evaluate(World *world, const PublicationState *publication)
     }
 }
 
-static void weights_free(World *world) { g_free(world->weights); }
+static void weights_free(World *world)
+{
+    if (world->weights) g_free(world->weights->of_node);
+    g_free(world->weights);
+}
 
 const Module module_weights = { .free = weights_free };

@@ -5,6 +5,16 @@
 #pragma once
 #include "world/publications.h"
 
+typedef struct Weights {
+    double *of_node;
+    double scale;               /* a power of two that converts weights to whole numbers */
+} Weights;
+
+static inline double weight_of(const World *world, NodeId node)
+{
+    return world->weights ? world->weights->of_node[node] : 1;
+}
+
 bool weights_draw(World *world, GError **error);        /* sets World.weights, if the scenario has weights */
 
 /* Returns a new array with the weights of the first `nodes` nodes.  The scenario must have weights. */

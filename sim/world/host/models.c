@@ -17,16 +17,6 @@ typedef struct { const char *kind, *target; void (*call)(void *subject, const ch
 /* The sum of one metric over all sections.  `denominator` is 0 if the metric is not a ratio. */
 typedef struct { const char *name; double numerator, denominator; } Sum;
 
-typedef struct Models {
-    GPtrArray *built;           /* for each section in scenario->models: the object that its build() has returned */
-    uint32_t serial;            /* number that the next call of model_serial() returns */
-    GArray *controls;           /* array of Control: callbacks that apply failures to the models */
-    GHashTable *outlets;        /* maps a name to an Outlet: an object that a process can send to */
-    GHashTable *inlets;         /* maps a name to an Inlet: an object that a process can receive from */
-    GArray *sums;               /* array of Sum: the sum of each metric over all sections */
-    GHashTable *ports;          /* the ports in use, each stored as host << 32 | port */
-} Models;
-
 struct ModelScope {
     World *world;
     const ModelSection *section;
@@ -64,11 +54,11 @@ static void models_build(World *world)
 {
     const GPtrArray *parts = world->scenario->models;
     if (!parts->len && !protocol_has_carrier(world->scenario)) return;
+    world->models = models_new();
     packets_open(world);
     sequence_open(world);                           /* must come before the first packet */
     overlay_route_prepare(world);
     protocol_carrier_prepare(world);
-    world->models = models_new();
     for (uint32_t i = 0; i < parts->len; i++) {
         ModelSection section = section_of(part_at(world, i));
         ModelScope scope = { world, &section, stream_of(world, &section) };
@@ -77,7 +67,7 @@ static void models_build(World *world)
 }
 
 const ModelSection *model_section(const ModelScope *scope) { return scope->section; }
-Ipc *model_ipc(ModelScope *scope) { return scope->world->ipc; }
+Ipc *model_ipc(ModelScope *scope) { return scope->world->models->ipc; }
 
 void model_fail(ModelScope *scope, const char *key, const char *problem)
 {
@@ -173,6 +163,11 @@ static bool is_target(const Control *control, const char *target)
     return starts && (!control->target[length] || control->target[length] == '[');
 }
 
+void models_settle(World *world)
+{
+    if (world->models) ipc_settle(world->models->ipc);
+}
+
 void models_control(World *world, const Change *change)
 {
     const GPtrArray *controls = world->changes->controls;
@@ -182,7 +177,7 @@ void models_control(World *world, const Change *change)
         if (strcmp(control->kind, change->kind) != 0 || !is_target(control, target)) continue;
         control->call(control->subject, value);
     }
-    if (world->ipc) ipc_settle(world->ipc);
+    models_settle(world);
 }
 
 /* Returns the total of a metric; a new one has the value `first`. */
@@ -245,8 +240,8 @@ static void count_report(World *world, const Account *account, const char *what,
 
 static void accounts_report(World *world)
 {
-    for (unsigned i = 0; i < ipc_account_count(world->ipc); i++) {
-        const Account *account = ipc_account_at(world->ipc, i);
+    for (unsigned i = 0; i < ipc_account_count(world->models->ipc); i++) {
+        const Account *account = ipc_account_at(world->models->ipc, i);
         if (account_balance(account) != 0)
             g_error("message accounting of %s %s is wrong by %" G_GINT64_FORMAT " messages", account->model,
                     account->object, account_balance(account));
@@ -274,7 +269,7 @@ void models_report(World *world)
         ModelScope scope = { world, &section, stream_of(world, &section) };
         if (kind_at(world, i)->report) kind_at(world, i)->report(world->models->built->pdata[i], &scope);
     }
-    ipc_finish(world->ipc);
+    ipc_finish(world->models->ipc);
     accounts_report(world);
     for (guint i = 0; i < world->models->sums->len; i++) {
         const Sum *sum = &g_array_index(world->models->sums, Sum, i);
@@ -286,7 +281,7 @@ static void models_free(World *world)
 {
     Models *state = world->models;
     if (!state) return;
-    ipc_free(world->ipc);
+    ipc_free(world->models->ipc);
     overlay_route_free(world);
     g_ptr_array_unref(state->built);
     g_array_unref(state->controls);
@@ -295,13 +290,12 @@ static void models_free(World *world)
     g_array_unref(state->sums);
     g_hash_table_unref(state->ports);
     g_clear_pointer(&world->models, g_free);
-    world->ipc = NULL;
 }
 
 static Needs models_needs(const World *world)
 {
-    return (Needs){ .channel = world->carrier != NULL,
-                    .time_order = world->ipc ? "the scenario has communication models" : NULL };
+    return (Needs){ .channel = world->models && world->models->carrier,
+                    .time_order = world->models ? "the scenario has communication models" : NULL };
 }
 
 const Module module_models = { .prepare = models_build, .needs = models_needs, .free = models_free };

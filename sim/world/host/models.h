@@ -1,8 +1,25 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Creates the communication models of a run from sections such as [process NAME], [rpc NAME] and [broker NAME]. */
 #pragma once
+#include "ipc/carrier/carrier.h"
 #include "world/changes.h"
 
+typedef struct Models {
+    Ipc *ipc;
+    Carrier *carrier;           /* transports the protocol's messages, such as RPC; NULL: plain datagrams */
+    PacketCounts packets;       /* World.counters does not include them */
+    struct Sequence *sequence;  /* NULL: no events are recorded for sequence charts or a trace */
+    struct OverlayRoutes *routes;       /* NULL: the overlay has no graph */
+    GPtrArray *built;           /* for each section in scenario->models: the object that its build() has returned */
+    uint32_t serial;            /* number that the next call of model_serial() returns */
+    GArray *controls;           /* array of Control: callbacks that apply failures to the models */
+    GHashTable *outlets;        /* maps a name to an Outlet: an object that a process can send to */
+    GHashTable *inlets;         /* maps a name to an Inlet: an object that a process can receive from */
+    GArray *sums;               /* array of Sum: the sum of each metric over all sections */
+    GHashTable *ports;          /* the ports in use, each stored as host << 32 | port */
+} Models;
+
+void models_settle(World *world);                           /* runs the processes that are ready, if there are any */
 void models_report(World *world);                           /* adds the metrics of the models to the recorder */
 void models_control(World *world, const Change *change);    /* applies a failure to a process, broker or similar */
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "graph/paths.h"
+#include "world/host/models.h"
 #include "world/host/packets.h"
 #include "world/live/live_overlay.h"
 #include "world/transport/cut.h"
@@ -62,48 +63,48 @@ static void state_add(World *world, SimTime due)
     for (NodeId v = 0; v < world->nodes; v++)
         for (uint32_t i = world->graph->first[v]; i < world->graph->first[v + 1]; i++)
             if (is_usable(world, v, i)) bit_set(state.links, i);
-    g_array_append_val(world->routes->states, state);
+    g_array_append_val(world->models->routes->states, state);
 }
 
 void overlay_route_prepare(World *world)
 {
     if (!world->graph) return;
-    world->routes = g_new0(OverlayRoutes, 1);
-    world->routes->states = g_array_new(FALSE, FALSE, sizeof(LinkState));
-    g_array_set_clear_func(world->routes->states, state_clear);
+    world->models->routes = g_new0(OverlayRoutes, 1);
+    world->models->routes->states = g_array_new(FALSE, FALSE, sizeof(LinkState));
+    g_array_set_clear_func(world->models->routes->states, state_clear);
     state_add(world, 0);
 }
 
 void overlay_route_free(World *world)
 {
-    if (!world->routes) return;
-    paths_free(world->routes->paths);
-    g_array_unref(world->routes->states);
-    g_clear_pointer(&world->routes, g_free);
+    if (!world->models->routes) return;
+    paths_free(world->models->routes->paths);
+    g_array_unref(world->models->routes->states);
+    g_clear_pointer(&world->models->routes, g_free);
 }
 
 void overlay_route_changed(World *world)
 {
     const NetworkSettings *network = &world->scenario->network;
-    if (!world->routes || !network->heal) return;
+    if (!world->models || !world->models->routes || !network->heal) return;
     state_add(world, world_after(world, network->convergence));
 }
 
 /* Switches the routing to the newest snapshot of the links that is due, and removes the older snapshots. */
 static void state_update(World *world)
 {
-    GArray *states = world->routes->states;
+    GArray *states = world->models->routes->states;
     guint due = 0;
     while (due + 1 < states->len && g_array_index(states, LinkState, due + 1).due <= world->now) due++;
     if (!due) return;
     g_array_remove_range(states, 0, due);
-    g_clear_pointer(&world->routes->paths, paths_free);
+    g_clear_pointer(&world->models->routes->paths, paths_free);
 }
 
 static Paths *paths_make(World *world)
 {
     const Graph *graph = world->graph;
-    uint64_t *usable = g_array_index(world->routes->states, LinkState, 0).links;
+    uint64_t *usable = g_array_index(world->models->routes->states, LinkState, 0).links;
     if (world->scenario->network.routing == ROUTING_TREE) keep_tree(graph, world->nodes, usable);
     g_autofree double *ns = g_new(double, world_links(world) + 1);
     for (NodeId v = 0; v < world->nodes; v++)
@@ -115,7 +116,7 @@ static Paths *paths_make(World *world)
 /* Returns the next hop on the path from `node` to `to`, or `node` itself if there is no path. */
 static NodeId next_hop(World *world, NodeId node, NodeId to)
 {
-    OverlayRoutes *routes = world->routes;
+    OverlayRoutes *routes = world->models->routes;
     if (!routes->paths) routes->paths = paths_make(world);
     return paths_between(routes->paths, to, node) < UNUSABLE ? paths_before(routes->paths, to, node) : node;
 }
@@ -136,7 +137,7 @@ void overlay_route_send(World *world, NodeId from, NodeId to, const Message *mes
     if (world->live) {
         next = live_next_hop(world, from, to);
         forwarded.flags |= MESSAGE_ROUTED;
-    } else if (world->routes) {
+    } else if (world->models->routes) {
         state_update(world);
         next = next_hop(world, from, to);
     }
@@ -149,7 +150,7 @@ void overlay_route_retry(World *world, NodeId node, NodeId other, const Message 
     Message again = *message;
     NodeId from, to;
     again.flags = MESSAGE_IPC;
-    ipc_packet_ends(world->ipc, (uint32_t)message->word, &from, &to);
+    ipc_packet_ends(world->models->ipc, (uint32_t)message->word, &from, &to);
     if (bit_get(world->up, node) && live_has_joined(world, node)) {
         if (world->live->unreachable) world->live->unreachable(world_node(world, node), other, &again);
         if (other != to) {

@@ -3,6 +3,7 @@
 
 #include "world/host/overlay_route.h"
 #include "world/publications.h"
+#include "world/timers.h"
 #include "world/transport/drop.h"
 
 static uint64_t timer(void *user, NodeId host, SimTime delay, uint32_t tag)
@@ -25,14 +26,14 @@ static bool is_up(void *user, NodeId host) { return bit_get(((World *)user)->up,
 void packets_open(World *world)
 {
     Fabric fabric = { world, &world->now, world->nodes, world->seed, timer, cancel, send_packet, is_up };
-    world->ipc = ipc_new(&fabric);
+    world->models->ipc = ipc_new(&fabric);
 }
 
 void packet_arrive(World *world, NodeId node, const Message *message)
 {
     NodeId from, to;
-    ipc_packet_ends(world->ipc, (uint32_t)message->word, &from, &to);
-    if (node == to) ipc_arrived(world->ipc, (uint32_t)message->word);
+    ipc_packet_ends(world->models->ipc, (uint32_t)message->word, &from, &to);
+    if (node == to) ipc_arrived(world->models->ipc, (uint32_t)message->word);
     else overlay_route_send(world, node, to, message);
 }
 
@@ -41,7 +42,7 @@ void packet_dropped(World *world, const Message *message)
     NodeId from, to;
     Message lost = *message;
     lost.flags &= (uint8_t)~MESSAGE_ROUTED;
-    ipc_packet_ends(world->ipc, (uint32_t)message->word, &from, &to);
+    ipc_packet_ends(world->models->ipc, (uint32_t)message->word, &from, &to);
     connection_reset(world, from, to, 0, &lost);
 }
 
@@ -67,7 +68,7 @@ void protocol_carrier_prepare(World *world)
                                 .deadline = settings->deadline, .retry = settings->retry,
                                 .persistent = settings->persistent };
     CarrierUser user = { world, delivered, lost };
-    world->carrier = carrier_new(world->ipc, &carrier, &user);
+    world->models->carrier = carrier_new(world->models->ipc, &carrier, &user);
 }
 
 void protocol_carrier_send(World *world, const Hop *hop, uint32_t body)
@@ -75,6 +76,6 @@ void protocol_carrier_send(World *world, const Hop *hop, uint32_t body)
     Body *sent = &world->bodies.list[body];
     uint32_t size = sent->message.size;
     sent->copies += 2;                  /* one for this copy, and one that keeps the body during carrier_send() */
-    carrier_send(world->carrier, hop->from, hop->to, body, size);
+    carrier_send(world->models->carrier, hop->from, hop->to, body, size);
     world->bodies.list[body].copies--;
 }

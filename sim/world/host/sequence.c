@@ -4,6 +4,7 @@
 #include <inttypes.h>
 
 #include "world/changes.h"
+#include "world/host/models.h"
 
 enum { STEPS_PER_PACKET = 8 };  /* the table `step` may have this many times more rows than the table `packet` */
 
@@ -98,7 +99,7 @@ static void row_add(World *world, const Packet *packet, const char *label)
     guint old;
     if (!has_room(world, result->packets, world->recording.sequence, &old)) return;
     if (old) g_array_remove_range(result->packets, 0, old);
-    world->sequence->removed += old;
+    world->models->sequence->removed += old;
     PacketRow row = { result_text(result, packet->library->name), result_text(result, kind_of(packet)),
                       *label ? result_text(result, label) : NULL, packet->from, packet->to, packet->size,
                       result_text(result, "under-way"), world->now, -1 };
@@ -107,7 +108,7 @@ static void row_add(World *world, const Packet *packet, const char *label)
 
 static void row_end(World *world, uint32_t number, PacketFate fate)
 {
-    uint32_t removed = world->sequence->removed;
+    uint32_t removed = world->models->sequence->removed;
     if (number <= removed || number - removed > world->result->packets->len) return;
     PacketRow *row = &g_array_index(world->result->packets, PacketRow, number - removed - 1);
     row->fate = result_text(world->result, fate == PACKET_ARRIVED ? "arrived" : "lost");
@@ -127,10 +128,10 @@ static void packet_line(World *world, const Packet *packet, uint32_t number, Pac
 static void packet_seen(void *data, const Packet *packet, uint32_t index, PacketFate fate)
 {
     World *world = data;
-    Sequence *sequence = world->sequence;
+    Sequence *sequence = world->models->sequence;
     g_string_truncate(sequence->label, 0);
     if (fate == PACKET_SENT) {
-        ipc_packet_label(world->ipc, packet, sequence->label);
+        ipc_packet_label(world->models->ipc, packet, sequence->label);
         if (index >= sequence->numbers->len) g_array_set_size(sequence->numbers, index + 1);
         g_array_index(sequence->numbers, uint32_t, index) = ++sequence->sent;
         row_add(world, packet, sequence->label->str);
@@ -143,19 +144,19 @@ static void packet_seen(void *data, const Packet *packet, uint32_t index, Packet
 void sequence_open(World *world)
 {
     if (!world->trace && !world->recording.sequence) return;
-    Sequence *sequence = world->sequence = g_new0(Sequence, 1);
+    Sequence *sequence = world->models->sequence = g_new0(Sequence, 1);
     sequence->numbers = g_array_new(FALSE, TRUE, sizeof(uint32_t));
     sequence->label = g_string_new(NULL);
-    ipc_watch(world->ipc, event_seen, world);
-    ipc_watch_packets(world->ipc, packet_seen, world);
+    ipc_watch(world->models->ipc, event_seen, world);
+    ipc_watch_packets(world->models->ipc, packet_seen, world);
 }
 
 void sequence_close(World *world)
 {
-    if (!world->sequence) return;
-    ipc_watch(world->ipc, NULL, NULL);
-    ipc_watch_packets(world->ipc, NULL, NULL);
-    g_array_unref(world->sequence->numbers);
-    g_string_free(world->sequence->label, TRUE);
-    g_clear_pointer(&world->sequence, g_free);
+    if (!world->models || !world->models->sequence) return;
+    ipc_watch(world->models->ipc, NULL, NULL);
+    ipc_watch_packets(world->models->ipc, NULL, NULL);
+    g_array_unref(world->models->sequence->numbers);
+    g_string_free(world->models->sequence->label, TRUE);
+    g_clear_pointer(&world->models->sequence, g_free);
 }

@@ -14,6 +14,7 @@
 #include "world/live/live_overlay.h"
 #include "world/modules.h"
 #include "world/real/real.h"
+#include "world/timers.h"
 
 typedef struct Detection {
     char *states;               /* states of the detector: state_size bytes per node */
@@ -46,7 +47,7 @@ static void detection_prepare(World *world)
     DetectedBy *by = &world->seen.detections.by;
     if (world->detector) *by = DETECTED_BY_DETECTOR;
     else if (judges_itself(world)) *by = DETECTED_BY_PROTOCOL;
-    else *by = world->connected || world->hosts ? DETECTED_BY_CONNECTION : DETECTED_BY_NOTHING;
+    else *by = world->connected || world->connections ? DETECTED_BY_CONNECTION : DETECTED_BY_NOTHING;
     if (world->detector && judges_itself(world) &&
         (world->live || descriptor_is_adopted(&world->protocol->variant) ||
          part_has_trait(world->scenario, &world->scenario->protocol, TRAIT_OWN_VERDICTS)))

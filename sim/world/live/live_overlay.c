@@ -9,6 +9,7 @@
 #include "core/memory.h"
 #include "world/availability.h"
 #include "world/modules.h"
+#include "world/timers.h"
 
 size_t live_state_size(const LiveOverlay *live, const void *config)
 {
@@ -182,7 +183,7 @@ static void neighbor_gained(Node *self, NodeId other)
     World *world = self->world;
     world->link_changes++;
     if (world->detector) world->detector->gain(self, other);
-    if (world->protocol->neighbor_up && world->protocol_started) world->protocol->neighbor_up(self, other);
+    if (world->protocol->neighbor_up && world->protocol_nodes.started) world->protocol->neighbor_up(self, other);
 }
 
 bool overlay_neighbor_add(Node *self, NodeId other)
@@ -236,7 +237,7 @@ bool overlay_neighbor_remove(Node *self, NodeId other)
     list_remove(view->links, view->count, at);
     world->link_changes++;
     if (world->detector) world->detector->lose(self, other);
-    if (world->protocol->neighbor_down && world->protocol_started) world->protocol->neighbor_down(self, other);
+    if (world->protocol->neighbor_down && world->protocol_nodes.started) world->protocol->neighbor_down(self, other);
     return true;
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/live/rehearsal.h"
 
+#include "world/host/models.h"
 #include "world/live/live_overlay.h"
 
 typedef struct {
@@ -48,7 +49,7 @@ static Topology *rehearse(const World *real, Rehearsal *rehearsal)
     bool ready = world_set_up(world, NULL);
     if (ready) {
         world_start_all(world);
-        if (world->ipc) ipc_settle(world->ipc);
+        models_settle(world);
         if (rehearsal->stop > 0) world_advance(world, rehearsal->stop - 1);
         overlay = overlay_now(world);
     }

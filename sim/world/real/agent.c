@@ -15,6 +15,7 @@
 #include "world/protocol_metrics.h"
 #include "world/real/real_private.h"
 #include "world/recorder.h"
+#include "world/timers.h"
 
 /* Returns the time since the start of the run.  It is never less than the planned time of the last handled event. */
 static SimTime now_of(const World *world)
@@ -152,8 +153,8 @@ static bool report(World *world)
            control_write(control, real->notes->data, real->notes->len * sizeof(Noted)) &&
            control_write(control, real->samples->data, real->samples->len * sizeof(Counters)) &&
            control_write(control, world->load, world->nodes * sizeof *world->load) &&
-           control_write(control, world->protocol_counters, counters * sizeof *world->protocol_counters) &&
-           control_write(control, world->protocol_values, values * sizeof *world->protocol_values) &&
+           control_write(control, world->protocol_nodes.counters, counters * sizeof *world->protocol_nodes.counters) &&
+           control_write(control, world->protocol_nodes.values, values * sizeof *world->protocol_nodes.values) &&
            write_publications(world) && write_views(world);
 }
 

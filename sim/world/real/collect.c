@@ -176,8 +176,8 @@ static bool read_protocol(World *world, int control)
     g_autofree double *sums = g_new(double, values + 1);
     if (!control_read(control, counters, count * sizeof *counters) ||
         !control_read(control, sums, values * sizeof *sums)) return false;
-    for (uint32_t i = 0; i < count; i++) world->protocol_counters[i] += counters[i];
-    for (uint32_t i = 0; i < values; i++) world->protocol_values[i] += sums[i];
+    for (uint32_t i = 0; i < count; i++) world->protocol_nodes.counters[i] += counters[i];
+    for (uint32_t i = 0; i < values; i++) world->protocol_nodes.values[i] += sums[i];
     return true;
 }
 
@@ -284,7 +284,7 @@ static void measure(World *world, uint32_t agents)
     counters_set(world, &tally->counters);
     detections_add(&world->seen.detections, &tally->detections);
     world->counters.dropped[DROP_QUEUE_FULL] += lost;
-    world->in_flight_elsewhere = tally->in_flight;
+    world->parked += tally->in_flight;
     world->seen.measured = true;
     world->seen.measurement = (Measurement){
         .datagrams = tally->datagrams, .lost = lost, .foreign = tally->foreign, .waited = tally->waited / agents,

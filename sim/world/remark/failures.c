@@ -88,7 +88,7 @@ typedef struct {
 static bool change_matters(const World *world, const Change *change)
 {
     if (change->type == CHANGE_NODE) return change->effective;
-    if (change->type != CHANGE_LINK || !world->graph || world->ipc) return true;
+    if (change->type != CHANGE_LINK || !world->graph || world->models) return true;
     return world->counters.dropped[DROP_LINK_CUT] || graph_find(world->graph, change->node, change->other) != LINK_NONE;
 }
 

@@ -11,6 +11,7 @@
 #include "world/recorder.h"
 #include "world/sets/sets.h"
 #include "world/sets/tallies.h"
+#include "world/transport/access.h"
 
 /* Adds the messages that a node has sent and received. */
 static void copies_add(Deliveries *part, const World *world, NodeId node)
@@ -37,7 +38,7 @@ static void parts_complete(const World *world)
     for (NodeId v = 0; v < world->nodes; v++) {
         for (uint64_t in = world->sets ? sets_of(world, v) : 0; in; in &= in - 1)
             copies_add(&tallies->parts[__builtin_ctzll(in)], world, v);
-        if (world->class_of) copies_add(&tallies->parts[sets_count(world) + world->class_of[v]], world, v);
+        if (access_classes(world)) copies_add(&tallies->parts[sets_count(world) + access_classes(world)[v]], world, v);
     }
     for (uint32_t p = 0; p < sets_count(world) + world->scenario->network.class_count; p++) {
         tallies->parts[p].of_class = true;

@@ -9,6 +9,7 @@
 #include "world/modules.h"
 #include "world/sets/sets.h"
 #include "world/shard.h"
+#include "world/transport/access.h"
 
 /* The deliveries of one publication in one cell or set; the members mean the same as in PublicationState. */
 typedef struct { Histogram latency[2]; uint64_t late_stayed; } Arrivals;
@@ -23,7 +24,7 @@ static uint64_t sets_if_any(const World *world, NodeId node) { return world->set
 
 static Deliveries *class_part(const World *world, NodeId node)
 {
-    return &world->tallies->parts[sets_count(world) + world->class_of[node]];
+    return &world->tallies->parts[sets_count(world) + access_classes(world)[node]];
 }
 
 static void own_new(World *world, const Tallies *shared)
@@ -115,7 +116,7 @@ void tally_delivered(World *world, const PublicationState *publication, Delivery
         delivery_add(world, &tallies->parts[first_cell(world) + cell], publication, &delivery);
         if (delivery.expected) histogram_add(&arrivals[cell].latency[!delivery.stayed], latency);
     }
-    if (world->class_of) {
+    if (access_classes(world)) {
         Deliveries *class = class_part(world, delivery.node);
         delivery_add(world, class, publication, &delivery);
         if (delivery.stayed) histogram_add(&class->latency, latency);
@@ -131,7 +132,7 @@ void tally_late(World *world, const PublicationState *publication, NodeId node)
 {
     for (uint64_t in = world->sets ? cohort_of(world, node)->cells : 0; in; in &= in - 1)
         arrivals_of(world, publication)[__builtin_ctzll(in)].late_stayed++;
-    if (world->class_of) class_part(world, node)->delivered_stayed--;
+    if (access_classes(world)) class_part(world, node)->delivered_stayed--;
 }
 
 /* Moves the deliveries of a publication from the threads to the World of the whole run. */
@@ -179,7 +180,7 @@ static void members_count(const World *world, const PublicationState *publicatio
             set->all++, set->expected += expected, set->stayed += stays, set->reached += reached;
         }
         if (world->tallies->nodes) world->tallies->nodes[node].expected += expected;
-        if (!world->class_of) continue;
+        if (!access_classes(world)) continue;
         Deliveries *class = class_part(world, node);
         class->members++;
         class->expected += expected;
@@ -192,7 +193,7 @@ void tallies_evaluate(World *world, const PublicationState *publication)
 {
     Tallies *tallies = world->tallies;
     SetMembers of_sets[SETS_MOST + 1] = { 0 };
-    bool simple = !availability_changes(world) && !world->class_of && !tallies->nodes;
+    bool simple = !availability_changes(world) && !access_classes(world) && !tallies->nodes;
     (simple ? members_count_quickly : members_count)(world, publication, of_sets);
     if (!world->sets) return;
     arrivals_collect(world, publication);

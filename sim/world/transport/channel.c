@@ -85,7 +85,7 @@ static bool pass(World *world, const Hop *hop, const Message *message, Attempt *
 
 void channel_attempt(World *world, const Hop *hop, const Message *message, Attempt *attempt)
 {
-    if (world->physical_links && attempt->first) stress_count(world, hop, message);
+    if (world->stress->physical_links && attempt->first) stress_count(world, hop, message);
     attempt->latency = hop->latency;
     attempt->disturbance = 0;
     if (!pass(world, hop, message, attempt)) attempt->lost = attempt->segments;

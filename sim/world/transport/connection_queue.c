@@ -4,7 +4,7 @@
  * Taking back walks through short queues.  At the first one from long queues, the connection gets an index, which it
  * keeps until its queues are empty.  The index maps a priority and a publication to the newest of its waiting copies. */
 #include "world/publications.h"
-#include "world/transport/connection_private.h"
+#include "world/transport/connection_state.h"
 #include "world/why/witness.h"
 
 enum { QUEUE_SHORT = 8 };

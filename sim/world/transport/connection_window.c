@@ -7,7 +7,7 @@
 #include <math.h>
 
 #include "world/transport/access.h"
-#include "world/transport/connection_private.h"
+#include "world/transport/connection_state.h"
 #include "world/transport/resend.h"
 
 #define BETA 0.7F                               /* what a reduction leaves of the window */

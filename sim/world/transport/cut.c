@@ -7,15 +7,15 @@
 
 void link_cuts_prepare(World *world)
 {
-    if (world->link_cuts) return;
-    world->link_cuts = g_new0(LinkCuts, 1);
-    world->link_cuts->holds = pair_table_new();
-    if (world->graph) world->link_cuts->links = big_new(world_links(world) / 64 + 1, sizeof(uint64_t));
+    if (world->cuts.links) return;
+    world->cuts.links = g_new0(LinkCuts, 1);
+    world->cuts.links->holds = pair_table_new();
+    if (world->graph) world->cuts.links->links = big_new(world_links(world) / 64 + 1, sizeof(uint64_t));
 }
 
 void link_cuts_free(World *world)
 {
-    LinkCuts *cuts = world->link_cuts;
+    LinkCuts *cuts = world->cuts.links;
     if (!cuts) return;
     big_free(cuts->links, world_links(world) / 64 + 1, sizeof(uint64_t));
     g_hash_table_unref(cuts->holds);
@@ -25,21 +25,21 @@ void link_cuts_free(World *world)
 void link_cut_change(World *world, const Change *change)
 {
     NodeId a = MIN(change->node, change->other), b = MAX(change->node, change->other);
-    uint32_t *holds = pair_table_get(world->link_cuts->holds, a, b, sizeof *holds);
+    uint32_t *holds = pair_table_get(world->cuts.links->holds, a, b, sizeof *holds);
     if (change->up && !*holds) return;
     *holds += change->up ? -1u : 1;
     world->link_changes++;
     uint32_t there = world->graph ? graph_find(world->graph, a, b) : LINK_NONE;
     if (there == LINK_NONE) return;
     void (*set)(uint64_t *bits, uint32_t i) = *holds ? bit_set : bit_clear;
-    set(world->link_cuts->links, there);
-    set(world->link_cuts->links, graph_find(world->graph, b, a));
+    set(world->cuts.links->links, there);
+    set(world->cuts.links->links, graph_find(world->graph, b, a));
 }
 
 bool link_is_cut(const World *world, NodeId from, NodeId to, uint32_t link)
 {
-    const LinkCuts *cuts = world->link_cuts;
-    if (world->flaps && flap_failure(world, from, to)) return true;
+    const LinkCuts *cuts = world->cuts.links;
+    if (world->cuts.flaps && flap_failure(world, from, to)) return true;
     if (!cuts) return false;
     if (cuts->links && link != LINK_NONE) return bit_get(cuts->links, link);
     const uint32_t *holds = pair_table_find(cuts->holds, MIN(from, to), MAX(from, to));
@@ -51,25 +51,25 @@ static void partition_clear(gpointer partition) { g_free(((Partition *)partition
 uint32_t partition_add(World *world, const uint32_t *part, uint32_t from, uint32_t to)
 {
     Partition partition = { .part = g_memdup2(part, world->nodes * sizeof *part), .from = from, .to = to };
-    if (!world->partitions) {
-        world->partitions = g_array_new(FALSE, FALSE, sizeof(Partition));
-        g_array_set_clear_func(world->partitions, partition_clear);
+    if (!world->cuts.partitions) {
+        world->cuts.partitions = g_array_new(FALSE, FALSE, sizeof(Partition));
+        g_array_set_clear_func(world->cuts.partitions, partition_clear);
     }
-    g_array_append_val(world->partitions, partition);
-    return world->partitions->len - 1;
+    g_array_append_val(world->cuts.partitions, partition);
+    return world->cuts.partitions->len - 1;
 }
 
 void partition_change(World *world, const Change *change)
 {
-    g_array_index(world->partitions, Partition, change->index).active = !change->up;
+    g_array_index(world->cuts.partitions, Partition, change->index).active = !change->up;
     world->link_changes++;
 }
 
-void partitions_free(World *world) { g_clear_pointer(&world->partitions, g_array_unref); }
+void partitions_free(World *world) { g_clear_pointer(&world->cuts.partitions, g_array_unref); }
 
 bool partition_divides(const World *world, NodeId from, NodeId to)
 {
-    for (guint i = 0; world->partitions && i < world->partitions->len; i++)
-        if (partition_holds(&g_array_index(world->partitions, Partition, i), from, to)) return true;
+    for (guint i = 0; world->cuts.partitions && i < world->cuts.partitions->len; i++)
+        if (partition_holds(&g_array_index(world->cuts.partitions, Partition, i), from, to)) return true;
     return false;
 }

@@ -5,7 +5,6 @@
 
 #include "world/deliveries.h"
 #include "world/transport/pair_table.h"
-#include "world/transport/pause.h"
 
 static void disturbance_clear(gpointer data)
 {
@@ -43,7 +42,6 @@ uint32_t disturbance_add(World *world, const Disturbance *what)
 void disturbances_free(World *world)
 {
     if (!world->disturbances) return;
-    pauses_free(world);
     g_array_unref(world->disturbances->list);
     g_array_unref(world->disturbances->spams);
     g_free(world->disturbances);

@@ -18,7 +18,6 @@ typedef struct { double interval; uint32_t size; SimTime until; } Spam;
 typedef struct Disturbances {
     GArray *list;               /* array of ActiveDisturbance */
     GArray *spams;              /* array of Spam */
-    struct Pauses *pauses;      /* NULL: no node ever stands still (pause.h) */
     uint32_t active;            /* number of disturbances that are active now */
     bool change_latency;        /* true if a planned disturbance changes the latency of messages */
     bool shorten_latency;       /* true if a planned disturbance makes messages faster than usual */

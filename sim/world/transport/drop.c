@@ -9,7 +9,7 @@
 void message_dropped(World *world, const Drop *drop)
 {
     if (drop->message->flags & MESSAGE_IPC) {
-        world->packets.dropped++;
+        world->models->packets.dropped++;
         if (!drop->resent) packet_dropped(world, drop->message);
         return;
     }

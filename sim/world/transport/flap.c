@@ -7,7 +7,7 @@
 #include "world/modules.h"
 #include "world/transport/pair_table.h"
 
-/* An item of World.flaps. */
+/* An item of Cuts.flaps. */
 typedef struct {
     const char *failure;
     const Flapping *flapping;
@@ -25,11 +25,11 @@ static void flap_clear(gpointer flap) { g_hash_table_unref(((Flap *)flap)->perio
 
 void flap_add(World *world, const char *failure, const Flapping *flapping, uint64_t key)
 {
-    if (!world->flaps) {
-        world->flaps = g_array_new(FALSE, FALSE, sizeof(Flap));
-        g_array_set_clear_func(world->flaps, flap_clear);
+    if (!world->cuts.flaps) {
+        world->cuts.flaps = g_array_new(FALSE, FALSE, sizeof(Flap));
+        g_array_set_clear_func(world->cuts.flaps, flap_clear);
     }
-    g_array_append_vals(world->flaps, &(Flap){ failure, flapping, key, pair_table_new() }, 1);
+    g_array_append_vals(world->cuts.flaps, &(Flap){ failure, flapping, key, pair_table_new() }, 1);
 }
 
 /* Sets *random to the stream of the pair, and draws from it whether the pair flaps. */
@@ -75,24 +75,24 @@ static bool pair_is_down(const Flap *flap, NodeId a, NodeId b, SimTime now)
 
 const char *flap_failure(const World *world, NodeId a, NodeId b)
 {
-    for (guint i = 0; i < world->flaps->len; i++) {
-        const Flap *flap = &g_array_index(world->flaps, Flap, i);
+    for (guint i = 0; i < world->cuts.flaps->len; i++) {
+        const Flap *flap = &g_array_index(world->cuts.flaps, Flap, i);
         if (pair_is_down(flap, MIN(a, b), MAX(a, b), world->now)) return flap->failure;
     }
     return NULL;
 }
 
-static Needs flap_needs(const World *world) { return (Needs){ .channel = world->flaps != NULL }; }
+static Needs flap_needs(const World *world) { return (Needs){ .channel = world->cuts.flaps != NULL }; }
 
 static void flap_divide(World *whole, World *shard)
 {
-    shard->flaps = NULL;
-    for (guint i = 0; whole->flaps && i < whole->flaps->len; i++) {
-        const Flap *flap = &g_array_index(whole->flaps, Flap, i);
+    shard->cuts.flaps = NULL;
+    for (guint i = 0; whole->cuts.flaps && i < whole->cuts.flaps->len; i++) {
+        const Flap *flap = &g_array_index(whole->cuts.flaps, Flap, i);
         flap_add(shard, flap->failure, flap->flapping, flap->key);
     }
 }
 
-static void flap_free(World *world) { g_clear_pointer(&world->flaps, g_array_unref); }
+static void flap_free(World *world) { g_clear_pointer(&world->cuts.flaps, g_array_unref); }
 
 const Module module_flap = { .needs = flap_needs, .divide = flap_divide, .free_shard = flap_free, .free = flap_free };

@@ -7,14 +7,12 @@
 #include "failure/pause.h"
 #include "world/availability.h"
 #include "world/failure_scope.h"
+#include "world/modules.h"
 #include "world/publications.h"
+#include "world/timers.h"
 #include "world/transport/access.h"
 #include "world/transport/drop.h"
 #include "world/why/witness.h"
-
-/* The timer that ends a pause; the tags of detectors are lower. */
-enum { TAG_WAKE = TAG_RESEND - 1 };
-#define WAKE ((uint32_t)TIMER_DETECTOR << TIMER_OWNER_SHIFT | TAG_WAKE)
 
 typedef struct { SimTime at, until; } Standstill;
 typedef struct { PausedWork work; NodeId other; uint32_t word; } Postponed;
@@ -37,23 +35,21 @@ void failure_pause_nodes(FailureScope *scope, const NodeId *nodes, uint32_t coun
     if (world->scenario->models->len)
         failure_remark(scope, "does not stop the processes of the communication models, only protocol and overlay");
     if (!count || at > world->end) return;
-    Pauses **pauses = &world->disturbances->pauses;
-    if (!*pauses) {
-        *pauses = g_new(Pauses, 1);
-        (*pauses)->sleepers = g_new0(Sleeper *, world->nodes);
+    if (!world->pauses) {
+        world->pauses = g_new(Pauses, 1);
+        world->pauses->sleepers = g_new0(Sleeper *, world->nodes);
     }
-    world->queued = true;       /* so that every message passes node_receive() */
     for (uint32_t i = 0; i < count; i++) {
-        Sleeper **sleeper = &(*pauses)->sleepers[nodes[i]];
+        Sleeper **sleeper = &world->pauses->sleepers[nodes[i]];
         if (!*sleeper) *sleeper = g_new0(Sleeper, 1);
         list_grow((*sleeper)->spans, (*sleeper)->span_count, (*sleeper)->span_capacity);
         (*sleeper)->spans[(*sleeper)->span_count++] = (Standstill){ at, until };
     }
 }
 
-void pauses_free(World *world)
+static void pauses_free(World *world)
 {
-    Pauses *pauses = world->disturbances->pauses;
+    Pauses *pauses = world->pauses;
     for (NodeId v = 0; pauses && v < world->nodes; v++) {
         if (!pauses->sleepers[v]) continue;
         g_free(pauses->sleepers[v]->spans);
@@ -71,7 +67,7 @@ static bool wake_plan(World *world, NodeId node, const Sleeper *sleeper)
     for (const Standstill *span = sleeper->spans; span < sleeper->spans + sleeper->span_count; span++)
         if (span->at <= world->now && up_during(world, node, span->at, world->now)) until = MAX(until, span->until);
     if (until <= world->now) return false;
-    if (until <= world->end) (void)world_timer(&(Node){ world, node }, until - world->now, TAG_WAKE, TIMER_DETECTOR);
+    if (until <= world->end) (void)world_timer(&(Node){ world, node }, until - world->now, 0, TIMER_PAUSE);
     return true;
 }
 
@@ -103,30 +99,28 @@ static void wake(World *world, NodeId node, Sleeper *sleeper)
 /* A node that is down drops each message and timer that it is given. */
 void pause_node_down(World *world, NodeId node)
 {
-    const Pauses *pauses = world->disturbances->pauses;
+    const Pauses *pauses = world->pauses;
     if (pauses && pauses->sleepers[node]) wake(world, node, pauses->sleepers[node]);
 }
 
-static void wake_timer(World *world, NodeId node, Sleeper *sleeper, uint32_t word)
+void pause_timer(World *world, NodeId node)
 {
-    uint32_t incarnation, tag;
-    (void)engine_timer_take(world->engine, word, &incarnation, &tag);
-    if (world->incarnations && world->incarnations[node] != incarnation) return;
+    Sleeper *sleeper = world->pauses->sleepers[node];
     if (!wake_plan(world, node, sleeper)) wake(world, node, sleeper);
 }
 
-/* True for the timers of connections and of the communication models. */
-static bool is_of_kernel(uint32_t tag) { return tag > WAKE; }
+/* False for the timers of the node's kernel, which goes on, and for the one that ends the pause. */
+static bool timer_waits(const World *world, uint32_t word)
+{
+    TimerOwner owner = timer_owned(engine_timer_tag(world->engine, word)).owner;
+    return owner == TIMER_PROTOCOL || owner == TIMER_OVERLAY || owner == TIMER_DETECTOR;
+}
 
 bool pause_take(World *world, NodeId node, PausedWork work, NodeId other, uint32_t word)
 {
-    Sleeper *sleeper = world->disturbances->pauses->sleepers[node];
-    if (work == WAITS_TIMER && sleeper) {
-        uint32_t tag = ((const EngineFront *)world->engine)->timers[word].tag;
-        if (tag == WAKE) wake_timer(world, node, sleeper, word);
-        if (tag == WAKE || is_of_kernel(tag)) return tag == WAKE;
-    }
+    Sleeper *sleeper = world->pauses->sleepers[node];
     if (!sleeper || sleeper->waking) return false;
+    if (work == WAITS_TIMER && !timer_waits(world, word)) return false;
     if (work <= WAITS_MESSAGE && world->bodies.list[word].message.flags & MESSAGE_IPC) return false;
     if (!sleeper->count && !wake_plan(world, node, sleeper)) return false;
     list_grow(sleeper->waiting, sleeper->count, sleeper->capacity);
@@ -136,3 +130,7 @@ bool pause_take(World *world, NodeId node, PausedWork work, NodeId other, uint32
     if (work == WAITS_PUBLICATION) publication_use(world, word);
     return true;
 }
+
+static Needs pauses_needs(const World *world) { return (Needs){ .holds_arrivals = world->pauses != NULL }; }
+
+const Module module_pauses = { .needs = pauses_needs, .free = pauses_free };

@@ -20,8 +20,8 @@ bool pause_take(World *world, NodeId node, PausedWork work, NodeId other, uint32
 /* Returns true if the work now waits, or is dealt with in another way; false if the caller must handle it. */
 static inline bool pause_holds(World *world, NodeId node, PausedWork work, NodeId other, uint32_t word)
 {
-    return G_UNLIKELY(world->queued && world->disturbances->pauses) && pause_take(world, node, work, other, word);
+    return G_UNLIKELY(world->pauses != NULL) && pause_take(world, node, work, other, word);
 }
 
 void pause_node_down(World *world, NodeId node);        /* drops what waits; call it when the node is down */
-void pauses_free(World *world);
+void pause_timer(World *world, NodeId node);            /* handles a timer of TIMER_PAUSE */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What the two ends of a connection tell each other, with [protocol] over = connection.  A signal travels as an event
- * like a message, but is not counted as one and is never lost.  It has no body: World.signals stores it. */
+ * like a message, but is not counted as one and is never lost.  It has no body: Connections.signals stores it. */
 #pragma once
-#include "world/world_private.h"
+#include "world/transport/connection.h"
 
 enum { SEGMENT = 1448 };        /* bytes of data in one packet of a connection */
 
@@ -43,7 +43,11 @@ static inline uint32_t segments_of(uint64_t bytes) { return bytes ? (uint32_t)((
 
 /* In the following functions, `word` belongs to an EVENT_MESSAGE. */
 static inline bool word_is_signal(uint32_t word) { return word >= SIGNAL_BIT; }
-static inline Signal *signal_at(const World *world, uint32_t word) { return &world->signals.list[word - SIGNAL_BIT]; }
+
+static inline Signal *signal_at(const World *world, uint32_t word)
+{
+    return &world->connections->signals.list[word - SIGNAL_BIT];
+}
 
 /* Returns the body that an event from another node brings; NULL if it is a signal without one. */
 static inline const Body *word_body(const World *world, uint32_t word)
@@ -59,7 +63,7 @@ void signals_clear(Signals *signals);
 /* Stores a signal, and returns the word for its event. */
 static inline uint32_t signal_store(World *world, const Signal *signal)
 {
-    Signals *signals = &world->signals;
+    Signals *signals = &world->connections->signals;
     uint32_t word = signals->free;
     if (G_LIKELY(word)) {
         signals->free = signal_at(world, word)->content;
@@ -77,8 +81,8 @@ static inline uint32_t signal_store(World *world, const Signal *signal)
 static inline Signal signal_take(World *world, uint32_t word)
 {
     Signal signal = *signal_at(world, word);
-    signal_at(world, word)->content = world->signals.free;
-    world->signals.free = word;
+    signal_at(world, word)->content = world->connections->signals.free;
+    world->connections->signals.free = word;
     world->resets -= !signal_has_body(&signal);
     return signal;
 }

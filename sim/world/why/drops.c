@@ -71,7 +71,7 @@ static void charge_cut(const Falling *falling)
     NodeId a = MIN(falling->hop.from, falling->hop.to), b = MAX(falling->hop.from, falling->hop.to);
     for (const Downtime *cut = NULL; (cut = downtime_next(all, cut, a, b, world->now - 1, world->now));)
         charge(falling, cut->by, NODE_NONE, 0);
-    const char *flapping = world->flaps ? flap_failure(world, a, b) : NULL;
+    const char *flapping = world->cuts.flaps ? flap_failure(world, a, b) : NULL;
     if (flapping) charge(falling, blamable_of_failure(all, flapping), NODE_NONE, 0);
 }
 
@@ -80,7 +80,7 @@ static void charge_partition(const Falling *falling)
     const World *world = falling->world;
     const GArray *owners = world->witness->blamables->of_partitions;
     for (guint i = 0; i < owners->len; i++)
-        if (partition_holds(&g_array_index(world->partitions, Partition, i), falling->hop.from, falling->hop.to))
+        if (partition_holds(&g_array_index(world->cuts.partitions, Partition, i), falling->hop.from, falling->hop.to))
             charge(falling, g_array_index(owners, uint32_t, i), NODE_NONE, 0);
 }
 
@@ -111,7 +111,7 @@ static void charge_queue(const Falling *falling)
 {
     const Scenario *scenario = falling->world->scenario;
     if (scenario->network.queue != UINT64_MAX) charge_key(falling, "network.queue", NODE_NONE);
-    if (falling->world->hosts && scenario->protocol_settings.queue != PARAM_NO_COUNT)
+    if (falling->world->connections && scenario->protocol_settings.queue != PARAM_NO_COUNT)
         charge_key(falling, "protocol.over-queue", NODE_NONE);
 }
 

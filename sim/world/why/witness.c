@@ -6,6 +6,7 @@
 
 #include "core/memory.h"
 #include "world/batches.h"
+#include "world/host/models.h"
 #include "world/modules.h"
 #include "world/transport/access.h"
 #include "world/transport/pair_table.h"
@@ -327,7 +328,7 @@ void witness_run(World *world)
     const SimTime longest = 3600 * SIM_S;
     if (!world->witness->real) world->witness->blamables = blamables_new(world);
     world_start_all(world);
-    if (world->ipc) ipc_settle(world->ipc);
+    models_settle(world);
     world_advance(world, world->end);
     for (SimTime more = 0; is_awaited(world) && may_deliver(world, world->end + more);) {
         if ((world->witness->unfinished = more >= MIN(longest, SIM_NEVER - world->end - longest))) break;

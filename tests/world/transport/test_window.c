@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The congestion window of a connection after acknowledgements. */
-#include "world/transport/connection_private.h"
+#include "world/transport/connection_state.h"
 
 /* Returns the window, in segments, after an acknowledgement that reports `queued` segments at the receiver. */
 static double after_queue(World *world, Flow *flow, uint32_t queued)

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The state of connections, for the files connection*.  In a large run, little of it is in the cache.  So members that
- * an event uses together share a cache line, and prefetch_connections.h loads these lines in advance. */
+/* The state of connections, for the files connection* and for prefetching.  In a large run, little of it is in the
+ * cache.  So members that an event uses together share a cache line, and prefetch_connections.h loads these
+ * lines in advance. */
 #pragma once
-#include "core/container/map.h"
-#include "core/container/pool.h"
 #include "world/transport/connection.h"
 #include "world/transport/connection_line.h"
 #include "world/transport/signal.h"
@@ -110,13 +109,6 @@ typedef struct Host {
     _Alignas(CACHE_LINE) Line down;
 } Host;
 
-/* What each thread has for the connections of its nodes. */
-typedef struct Connections {
-    ItemPool flows, queued, incomings, arrived;
-    Map waiting;                /* maps incoming_key() to each Incoming that has had to wait for the downlink */
-    SimTime idle_gain;          /* see connections_idle_gain() */
-} Connections;
-
 static inline uint64_t incoming_key(NodeId node, NodeId from) { return (uint64_t)node << 32 | from; }
 
 /* The results are valid until the next call of peer_get() for this node. */
@@ -126,7 +118,7 @@ LinkPeer *peer_get(World *world, NodeId node, NodeId other);
 /* Like peer_find(), but looks first at the index `place`, which may be any number. */
 static inline LinkPeer *peer_find_near(const World *world, NodeId node, NodeId other, uint32_t place)
 {
-    const Host *host = &world->hosts[node];
+    const Host *host = &world->connections->hosts[node];
     if (G_LIKELY(place < host->count && host->peers[place].node == other)) return &host->peers[place];
     return peer_find(world, node, other);
 }
@@ -154,7 +146,7 @@ static inline uint64_t link_bytes(const World *world, uint32_t body)
 static inline void flow_waiting_remove(World *world, Flow *flow, uint64_t bytes)
 {
     flow->waiting -= bytes;
-    world->hosts[flow->hop.from].waiting -= bytes;
+    world->connections->hosts[flow->hop.from].waiting -= bytes;
 }
 
 /* The time that `bytes` of a connection need on a link with `rate` bit/s. */
