@@ -6,7 +6,7 @@
 
 #include "core/compare.h"
 #include "registry.h"
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 
 enum {
     MOST_NODES = 2000,          /* maximum number of nodes in a picture; more could not be distinguished */

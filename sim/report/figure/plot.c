@@ -6,7 +6,7 @@
 #include "core/error.h"
 #include "core/units.h"
 #include "report/figure/font.h"
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 #include "report/figure/plot_gnuplot.h"
 #include "report/question/sensitivity_picture.h"
 #include "report/table.h"

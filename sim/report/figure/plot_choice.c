@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 
 #define SMALL_STEP 0.012        /* a share of the length of an axis that is about as wide as a line */
 

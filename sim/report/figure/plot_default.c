@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "report/answer/answer.h"
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 #include "scenario/metrics.h"
 
 enum { MOST_METRICS = 3, MOST_RANK = 100, MOST_DRAWN_NODES = 2000, MOST_SEQUENCES = 12, MOST_ROWS = 12 };

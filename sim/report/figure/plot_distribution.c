@@ -3,7 +3,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 
 enum { MOST_SETTINGS = 8, MOST_BINS = 40 };
 

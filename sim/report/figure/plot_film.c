@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include <math.h>
 
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 
 enum { MOST_LINKS = 8000 };
 

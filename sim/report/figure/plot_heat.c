@@ -2,7 +2,7 @@
 /* Draws a metric over two swept keys as coloured cells with their values, in a panel per variant. */
 #include <math.h>
 
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 
 #define GAP 4.0                 /* distance between panels, mm */
 #define HIGHEST 150.0           /* greatest height of a panel, mm */

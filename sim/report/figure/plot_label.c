@@ -5,7 +5,7 @@
 #include "report/comment.h"
 #include "report/figure/font.h"
 #include "report/caveat.h"
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 
 #define SMALL 9.333             /* font size in px: 7 pt */
 #define LEAD 12.0               /* distance between two lines of text, px */

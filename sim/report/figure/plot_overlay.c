@@ -5,7 +5,7 @@
 
 #include "core/error.h"
 #include "report/figure/font.h"
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 #include "report/figure/plot_gnuplot.h"
 
 /* Lengths in px. */

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "report/comparison.h"
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 #include "report/frame/rows.h"
 
 enum { MOST_ROWS = 48, FEW_ROWS = 12 };

@@ -3,7 +3,7 @@
 #include <math.h>
 
 #include "report/figure/font.h"
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 #include "report/sequence/chart_place.h"
 
 #define BIG 10.667              /* font size in px: 8 pt */

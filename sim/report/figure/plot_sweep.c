@@ -3,7 +3,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 
 static bool asks_for_sets(const PlotAsk *ask) { return g_strcmp0(ask->curves, "sets") == 0; }
 

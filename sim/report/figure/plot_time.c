@@ -3,7 +3,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 #include "scenario/metrics.h"
 
 #define ROUNDING 0.08           /* the axis grows by at most this share to end at a round time */

@@ -2,7 +2,7 @@
 /* The figure for the results of `banyan tune`: benefit against cost, with the goal and the cheapest setting marked. */
 #include <math.h>
 
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 
 enum { COST, BENEFIT, GOAL_LOW, GOAL_HIGH, BEST_COST, BEST_NAME, LINES };
 

@@ -12,7 +12,7 @@
  * Times are in ns; an end of -1 means the end of the run.  report/sequence/chart.h explains the fields.
  */
 #include "report/answer/answer.h"
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 #include "report/page/page_private.h"
 #include "report/sequence/chart.h"
 

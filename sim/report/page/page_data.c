@@ -21,7 +21,7 @@
 #include "registry.h"
 #include "report/answer/answer.h"
 #include "report/comment.h"
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 #include "report/page/page_private.h"
 
 char *page_label(const char *metric)

@@ -13,7 +13,7 @@
 #include <string.h>
 
 #include "report/comparison.h"
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 #include "report/page/page_private.h"
 
 enum { MOST_DOTS = 100 };       /* maximum number of runs that are drawn as single dots */

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "experiment/database.h"
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 #include "report/layout.h"
 #include "report/page/page_private.h"
 

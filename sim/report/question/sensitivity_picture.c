@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "report/figure/font.h"
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 #include "report/query.h"
 #include "report/question/sensitivity.h"
 

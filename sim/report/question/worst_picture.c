@@ -5,7 +5,7 @@
 
 #include "experiment/database.h"
 #include "report/figure/plot_gnuplot.h"
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 #include "report/question/worst_text.h"
 
 enum { PANELS_MOST = 12, NODES_MOST = 2000 };

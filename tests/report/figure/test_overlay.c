@@ -5,7 +5,7 @@
 
 #include "core/error.h"
 #include "plot_results.h"
-#include "report/figure/plot_private.h"
+#include "report/figure/plot_parts.h"
 
 static char *one[] = { "default", NULL }, *plain[] = { "{}", NULL };
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Internal declarations of the files in report/figure/. */
+/* The parts from which figures are made.  The pages and the pictures of the questions use them too. */
 #pragma once
 #include "report/figure/canvas.h"
 #include "report/figure/plot_figure.h"
