@@ -4,9 +4,8 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "core/fault.h"
 #include "core/warning.h"
-
-typedef struct { int line; char *text, *section, *key; } Fault;
 
 struct Faults {
     char *file;
@@ -54,6 +53,11 @@ unsigned faults_count(const Faults *faults)
     return faults->list->len;
 }
 
+const Fault *faults_at(const Faults *faults, unsigned i)
+{
+    return &g_array_index(faults->list, Fault, i);
+}
+
 unsigned faults_reports(const Faults *faults)
 {
     return faults->reports;
@@ -66,13 +70,17 @@ static void add(Faults *faults, int line, const char *section, const char *key, 
     faults->reports++;
     if (line) g_string_printf(text, "%s:%d: ", faults->file, line);
     else g_string_assign(text, "--set: ");
+    gsize place = text->len;
     if (section) g_string_append_printf(text, "[%s] ", section);
     if (key) g_string_append_printf(text, "%s: ", key);
+    g_autofree char *head = g_strdup_printf("%s%.*s", text->str + place, (int)strcspn(what, ";"), what);
     g_string_append(text, what);
     g_autofree char *shown = error_text(text->str);
     if (g_hash_table_contains(faults->texts, shown)) return;
-    Fault fault = { line, copy(faults->strings, shown), copy(faults->strings, section), copy(faults->strings, key) };
-    g_hash_table_add(faults->texts, fault.text);
+    g_autofree char *problem = error_text(head);
+    Fault fault = { line, copy(faults->strings, section), copy(faults->strings, key), copy(faults->strings, problem),
+                    copy(faults->strings, shown) };
+    g_hash_table_add(faults->texts, (char *)fault.text);
     guint at = faults->list->len;
     while (at && g_array_index(faults->list, Fault, at - 1).line > line) at--;
     g_array_insert_val(faults->list, at, fault);

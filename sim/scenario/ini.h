@@ -7,8 +7,8 @@
 #pragma once
 #include "scenario/sections.h"
 
-/* The sources of a value.  A later layer replaces the values of earlier ones. */
-typedef enum { LAYER_FILE, LAYER_VARIANT, LAYER_SWEEP, LAYER_SET, LAYERS } Layer;
+/* The sources of a value.  A later layer replaces the values of earlier ones.  The last is that of edit.h. */
+typedef enum { LAYER_FILE, LAYER_VARIANT, LAYER_SWEEP, LAYER_SET, LAYERS, LAYER_EDIT = LAYERS } Layer;
 
 /* A line `key = value` of a section. */
 typedef struct {

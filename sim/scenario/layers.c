@@ -340,6 +340,12 @@ Ini *layers_merge(const Layers *layers, uint32_t variant, char *const *values, F
     return setting;
 }
 
+void layers_check_edits(const Layers *layers, Ini *setting, Faults *faults)
+{
+    for (guint i = 0; i < setting->sections->len; i++) prune(setting, setting->sections->pdata[i], LAYER_EDIT);
+    for (guint i = 0; i < setting->sections->len; i++) check_merged(layers, setting->sections->pdata[i], faults);
+}
+
 /* ---- the swept keys ---- */
 
 static const Section *swept_section(const Plan *plan, const GPtrArray *settings, uint32_t axis, guint setting)

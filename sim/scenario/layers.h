@@ -27,6 +27,9 @@ void layers_free(Layers *layers);
  * contains one value for each key of [sweep].  The strings in the result belong to the layers. */
 Ini *layers_merge(const Layers *layers, uint32_t variant, char *const *values, Faults *faults);
 
+/* Does the same pruning and checking for a merged setting that has got entries of LAYER_EDIT. */
+void layers_check_edits(const Layers *layers, Ini *setting, Faults *faults);
+
 /* Returns the description of the swept key number `axis`, from the first of the merged `settings` (an array of Ini *)
  * that has it.  Adds a note to the plan if some do not have it.  If none has it, reports an error and returns NULL. */
 const Param *layers_swept_param(const Plan *plan, const GPtrArray *settings, uint32_t axis, Faults *faults);

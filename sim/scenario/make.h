@@ -6,8 +6,11 @@
 
 Parts *parts_new(Faults *faults);       /* `faults` must stay valid until the last call of part_fill() */
 
-/* Sends later errors to `faults`.  A section with an error is then checked again, and reports it again. */
-void parts_report_to(Parts *parts, Faults *faults);
+void parts_report_to(Parts *parts, Faults *faults);     /* sends later errors to `faults` */
+void parts_forget_faults(Parts *parts);         /* what had an error is checked again, and reports it again */
+
+/* Returns a line number that no other key has.  So a section with such a key gets a configuration of its own. */
+int parts_new_line(Parts *parts);
 
 /* The place where part_fill() finds the values.  Usually these are all keys of a section, and `call` is NULL.  But the
  * values can also be the arguments of one key: for latency = matrix(FILE, ms), `call` is "latency" and `inner` is

@@ -7,6 +7,7 @@ struct Parts {
     GHashTable *made;           /* cache: maps the result of identity() to a Part; its config is NULL after an error */
     GHashTable *pairs;          /* set of the arguments of earlier calls of parts_first() */
     Faults *faults;
+    int new_lines;              /* number of calls of parts_new_line() */
 };
 
 static void config_free(const Variant *variant, void *config)
@@ -42,11 +43,15 @@ void parts_free(Parts *parts)
 
 static gboolean has_failed(gpointer id, gpointer made, gpointer unused) { return !((const Part *)made)->config; }
 
-void parts_report_to(Parts *parts, Faults *faults)
+void parts_report_to(Parts *parts, Faults *faults) { parts->faults = faults; }
+
+void parts_forget_faults(Parts *parts)
 {
     g_hash_table_foreach_remove(parts->made, has_failed, NULL);
-    parts->faults = faults;
+    g_hash_table_remove_all(parts->pairs);
 }
+
+int parts_new_line(Parts *parts) { return G_MAXINT - parts->new_lines++; }
 
 static void identify_keys(GString *id, const Param *params, const Keys *keys)
 {

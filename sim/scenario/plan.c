@@ -198,7 +198,7 @@ static void make_points(Plan *plan, Faults *faults)
     counters_follow_plots(plan);
     plan->hash = settings_hash(plan, settings, plan->inputs);
     plan->hash_of_keys = settings_hash(plan, settings, "");
-    if (!faults_count(faults)) effects_check(plan, settings, faults);
+    if (!faults_count(faults)) effects_check(plan->scenarios, settings, faults_warnings(faults));
     if (!faults_count(faults)) sets_check_requests(plan, faults);
     if (!faults_count(faults)) guarantees_check_named(plan, faults);
 }

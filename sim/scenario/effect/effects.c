@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "core/condition.h"
-#include "core/warning.h"
 #include "scenario/sets/sets.h"
 
 /* A line of the scenario, or an option --set, that may have no effect. */
@@ -208,14 +207,14 @@ static void check_scenario(Doubts *doubts, const Scenario *scenario, const Ini *
     }
 }
 
-void effects_check(const Plan *plan, const GPtrArray *settings, Faults *faults)
+void effects_check(Scenario *const *scenarios, const GPtrArray *settings, Faults *idle)
 {
     g_autoptr(GHashTable) set = g_hash_table_new(doubt_hash, doubt_equal);
     g_autoptr(GPtrArray) order = g_ptr_array_new_with_free_func(doubt_free);
     Doubts doubts = { set, order };
-    for (guint i = 0; i < settings->len; i++) check_scenario(&doubts, plan->scenarios[i], settings->pdata[i]);
+    for (guint i = 0; i < settings->len; i++) check_scenario(&doubts, scenarios[i], settings->pdata[i]);
     for (guint i = 0; i < order->len; i++) {
         const Doubt *doubt = order->pdata[i];
-        if (doubt->why) faults_add(faults_warnings(faults), doubt->line, doubt->title, doubt->key, "%s", doubt->why);
+        if (doubt->why) faults_add(idle, doubt->line, doubt->title, doubt->key, "%s", doubt->why);
     }
 }

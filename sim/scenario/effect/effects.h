@@ -4,9 +4,9 @@
 #include "core/declared.h"
 #include "scenario/ini.h"
 
-/* Adds a warning for each such line.  `settings` has the merged sections (Ini *) of each scenario of the plan, which
- * must have no errors. */
-void effects_check(const Plan *plan, const GPtrArray *settings, Faults *faults);
+/* Adds each such line to `idle`.  `settings` has the merged sections (Ini *) of each of the scenarios, which must have
+ * no errors. */
+void effects_check(Scenario *const *scenarios, const GPtrArray *settings, Faults *idle);
 
 /* The section for which a condition (core/condition.h) is tested. */
 typedef struct {

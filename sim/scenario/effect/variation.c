@@ -5,10 +5,10 @@
 
 #include "core/declared.h"
 #include "core/error.h"
-#include "core/warning.h"
 #include "registry/plugins.h"
+#include "scenario/edit.h"
 #include "scenario/effect/effects.h"
-#include "scenario/make.h"
+#include "scenario/layers.h"
 
 /* What a factor applies to, if the scenario does not write the numbers. */
 typedef enum { FILED_NOT, FILED_LATENCIES, FILED_CLASSES, FILED_SAMPLES } Filed;
@@ -31,7 +31,6 @@ typedef struct {
     GPtrArray *settings;        /* array of Ini *: the merged sections of each variant */
     GHashTable *known;          /* maps "KEY HOW" to its Variation */
     GArray *proposals;          /* array of Proposal */
-    int line;                   /* of the last changed key; each gets its own, and so its own configuration */
 } Search;
 
 static const Scenario *scenario_of(const Search *search, uint32_t variant)
@@ -110,25 +109,21 @@ static GArray *keys_of(const Ini *setting, uint32_t variant)
 static GHashTable *idle_keys(const Search *search, uint32_t variant, const GArray *keys)
 {
     GHashTable *idle = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    g_autoptr(GPtrArray) extended = g_ptr_array_new(), settings = g_ptr_array_new();
+    g_autoptr(GPtrArray) extended = g_ptr_array_new();
     for (guint i = 0; i < keys->len; i++) {
         const Key *key = &g_array_index(keys, Key, i);
         if (section_entry(key->section, key->name)) continue;
         g_array_append_val(key->section->entries, ((Entry){ key->name, "", 1, LAYER_SET }));
         g_ptr_array_add(extended, key->section->entries);
     }
-    Faults *faults = faults_new("");
-    g_ptr_array_add(settings, search->settings->pdata[variant]);
-    effects_check(&(Plan){ .scenarios = (Scenario *[]){ (Scenario *)scenario_of(search, variant), NULL } }, settings,
-                  faults);
-    g_autofree char *text = faults_text(faults_warnings(faults));
-    faults_free(faults);
+    Edited written = { .scenario = (Scenario *)scenario_of(search, variant),
+                       .setting = search->settings->pdata[variant] };
+    g_autoptr(Faults) found = edited_idle_keys(&written);
     for (guint i = 0; i < extended->len; i++)
         g_array_set_size(extended->pdata[i], ((GArray *)extended->pdata[i])->len - 1);
-    g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
-    for (char **line = lines; *line; line++) {
-        const char *start = strchr(*line, '[');
-        if (start) g_hash_table_add(idle, g_strndup(start, strcspn(start, ":")));
+    for (unsigned i = 0; i < faults_count(found); i++) {
+        const Fault *fault = faults_at(found, i);
+        if (fault->key) g_hash_table_add(idle, g_strdup_printf("[%s] %s", fault->section, fault->key));
     }
     return idle;
 }
@@ -280,24 +275,10 @@ static bool gives_other_variant(const Search *search, const Proposal *proposal)
 /* Returns the scenario in which the key has this value.  If it has errors, returns NULL and sets *problem. */
 static Scenario *scenario_with(Search *search, const Key *key, const char *value, char **problem)
 {
-    GArray *entries = key->section->entries;
-    g_autoptr(GArray) changed = key->section->entries = g_array_copy(entries);
-    Entry *entry = section_entry(key->section, key->name), set = { key->name, value, search->line--, LAYER_SET };
-    if (entry) *entry = set;
-    else g_array_append_val(changed, set);
-    Faults *faults = faults_new("");
-    g_autofree char *directory = g_path_get_dirname(search->all->plan->path);
-    parts_report_to(search->all->parts, faults);
-    Scenario *scenario = scenario_make(search->settings->pdata[key->variant], search->all->parts, faults, directory);
-    key->section->entries = entries;
-    if (faults_count(faults)) {
-        g_autofree char *text = faults_text(faults);
-        const char *start = strchr(text, '[') ? strchr(text, '[') : text;
-        if (!*problem) *problem = g_strndup(start, strcspn(start, ";\n"));
-        g_clear_pointer(&scenario, scenario_free);
-    }
-    faults_free(faults);
-    return scenario;
+    Edit edit = { key->section->kind, key->section->name, key->name, value, false };
+    g_autoptr(Edited) edited = plan_edit(search->all->plan, key->variant, search->point, &edit, 1);
+    if (!edited->scenario && !*problem) *problem = g_strdup(faults_at(edited->faults, 0)->problem);
+    return g_steal_pointer(&edited->scenario);
 }
 
 static void scale_filed(Varied *varied, const Key *key, double factor)
@@ -340,11 +321,11 @@ static Ini *setting_of(const Plan *plan, uint32_t variant, uint32_t point)
 Variations *variations_new(const Plan *plan, uint32_t point, GError **error)
 {
     g_autoptr(Variations) all = g_new(Variations, 1);
-    *all = (Variations){ plan, g_ptr_array_new(), parts_new(NULL) };
+    *all = (Variations){ plan, g_ptr_array_new() };
     g_autoptr(GPtrArray) settings = g_ptr_array_new_with_free_func((GDestroyNotify)ini_free);
     g_autoptr(GHashTable) known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autoptr(GArray) proposals = g_array_new(FALSE, FALSE, sizeof(Proposal));
-    Search search = { all, point, settings, known, proposals, G_MAXINT };
+    Search search = { all, point, settings, known, proposals };
     for (uint32_t v = 0; v < plan->variant_count; v++) {
         g_ptr_array_add(settings, setting_of(plan, v, point));
         propose_all(&search, v);
@@ -373,6 +354,5 @@ void variations_free(Variations *variations)
         g_free(variation);
     }
     g_ptr_array_unref(variations->list);
-    parts_free(variations->parts);
     g_free(variations);
 }

@@ -30,7 +30,6 @@ typedef struct {
 typedef struct {
     const Plan *plan;
     GPtrArray *list;            /* array of Variation *, in the order of the sections and their keys */
-    Parts *parts;
 } Variations;
 
 /* Makes the variations of all variants at one sweep point.  Swept keys stay.  If there are too many, returns NULL and

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The errors and warnings of a scenario (keys.h) as data. */
+#pragma once
+#include "core/keys.h"
+
+typedef struct {
+    int line;
+    const char *section;        /* such as "failure storm"; may be NULL */
+    const char *key;            /* may be NULL */
+    const char *problem;        /* "[section] key: PROBLEM", without the file and the fix */
+    const char *text;           /* the whole message */
+} Fault;
+
+/* Returns fault number `i`, in the order of the lines; `i` must be below faults_count(). */
+const Fault *faults_at(const Faults *faults, unsigned i);
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Faults, faults_free)
