@@ -20,6 +20,7 @@ typedef enum {
     SIM_ERROR_MACHINE,      /* disk full, no memory, a process killed: exit status 1 */
     SIM_ERROR_EXPECTATION,  /* results that do not meet an [expect] section: exit status 3 */
     SIM_ERROR_INTERRUPTED,  /* Ctrl-C: exit status 130 */
+    SIM_ERROR_TOO_LARGE,    /* a run that exceeds its budget */
 } SimError;
 
 GQuark sim_error_quark(void);

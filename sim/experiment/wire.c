@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The format: a text with the domain of the failure, or NULL.  A failure continues with its code and message.  A result
- * continues with its own fields, its tables, each with the number of rows and all cells, and its packed rows. */
+ * continues with its own fields, its tables, each with the number of rows and all cells, its packed rows, and
+ * its findings. */
 #include "experiment/wire.h"
 
 #include <string.h>
@@ -27,6 +28,13 @@ static void put_table(GByteArray *bytes, const ResultTable *table, const GArray 
         }
 }
 
+static void put_array(GByteArray *bytes, const GByteArray *array)
+{
+    guint size = array ? array->len : 0;
+    put(bytes, &size, sizeof size);
+    if (size) put(bytes, array->data, size);
+}
+
 void wire_write(GByteArray *bytes, const RunResult *result, const GError *failure)
 {
     put_text(bytes, failure ? g_quark_to_string(failure->domain) : NULL);
@@ -37,12 +45,12 @@ void wire_write(GByteArray *bytes, const RunResult *result, const GError *failur
     }
     put(bytes, &result->event_count, sizeof result->event_count);
     put(bytes, &result->wall_s, sizeof result->wall_s);
+    put(bytes, &result->used, sizeof result->used);
     put_text(bytes, result->one_thread);
     for (const ResultTable *table = result_tables; table->name; table++)
         put_table(bytes, table, result_array(result, table));
-    guint packed = result->packed ? result->packed->len : 0;
-    put(bytes, &packed, sizeof packed);
-    if (packed) put(bytes, result->packed->data, packed);
+    put_array(bytes, result->packed);
+    put_array(bytes, result->findings);
 }
 
 typedef struct {
@@ -85,14 +93,15 @@ static void take_table(Reader *reader, const ResultTable *table, GArray *array)
     }
 }
 
-static void take_packed(Reader *reader)
+static GByteArray *take_array(Reader *reader)
 {
     guint size = 0;
     take(reader, &size, sizeof size);
     reader->broken |= (size_t)(reader->end - reader->at) < size;
-    if (reader->broken || !size) return;
-    reader->result->packed = g_byte_array_append(g_byte_array_sized_new(size), reader->at, size);
+    if (reader->broken || !size) return NULL;
+    GByteArray *array = g_byte_array_append(g_byte_array_sized_new(size), reader->at, size);
     reader->at += size;
+    return array;
 }
 
 RunResult *wire_read(const guint8 *bytes, gsize length, GError **error)
@@ -107,10 +116,12 @@ RunResult *wire_read(const guint8 *bytes, gsize length, GError **error)
     } else {
         take(&reader, &result->event_count, sizeof result->event_count);
         take(&reader, &result->wall_s, sizeof result->wall_s);
+        take(&reader, &result->used, sizeof result->used);
         result->one_thread = take_text(&reader);
         for (const ResultTable *table = result_tables; table->name; table++)
             take_table(&reader, table, result_array(result, table));
-        take_packed(&reader);
+        result->packed = take_array(&reader);
+        result->findings = take_array(&reader);
     }
     if (reader.broken || reader.at != reader.end || (domain && !message))
         error_set(error, SIM_ERROR_MACHINE, "a worker process sent a damaged result (%zu bytes)", length);

@@ -28,6 +28,7 @@ void result_free(RunResult *result)
     if (!result) return;
     for (const ResultTable *table = result_tables; table->name; table++) g_array_unref(result_array(result, table));
     if (result->packed) g_byte_array_unref(result->packed);
+    if (result->findings) g_byte_array_unref(result->findings);
     g_string_chunk_free(result->texts);
     g_free(result);
 }

@@ -172,6 +172,12 @@ typedef struct {
     uint64_t pending_bytes;             /* memory for pending events, including timers */
 } RunCost;
 
+/* What a run needs or may need, in numbers that do not depend on the machine.  In a budget, 0 is no limit. */
+typedef struct {
+    uint64_t events;                    /* as the metric `events` counts them */
+    uint64_t bytes;                     /* memory for the events and messages that wait */
+} RunBudget;
+
 #define RESULT_ARRAY(table, array, Row, COLUMNS, unique) GArray *array;
 
 /* The result of a run owns its arrays of rows and all texts in them. */
@@ -183,6 +189,8 @@ typedef struct {
     double wall_s;              /* real time that the event loop took, s */
     const char *one_thread;     /* why the run used one thread although more were requested; else NULL */
     RunCost cost;
+    RunBudget used;             /* only in a run with one thread */
+    GByteArray *findings;       /* what the work of a trial returns besides rows (trial.h); else NULL */
     GByteArray *packed;         /* the rows of the large tables after pack_result() (experiment/pack.h); else NULL */
 } RunResult;
 

@@ -24,6 +24,7 @@ typedef struct {
     /* If not 0, the protocol and the loss and jitter of messages draw from this seed.  Overlay, network, sources and
      * failures stay those of the run's seed. */
     uint64_t luck;
+    RunBudget budget;           /* a run that exceeds it fails with SIM_ERROR_TOO_LARGE; only with one thread */
 } Recording;
 
 /* Returns which data a replication records, according to the section [record].  If `drawn` is true, the replication
