@@ -29,10 +29,10 @@ static const GOptionEntry options[] = {
     { 0 }
 };
 
-static bool read_options(WorstAnswer *answer, Trials *trials, unsigned *budget, GError **error)
+static bool read_options(WorstAnswer *answer, Target *target, unsigned *budget, GError **error)
 {
     if (!crashes == !cuts) return error_set(error, SIM_ERROR_SYNTAX, "worst: use either --crash K or --cut K");
-    if (at && !parse_duration(at, &trials->at, error)) return g_prefix_error(error, "--at: "), false;
+    if (at && !parse_duration(at, &target->at, error)) return g_prefix_error(error, "--at: "), false;
     answer->links = cuts != NULL;
     answer->replication = answer->plan->first_replication;
     return option_count(cuts ? "--cut" : "--crash", cuts ? cuts : crashes, 1, FAILURES_MOST, &answer->size, error) &&
@@ -44,24 +44,24 @@ static bool read_options(WorstAnswer *answer, Trials *trials, unsigned *budget, 
 static bool search(const Experiment *experiment, WorstAnswer *answer, GArray *found, GError **error)
 {
     const Plan *plan = answer->plan;
-    unsigned budget = RUNS_USUAL;
-    Trials trials = { .at = -1 };
-    if (!read_options(answer, &trials, &budget, error) || !experiment_workers(experiment, &trials.workers, error))
+    unsigned budget = RUNS_USUAL, workers;
+    Target target = { .plan = plan, .at = -1 };
+    if (!read_options(answer, &target, &budget, error) || !experiment_workers(experiment, &workers, error))
         return false;
-    Progress progress = progress_start((uint64_t)budget * plan->variant_count, 0, experiment->progress);
-    trials = (Trials){ NULL, random_replication_seed(plan->seed, answer->replication), trials.at, answer->links,
-                       answer->size, trials.workers, &progress };
-    bool done = true;
-    for (uint32_t v = 0; done && v < plan->variant_count; v++) {
-        trials.scenario = plan->scenarios[v * plan->point_count + answer->point];
-        if (trials.scenario->end >= 0 && trials.at > trials.scenario->end)
-            done = error_set(error, SIM_ERROR_RANGE, "--at %s: the run ends before this time; use an earlier one", at);
-        else done = question_can_repeat(plan, trials.scenario, error) &&
-                    worst_search(&trials, budget, &g_array_index(found, Worst, v), error);
-        progress.total -= budget - g_array_index(found, Worst, v).runs;
+    g_autoptr(Trials) trials = target.trials = trials_new(workers, experiment->progress);
+    target.point = answer->point;
+    target.seed = random_replication_seed(plan->seed, answer->replication);
+    target.links = answer->links;
+    target.size = answer->size;
+    for (target.variant = 0; target.variant < plan->variant_count; target.variant++) {
+        target.scenario = plan->scenarios[target.variant * plan->point_count + target.point];
+        if (target.scenario->end >= 0 && target.at > target.scenario->end)
+            return error_set(error, SIM_ERROR_RANGE, "--at %s: the run ends before this time; use an earlier one", at);
+        trials_expect(trials, (uint64_t)budget * (plan->variant_count - target.variant));
+        if (!question_can_repeat(plan, target.scenario, error) ||
+            !worst_search(&target, budget, &g_array_index(found, Worst, target.variant), error)) return false;
     }
-    progress_wipe(&progress);
-    return done;
+    return true;
 }
 
 /* The failures strike at the first publication on purpose, so only an overlay that has not formed is worth a note. */

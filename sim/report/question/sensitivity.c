@@ -14,7 +14,7 @@
 
 typedef struct {
     Sensitivity *sensitivity;
-    Laboratory *lab;
+    Runs *runs;
     GArray *gaps;               /* array of Gap */
     GArray *candidates;         /* array of Effect: those that are tested with new seeds */
     Screening verdicts[SENSITIVITY_TESTED];
@@ -95,7 +95,7 @@ static bool applies(const Sensitivity *sensitivity, const Variation *variation)
 static const char *problem_of(const Search *search, const Variation *variation)
 {
     for (uint32_t v = 0; v < search->sensitivity->plan->variant_count; v++) {
-        const char *problem = laboratory_ask(search->lab, variation, v, 0)->problem;
+        const char *problem = runs_ask(search->runs, variation, v, 0)->problem;
         if (problem) return problem;
     }
     return NULL;
@@ -108,8 +108,8 @@ static bool ask_first_runs(Search *search)
     bool done = true;
     for (guint i = 0; i < list->len; i++)
         for (uint32_t v = applies(sensitivity, list->pdata[i]) ? sensitivity->plan->variant_count : 0; v-- > 0;)
-            done &= laboratory_ask(search->lab, list->pdata[i], v, 0) != NULL;
-    if (!search->gaps) search->gaps = effect_gaps(search->sensitivity, search->lab);
+            done &= runs_ask(search->runs, list->pdata[i], v, 0) != NULL;
+    if (!search->gaps) search->gaps = effect_gaps(search->sensitivity, search->runs);
     return done && search->gaps;
 }
 
@@ -171,7 +171,7 @@ static void screen(Search *search)
         if (!applies(sensitivity, variation)) continue;
         const char *problem = problem_of(search, variation);
         Effect effect = { .variation = variation };
-        Screening found = problem ? SCREEN_NOTHING : effect_screen(sensitivity, search->lab, search->gaps, &effect);
+        Screening found = problem ? SCREEN_NOTHING : effect_screen(sensitivity, search->runs, search->gaps, &effect);
         if (problem) give_up(sensitivity, variation, problem);
         else add_key(sensitivity->tried, variation->key);
         if (found == SCREEN_PROPORTIONAL) add_key(sensitivity->proportional, variation->key);
@@ -186,7 +186,7 @@ static bool confirm(Search *search)
 {
     bool done = true;
     for (guint i = 0; i < search->candidates->len; i++)
-        done &= effect_confirm(search->sensitivity, search->lab, search->gaps,
+        done &= effect_confirm(search->sensitivity, search->runs, search->gaps,
                                &g_array_index(search->candidates, Effect, i), &search->verdicts[i]);
     return done;
 }
@@ -226,13 +226,13 @@ static void conclude(Search *search)
     }
 }
 
-static bool measure(Search *search) { return effect_measure(search->sensitivity, search->lab); }
+static bool measure(Search *search) { return effect_measure(search->sensitivity, search->runs); }
 
 /* Repeats a step until all runs that it needs are done. */
 static bool settle(Search *search, bool (*step)(Search *), GError **error)
 {
     while (!step(search))
-        if (!laboratory_work(search->lab, error)) return false;
+        if (!runs_work(search->runs, error)) return false;
     const Plan *plan = search->sensitivity->plan;
     const char *problem = problem_of(search, NULL);
     g_autofree char *text = problem ? error_text(problem) : NULL;
@@ -260,12 +260,11 @@ static void begin(Sensitivity *sensitivity)
 bool sensitivity_search(const Experiment *experiment, Sensitivity *sensitivity, GError **error)
 {
     begin(sensitivity);
-    g_autoptr(Laboratory) lab = laboratory_open(experiment, sensitivity->point,
-                                                (const char *const *)sensitivity->metrics, error);
+    g_autoptr(Runs) runs = runs_open(experiment, sensitivity->point, (const char *const *)sensitivity->metrics, error);
     g_autoptr(GArray) candidates = g_array_new(FALSE, FALSE, sizeof(Effect));
     g_array_set_clear_func(candidates, (GDestroyNotify)effect_clear);
-    Search search = { .sensitivity = sensitivity, .lab = lab, .candidates = candidates };
-    bool done = lab && settle(&search, ask_first_runs, error);
+    Search search = { .sensitivity = sensitivity, .runs = runs, .candidates = candidates };
+    bool done = runs && settle(&search, ask_first_runs, error);
     g_autoptr(GArray) gaps = search.gaps;
     if (!done) return false;
     screen(&search);
@@ -273,7 +272,7 @@ bool sensitivity_search(const Experiment *experiment, Sensitivity *sensitivity, 
     conclude(&search);
     if (!settle(&search, measure, error)) return false;
     sensitivity->ranked = gaps->len > 0;
-    sensitivity->runs = laboratory_count(lab);
+    sensitivity->runs = runs_count(runs);
     return true;
 }
 

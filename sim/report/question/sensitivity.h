@@ -73,22 +73,22 @@ static inline const Varied *effect_varied(const Effect *effect) { return &effect
 /* ---- sensitivity_effect.c: the rules for one variation ---- */
 
 /* Returns the Gaps between the variants as written.  NULL if runs are missing. */
-GArray *effect_gaps(const Sensitivity *sensitivity, Laboratory *lab);
+GArray *effect_gaps(const Sensitivity *sensitivity, Runs *runs);
 
 typedef enum { SCREEN_NOTHING, SCREEN_PROPORTIONAL, SCREEN_PROMISING } Screening;
 
 /* Judges effect->variation by its first runs, which must be done, and sets the other members up to `order`. */
-Screening effect_screen(const Sensitivity *sensitivity, Laboratory *lab, const GArray *gaps, Effect *effect);
+Screening effect_screen(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect);
 
 /* Tests a promising effect with new seeds, and sets *verdict.  Returns false if runs are missing; call it again when
  * they are done. */
-bool effect_confirm(const Sensitivity *sensitivity, Laboratory *lab, const GArray *gaps, Effect *effect,
+bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect,
                     Screening *verdict);
 void effect_clear(Effect *effect);
 
 /* Sets sensitivity->present and the Shifts of all found effects from the same seeds, so that a variant has one value as
  * written.  Returns false if runs are missing. */
-bool effect_measure(Sensitivity *sensitivity, Laboratory *lab);
+bool effect_measure(Sensitivity *sensitivity, Runs *runs);
 
 /* ---- sensitivity_text.c ---- */
 

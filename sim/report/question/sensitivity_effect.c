@@ -59,30 +59,30 @@ static double mean_of(const double *values, uint32_t count, uint32_t *lacking)
 
 /* ---- the variants as written ---- */
 
-static bool ask_all(const Sensitivity *sensitivity, Laboratory *lab, const Variation *variation, uint32_t seeds)
+static bool ask_all(const Sensitivity *sensitivity, Runs *runs, const Variation *variation, uint32_t seeds)
 {
     bool done = true;
     for (uint32_t v = 0; v < sensitivity->plan->variant_count; v++)
-        done &= laboratory_ask(lab, variation, v, seeds) && laboratory_ask(lab, NULL, v, seeds);
+        done &= runs_ask(runs, variation, v, seeds) && runs_ask(runs, NULL, v, seeds);
     return done;
 }
 
-static Steps gap_steps(bool share, Laboratory *lab, const Variation *variation, Gap gap, uint32_t seeds)
+static Steps gap_steps(bool share, Runs *runs, const Variation *variation, Gap gap, uint32_t seeds)
 {
-    return steps_between(share, laboratory_ask(lab, variation, gap.lower, seeds)->confirmed[0],
-                         laboratory_ask(lab, variation, gap.higher, seeds)->confirmed[0], seeds);
+    return steps_between(share, runs_ask(runs, variation, gap.lower, seeds)->confirmed[0],
+                         runs_ask(runs, variation, gap.higher, seeds)->confirmed[0], seeds);
 }
 
-GArray *effect_gaps(const Sensitivity *sensitivity, Laboratory *lab)
+GArray *effect_gaps(const Sensitivity *sensitivity, Runs *runs)
 {
     uint32_t count = sensitivity->plan->variant_count;
     bool share = measure_is_share(sensitivity->metrics[0]);
-    for (uint32_t seeds = NEW_SEEDS_FEW; ask_all(sensitivity, lab, NULL, seeds); seeds = NEW_SEEDS_MOST) {
+    for (uint32_t seeds = NEW_SEEDS_FEW; ask_all(sensitivity, runs, NULL, seeds); seeds = NEW_SEEDS_MOST) {
         g_autoptr(GArray) gaps = g_array_new(FALSE, FALSE, sizeof(Gap));
         bool open = false;
         for (uint32_t i = 0; i < count * count; i++) {
             Gap gap = { i / count, i % count, ORDER_KEPT, false };
-            Steps all = gap_steps(share, lab, NULL, gap, seeds);
+            Steps all = gap_steps(share, runs, NULL, gap, seeds);
             Test test = test_of(&all, NULL);
             if (test.mean < GAP_LEAST) continue;
             gap.clear = test.p * count * (count - 1) < RISK / LOOKS;
@@ -117,14 +117,14 @@ static bool can_compare(const Variation *variation, Gap gap)
 }
 
 /* Sets for each variant what the first run suggests for its place in the order. */
-static void suspect(bool share, Laboratory *lab, const Variation *variation, const GArray *gaps, OrderChange *orders)
+static void suspect(bool share, Runs *runs, const Variation *variation, const GArray *gaps, OrderChange *orders)
 {
     for (guint i = 0; i < gaps->len; i++) {
         Gap gap = g_array_index(gaps, Gap, i);
         if (!can_compare(variation, gap)) continue;
-        double new = steps(share, laboratory_ask(lab, variation, gap.lower, 0)->screened[0],
-                           laboratory_ask(lab, variation, gap.higher, 0)->screened[0]);
-        Steps old = gap_steps(share, lab, NULL, gap, NEW_SEEDS_FEW);
+        double new = steps(share, runs_ask(runs, variation, gap.lower, 0)->screened[0],
+                           runs_ask(runs, variation, gap.higher, 0)->screened[0]);
+        Steps old = gap_steps(share, runs, NULL, gap, NEW_SEEDS_FEW);
         OrderChange order = order_of(gap, mean_of(old.of, old.count, NULL), new);
         orders[gap.lower] = MIN(orders[gap.lower], order);
         orders[gap.higher] = MIN(orders[gap.higher], order);
@@ -145,17 +145,17 @@ static bool expects_nothing(const Sensitivity *sensitivity, const ChangedRuns *o
     return sensitivity->metrics[1] && isnan(new->screened[1]) && !isnan(old->screened[1]);
 }
 
-Screening effect_screen(const Sensitivity *sensitivity, Laboratory *lab, const GArray *gaps, Effect *effect)
+Screening effect_screen(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect)
 {
     const Variation *variation = effect->variation;
     uint32_t count = sensitivity->plan->variant_count;
     g_autofree OrderChange *orders = g_new(OrderChange, count);
     for (uint32_t v = 0; v < count; v++) orders[v] = ORDER_KEPT;
-    suspect(measure_is_share(sensitivity->metrics[0]), lab, variation, gaps, orders);
+    suspect(measure_is_share(sensitivity->metrics[0]), runs, variation, gaps, orders);
     Screening found = SCREEN_NOTHING;
     for (uint32_t v = 0; v < count; v++) {
-        const ChangedRuns *old = laboratory_ask(lab, NULL, v, NEW_SEEDS_FEW);
-        const ChangedRuns *new = laboratory_ask(lab, variation, v, 0);
+        const ChangedRuns *old = runs_ask(runs, NULL, v, NEW_SEEDS_FEW);
+        const ChangedRuns *new = runs_ask(runs, variation, v, 0);
         for (guint m = 0; sensitivity->metrics[m] && !expects_nothing(sensitivity, old, new); m++) {
             bool share = measure_is_share(sensitivity->metrics[m]);
             double moved = steps(share, old->screened[m], new->screened[m]);
@@ -181,18 +181,18 @@ static Shift shift_of(uint32_t variant, const double *old, const double *new, ui
     return shift;
 }
 
-static Test effect_test(const Sensitivity *sensitivity, Laboratory *lab, const Effect *effect, uint32_t variant,
+static Test effect_test(const Sensitivity *sensitivity, Runs *runs, const Effect *effect, uint32_t variant,
                         Shift *shift)
 {
-    const double *old = laboratory_ask(lab, NULL, variant, effect->seeds)->confirmed[effect->metric];
-    const double *new = laboratory_ask(lab, effect->variation, variant, effect->seeds)->confirmed[effect->metric];
+    const double *old = runs_ask(runs, NULL, variant, effect->seeds)->confirmed[effect->metric];
+    const double *new = runs_ask(runs, effect->variation, variant, effect->seeds)->confirmed[effect->metric];
     Steps all = steps_between(measure_is_share(sensitivity->metrics[effect->metric]), old, new, effect->seeds);
     *shift = shift_of(variant, old, new, effect->seeds);
     return test_of(&all, NULL);
 }
 
 /* Sets effect->gaps and effect->order.  Returns false if the means suggest more than the tests show. */
-static bool judge_order(bool share, Laboratory *lab, const GArray *gaps, Effect *effect)
+static bool judge_order(bool share, Runs *runs, const GArray *gaps, Effect *effect)
 {
     double risk = RISK / LOOKS / MAX(gaps->len, 1);
     bool decided = true;
@@ -200,8 +200,8 @@ static bool judge_order(bool share, Laboratory *lab, const GArray *gaps, Effect 
     for (guint i = 0; i < gaps->len; i++) {
         Gap gap = g_array_index(gaps, Gap, i);
         if (!can_compare(effect->variation, gap)) continue;
-        Steps old = gap_steps(share, lab, NULL, gap, effect->seeds);
-        Steps new = gap_steps(share, lab, effect->variation, gap, effect->seeds);
+        Steps old = gap_steps(share, runs, NULL, gap, effect->seeds);
+        Steps new = gap_steps(share, runs, effect->variation, gap, effect->seeds);
         Test now = test_of(&new, NULL), shrunk = test_of(&old, &new);
         OrderChange seen = order_of(gap, now.mean + shrunk.mean, now.mean);
         if (seen == ORDER_REVERSED && now.p < risk) gap.order = ORDER_REVERSED;
@@ -213,7 +213,7 @@ static bool judge_order(bool share, Laboratory *lab, const GArray *gaps, Effect 
     return decided;
 }
 
-static void add_other_shifts(const Sensitivity *sensitivity, Laboratory *lab, Effect *effect)
+static void add_other_shifts(const Sensitivity *sensitivity, Runs *runs, Effect *effect)
 {
     uint32_t count = sensitivity->plan->variant_count;
     g_autofree bool *in_gap = g_new0(bool, count);
@@ -221,7 +221,7 @@ static void add_other_shifts(const Sensitivity *sensitivity, Laboratory *lab, Ef
         in_gap[g_array_index(effect->gaps, Gap, i).lower] = in_gap[g_array_index(effect->gaps, Gap, i).higher] = true;
     for (uint32_t v = 0; v < count; v++) {
         Shift shift;
-        Test test = effect_test(sensitivity, lab, effect, v, &shift);
+        Test test = effect_test(sensitivity, runs, effect, v, &shift);
         if (v != effect->variant && (in_gap[v] || (fabs(test.mean) >= 1 && test.p * count < RISK)))
             g_array_append_val(effect->shifts, shift);
     }
@@ -233,26 +233,26 @@ void effect_clear(Effect *effect)
     g_clear_pointer(&effect->shifts, g_array_unref);
 }
 
-bool effect_confirm(const Sensitivity *sensitivity, Laboratory *lab, const GArray *gaps, Effect *effect,
+bool effect_confirm(const Sensitivity *sensitivity, Runs *runs, const GArray *gaps, Effect *effect,
                     Screening *verdict)
 {
     for (effect->seeds = NEW_SEEDS_FEW;; effect->seeds = NEW_SEEDS_MOST) {
         bool last = effect->seeds == NEW_SEEDS_MOST;
-        const ChangedRuns *old = laboratory_ask(lab, NULL, effect->variant, effect->seeds);
-        if (!laboratory_ask(lab, effect->variation, effect->variant, effect->seeds) || !old) return false;
+        const ChangedRuns *old = runs_ask(runs, NULL, effect->variant, effect->seeds);
+        if (!runs_ask(runs, effect->variation, effect->variant, effect->seeds) || !old) return false;
         Shift shift;
-        Test test = effect_test(sensitivity, lab, effect, effect->variant, &shift);
+        Test test = effect_test(sensitivity, runs, effect, effect->variant, &shift);
         bool shown = test.p < RISK / LOOKS / SENSITIVITY_TESTED;
         *verdict = SCREEN_NOTHING;
         if (effect->sign * test.mean < 1 || test.p > HOPELESS || (last && !shown)) return true;
         if (!shown) continue;
-        if (!ask_all(sensitivity, lab, effect->variation, effect->seeds)) return false;
+        if (!ask_all(sensitivity, runs, effect->variation, effect->seeds)) return false;
         effect_clear(effect);
         effect->size = fabs(test.mean);
         effect->gaps = g_array_new(FALSE, FALSE, sizeof(Gap));
         effect->shifts = g_array_append_val(g_array_new(FALSE, FALSE, sizeof(Shift)), shift);
-        if (!judge_order(measure_is_share(sensitivity->metrics[0]), lab, gaps, effect) && !last) continue;
-        add_other_shifts(sensitivity, lab, effect);
+        if (!judge_order(measure_is_share(sensitivity->metrics[0]), runs, gaps, effect) && !last) continue;
+        add_other_shifts(sensitivity, runs, effect);
         bool plain = effect->order == ORDER_KEPT && !shift.lacking &&
                      is_proportional(effect->variation, effect->variant,
                                      measure_is_share(sensitivity->metrics[effect->metric]), shift.before, shift.after);
@@ -271,29 +271,29 @@ static Shift *effect_shift(const Effect *effect, uint32_t variant)
 }
 
 /* All seeds are used if a test has needed them, or if the mean of a few is uncertain by half a step. */
-static uint32_t seeds_of(const Sensitivity *sensitivity, Laboratory *lab, uint32_t variant)
+static uint32_t seeds_of(const Sensitivity *sensitivity, Runs *runs, uint32_t variant)
 {
     for (guint i = 0; i < sensitivity->found->len; i++) {
         const Effect *effect = &g_array_index(sensitivity->found, Effect, i);
         if (effect->seeds == NEW_SEEDS_MOST && effect_shift(effect, variant)) return NEW_SEEDS_MOST;
     }
-    const ChangedRuns *old = laboratory_ask(lab, NULL, variant, NEW_SEEDS_FEW);
+    const ChangedRuns *old = runs_ask(runs, NULL, variant, NEW_SEEDS_FEW);
     bool share = measure_is_share(sensitivity->metrics[0]);
     return !old || spread_of(share, old->confirmed[0]) > sqrt(NEW_SEEDS_FEW) / 2 ? NEW_SEEDS_MOST : NEW_SEEDS_FEW;
 }
 
-bool effect_measure(Sensitivity *sensitivity, Laboratory *lab)
+bool effect_measure(Sensitivity *sensitivity, Runs *runs)
 {
     bool done = true;
     for (uint32_t v = 0; v < sensitivity->plan->variant_count; v++) {
-        uint32_t seeds = seeds_of(sensitivity, lab, v);
-        const ChangedRuns *old = laboratory_ask(lab, NULL, v, seeds);
+        uint32_t seeds = seeds_of(sensitivity, runs, v);
+        const ChangedRuns *old = runs_ask(runs, NULL, v, seeds);
         if (old) sensitivity->present[v] = mean_of(old->confirmed[0], seeds, NULL);
         done &= old != NULL;
         for (guint i = 0; i < sensitivity->found->len; i++) {
             const Effect *effect = &g_array_index(sensitivity->found, Effect, i);
             Shift *shift = effect_shift(effect, v);
-            const ChangedRuns *new = shift ? laboratory_ask(lab, effect->variation, v, seeds) : NULL;
+            const ChangedRuns *new = shift ? runs_ask(runs, effect->variation, v, seeds) : NULL;
             if (old && new) *shift = shift_of(v, old->confirmed[effect->metric], new->confirmed[effect->metric], seeds);
             done &= new || !shift;
         }

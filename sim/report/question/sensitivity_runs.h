@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The runs of `banyan sensitivity`.  They are stored in results.db, next to the scenario's own runs, in the tables
- * `changed_run` and `changed_metric`. */
+/* The trials of `banyan sensitivity`, sorted by variant and variation.  They are stored in results.db, next to the
+ * scenario's own runs.  A changed run has a budget, which comes from the first run of its variant as written. */
 #pragma once
 #include "experiment/experiment.h"
 #include "scenario/effect/variation.h"
@@ -15,21 +15,21 @@ enum {
 typedef struct {
     double screened[WATCHED_MOST];                      /* in the first replication */
     double confirmed[WATCHED_MOST][NEW_SEEDS_MOST];     /* with the new seeds */
-    char *problem;              /* why one of the runs failed; else NULL */
+    char *problem;              /* why one of the runs failed or was too large; else NULL */
 } ChangedRuns;
 
-typedef struct Laboratory Laboratory;
+typedef struct Runs Runs;
 
 /* Opens the results of the experiment, which must exist.  `watched` names metrics, and ends with NULL. */
-Laboratory *laboratory_open(const Experiment *experiment, uint32_t point, const char *const *watched, GError **error);
-void laboratory_close(Laboratory *lab);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC(Laboratory, laboratory_close)
+Runs *runs_open(const Experiment *experiment, uint32_t point, const char *const *watched, GError **error);
+void runs_close(Runs *runs);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Runs, runs_close)
 
 /* Returns the runs of a variant: the first replication, and `seeds` new ones.  If `variation` is NULL or does not apply
  * to the variant, these are the runs as written.  If some are missing, orders them and returns NULL. */
-const ChangedRuns *laboratory_ask(Laboratory *lab, const Variation *variation, uint32_t variant, uint32_t seeds);
+const ChangedRuns *runs_ask(Runs *runs, const Variation *variation, uint32_t variant, uint32_t seeds);
 
 /* Does the ordered runs on all workers, and stores them, also after Ctrl-C. */
-bool laboratory_work(Laboratory *lab, GError **error);
+bool runs_work(Runs *runs, GError **error);
 
-uint64_t laboratory_count(const Laboratory *lab);       /* the number of runs that were asked for, stored or not */
+uint64_t runs_count(const Runs *runs);       /* the number of runs that were asked for, stored or not */

@@ -12,8 +12,8 @@ enum { RANDOM_RUNS = 20, FROM_CUTS = 8, EXCHANGES = 32, NEW_SEEDS = 30 };
 enum { RECORDED_RUNS = 2 };     /* the run without added failures, and the run that shows the result */
 
 typedef struct {
-    Trials trials;
-    uint32_t budget;            /* number of trials that may be done */
+    Target target;
+    uint32_t budget;            /* number of strikes that may be done */
     uint32_t nodes;
     GArray *sources;            /* array of NodeId */
     bool *spared, *counts;      /* for each node: it is a source; it received a publication */
@@ -21,13 +21,13 @@ typedef struct {
     Graph *paths;               /* the links over which first copies came */
     GArray *spots;              /* array of Spot: all that can fail; NULL: every pair of nodes */
     uint64_t spot_count;
-    GArray *done;               /* array of Trial; those from `ran` on wait for their run */
+    GArray *done;               /* array of Strike; those from `ran` on wait for their run */
     uint32_t ran;
-    GHashTable *known;          /* the spots of all trials, as GBytes */
+    GHashTable *known;          /* the spots of all strikes, as GBytes */
     Random random;
 } Search;
 
-static Trial *trial_at(const Search *search, guint i) { return &g_array_index(search->done, Trial, i); }
+static Strike *strike_at(const Search *search, guint i) { return &g_array_index(search->done, Strike, i); }
 
 /* ---- what the run without added failures shows ---- */
 
@@ -73,59 +73,59 @@ static void learn(Search *search, const RunResult *plain)
     search->overlay = overlay_of(plain, nodes);
     search->paths = paths_of(plain, nodes);
     search->spot_count = (uint64_t)nodes * (nodes - 1) / 2;
-    if (search->trials.links && !search->overlay && search->spot_count > search->budget) return;
+    if (search->target.links && !search->overlay && search->spot_count > search->budget) return;
     search->spots = g_array_new(FALSE, FALSE, sizeof(Spot));
-    for (NodeId v = 0; !search->trials.links && v < nodes; v++)
+    for (NodeId v = 0; !search->target.links && v < nodes; v++)
         if (!search->spared[v]) g_array_append_vals(search->spots, &(Spot){ v, NODE_NONE }, 1);
-    if (search->trials.links && !search->overlay) search->overlay = graph_new_complete(nodes);
-    if (search->trials.links) links_list(search->overlay, NULL, search->spots);
-    if (search->trials.links) links_list(search->paths, search->overlay, search->spots);
+    if (search->target.links && !search->overlay) search->overlay = graph_new_complete(nodes);
+    if (search->target.links) links_list(search->overlay, NULL, search->spots);
+    if (search->target.links) links_list(search->paths, search->overlay, search->spots);
     search->spot_count = search->spots->len;
 }
 
-/* ---- trials ---- */
+/* ---- strikes ---- */
 
-/* Plans a trial, unless it was planned before, names a spot twice or a source, or the budget is used up. */
+/* Plans a strike, unless it was planned before, names a spot twice or a source, or the budget is used up. */
 static void propose(Search *search, const Spot *spots)
 {
-    size_t size = search->trials.size, bytes = size * sizeof *spots;
+    size_t size = search->target.size, bytes = size * sizeof *spots;
     if (search->done->len >= search->budget) return;
     g_autofree Spot *sorted = g_memdup2(spots, bytes);
     qsort(sorted, size, sizeof *sorted, spot_compare);
     for (size_t i = 0; i < size; i++)
-        if ((i && !spot_compare(&sorted[i], &sorted[i - 1])) || (!search->trials.links && search->spared[sorted[i].a]))
+        if ((i && !spot_compare(&sorted[i], &sorted[i - 1])) || (!search->target.links && search->spared[sorted[i].a]))
             return;
     if (!g_hash_table_add(search->known, g_bytes_new(sorted, bytes))) return;
-    g_array_append_vals(search->done, &(Trial){ .spots = g_steal_pointer(&sorted) }, 1);
+    g_array_append_vals(search->done, &(Strike){ .spots = g_steal_pointer(&sorted) }, 1);
 }
 
 static bool run_proposed(Search *search, GError **error)
 {
     uint32_t first = search->ran;
     search->ran = search->done->len;
-    return first == search->ran || trials_run(&search->trials, trial_at(search, first), search->ran - first, error);
+    return first == search->ran || strikes_run(&search->target, strike_at(search, first), search->ran - first, error);
 }
 
 /* True if `a` hurts more.  With equal delivery ratios, later deliveries hurt more: they are a step towards a cut. */
-static bool is_worse(const Trial *a, const Trial *b)
+static bool is_worse(const Strike *a, const Strike *b)
 {
     if (isnan(a->ratio) || isnan(b->ratio)) return !isnan(a->ratio);
     return a->ratio != b->ratio ? a->ratio < b->ratio : a->latency > b->latency;
 }
 
-/* Returns the index of the trial that hurts most, among those that are not `used`; G_MAXUINT if there is none. */
+/* Returns the index of the strike that hurts most, among those that are not `used`; G_MAXUINT if there is none. */
 static guint worst_of(const Search *search, const bool *used)
 {
     guint worst = G_MAXUINT;
     for (guint i = 0; i < search->ran; i++)
-        if (!(used && used[i]) && (worst == G_MAXUINT || is_worse(trial_at(search, i), trial_at(search, worst))))
+        if (!(used && used[i]) && (worst == G_MAXUINT || is_worse(strike_at(search, i), strike_at(search, worst))))
             worst = i;
     return worst;
 }
 
 static void propose_all(Search *search)
 {
-    uint32_t size = search->trials.size;
+    uint32_t size = search->target.size;
     g_autofree uint32_t *chosen = g_new(uint32_t, size);
     g_autofree Spot *spots = g_new(Spot, size);
     for (uint32_t i = 0; i < size; i++) chosen[i] = i;
@@ -137,7 +137,7 @@ static void propose_all(Search *search)
 
 static Spot *spots_draw(Search *search)
 {
-    uint32_t size = search->trials.size;
+    uint32_t size = search->target.size;
     g_autofree uint32_t *chosen = g_new(uint32_t, MAX(size, 2));
     Spot *spots = g_new(Spot, size);
     if (search->spots) random_sample(&search->random, search->spots->len, size, chosen);
@@ -161,22 +161,22 @@ static bool propose_cuts(Search *search, const Graph *graph, uint32_t most, GErr
     if (!graph) return true;
     g_autoptr(GArray) sets = g_array_new(FALSE, FALSE, sizeof(Spot));
     WeakSearch weak = { graph, (const NodeId *)(void *)search->sources->data, search->sources->len, search->spared,
-                        search->counts, search->trials.links, search->trials.size, search->trials.seed };
+                        search->counts, search->target.links, search->target.size, search->target.seed };
     if (!weak_spots_find(&weak, most, sets, error)) return false;
     for (guint i = 0; i < sets->len; i += weak.size) propose(search, &g_array_index(sets, Spot, i));
     return true;
 }
 
-/* Proposes the trials that replace one failure of trial `from` by a busy carrier of its run.  Returns false if all of
+/* Proposes the strikes that replace one failure of strike `from` by a busy carrier of its run.  Returns false if all of
  * them were tried before. */
 static bool propose_exchanges(Search *search, guint from)
 {
-    uint32_t size = search->trials.size, before = search->done->len;
-    Trial trial = *trial_at(search, from);
+    uint32_t size = search->target.size, before = search->done->len;
+    Strike strike = *strike_at(search, from);
     g_autofree Spot *spots = g_new(Spot, size);
-    for (uint32_t k = 0; k < trial.carrier_count * size && search->done->len < before + EXCHANGES; k++) {
-        memcpy(spots, trial.spots, size * sizeof *spots);
-        spots[k % size] = trial.carriers[k / size];
+    for (uint32_t k = 0; k < strike.carrier_count * size && search->done->len < before + EXCHANGES; k++) {
+        memcpy(spots, strike.spots, size * sizeof *spots);
+        spots[k % size] = strike.carriers[k / size];
         propose(search, spots);
     }
     return search->done->len > before;
@@ -186,7 +186,7 @@ static bool improve(Search *search, GError **error)
 {
     g_autofree bool *used = g_new0(bool, search->budget);
     for (guint from; search->ran < search->budget && (from = worst_of(search, used)) != G_MAXUINT;) {
-        if (trial_at(search, from)->ratio == 0) break;
+        if (strike_at(search, from)->ratio == 0) break;
         used[from] = !propose_exchanges(search, from);
         if (!run_proposed(search, error)) return false;
     }
@@ -196,13 +196,13 @@ static bool improve(Search *search, GError **error)
 static bool explore(Search *search, Worst *out, GError **error)
 {
     uint32_t from_cuts = CLAMP(search->budget / 4, 1, FROM_CUTS);
-    out->complete = choices_count(search->spot_count, search->trials.size) < search->budget + 0.5 && search->spots;
+    out->complete = choices_count(search->spot_count, search->target.size) < search->budget + 0.5 && search->spots;
     if (out->complete) propose_all(search);
     else propose_random(search, MIN(RANDOM_RUNS, search->budget / 3));
     if (!run_proposed(search, error)) return false;
     double sum = 0;
     for (guint i = 0; i < search->ran; i++)
-        if (!isnan(trial_at(search, i)->ratio)) sum += trial_at(search, i)->ratio, out->random_runs++;
+        if (!isnan(strike_at(search, i)->ratio)) sum += strike_at(search, i)->ratio, out->random_runs++;
     out->random = out->random_runs ? sum / out->random_runs : NAN;
     return out->complete ||
            (propose_cuts(search, search->overlay, from_cuts, error) &&
@@ -212,22 +212,21 @@ static bool explore(Search *search, Worst *out, GError **error)
 
 /* ---- luck or structure ---- */
 
-static void trial_clear(gpointer trial) { g_free(((Trial *)trial)->spots); }
+static void strike_clear(gpointer strike) { g_free(((Strike *)strike)->spots); }
 
 /* Runs `count` new seeds, always the same, with these failures; NULL stands for random ones. */
 static bool seeds_run(Search *search, const Spot *spots, uint32_t count, double *ratios, GError **error)
 {
-    g_autoptr(GArray) list = g_array_new(FALSE, FALSE, sizeof(Trial));
-    g_array_set_clear_func(list, trial_clear);
-    Random seeds = random_stream(search->trials.seed, "search/confirm", 0);
+    g_autoptr(GArray) list = g_array_new(FALSE, FALSE, sizeof(Strike));
+    g_array_set_clear_func(list, strike_clear);
+    Random seeds = random_stream(search->target.seed, "search/confirm", 0);
     for (uint32_t i = 0; i < count; i++) {
-        Trial trial = { .spots = spots ? g_memdup2(spots, search->trials.size * sizeof *spots) : spots_draw(search),
+        Strike strike = { .spots = spots ? g_memdup2(spots, search->target.size * sizeof *spots) : spots_draw(search),
                         .luck = random_bits(&seeds) | 1 };
-        g_array_append_val(list, trial);
+        g_array_append_val(list, strike);
     }
-    search->trials.progress->total += count;
-    if (!trials_run(&search->trials, &g_array_index(list, Trial, 0), count, error)) return false;
-    for (uint32_t i = 0; i < count; i++) ratios[i] = g_array_index(list, Trial, i).ratio;
+    if (!strikes_run(&search->target, &g_array_index(list, Strike, 0), count, error)) return false;
+    for (uint32_t i = 0; i < count; i++) ratios[i] = g_array_index(list, Strike, i).ratio;
     return true;
 }
 
@@ -266,11 +265,11 @@ static SimTime time_to_strike(const Scenario *scenario, const RunResult *plain)
 
 static bool has_enough(const Search *search, GError **error)
 {
-    uint32_t size = search->trials.size;
-    if (search->trials.links && size > search->spot_count)
+    uint32_t size = search->target.size;
+    if (search->target.links && size > search->spot_count)
         return error_set(error, SIM_ERROR_RANGE, "--cut %u: the overlay has only %" G_GUINT64_FORMAT " links; "
                          "use fewer", size, search->spot_count);
-    if (search->trials.links || size < search->spot_count + (search->sources->len > 1)) return true;
+    if (search->target.links || size < search->spot_count + (search->sources->len > 1)) return true;
     return error_set(error, SIM_ERROR_RANGE, "--crash %u: %u of the %u nodes publish and are spared, and a receiver "
                      "must stay up; crash fewer nodes, or use fewer sources", size, search->sources->len,
                      search->nodes);
@@ -278,34 +277,39 @@ static bool has_enough(const Search *search, GError **error)
 
 static bool search_all(Search *search, Worst *out, GError **error)
 {
-    g_autoptr(RunResult) plain = trial_record(&search->trials, NULL, error);
+    g_autoptr(RunResult) plain = strike_record(&search->target, NULL, error);
     if (!plain) return false;
+    search->target.budget = trial_budget(plain->used);
     out->plain = result_metric(plain, "delivery_ratio");
     if (isnan(out->plain) || !plain->publications->len)
         return error_set(error, SIM_ERROR_RESULT, "no publication of this run has a receiver, so no failure can hurt; "
                          "see what 'banyan run' says about the scenario");
-    if (search->trials.at < 0) search->trials.at = time_to_strike(search->trials.scenario, plain);
+    if (search->target.at < 0) search->target.at = time_to_strike(search->target.scenario, plain);
     learn(search, plain);
     if (!has_enough(search, error) || !explore(search, out, error)) return false;
-    const Trial *worst = trial_at(search, worst_of(search, NULL));
-    out->spots = g_memdup2(worst->spots, search->trials.size * sizeof(Spot));
+    const Strike *worst = strike_at(search, worst_of(search, NULL));
+    out->spots = g_memdup2(worst->spots, search->target.size * sizeof(Spot));
+    out->section = strike_section(&search->target, out->spots);
     out->ratio = worst->ratio;
     out->members = g_steal_pointer(&search->counts);
-    out->at = search->trials.at;
+    out->at = search->target.at;
     out->runs = search->ran + RECORDED_RUNS;
-    out->result = trial_record(&search->trials, out->spots, error);
-    return out->result && confirm(search, out, error);
+    out->result = strike_record(&search->target, out->spots, error);
+    out->complete &= !search->target.too_large;
+    if (!out->result || !confirm(search, out, error)) return false;
+    out->too_large = search->target.too_large;
+    return true;
 }
 
-bool worst_search(const Trials *trials, uint32_t budget, Worst *out, GError **error)
+bool worst_search(const Target *target, uint32_t budget, Worst *out, GError **error)
 {
     g_autoptr(GArray) sources = g_array_new(FALSE, FALSE, sizeof(NodeId));
-    g_autoptr(GArray) done = g_array_new(FALSE, FALSE, sizeof(Trial));
+    g_autoptr(GArray) done = g_array_new(FALSE, FALSE, sizeof(Strike));
     g_autoptr(GHashTable) known = g_hash_table_new_full(g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref,
                                                         NULL);
-    g_array_set_clear_func(done, trial_clear);
-    Search search = { .trials = *trials, .budget = budget - RECORDED_RUNS, .sources = sources, .done = done,
-                      .known = known, .random = random_stream(trials->seed, "search/worst", 0) };
+    g_array_set_clear_func(done, strike_clear);
+    Search search = { .target = *target, .budget = budget - RECORDED_RUNS, .sources = sources, .done = done,
+                      .known = known, .random = random_stream(target->seed, "search/worst", 0) };
     *out = (Worst){ 0 };
     bool found = search_all(&search, out, error);
     g_free(search.spared);
@@ -320,6 +324,7 @@ bool worst_search(const Trials *trials, uint32_t budget, Worst *out, GError **er
 void worst_clear(Worst *worst)
 {
     g_clear_pointer(&worst->spots, g_free);
+    g_clear_pointer(&worst->section, g_free);
     g_clear_pointer(&worst->members, g_free);
     g_clear_pointer(&worst->result, result_free);
 }

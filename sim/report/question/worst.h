@@ -7,18 +7,20 @@
  * its result is repeated with other choices.  Nothing depends on the number of workers.
  */
 #pragma once
-#include "report/question/worst_trial.h"
+#include "report/question/worst_strike.h"
 
 enum { WORST_RUNS_LEAST = 10 };
 
 typedef struct {
     Spot *spots;                /* the worst failures that were found */
     SimTime at;                 /* their time */
+    char *section;              /* the section [failure] that repeats them */
     double ratio;               /* delivery ratio with these failures */
     double random;              /* mean delivery ratio with as many random failures */
     double plain;               /* delivery ratio without added failures */
     uint32_t random_runs;       /* number of runs in `random` */
     uint32_t runs;              /* number of all runs but the confirming ones */
+    uint32_t too_large;         /* number of the runs that exceeded their budget, and have no result */
     /* Mean delivery ratios with new seeds of the protocol: with these failures, and with random ones.  The second is NaN
      * if the seeds make no difference. */
     double confirmed, confirmed_random;
@@ -30,8 +32,8 @@ typedef struct {
 } Worst;
 
 /* Searches with at most `budget` runs, which must be at least WORST_RUNS_LEAST; the confirmation adds at most as many.
- * If trials->at is negative, the failures happen at the first publication that counts, or at 0 s if nothing can repair
+ * If target->at is negative, the failures happen at the first publication that counts, or at 0 s if nothing can repair
  * them.  Returns false and sets *error if there is nothing to search, if a run fails, or after Ctrl-C. */
-bool worst_search(const Trials *trials, uint32_t budget, Worst *out, GError **error);
+bool worst_search(const Target *target, uint32_t budget, Worst *out, GError **error);
 
 void worst_clear(Worst *worst);

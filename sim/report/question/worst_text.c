@@ -10,48 +10,26 @@
 
 enum { LINES_MOST = 22, SENTENCES_MOST = 3, SPOTS_WIDTH = 26 };
 
-static void add_node(GString *text, const Worst *worst, NodeId node, bool named)
+static void add_node(GString *text, const Worst *worst, NodeId node)
 {
-    const char *name = named ? g_array_index(worst->result->nodes, NodeRow, node).name : NULL;
+    const char *name = g_array_index(worst->result->nodes, NodeRow, node).name;
     g_autofree char *clean = name ? table_clean(name) : g_strdup_printf("%u", node);
     g_string_append(text, clean);
 }
 
-/* Returns the failures as a list.  With names it is for people, and short; with numbers it is for a scenario. */
-static char *spots_text(const WorstAnswer *answer, const Worst *worst, bool named)
+/* Returns the failures as a short list for people. */
+static char *spots_text(const WorstAnswer *answer, const Worst *worst)
 {
     GString *text = g_string_new("");
     for (uint32_t i = 0; i < answer->size; i++) {
         gsize before = text->len;
         if (i) g_string_append(text, ", ");
-        add_node(text, worst, worst->spots[i].a, named);
-        if (answer->links) g_string_append(text, named ? "–" : "-"), add_node(text, worst, worst->spots[i].b, named);
-        if (named && i && layout_width(text->str) > SPOTS_WIDTH)
+        add_node(text, worst, worst->spots[i].a);
+        if (answer->links) g_string_append(text, "–"), add_node(text, worst, worst->spots[i].b);
+        if (i && layout_width(text->str) > SPOTS_WIDTH)
             return g_string_free(g_string_append(g_string_truncate(text, before), ", …"), FALSE);
     }
     return g_string_free(text, FALSE);
-}
-
-/* Returns a name that no [failure] section of the variant has. */
-static char *unused_name(const WorstAnswer *answer, uint32_t variant)
-{
-    const GPtrArray *parts = answer->plan->scenarios[variant * answer->plan->point_count + answer->point]->failures;
-    for (guint number = 1;; number++) {
-        g_autofree char *name = number > 1 ? g_strdup_printf("worst%u", number) : g_strdup("worst");
-        bool used = false;
-        for (guint i = 0; i < parts->len; i++) used |= strcmp(((const Part *)parts->pdata[i])->name, name) == 0;
-        if (!used) return g_steal_pointer(&name);
-    }
-}
-
-static char *section_text(const WorstAnswer *answer, uint32_t variant)
-{
-    const Worst *worst = &answer->found[variant];
-    g_autofree char *name = unused_name(answer, variant), *spots = spots_text(answer, worst, false);
-    g_autofree char *at = worst->at % SIM_S ? g_strdup_printf("%" G_GINT64_FORMAT " ns", worst->at)
-                                            : g_strdup_printf("%" G_GINT64_FORMAT " s", worst->at / SIM_S);
-    return g_strdup_printf("[failure %s]\nkind = %s\nat = %s\n%s = %s\n", name, answer->links ? "link-cut" : "crash",
-                           at, answer->links ? "links" : "nodes", spots);
 }
 
 /* ---- text ---- */
@@ -97,7 +75,7 @@ static Table *table_of(const WorstAnswer *answer)
         table_take(table, measure_number(worst->ratio, scale));
         table_take(table, measure_number(worst->confirmed, scale));
         table_take(table, g_strdup_printf("%u", worst->runs));
-        table_take(table, spots_text(answer, worst, true));
+        table_take(table, spots_text(answer, worst));
     }
     return table;
 }
@@ -121,9 +99,10 @@ static char *luck_text(const WorstAnswer *answer)
 static char *method_text(const WorstAnswer *answer)
 {
     const Plan *plan = answer->plan;
-    uint32_t complete = 0, own = 0;
+    uint32_t complete = 0, own = 0, too_large = 0;
     for (uint32_t v = 0; v < plan->variant_count; v++) {
         complete += answer->found[v].complete;
+        too_large += answer->found[v].too_large;
         own += plan->scenarios[v * plan->point_count + answer->point]->failures->len;
     }
     g_autofree char *label = table_clean(plan->points[answer->point].label);
@@ -131,7 +110,9 @@ static char *method_text(const WorstAnswer *answer)
     g_string_replace(unbroken, " %", NO_BREAK "%", 0);
     const char *point = unbroken->str;
     g_autofree char *luck = luck_text(answer);
-    return g_strdup_printf("%s%s  Replication %u%s%s%s%s.", luck,
+    g_autofree char *untried = g_strdup_printf("Not tried: %u run%s too large without --force.  ", too_large,
+                                               too_large == 1 ? " that is" : "s that are");
+    return g_strdup_printf("%s%s%s  Replication %u%s%s%s%s.", luck, too_large ? untried : "",
                            complete == plan->variant_count ? "All choices were tried."
                                                            : "This is the worst that was found; worse may exist.",
                            answer->replication, *point ? ", " : "", point, answer->links ? "" : "; sources are spared",
@@ -154,13 +135,14 @@ char *worst_text(const WorstAnswer *answer, guint width)
     g_autofree char *text = table_screen(table, rows, width);
     g_string_append(g_string_append(out, text), end->str);
     for (uint32_t v = 0; v < plan->variant_count; v++) {
-        g_autofree char *section = section_text(answer, v), *name = table_clean(plan->variants[v]);
+        g_autofree char *name = table_clean(plan->variants[v]);
         if (v && layout_lines(out->str) + SECTION_LINES + (v + 1 < plan->variant_count) > LINES_MOST) {
             g_string_append(out, "# --format json has the results and sections of all variants.\n");
             break;
         }
         g_string_append_printf(out, "%s# This section repeats it%s%s:\n%s", v ? "" : "\n",
-                               plan->variant_count > 1 ? " for " : "", plan->variant_count > 1 ? name : "", section);
+                               plan->variant_count > 1 ? " for " : "", plan->variant_count > 1 ? name : "",
+                               answer->found[v].section);
     }
     return g_strdup(out->str);
 }
@@ -178,12 +160,11 @@ static void add_variant(JsonBuilder *json, const WorstAnswer *answer, uint32_t v
         json_add(json, "names: [");
         for (uint32_t i = 0; i < answer->size; i++) {
             g_autoptr(GString) name = g_string_new("");
-            add_node(name, worst, worst->spots[i].a, true);
+            add_node(name, worst, worst->spots[i].a);
             json_add(json, "%s", name->str);
         }
         json_add(json, "]");
     }
-    g_autofree char *section = section_text(answer, variant);
     json_add(json, "delivery_ratio:"), json_add_number(json, worst->ratio);
     json_add(json, "random:"), json_add_number(json, worst->random);
     json_add(json, "confirmed:"), json_add_number(json, worst->confirmed);
@@ -191,8 +172,9 @@ static void add_variant(JsonBuilder *json, const WorstAnswer *answer, uint32_t v
     json_add(json, "new_seeds: %d, weak_spot:", worst->seeds);
     json_builder_add_boolean_value(json, worst->weak_spot);
     json_add(json, "without: %f, runs: %d, random_runs: %d, section: %s, tried_all:", worst->plain, worst->runs,
-             worst->random_runs, section);
+             worst->random_runs, worst->section);
     json_builder_add_boolean_value(json, worst->complete);
+    if (worst->too_large) json_add(json, "too_large: %d", worst->too_large);
     json_add(json, "}");
 }
 
