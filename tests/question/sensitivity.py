@@ -99,7 +99,8 @@ equal(members(effect(answer, "workload.news.source"), "after", "order"), (200, "
 # With 6 nodes the ring needs 3 hops, as the tree does with 12.  But a tree of 6 has no node 11, and cannot be compared.
 answer = ask("sensitivity", write("twelve.ini", read(shapes).replace("nodes = 7", "nodes = 12").replace(
     "arity = 2\n", "arity = 2\nfailure.c.kind = crash\nfailure.c.nodes = 11\n")))
-equal(effect(answer, "overlay.nodes").get("order", "kept"), "kept", "a change that a variant refuses changes no order")
+equal(members(effect(answer, "overlay.nodes"), "change", "order", "pairs"), ("doubled", "kept", []),
+      "a change that a variant refuses changes no order")
 check(("overlay.nodes", "halved") in [members(left, "key", "change") for left in answer["not_tried"]],
       "and is listed as not tried", answer)
 
