@@ -2,6 +2,7 @@
 #include "world/budget.h"
 
 #include "core/error.h"
+#include "world/host/models.h"
 #include "world/transport/access.h"
 #include "world/trial.h"
 
@@ -14,9 +15,10 @@ RunBudget trial_budget(RunBudget real)
 RunBudget budget_used(const World *world)
 {
     const Counters *counters = &world->counters;
+    uint64_t packets = world->models ? world->models->packets.arrived : 0;
     uint64_t waiting = world->parked + (world->access ? world->access->waiting.count : 0);
     return (RunBudget){
-        .events = counters->reached + counters->timers + counters->publications + world->packets.arrived,
+        .events = counters->reached + counters->timers + counters->publications + packets,
         .bytes = engine_bytes(world->engine) + world->bodies.size * sizeof(Body) + waiting * sizeof(Waiting),
     };
 }
