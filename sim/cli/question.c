@@ -2,10 +2,11 @@
 #include "cli/question.h"
 
 #include <stdio.h>
-#include <string.h>
 #include <unistd.h>
 
+#include "core/fault.h"
 #include "core/suggest.h"
+#include "core/warning.h"
 #include "report/layout.h"
 
 QuestionOptions question_options;
@@ -22,16 +23,18 @@ bool question_begin(Experiment *experiment, char ***overrides, GError **error)
     return option_count("-j", given->jobs, 1, 4096, &experiment->workers, error) && plugins_load(error);
 }
 
-/* Removes the warnings that a key has no effect. */
+/* Removes the warnings about a key of [scenario]. */
 static void key_excuse(Plan *plan, const char *key)
 {
-    g_autofree char *text = g_strconcat(key, ": has no effect", NULL);
-    char **kept = plan->warnings;
-    for (char **warning = plan->warnings; *warning; warning++) {
-        if (strstr(*warning, text)) g_free(*warning);
-        else *kept++ = *warning;
+    const Faults *warnings = faults_warnings(plan->faults);
+    g_autoptr(GStrvBuilder) kept = g_strv_builder_new();
+    for (unsigned i = 0; i < faults_count(warnings); i++) {
+        const Fault *warning = faults_at(warnings, i);
+        bool excused = g_strcmp0(warning->section, "scenario") == 0 && g_strcmp0(warning->key, key) == 0;
+        if (!excused) g_strv_builder_add(kept, warning->text);
     }
-    *kept = NULL;
+    g_strfreev(plan->warnings);
+    plan->warnings = g_strv_builder_end(kept);
 }
 
 Plan *question_plan(Experiment *experiment, const char *path, GError **error)

@@ -26,7 +26,7 @@ bool question_begin(Experiment *experiment, char ***overrides, GError **error);
 /* Reads the scenario into experiment->plan, and prints its notes and warnings.  Free the plan. */
 Plan *question_plan(Experiment *experiment, const char *path, GError **error);
 
-/* The same for a command that uses a key, such as "[scenario] seed", even where `run` warns that it has no effect. */
+/* The same for a command that uses a key of [scenario], such as "seed", even where `run` warns that it has no effect. */
 Plan *question_plan_using(Experiment *experiment, const char *path, const char *key, GError **error);
 
 /* Refuses a scenario without publications, and one that runs on sockets. */

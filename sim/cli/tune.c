@@ -25,7 +25,7 @@ static bool run(char **arguments, GError **error)
     Experiment experiment;
     g_auto(GStrv) overrides = NULL;
     if (!question_begin(&experiment, &overrides, error)) return false;
-    g_autoptr(Plan) plan = question_plan_using(&experiment, arguments[0], "[scenario] replications-max", error);
+    g_autoptr(Plan) plan = question_plan_using(&experiment, arguments[0], "replications-max", error);
     if (!plan) return false;
     g_autofree char *place = directory ? g_strdup(directory) : g_strconcat("results/", plan->stem, "-tune", NULL);
     experiment.directory = place;

@@ -243,8 +243,11 @@ Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *
     }
     g_autofree char *errors = faults_count(faults) ? faults_text(faults) : NULL;
     g_autofree char *warnings = faults_text(faults_warnings(faults));
-    faults_free(faults);
-    if (errors) return error_set(error, SIM_ERROR_SCENARIO, "%s", errors), NULL;
+    if (errors) {
+        faults_free(faults);
+        return error_set(error, SIM_ERROR_SCENARIO, "%s", errors), NULL;
+    }
+    plan->faults = faults;
     plan->text = g_steal_pointer(&text);
     plan->warnings = g_strsplit(warnings, "\n", -1);
     take_settings(plan);
@@ -268,6 +271,7 @@ void plan_free(Plan *plan)
     layers_free(plan->layers);
     g_ptr_array_unref(plan->expects);
     g_ptr_array_unref(plan->notes);
+    faults_free(plan->faults);
     g_strfreev(plan->warnings);
     g_free(plan->path);
     g_free(plan->stem);

@@ -67,7 +67,8 @@ typedef struct {
     GPtrArray *expects;         /* array of Expect * */
     GPtrArray *notes;           /* array of char *: notes for the user about input files, such as ignored data */
     const char *unlike;         /* the element of `notes` that says why the variants are hard to compare, or NULL */
-    char **warnings;            /* warnings about the file (core/warning.h), by line; the last element is NULL */
+    Faults *faults;             /* has no errors, but the warnings as data (core/warning.h, core/fault.h) */
+    char **warnings;            /* their texts, by line; the last element is NULL */
 } Plan;
 
 /* Reads and checks the file.  `overrides` contains the texts of --set, such as "section.key=value", and
