@@ -21,6 +21,7 @@ typedef struct {
     Body *list;
     uint32_t size;              /* number of elements of `list` */
     uint32_t free;              /* index + 1 of the first free body; 0: none */
+    uint64_t data_bytes;        /* size of the data of all messages in `list` */
     GPtrArray *replaced;        /* old versions of `list` that other threads may still read; NULL with one thread */
     uint32_t recent[BODY_RECENT];   /* hash table of recent messages; an item is an index in `list` plus 1, or 0 */
 } Bodies;
@@ -52,7 +53,10 @@ static inline uint32_t bodies_find(Bodies *bodies, const Message *message, bool 
     bodies->free = bodies->list[at - 1].next_free;
     Message *kept = &bodies->list[at - 1].message;
     *kept = *message;
-    if (G_UNLIKELY(message->data != NULL)) kept->data = g_memdup2(message->data, message->data_size);
+    if (G_UNLIKELY(message->data != NULL)) {
+        kept->data = g_memdup2(message->data, message->data_size);
+        bodies->data_bytes += message->data_size;
+    }
     bodies->recent[hash] = at;
     *fresh = true;
     return at - 1;
@@ -62,7 +66,11 @@ static inline uint32_t bodies_find(Bodies *bodies, const Message *message, bool 
 static inline void bodies_drop(Bodies *bodies, uint32_t body)
 {
     Message *message = &bodies->list[body].message;
-    if (G_UNLIKELY(message->data != NULL)) g_free((void *)message->data), message->data = NULL;
+    if (G_UNLIKELY(message->data != NULL)) {
+        bodies->data_bytes -= message->data_size;
+        g_free((void *)message->data);
+        message->data = NULL;
+    }
     bodies->list[body].next_free = bodies->free;
     bodies->free = body + 1;
 }

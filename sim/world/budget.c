@@ -14,13 +14,14 @@ RunBudget trial_budget(RunBudget real)
 
 RunBudget budget_used(const World *world)
 {
+    enum { STEPS_PER_EVENT = 32 };
     const Counters *counters = &world->counters;
+    const WaitingPool *queued = world->access ? &world->access->waiting : &(WaitingPool){ 0 };
     uint64_t packets = world->models ? world->models->packets.arrived : 0;
-    uint64_t waiting = world->parked + (world->access ? world->access->waiting.count : 0);
-    return (RunBudget){
-        .events = counters->reached + counters->timers + counters->publications + packets,
-        .bytes = engine_bytes(world->engine) + world->bodies.size * sizeof(Body) + waiting * sizeof(Waiting),
-    };
+    uint64_t handled = counters->reached + counters->timers + counters->publications + packets;
+    uint64_t bodies = world->bodies.size * sizeof(Body) + world->bodies.data_bytes;
+    uint64_t waiting = (world->parked + queued->count) * sizeof(Waiting);
+    return (RunBudget){ handled + queued->steps / STEPS_PER_EVENT, engine_bytes(world->engine) + bodies + waiting };
 }
 
 bool budget_is_exceeded(const World *world)

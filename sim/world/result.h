@@ -174,7 +174,7 @@ typedef struct {
 
 /* What a run needs or may need, in numbers that do not depend on the machine.  In a budget, 0 is no limit. */
 typedef struct {
-    uint64_t events;                    /* as the metric `events` counts them */
+    uint64_t events;                    /* the metric `events`; long searches in shared queues add to it */
     uint64_t bytes;                     /* memory for the events and messages that wait */
 } RunBudget;
 
