@@ -6,7 +6,8 @@
 
 #include "cli/question.h"
 #include "experiment/numbering.h"
-#include "experiment/progress.h"
+#include "experiment/shortage.h"
+#include "report/caution.h"
 #include "report/question/replay.h"
 
 static char *only, *node, *publication, *workload;
@@ -46,14 +47,11 @@ static bool check_workload(const Scenario *scenario, GError **error)
                      known->str);
 }
 
-static bool choose(Plan *plan, Samples *samples, const Experiment *experiment, WhyRun *run, GError **error)
+static bool choose(Plan *plan, Samples *samples, Trials *trials, WhyRun *run, GError **error)
 {
-    unsigned workers;
     uint64_t number;
-    if (!question_can_repeat(plan, plan->scenarios[0], error) || !experiment_workers(experiment, &workers, error))
-        return false;
     if (samples && !only) return *run = replay_choose_stored(samples, plan), true;
-    if (!only) return replay_choose(plan, workers, experiment->progress, run, error);
+    if (!only) return replay_choose(plan, trials, run, error);
     plan->precision = NAN;                      /* any replication can be repeated */
     plan->first_replication = 0;
     plan->replications = UINT32_MAX;
@@ -72,27 +70,17 @@ static void interrupt(int number)
     _exit(130);
 }
 
-static void ran(void *data)
-{
-    Progress *progress = data;
-    progress->finished++;
-    progress->total = MAX(progress->total, progress->finished);
-    progress_draw(progress);
-}
-
-static Why *ask(const WhyRun *run, bool shows_progress, GError **error)
+static Why *ask(const WhyRun *run, Trials *trials, GError **error)
 {
     const Scenario *scenario = run->plan->scenarios[run->variant * run->plan->point_count + run->point];
-    Progress progress = progress_start(2, 0, shows_progress);
-    WhyQuestion question = { NODE_NONE, PUBLICATION_NONE, workload, .patient = true, .ran = ran, .data = &progress };
+    WhyQuestion question = { NODE_NONE, PUBLICATION_NONE, workload, .patient = true };
     if (!question_can_repeat(run->plan, scenario, error) || !read_node(scenario, &question.node, error) ||
         !option_count("--publication", publication, 0, PUBLICATION_NONE - 1, &question.publication, error) ||
         !check_workload(scenario, error)) return NULL;
     (void)signal(SIGINT, interrupt);
-    progress_draw(&progress);
-    Why *why = replay_why(run, &question, error);
-    progress_wipe(&progress);
-    return why;
+    shortage_fail_on_failure();
+    trials_expect(trials, 1);
+    return replay_why(run, &question, trials, error);
 }
 
 static bool run(char **arguments, GError **error)
@@ -109,8 +97,12 @@ static bool run(char **arguments, GError **error)
     if (stored && !samples) return false;
     g_autoptr(Plan) plan = stored ? replay_plan(samples, error) : question_plan(&experiment, arguments[0], error);
     experiment.plan = plan;
-    if (!plan || !choose(plan, samples, &experiment, &chosen, error)) return false;
-    g_autoptr(Why) why = ask(&chosen, experiment.progress, error);
+    unsigned workers;
+    if (!plan || !question_can_repeat(plan, plan->scenarios[0], error) ||
+        !experiment_workers(&experiment, &workers, error)) return false;
+    Trials *trials = trials_new(workers, experiment.progress);
+    g_autoptr(Why) why = choose(plan, samples, trials, &chosen, error) ? ask(&chosen, trials, error) : NULL;
+    trials_free(trials);
     if (!why) return false;
     double misses = stored && !publication && !workload ? replay_stored_misses(samples, &chosen) : NAN;
     if (!isnan(misses) && misses != (double)why->missed)
@@ -118,7 +110,8 @@ static bool run(char **arguments, GError **error)
                          "banyan gives %" G_GUINT64_FORMAT "; run the scenario again, or name the scenario file",
                          arguments[0], misses, why->missed);
     question_print(question_wants_json() ? why_json(why, &chosen) : why_text(why, &chosen, print_width()));
-    question_notes(why->remarks, NULL);
+    g_autoptr(GPtrArray) remarks = caution_remarks_of_run(why->result, NULL);
+    question_notes(remarks, NULL);
     return true;
 }
 
@@ -134,6 +127,7 @@ const Command command_why = {
                "come first.  For the others, the run is repeated without each disturbance, with each alone, and with "
                "none.  Disturbances are the [failure] sections, the network's loss, and queues or stores that were "
                "full.  Only those that add misses are blamed, at the place where they dropped a copy or had a node "
-               "down.",
+               "down.  A repeated run that becomes many times as large as the real one is stopped, unless --force is "
+               "given; the answer then says what was not tried.",
     .options = options, .least = 1, .most = 1, .run = run,
 };

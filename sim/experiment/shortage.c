@@ -18,17 +18,25 @@ static void fatal(const char *domain, GLogLevelFlags level, const char *message,
 {
     static const char *const signs[] = { "failed to allocate", "not enough memory", "not enough address space",
                                          "overflow allocating", "to array would overflow" };
-    for (size_t i = 0; i < G_N_ELEMENTS(signs); i++)
-        if (strstr(message, signs[i])) _exit(SHORTAGE_STATUS);
-    g_log_default_handler(domain, level, message, data);
+    static const char text[] = "banyan: not enough memory; use fewer nodes or publications, or a shorter run\n";
+    int status = GPOINTER_TO_INT(data);
+    for (size_t i = 0; i < G_N_ELEMENTS(signs); i++) {
+        if (!strstr(message, signs[i])) continue;
+        if (status != SHORTAGE_STATUS) (void)!write(STDERR_FILENO, text, sizeof text - 1);
+        _exit(status);
+    }
+    g_log_default_handler(domain, level, message, NULL);
 }
 
-void shortage_exit_on_failure(void)
+static void exit_on_failure(int status)
 {
     GLogLevelFlags levels = G_LOG_LEVEL_ERROR | G_LOG_FLAG_FATAL | G_LOG_FLAG_RECURSION;
-    g_log_set_handler(NULL, levels, fatal, NULL);
-    g_log_set_handler("GLib", levels, fatal, NULL);
+    g_log_set_handler(NULL, levels, fatal, GINT_TO_POINTER(status));
+    g_log_set_handler("GLib", levels, fatal, GINT_TO_POINTER(status));
 }
+
+void shortage_exit_on_failure(void) { exit_on_failure(SHORTAGE_STATUS); }
+void shortage_fail_on_failure(void) { exit_on_failure(1); }
 
 Shortage shortage_begin(void)
 {

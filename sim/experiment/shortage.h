@@ -11,6 +11,9 @@ enum { SHORTAGE_STATUS = 99 };
 /* Called in a worker process: if an allocation fails, the process ends quietly with SHORTAGE_STATUS. */
 void shortage_exit_on_failure(void);
 
+/* For a command that does a run itself: if an allocation fails, it says so and ends with status 1. */
+void shortage_fail_on_failure(void);
+
 /* Watches the memory of the machine while workers are running. */
 typedef struct {
     uint64_t free_at_start;

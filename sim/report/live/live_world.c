@@ -173,7 +173,7 @@ static bool spread(const Request *request)
     for (guint i = 0; i < results->len; i++) {
         WhyQuestion question = { NODE_NONE, PUBLICATION_NONE, .each = true };
         bool missed = result_metric(results->pdata[i], "delivery_ratio") < 1;
-        g_autoptr(Why) why = missed ? replay_why(&(WhyRun){ plan, i, 0, 0 }, &question, NULL) : NULL;
+        g_autoptr(Why) why = missed ? replay_why(&(WhyRun){ plan, i, 0, 0 }, &question, NULL, NULL) : NULL;
         g_ptr_array_add(request->answers, live_answer_spread(request->world, results->pdata[i], why, i));
     }
     return true;

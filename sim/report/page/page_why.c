@@ -4,6 +4,7 @@
 #include "world/world.h"
 
 #define SECONDS_MOST 8.0        /* estimated time of all repeated runs of a page */
+#define FULL_BUDGET_S 1.0       /* about the least time of a run that uses up its budget */
 enum { RUNS_USUAL = 4 };        /* for a picture with two disturbances */
 enum { REASONS_MOST = 5000 };   /* different reasons in all pictures together; keeps the page small */
 
@@ -42,8 +43,9 @@ void page_why(JsonBuilder *json, PageWhy *state, Samples *samples, gint64 id, co
     double seconds = world_seconds(state->plan->scenarios[run.variant * state->plan->point_count + run.point]);
     if (!(state->seconds + RUNS_USUAL * seconds <= SECONDS_MOST)) return;
     WhyQuestion question = { NODE_NONE, (uint32_t)picture->number, picture->workload, .each = true };
-    g_autoptr(Why) why = replay_why(&run, &question, NULL);
+    g_autoptr(Why) why = replay_why(&run, &question, NULL, NULL);
     state->seconds += (why ? why->runs : RUNS_USUAL) * seconds;
+    if (why) state->seconds += why->untried->len * FULL_BUDGET_S;
     g_autofree NodeId *shown = g_new(NodeId, picture->nodes);
     if (why && agrees(why, picture, shown)) state->reasons += why_for_page(json, why, shown, picture->nodes);
 }

@@ -4,10 +4,9 @@
 #include <math.h>
 #include <string.h>
 
+#include "experiment/budget.h"
 #include "experiment/machine.h"
 #include "experiment/numbering.h"
-#include "experiment/pool.h"
-#include "experiment/progress.h"
 #include "experiment/settings.h"
 #include "report/query.h"
 
@@ -70,53 +69,53 @@ WhyRun replay_choose_stored(Samples *samples, const Plan *plan)
 
 /* ---- choosing by running ---- */
 
-typedef struct {
-    const Plan *plan;
-    Progress progress;
-    uint64_t next, chosen;
-    double lowest;
-} Survey;
-
-static RunResult *work(void *data, uint64_t job, GError **error)
+static RunResult *ratio_run(const Trial *trial, GError **error)
 {
-    const Plan *plan = ((const Survey *)data)->plan;
-    if (plan->scenarios[job]->settings.run_on == RUN_ON_SOCKETS) return result_new();
-    return world_run(plan->scenarios[job], numbering_key(plan, job).seed, &(Recording){ 0 }, error);
+    if (trial->scenario->settings.run_on == RUN_ON_SOCKETS) return result_new();
+    g_autoptr(RunResult) whole = world_run(trial->scenario, trial->seed, &trial->recording, error);
+    if (!whole) return NULL;
+    RunResult *result = result_new();
+    MetricRow ratio = { "delivery_ratio", result_metric(whole, "delivery_ratio"), NAN, NAN };
+    g_array_append_val(result->metrics, ratio);
+    result->event_count = whole->event_count;
+    return result;
 }
 
-static bool next(void *data, uint64_t *job)
+bool replay_choose(const Plan *plan, Trials *trials, WhyRun *out, GError **error)
 {
-    Survey *survey = data;
-    *job = survey->next;
-    return survey->next < survey->progress.total && ++survey->next;
+    uint32_t count = (uint32_t)numbering_groups(plan), chosen = 0;
+    *out = (WhyRun){ plan, 0, 0, plan->first_replication };
+    if (count == 1) return true;
+    g_autofree Trial *list = g_new(Trial, count);
+    for (uint32_t i = 0; i < count; i++)
+        list[i] = (Trial){ .scenario = plan->scenarios[i], .seed = numbering_key(plan, i).seed, .work = ratio_run };
+    bool done = trials_run(trials, list, count, error);
+    double lowest = INFINITY;
+    for (uint32_t i = 0; i < count; i++) {
+        if (done && list[i].problem) {
+            g_propagate_error(error, g_steal_pointer(&list[i].problem));
+            done = false;
+        }
+        double ratio = done ? result_metric(list[i].result, "delivery_ratio") : NAN;
+        if (ratio < lowest) lowest = ratio, chosen = i;
+        trial_clear(&list[i]);
+    }
+    out->variant = chosen / plan->point_count;
+    out->point = chosen % plan->point_count;
+    return done;
 }
 
-static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const GError *failure, GError **error)
+static bool run_trials(void *trials, Trial *list, size_t count, GError **error)
 {
-    Survey *survey = data;
-    if (!result) return g_propagate_error(error, g_error_copy(failure)), POOL_FAILED;
-    double ratio = result_metric(result, "delivery_ratio");
-    if (ratio < survey->lowest || (ratio == survey->lowest && job < survey->chosen))
-        survey->lowest = ratio, survey->chosen = job;
-    survey->progress.finished++;
-    survey->progress.events += result->event_count;
-    return POOL_CONTINUE;
+    return trials_run(trials, list, count, error);
 }
 
-static void tick(void *data) { progress_draw(&((Survey *)data)->progress); }
-
-bool replay_choose(const Plan *plan, unsigned workers, bool progress, WhyRun *out, GError **error)
+Why *replay_why(const WhyRun *run, const WhyQuestion *question, Trials *trials, GError **error)
 {
-    Survey survey = { plan, progress_start(numbering_groups(plan), 0, progress), 0, 0, INFINITY };
-    Pool pool = { .workers = workers, .data = &survey, .work = work, .next = next, .done = done, .tick = tick };
-    bool chosen = numbering_groups(plan) == 1 || pool_run(&pool, error);
-    progress_wipe(&survey.progress);
-    *out = (WhyRun){ plan, (uint32_t)(survey.chosen / plan->point_count), (uint32_t)(survey.chosen % plan->point_count),
-                     plan->first_replication };
-    return chosen;
-}
-
-Why *replay_why(const WhyRun *run, const WhyQuestion *question, GError **error)
-{
-    return why_run(run, question, machine_free_memory(), error);
+    g_autoptr(Trials) here = trials ? NULL : trials_new(0, false);
+    WhyQuestion asked = *question;
+    asked.unlimited = budget_forced;
+    asked.run_trials = run_trials;
+    asked.runner = trials ? trials : here;
+    return why_run(run, &asked, machine_free_memory(), error);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Chooses and repeats one run of a scenario or of stored results, to ask why nodes were missed. */
 #pragma once
+#include "experiment/trials.h"
 #include "report/question/why_text.h"
 #include "report/samples.h"
 
@@ -12,12 +13,11 @@ Plan *replay_plan(Samples *samples, GError **error);
  * show; if that one has no miss, the one with the most. */
 WhyRun replay_choose_stored(Samples *samples, const Plan *plan);
 
-/* Runs the first replication of all variants and points on `workers` processes, and chooses the lowest delivery
- * ratio. */
-bool replay_choose(const Plan *plan, unsigned workers, bool progress, WhyRun *out, GError **error);
+/* Runs the first replication of all variants and points, and chooses the lowest delivery ratio. */
+bool replay_choose(const Plan *plan, Trials *trials, WhyRun *out, GError **error);
 
-/* Answers the question for a run. */
-Why *replay_why(const WhyRun *run, const WhyQuestion *question, GError **error);
+/* Answers the question for a run.  If `trials` is NULL, this process does all runs itself. */
+Why *replay_why(const WhyRun *run, const WhyQuestion *question, Trials *trials, GError **error);
 
 /* Returns the number of missing deliveries that is stored for a run; NaN if there is none. */
 double replay_stored_misses(const Samples *samples, const WhyRun *run);

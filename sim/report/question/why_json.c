@@ -47,6 +47,13 @@ static void add_causes(JsonBuilder *json, const Why *why)
     json_builder_add_value(json, json_node_init_object(json_node_alloc(), causes));
 }
 
+static void add_count(JsonBuilder *json, const char *name, uint64_t count, bool known)
+{
+    json_builder_set_member_name(json, name);
+    if (known) json_builder_add_int_value(json, (gint64)count);
+    else json_builder_add_null_value(json);
+}
+
 static void add_suspects(JsonBuilder *json, const Why *why)
 {
     g_autofree int *order = why_suspects_order(why);
@@ -56,14 +63,26 @@ static void add_suspects(JsonBuilder *json, const Why *why)
         json_add(json, "{ name: %s, cause: %s, missed: %t, indirect: %t, matters:", suspect->name,
                  name_of_cause(suspect->cause, suspect), (gint64)suspect->missed, (gint64)suspect->indirect);
         json_builder_add_boolean_value(json, suspect->matters);
-        if (suspect->tried) json_add(json, "without: %t, alone: %t", (gint64)suspect->without, (gint64)suspect->alone);
-        if (!suspect->tried) json_add(json, "without:"), json_builder_add_null_value(json);
-        if (!suspect->tried) json_add(json, "alone:"), json_builder_add_null_value(json);
+        add_count(json, "without", suspect->without, suspect_is_measured(suspect));
+        add_count(json, "alone", suspect->alone, suspect_is_measured(suspect));
         json_add(json, "}");
     }
-    json_add(json, "], runs: %d, undisturbed:", why->runs);
-    if (why->suspects->len) json_add(json, "%t", (gint64)why->undisturbed);
-    else json_builder_add_null_value(json);
+    json_add(json, "], runs: %d", why->runs);
+    add_count(json, "undisturbed", why->undisturbed, why->suspects->len && why->undisturbed != UINT64_MAX);
+}
+
+static void add_untried(JsonBuilder *json, const Why *why)
+{
+    json_add(json, "not_tried: [");
+    for (guint i = 0; i < why->untried->len; i++) {
+        const Untried *untried = &g_array_index(why->untried, Untried, i);
+        json_add(json, "{ without: [");
+        for (char **name = untried->without; *name; name++) json_add(json, "%s", *name);
+        json_add(json, "], reason: %s", untried->stopped < 0 ? "too_large" : "stopped");
+        if (untried->stopped >= 0) json_add(json, "after_end_ms: %f", ms(untried->stopped));
+        json_add(json, "}");
+    }
+    json_add(json, "]");
 }
 
 static void add_copy(JsonBuilder *json, const Copy *copy)
@@ -124,6 +143,7 @@ char *why_json(const Why *why, const WhyRun *run)
     json_add(json, "]");
     if (why->story) add_story(json, why, why->story);
     add_suspects(json, why);
+    if (why->untried->len) add_untried(json, why);
     json_add(json, "}");
     return json_end(json);
 }
@@ -150,7 +170,11 @@ guint why_for_page(JsonBuilder *json, const Why *why, const NodeId *shown, uint3
         json_add(json, "%d", found ? (int)(found - shown) : shown || parent == NODE_NONE ? -1 : (int)parent);
     }
     json_add(json, "], reasons: [");
-    for (guint i = 0; i < reasons->len; i++) json_add(json, "%s", (const char *)reasons->pdata[i]);
+    const char *untried = why->untried->len ? " (not tried: repeated runs that are too large for a page)" : "";
+    for (guint i = 0; i < reasons->len; i++) {
+        g_autofree char *reason = g_strconcat(reasons->pdata[i], untried, NULL);
+        json_add(json, "%s", reason);
+    }
     json_add(json, "]}");
     return reasons->len;
 }

@@ -92,7 +92,7 @@ static char *event_of_blame(const Why *why, const Blame *blame)
 char *why_reason(const Why *why, const Blame *blame)
 {
     g_autofree char *event = event_of_blame(why, blame);
-    bool tried = blame->suspect == SUSPECT_NONE || why_suspect(why, blame->suspect)->tried;
+    bool tried = blame->suspect == SUSPECT_NONE || suspect_is_measured(why_suspect(why, blame->suspect));
     return g_strconcat(event, tried ? NULL : " (this was not tried alone)", NULL);
 }
 
@@ -175,9 +175,10 @@ static void add_suspects(GString *out, const Why *why, guint most)
                                          "with it alone" }, width);
     for (const Row *row = &g_array_index(rows, Row, 0); row < &g_array_index(rows, Row, rows->len); row++) {
         const Suspect *suspect = row->suspect;
+        bool measured = suspect && suspect_is_measured(suspect);
         g_autofree char *missed = count_of(row->missed);
-        g_autofree char *without = !suspect ? NULL : suspect->tried ? count_of(suspect->without) : g_strdup("–");
-        g_autofree char *alone = suspect && suspect->tried ? count_of(suspect->alone) : g_strdup("–");
+        g_autofree char *without = !suspect ? NULL : measured ? count_of(suspect->without) : g_strdup("–");
+        g_autofree char *alone = measured ? count_of(suspect->alone) : g_strdup("–");
         add_line(out, why, (const char *[]){ missed, row->text, without, alone }, width);
     }
 }
@@ -188,12 +189,40 @@ static char *trials_text(const Why *why)
     GString *text = g_string_new("");
     guint together = 0;
     for (int i = 0; i < (int)why->suspects->len; i++) together += !why_suspect(why, i)->tried;
-    g_string_printf(text, "Without %s, %s %s missing.", why->suspects->len > 1 ? "any of them" : "it", count,
-                    why->undisturbed == 1 ? "is" : "are");
+    const char *all = why->suspects->len > 1 ? "any of them" : "it";
+    if (why->undisturbed == UINT64_MAX) g_string_printf(text, "The run without %s is too large.", all);
+    else g_string_printf(text, "Without %s, %s %s missing.", all, count, why->undisturbed == 1 ? "is" : "are");
     if (why->causes[CAUSE_TOO_LATE] || why->causes[CAUSE_RUN_ENDED])
         g_string_append(text, "  The repeated runs count only what never arrives, not what is late.");
     if (together) g_string_append_printf(text, "  To save time, %u were not tried alone, only together.", together);
     return g_string_free(text, FALSE);
+}
+
+static char *untried_item(const Untried *untried)
+{
+    guint count = g_strv_length(untried->without);
+    g_autofree char *time = time_of(MAX(untried->stopped, 0));
+    if (!count)
+        return g_strconcat("waiting more than ", time, " after the end for copies that were still queued or under way",
+                           NULL);
+    g_autofree char *names = count > 2 ? g_strdup_printf("%u disturbances", count)
+                                       : g_strjoinv(" and ", untried->without);
+    g_autofree char *clean = table_clean(names);
+    return g_strdup_printf("%s run without %s", untried->stopped < 0 ? "the" : "waiting for the last copies in the",
+                           clean);
+}
+
+static char *untried_text(const Why *why)
+{
+    enum { NAMED_MOST = 2 };
+    GString *text = g_string_new("Not tried, because it is too large without --force: ");
+    for (guint i = 0; i < MIN(why->untried->len, NAMED_MOST); i++) {
+        g_autofree char *item = untried_item(&g_array_index(why->untried, Untried, i));
+        g_string_append_printf(text, "%s%s", i ? "; " : "", item);
+    }
+    if (why->untried->len > NAMED_MOST)
+        g_string_append_printf(text, "; %u more (see --format json)", why->untried->len - NAMED_MOST);
+    return g_string_free(g_string_append_c(text, '.'), FALSE);
 }
 
 /* ---- the table of nodes and links ---- */
@@ -357,6 +386,7 @@ char *why_text(const Why *why, const WhyRun *run, guint width)
 {
     g_autofree char *head = headline(why, run), *story = why->story ? story_text(why) : NULL;
     g_autofree char *trials = why->suspects->len ? trials_text(why) : NULL;
+    g_autofree char *untried = why->untried->len ? untried_text(why) : NULL;
     for (guint less = 0;; less++) {             /* first fewer culprits, then fewer copies, then fewer disturbances */
         guint copies = COPIES_MOST - CLAMP((int)less - 3, 0, COPIES_MOST - 1);
         guint suspects = SUSPECTS_MOST - CLAMP((int)less - CULPRITS_MOST, 0, SUSPECTS_MOST - 2);
@@ -365,6 +395,8 @@ char *why_text(const Why *why, const WhyRun *run, guint width)
         layout_paragraph(out, head, width);
         if (why->missed) g_string_append_c(out, '\n'), add_suspects(out, why, suspects);
         if (trials) g_string_append_c(out, '\n'), layout_paragraph(out, trials, width);
+        if (untried && !trials) g_string_append_c(out, '\n');
+        if (untried) layout_paragraph(out, untried, width);
         if (!last) add_culprits(out, why, CULPRITS_MOST - MIN(less, CULPRITS_MOST));
         if (story) g_string_append_c(out, '\n'), layout_paragraph(out, story, width);
         if (story && why->story->copies) add_copies(out, why, copies);

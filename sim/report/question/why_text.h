@@ -3,7 +3,7 @@
 #pragma once
 #include <json-glib/json-glib.h>
 
-#include "report/question/why.h"
+#include "world/why/why.h"
 
 /* The answer for a terminal of this width, in at most 22 lines, with the marks of report/layout.h.  Free it. */
 char *why_text(const Why *why, const WhyRun *run, guint width);

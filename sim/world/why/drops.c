@@ -33,13 +33,13 @@ static void remember(Witness *witness, Watched *watched, NodeId to, const Droppe
 /* A message that is being dropped. */
 typedef struct { World *world; Hop hop; const Message *message; int cause; } Falling;
 
-static void charge(const Falling *falling, uint32_t by, NodeId node, SimTime since)
+static void charge(const Falling *falling, int by, NodeId node, SimTime since)
 {
     Witness *witness = falling->world->witness;
     Dropped drop = { since, falling->hop.from, node, falling->cause, by, 0 };
-    Blamable *blamable = by == BLAMABLE_NONE ? NULL : blamable_at(witness->blamables, by);
-    if (blamable) blamable->drops++;
-    if (blamable && blamable->cause == CAUSE_OTHER) blamable->cause = falling->cause;
+    Suspect *suspect = by == SUSPECT_NONE ? NULL : suspect_at(witness->suspects, by);
+    if (suspect) suspect->drops++;
+    if (suspect && suspect->cause == CAUSE_OTHER) suspect->cause = falling->cause;
     Watched *watched;
     for (uint32_t next = 0, index; (watched = witness_carried(falling->world, falling->message, &next, &index));)
         remember(witness, watched, falling->hop.to, &drop);
@@ -47,7 +47,7 @@ static void charge(const Falling *falling, uint32_t by, NodeId node, SimTime sin
 
 static void charge_key(const Falling *falling, const char *name, NodeId node)
 {
-    charge(falling, blamable_get(falling->world->witness->blamables, name, falling->cause), node, 0);
+    charge(falling, suspect_get(falling->world->witness->suspects, name, falling->cause), node, 0);
 }
 
 /* A connection can give up a copy after its receiver is back.  Then earlier downtimes count, too. */
@@ -60,28 +60,28 @@ static void charge_down(const Falling *falling)
     SimTime from = now ? until : until - world->scenario->network.connection_timeout;
     for (size_t i = 0; i < G_N_ELEMENTS(ends); i++)
         for (const Downtime *down = NULL;
-             (down = downtime_next(world->witness->blamables, down, ends[i], NODE_NONE, from - 1, until));)
+             (down = downtime_next(world->witness->suspects, down, ends[i], NODE_NONE, from - 1, until));)
             charge(falling, down->by, ends[i], down->begin);
 }
 
 static void charge_cut(const Falling *falling)
 {
     const World *world = falling->world;
-    Blamables *all = world->witness->blamables;
+    Suspects *all = world->witness->suspects;
     NodeId a = MIN(falling->hop.from, falling->hop.to), b = MAX(falling->hop.from, falling->hop.to);
     for (const Downtime *cut = NULL; (cut = downtime_next(all, cut, a, b, world->now - 1, world->now));)
         charge(falling, cut->by, NODE_NONE, 0);
     const char *flapping = world->cuts.flaps ? flap_failure(world, a, b) : NULL;
-    if (flapping) charge(falling, blamable_of_failure(all, flapping), NODE_NONE, 0);
+    if (flapping) charge(falling, suspect_of_failure(all, flapping), NODE_NONE, 0);
 }
 
 static void charge_partition(const Falling *falling)
 {
     const World *world = falling->world;
-    const GArray *owners = world->witness->blamables->of_partitions;
+    const GArray *owners = world->witness->suspects->of_partitions;
     for (guint i = 0; i < owners->len; i++)
         if (partition_holds(&g_array_index(world->cuts.partitions, Partition, i), falling->hop.from, falling->hop.to))
-            charge(falling, g_array_index(owners, uint32_t, i), NODE_NONE, 0);
+            charge(falling, g_array_index(owners, int, i), NODE_NONE, 0);
 }
 
 static void charge_attempt(const Falling *falling)
@@ -91,8 +91,8 @@ static void charge_attempt(const Falling *falling)
                            ? pair_table_find(witness->disturbed, falling->hop.from, falling->hop.to)
                            : &witness->disturbance;
     NodeId node = falling->cause == DROP_WITHHELD ? falling->hop.from : NODE_NONE;
-    if (!number || !*number) charge_key(falling, BLAMABLE_LOSS, node);
-    else charge(falling, g_array_index(witness->blamables->of_disturbances, uint32_t, *number - 1), node, 0);
+    if (!number || !*number) charge_key(falling, SUSPECT_LOSS, node);
+    else charge(falling, g_array_index(witness->suspects->of_disturbances, int, *number - 1), node, 0);
 }
 
 /* A connection gives a copy up after many attempts.  A random loss of the last one can hide what stopped them all. */
@@ -138,7 +138,7 @@ void witness_dropped(World *world, NodeId from, NodeId to, const Message *messag
     case DROP_LOSS: case DROP_WITHHELD: charge_attempt(&falling), charge_hidden(&falling); break;
     case DROP_QUEUE_FULL: charge_queue(&falling); break;
     case CAUSE_NEVER_SENT: break;
-    default: charge(&falling, BLAMABLE_NONE, NODE_NONE, 0);
+    default: charge(&falling, SUSPECT_NONE, NODE_NONE, 0);
     }
 }
 
@@ -146,7 +146,7 @@ void witness_dropped(World *world, NodeId from, NodeId to, const Message *messag
 void witness_paused(World *world, NodeId from, NodeId to, const Message *message)
 {
     const Witness *real = world->witness->real ? NULL : world->witness;
-    const Downtime *pause = real ? downtime_last_pause(world, real->blamables, to, world->now) : NULL;
+    const Downtime *pause = real ? downtime_last_pause(world, real->suspects, to, world->now) : NULL;
     Falling falling = { world, { .from = from, .to = to }, message, CAUSE_PAUSE };
     if (pause) copies_end(&falling, to), charge(&falling, pause->by, to, pause->begin);
 }

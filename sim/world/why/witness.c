@@ -7,6 +7,7 @@
 #include "core/memory.h"
 #include "world/batches.h"
 #include "world/host/models.h"
+#include "world/budget.h"
 #include "world/modules.h"
 #include "world/transport/access.h"
 #include "world/transport/pair_table.h"
@@ -27,7 +28,7 @@ Witness *witness_new(const WhyQuestion *question, const World *real, uint64_t me
 {
     Witness *witness = g_new(Witness, 1);
     *witness = (Witness){
-        .question = question, .real = real, .memory = memory, .listed = question->node,
+        .question = question, .real = real, .memory = memory, .listed = question->node, .stopped = -1,
         .watched = g_array_new(FALSE, FALSE, sizeof(Watched)), .copies = g_array_new(FALSE, FALSE, sizeof(Listed)),
         .by_origin = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
         .twins = real ? g_new0(uint32_t, real->publication_count + 1) : NULL,
@@ -52,7 +53,7 @@ void witness_free(Witness *witness)
     g_hash_table_unref(witness->by_origin);
     g_hash_table_unref(witness->under_way);
     g_hash_table_unref(witness->disturbed);
-    g_clear_pointer(&witness->blamables, blamables_free);
+    g_clear_pointer(&witness->suspects, suspects_free);
     g_free(witness->twins);
     g_free(witness->created);
     g_free(witness);
@@ -301,14 +302,19 @@ static bool is_awaited(const World *world)
     return false;
 }
 
-/* True if a copy is in transit to a node that is up and lacks it.  Only the real run knows this. */
+/* True if a copy of this publication is in transit to a node that is up and lacks it.  Only the real run knows this. */
+static bool is_on_its_way(const World *world, uint32_t publication)
+{
+    const Sight *sights = world->publications[publication].in_use ? witness_watched(world, publication)->sights : NULL;
+    for (NodeId v = 0; sights && v < world->nodes; v++)
+        if (sights[v].flying && sights[v].time < 0 && bit_get(world->up, v)) return true;
+    return false;
+}
+
 static bool is_coming(const World *world)
 {
-    for (uint32_t i = 0; !world->witness->real && i < world->publication_count; i++) {
-        const Sight *sights = world->publications[i].in_use ? witness_watched(world, i)->sights : NULL;
-        for (NodeId v = 0; sights && v < world->nodes; v++)
-            if (sights[v].flying && sights[v].time < 0 && bit_get(world->up, v)) return true;
-    }
+    for (uint32_t i = 0; !world->witness->real && i < world->publication_count; i++)
+        if (is_on_its_way(world, i)) return true;
     return false;
 }
 
@@ -323,17 +329,54 @@ static bool may_deliver(const World *world, SimTime now)
     return is_under_way(world) && (quiet < copies || quiet / 2 < slowest || is_coming(world));
 }
 
-void witness_run(World *world)
+static void cut_off_mark(World *world)
+{
+    for (uint32_t i = 0; i < world->publication_count; i++) {
+        uint32_t block = world->publications[i].block, whole = block ? block - 1 : i;
+        if (is_on_its_way(world, i)) g_array_index(world->witness->watched, Watched, whole).cut_off = true;
+    }
+}
+
+static void go_on(World *world)
 {
     const SimTime longest = 3600 * SIM_S;
-    if (!world->witness->real) world->witness->blamables = blamables_new(world);
+    Witness *witness = world->witness;
+    for (SimTime more = 0; is_awaited(world) && may_deliver(world, world->end + more);) {
+        witness->unfinished = more >= MIN(longest, SIM_NEVER - world->end - longest);
+        if (witness->unfinished) break;
+        more += MAX(more / 4, 100 * SIM_MS);
+        world_advance(world, world->end + more);
+        if (budget_is_exceeded(world)) {
+            witness->unfinished = true;
+            witness->stopped = MAX(world->now - world->end, 0);
+            break;
+        }
+    }
+    if (witness->stopped >= 0 && !witness->real) cut_off_mark(world);
+}
+
+/* A page has less time than the command. */
+static void budget_choose(World *world)
+{
+    enum { PAGE_SHARE = 4 };
+    Witness *witness = world->witness;
+    if (witness->question->unlimited) return;
+    RunBudget budget = trial_budget(budget_used(world));
+    if (!witness->question->patient) budget = (RunBudget){ budget.events / PAGE_SHARE, budget.bytes / PAGE_SHARE };
+    world->recording.budget = witness->budget = budget;
+    budget_enforce(world);
+}
+
+bool witness_run(World *world, GError **error)
+{
+    Witness *witness = world->witness;
+    if (!witness->real) witness->suspects = suspects_new(world);
     world_start_all(world);
     models_settle(world);
     world_advance(world, world->end);
-    for (SimTime more = 0; is_awaited(world) && may_deliver(world, world->end + more);) {
-        if ((world->witness->unfinished = more >= MIN(longest, SIM_NEVER - world->end - longest))) break;
-        more += MAX(more / 4, 100 * SIM_MS);
-        world_advance(world, world->end + more);
-    }
+    if (!budget_was_kept(world, error)) return false;
+    if (!witness->real) budget_choose(world);
+    go_on(world);
     if (world->publication_count) (void)witness_watched(world, world->publication_count - 1);
+    return true;
 }

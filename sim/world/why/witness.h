@@ -4,7 +4,7 @@
 #pragma once
 #include "world/publications.h"
 #include "world/transport/channel.h"
-#include "world/why/blamable.h"
+#include "world/why/suspects.h"
 
 /* What one node has to do with one publication, or with one packet of a coded publication. */
 typedef struct {
@@ -23,7 +23,7 @@ typedef struct {
     NodeId from;
     NodeId node;                /* the node that was down, or that dropped the copy; NODE_NONE: it was the link */
     int cause;
-    uint32_t by;                /* index in Blamables.list; BLAMABLE_NONE: unknown */
+    int by;                     /* index in Suspects.list; SUSPECT_NONE: unknown */
     uint32_t next;              /* index + 1 of the next drop of this node and publication, or 0 */
 } Dropped;
 
@@ -32,6 +32,7 @@ typedef struct {
     Sight *sights;              /* one for each node; NULL: the publication is not watched */
     SimTime *delivered;         /* real run: for each node, time of the first delivery, or -1; NULL for a packet */
     uint32_t *drops;            /* real run: for each node, index + 1 of its first drop, or 0; NULL: there is none */
+    bool cut_off;               /* real run: a node still waited for a copy when the budget was used up */
     uint64_t *got;              /* trial: one bit per node, set if it has delivered; NULL for a packet */
 } Watched;
 
@@ -47,6 +48,8 @@ typedef struct Witness {
     bool exhausted;             /* the memory did not suffice */
     SimTime last_delivery, slowest;     /* `slowest` is the largest latency */
     bool unfinished;            /* the run was stopped long after its end, while copies were still in transit */
+    SimTime stopped;            /* the time after the end at which the budget was used up; else -1 */
+    RunBudget budget;           /* real run: for its time after the end, and for the trials */
 
     /* Copies are listed if they go to `listed`, or from follows[v] to v.  `follows` may be NULL. */
     NodeId listed;
@@ -55,7 +58,7 @@ typedef struct Witness {
     GHashTable *under_way;      /* maps a hop and a publication to a GQueue of indexes in `copies` */
 
     /* Only in the real run. */
-    Blamables *blamables;
+    Suspects *suspects;
     GArray *drops;              /* array of Dropped */
     uint32_t disturbance;       /* Attempt.disturbance of the last datagram that was lost */
     GHashTable *disturbed;      /* the same for each pair of nodes with a connection */
@@ -76,8 +79,9 @@ const Watched *witness_twin(const Witness *trial, uint32_t publication);
 /* Returns the first drop on the way to a node, or the one that follows `after`; NULL after the last. */
 const Dropped *witness_drop(const Witness *witness, const Watched *watched, NodeId node, const Dropped *after);
 
-/* Runs a world that is set up.  While members still wait for a publication that is under way, goes on after the end. */
-void witness_run(World *world);
+/* Runs a world that is set up.  While members still wait for a publication that is under way, goes on after the end,
+ * within the budget.  Returns false and sets *error if the budget is exceeded before the end. */
+bool witness_run(World *world, GError **error);
 
 /* The world calls these functions if World.witness is not NULL. */
 void witness_sources(World *world);             /* call it before random sources are drawn */

@@ -1,30 +1,30 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "world/why/blamable.h"
+#include "world/why/suspects.h"
 
 #include "world/availability.h"
 #include "world/transport/disturbance.h"
 #include "world/transport/pause.h"
 
-uint32_t blamable_find(const Blamables *all, const char *name)
+int suspect_find(const Suspects *all, const char *name)
 {
-    return GPOINTER_TO_UINT(g_hash_table_lookup(all->by_name, name)) - 1;
+    return GPOINTER_TO_INT(g_hash_table_lookup(all->by_name, name)) - 1;
 }
 
-uint32_t blamable_get(Blamables *all, const char *name, int cause)
+int suspect_get(Suspects *all, const char *name, int cause)
 {
-    uint32_t found = blamable_find(all, name);
-    if (found != BLAMABLE_NONE) return found;
-    Blamable added = { g_strdup(name), cause, 0 };
+    int found = suspect_find(all, name);
+    if (found != SUSPECT_NONE) return found;
+    Suspect added = { .name = g_strdup(name), .cause = cause };
     g_array_append_val(all->list, added);
     g_hash_table_insert(all->by_name, added.name, GUINT_TO_POINTER(all->list->len));
-    return all->list->len - 1;
+    return (int)all->list->len - 1;
 }
 
-uint32_t blamable_of_failure(Blamables *all, const char *failure)
+int suspect_of_failure(Suspects *all, const char *failure)
 {
     g_autofree char *name = g_strconcat("failure.", failure, NULL);
-    uint32_t found = blamable_find(all, name);
-    return found != BLAMABLE_NONE ? found : blamable_get(all, BLAMABLE_JOIN, DROP_NODE_DOWN);
+    int found = suspect_find(all, name);
+    return found != SUSPECT_NONE ? found : suspect_get(all, SUSPECT_JOIN, DROP_NODE_DOWN);
 }
 
 /* ---- downtimes ---- */
@@ -57,7 +57,7 @@ static void downtimes_fill(GArray *downtimes, GArray *edges)
     }
 }
 
-const Downtime *downtime_next(const Blamables *all, const Downtime *after, NodeId a, NodeId b, SimTime from,
+const Downtime *downtime_next(const Suspects *all, const Downtime *after, NodeId a, NodeId b, SimTime from,
                               SimTime until)
 {
     const Downtime *list = (const Downtime *)(void *)all->downtimes->data, wanted = { .a = a, .b = b };
@@ -72,7 +72,7 @@ const Downtime *downtime_next(const Blamables *all, const Downtime *after, NodeI
     return NULL;
 }
 
-const Downtime *downtime_last_pause(const World *world, const Blamables *all, NodeId node, SimTime time)
+const Downtime *downtime_last_pause(const World *world, const Suspects *all, NodeId node, SimTime time)
 {
     time = MIN(time, world->end);
     for (const Downtime *pause = NULL; (pause = downtime_next(all, pause, node, node, world->end, time));)
@@ -93,13 +93,13 @@ static int cause_of(const World *world, const Change *change)
     return what->withheld > 0 ? DROP_WITHHELD : what->loss ? DROP_LOSS : CAUSE_OTHER;
 }
 
-static void owner_set(GArray *owners, uint32_t index, uint32_t by)
+static void owner_set(GArray *owners, uint32_t index, int by)
 {
     g_array_set_size(owners, MAX(owners->len, index + 1));
-    g_array_index(owners, uint32_t, index) = by;
+    g_array_index(owners, int, index) = by;
 }
 
-static void pauses_read(const World *world, const Change *change, uint32_t by, GArray *edges)
+static void pauses_read(const World *world, const Change *change, int by, GArray *edges)
 {
     const uint64_t *nodes = g_array_index(world->disturbances->list, ActiveDisturbance, change->index).nodes;
     for (NodeId v = 0; nodes && v < world->nodes; v++) {
@@ -108,10 +108,10 @@ static void pauses_read(const World *world, const Change *change, uint32_t by, G
     }
 }
 
-static void change_read(Blamables *all, const World *world, const Change *change, GArray *edges)
+static void change_read(Suspects *all, const World *world, const Change *change, GArray *edges)
 {
-    uint32_t by = blamable_of_failure(all, change->failure);
-    if (blamable_at(all, by)->cause == CAUSE_OTHER) blamable_at(all, by)->cause = cause_of(world, change);
+    int by = suspect_of_failure(all, change->failure);
+    if (suspect_at(all, by)->cause == CAUSE_OTHER) suspect_at(all, by)->cause = cause_of(world, change);
     if (change->type == CHANGE_PARTITION) owner_set(all->of_partitions, change->index, by);
     if (change->type == CHANGE_DISTURBANCE) owner_set(all->of_disturbances, change->index, by);
     if (cause_of(world, change) == CAUSE_PAUSE) pauses_read(world, change, by, edges);
@@ -121,18 +121,29 @@ static void change_read(Blamables *all, const World *world, const Change *change
     g_array_append_val(edges, edge);
 }
 
-static void blamable_clear(gpointer blamable) { g_free(((Blamable *)blamable)->name); }
-
-Blamables *blamables_new(const World *world)
+static void suspect_clear(gpointer data)
 {
-    Blamables *all = g_new(Blamables, 1);
-    *all = (Blamables){ g_array_new(FALSE, FALSE, sizeof(Blamable)), g_hash_table_new(g_str_hash, g_str_equal),
-                        g_array_new(FALSE, FALSE, sizeof(Downtime)), g_array_new(FALSE, TRUE, sizeof(uint32_t)),
-                        g_array_new(FALSE, TRUE, sizeof(uint32_t)) };
-    g_array_set_clear_func(all->list, blamable_clear);
+    Suspect *suspect = data;
+    g_free(suspect->name);
+    g_clear_pointer(&suspect->removal, g_array_unref);
+}
+
+GArray *suspect_array_new(void)
+{
+    GArray *suspects = g_array_new(FALSE, FALSE, sizeof(Suspect));
+    g_array_set_clear_func(suspects, suspect_clear);
+    return suspects;
+}
+
+Suspects *suspects_new(const World *world)
+{
+    Suspects *all = g_new(Suspects, 1);
+    *all = (Suspects){ suspect_array_new(), g_hash_table_new(g_str_hash, g_str_equal),
+                        g_array_new(FALSE, FALSE, sizeof(Downtime)), g_array_new(FALSE, TRUE, sizeof(int)),
+                        g_array_new(FALSE, TRUE, sizeof(int)) };
     for (guint i = 0; i < world->scenario->failures->len; i++) {
         g_autofree char *name = g_strconcat("failure.", ((Part *)world->scenario->failures->pdata[i])->name, NULL);
-        (void)blamable_get(all, name, CAUSE_OTHER);
+        (void)suspect_get(all, name, CAUSE_OTHER);
     }
     g_autoptr(GArray) edges = g_array_new(FALSE, FALSE, sizeof(Edge));
     for (guint i = 0; i < world->result->events->len; i++) {
@@ -147,7 +158,7 @@ Blamables *blamables_new(const World *world)
     return all;
 }
 
-void blamables_free(Blamables *all)
+void suspects_free(Suspects *all)
 {
     g_array_unref(all->list);
     g_hash_table_unref(all->by_name);

@@ -1,13 +1,48 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Finds why members missed publications.  It looks only at messages, so it works for every protocol.
  *
- * Trials show which disturbances matter (why_lab.h): the run is repeated without each of them, with each alone, and
- * with none.  The copies that the real run dropped show where they did harm (why_blame.h).  sim/docs/why.md has the
- * whole rule.
+ * Trials show which suspects matter (lab.h): the run is repeated without each of them, with each alone, and with none.
+ * The copies that the real run dropped show where they did harm (blame.h).  sim/docs/why.md has the whole rule.  Code
+ * outside world/ includes only this header.
  */
 #pragma once
 #include "scenario/plan.h"
-#include "world/why/watch.h"
+#include "world/trial.h"
+
+/* The values of DropReason come first.  CAUSE_OTHER is a failure that drops nothing itself, such as spam. */
+enum {
+    CAUSE_NEVER_SENT = DROP_REASONS, CAUSE_TOO_LATE, CAUSE_RUN_ENDED, CAUSE_NOT_DELIVERED, CAUSE_LIMIT, CAUSE_PAUSE,
+    CAUSE_OTHER, CAUSES
+};
+
+/* Returns the name of a cause: "node_down", "never_sent", … */
+const char *cause_name(int cause);
+
+typedef enum { COPY_ARRIVED = CAUSES, COPY_UNDER_WAY, COPY_LACKED } CopyEnd;
+
+/* A copy that was sent, or that is sent in a run with fewer disturbances. */
+typedef struct {
+    NodeId from, to;
+    /* A cause or a CopyEnd.  If it was not sent: DROP_NODE_DOWN, COPY_LACKED (the sender never had the publication) or
+     * CAUSE_NEVER_SENT. */
+    int end;
+    NodeId node;                /* the node that was down, or that dropped the copy; else NODE_NONE */
+    SimTime sent, ended;        /* -1: not sent; not ended */
+    SimTime travelled;          /* time in the network */
+    SimTime sending;            /* time that its bytes need on the two access links */
+} Copy;
+
+typedef struct {
+    NodeId node;                /* whose story to tell; NODE_NONE: that of a node with a typical miss */
+    uint32_t publication;       /* look only at the publications with this number; PUBLICATION_NONE: at all */
+    const char *workload;       /* look only at the publications of this workload; NULL: at all */
+    bool each;                  /* fill Why.blames and Why.parents, for the first publication that is looked at */
+    bool patient;               /* the answer may take many runs, however long they are; false on pages */
+    bool unlimited;             /* no run has a budget */
+    /* Does trials like trials_run() of experiment/trials.h, and gets `runner` as its first argument. */
+    bool (*run_trials)(void *runner, Trial *list, size_t count, GError **error);
+    void *runner;
+} WhyQuestion;
 
 /* One run of a plan. */
 typedef struct {
@@ -15,20 +50,42 @@ typedef struct {
     uint32_t variant, point, replication;
 } WhyRun;
 
-/* A disturbance of the run: a [failure] section, the network's loss, late joins, or a capacity that was reached. */
+/* A set of suspects.  Those that are only tried together share a bit. */
+typedef uint64_t SuspectSet;
+
+enum { SUSPECT_NONE = -1 };
+enum { PLACE_HARMLESS = UINT32_MAX };
+
+/* What may have caused misses: a [failure] section, the network's loss, late joins, or a capacity that was reached.
+ * The answer calls it a disturbance. */
 typedef struct {
     char *name;                 /* as for --set: "failure.split", "network.loss" */
     const char *kind;           /* the kind of a [failure] section; else NULL */
     bool capacity;
-    int cause;                  /* of the misses for which no dropped copy gives one */
-    bool tried;                 /* false: it was only tried together with others, and the next three are theirs */
+    int cause;                  /* what it does to a copy; also of the misses for which no dropped copy gives one */
+    uint64_t drops;             /* number of the messages that it dropped in the real run */
+
+    /* The other members are set only if it is judged by trials. */
+    GArray *removal;            /* array of Edit: how to remove it from the scenario */
+    SuspectSet bit;
+    bool tried;                 /* false: it was only tried together with others, and `without` and `alone` are theirs */
+    bool too_large;             /* a trial for it was too large, so these two are unknown */
+    uint64_t without, alone;    /* the misses in the run without it, and in the run with no other suspect */
     bool matters;
-    uint64_t without, alone;    /* the misses in the run without it, and in the run with no other disturbance */
+    int64_t strength;
+    uint32_t place;             /* 0 for the strongest that matters, 1 for the next, …; or PLACE_HARMLESS */
     uint64_t missed;            /* the misses that are charged to it */
     uint64_t indirect;          /* how many of these have no culprit */
 } Suspect;
 
-enum { SUSPECT_NONE = -1 };
+static inline bool suspect_is_measured(const Suspect *suspect) { return suspect->tried && !suspect->too_large; }
+
+/* A run that has reached its budget. */
+typedef struct {
+    char **without;             /* names of the suspects that it is without, ended by NULL; none for the real run */
+    /* The time after its end at which it stopped to wait for copies; -1: it did not reach its end, and has no result. */
+    SimTime stopped;
+} Untried;
 
 /* What a miss is charged to. */
 typedef struct {
@@ -80,11 +137,12 @@ typedef struct {
     uint64_t causes[CAUSES];
     uint64_t own[CAUSES];       /* how many of these are charged to no suspect */
     GArray *suspects;           /* array of Suspect; empty if no miss needed a trial */
-    uint64_t undisturbed;       /* the misses in the run without all suspects */
+    uint64_t undisturbed;       /* the misses in the run without all suspects; UINT64_MAX: it was too large */
+    GArray *untried;            /* array of Untried */
     uint32_t runs;              /* number of the different runs that were compared */
     GArray *culprits;           /* array of Culprit, the most misses first */
     Story *story;               /* NULL if nothing was missed and the question names no node */
-    GPtrArray *remarks;         /* array of char *: the failures that hit nothing, and the notes of the protocol */
+    RunResult *result;          /* of the real run; it has no metrics, but the remarks */
     Blame *blames;              /* for each node; the cause is CAUSES if it missed nothing */
     NodeId *parents;            /* for each node: from whom it gets its first copy in the trials, or NODE_NONE */
 } Why;

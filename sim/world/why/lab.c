@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/question/why_lab.h"
+#include "world/why/lab.h"
 
 #include <math.h>
 
@@ -9,10 +9,10 @@
 
 /* ---- one run ---- */
 
-static void lab_run_free(LabRun *run)
+void lab_run_free(LabRun *run)
 {
     world_clear(&run->world, run->ran);
-    result_free(run->world.result);
+    result_free(run->result);
     g_free(run);
 }
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(LabRun, lab_run_free)
@@ -35,13 +35,13 @@ static void watched_widen(Lab *lab, const World *world)
     lab->watched.workload = NULL;
 }
 
-static LabRun *lab_run(Lab *lab, const Scenario *scenario, Witness *witness, GError **error)
+LabRun *lab_run(Lab *lab, const Scenario *scenario, RunBudget budget, Witness *witness, GError **error)
 {
     const WhyQuestion *question = lab->question;
     g_autoptr(LabRun) run = g_new0(LabRun, 1);
     World *world = &run->world;
-    *world = world_prepared(scenario, seed_of_run(&lab->run), &(Recording){ 0 });
-    world->result = result_new();
+    *world = world_prepared(scenario, seed_of_run(&lab->run), &(Recording){ .budget = budget });
+    world->result = run->result = result_new();
     world->warmup = lab->warmup;
     world->witness = witness;
     if (!world_set_up(world, error)) return NULL;
@@ -52,102 +52,35 @@ static LabRun *lab_run(Lab *lab, const Scenario *scenario, Witness *witness, GEr
     if (world->publication_count) (void)witness_watched(world, world->publication_count - 1);
     if (!has_room(witness, error)) return NULL;
     run->ran = true;
-    witness_run(world);
-    if (question->ran) question->ran(question->data);
-    return halt_check(world, error) && has_room(witness, error) ? g_steal_pointer(&run) : NULL;
+    if (!witness_run(world, error) || !halt_check(world, error) || !has_room(witness, error)) return NULL;
+    return g_steal_pointer(&run);
 }
 
-/* ---- a run without some disturbances ---- */
+/* ---- the list of trials ---- */
 
-/* A check of the scenario may derive other values from a capacity, so the scenario is read again. */
-static bool capacities_lift(const Lab *lab, LabSet removed, ChangedScenario **changed, GError **error)
-{
-    g_autoptr(GArray) lifts = g_array_new(FALSE, FALSE, sizeof(KeyChange));
-    for (guint i = 0; i < lab->leads->len; i++) {
-        const Lead *lead = lab_lead(lab, (int)i);
-        KeyChange lift = { lead->lift.section, lead->lift.key, *lead->amount ? lead->amount : lead->lift.value };
-        if (lead->bit & removed && lead->public.capacity) g_array_append_val(lifts, lift);
-    }
-    return !lifts->len || (*changed = scenario_changed(lab->run.plan, lab->run.variant, lab->run.point,
-                                                       &g_array_index(lifts, KeyChange, 0), lifts->len, error));
-}
-
-/* Changes a copy of a scenario.  `rules` has room for its [link] sections, and `kept` is empty. */
-static void leads_remove(const Lab *lab, LabSet removed, Scenario *scenario, LinkRule *rules, GPtrArray *kept)
-{
-    scenario->failures = kept;
-    for (guint i = 0; i < lab->leads->len; i++) {
-        const Lead *lead = lab_lead(lab, (int)i);
-        if (lead->failure && !(lead->bit & removed)) g_ptr_array_add(kept, (Part *)lead->failure);
-        if (!(lead->bit & removed)) continue;
-        if (g_str_equal(lead->public.name, BLAMABLE_JOIN))
-            scenario->overlay_settings.join = (Distribution){ .kind = LAW_CONSTANT };
-        if (!g_str_equal(lead->public.name, BLAMABLE_LOSS)) continue;
-        for (uint32_t k = 0; k < scenario->network.link_count; k++)
-            rules[k] = scenario->network.links[k], rules[k].loss = (Loss){ 0 };
-        scenario->network.links = rules;
-        scenario->network.loss = (Loss){ 0 };
-    }
-}
-
-Witness *lab_watch(Lab *lab, LabSet removed, const NodeId *follows, GError **error)
-{
-    g_autoptr(ChangedScenario) changed = NULL;
-    if (!capacities_lift(lab, removed, &changed, error)) return NULL;
-    Scenario scenario = changed ? *changed->scenario : *lab->scenario;
-    g_autoptr(GPtrArray) kept = g_ptr_array_new();
-    g_autofree LinkRule *rules = g_new(LinkRule, scenario.network.link_count + 1);
-    leads_remove(lab, removed, &scenario, rules, kept);
-    g_autoptr(Witness) witness = witness_new(&lab->watched, &lab->real->world, lab->memory);
-    witness->follows = follows;
-    LabRun *run = lab_run(lab, &scenario, witness, error);
-    if (!run) return g_prefix_error(error, "in the run with fewer disturbances: "), NULL;
-    lab_run_free(run);
-    return g_steal_pointer(&witness);
-}
-
-static WhyTrial *trial_add(Lab *lab, LabSet removed)
+WhyTrial *lab_add(Lab *lab, SuspectSet removed)
 {
     WhyTrial *trial = g_new(WhyTrial, 1);
-    *trial = (WhyTrial){ .removed = removed, .missed = g_new0(uint64_t, lab_words(lab)) };
+    *trial = (WhyTrial){ .removed = removed, .missed = g_new0(uint64_t, lab_words(lab)),
+                         .copies = g_array_new(FALSE, FALSE, sizeof(Listed)) };
     g_ptr_array_add(lab->trials, trial);
     return trial;
 }
 
-/* A publication that the protocol does not create in the trial is missed by no node. */
-static void misses_count(const Lab *lab, WhyTrial *trial)
-{
-    const World *world = &lab->real->world;
-    for (uint32_t i = 0; i < world->publication_count; i++) {
-        const Watched *twin = lab->rows[i] ? witness_twin(trial->witness, i) : NULL;
-        for (uint32_t w = 0; twin && w < world->words; w++) {
-            size_t at = lab_row(lab, i) + w;
-            trial->missed[at] = lab->expected[at] & ~twin->got[w];
-            trial->count += (uint64_t)__builtin_popcountll(trial->missed[at]);
-        }
-    }
-}
-
-WhyTrial *lab_trial(Lab *lab, LabSet removed, GError **error)
+WhyTrial *lab_known(const Lab *lab, SuspectSet removed)
 {
     for (guint i = 0; i < lab->trials->len; i++)
         if (((WhyTrial *)lab->trials->pdata[i])->removed == removed) return lab->trials->pdata[i];
-    Witness *witness = lab_watch(lab, removed, NULL, error);
-    if (!witness) return NULL;
-    WhyTrial *trial = trial_add(lab, removed);
-    trial->witness = witness;
-    misses_count(lab, trial);
-    uint64_t bytes = lab->memory - witness->memory;
-    if (bytes <= lab->room) lab->room -= bytes;
-    else if (removed != lab->all) g_clear_pointer(&trial->witness, witness_free);
-    return trial;
+    return NULL;
 }
 
-const WhyTrial *lab_paths(Lab *lab, LabSet removed, GError **error)
+void lab_note_untried(Lab *lab, SuspectSet removed, SimTime stopped)
 {
-    WhyTrial *trial = lab_trial(lab, removed, error);
-    if (trial && !trial->witness) trial->witness = lab_watch(lab, removed, NULL, error);
-    return trial && trial->witness ? trial : NULL;
+    g_autoptr(GStrvBuilder) names = g_strv_builder_new();
+    for (int i = 0; i < (int)lab->suspects->len; i++)
+        if (lab_suspect(lab, i)->bit & removed) g_strv_builder_add(names, lab_suspect(lab, i)->name);
+    Untried untried = { g_strv_builder_end(names), stopped };
+    g_array_append_val(lab->untried, untried);
 }
 
 bool lab_is_asked(const Lab *lab, uint32_t publication)
@@ -187,7 +120,7 @@ static void real_read(Lab *lab)
     for (uint32_t i = 0; i < world->publication_count; i++)
         if (witness_watched(world, i)->delivered && !world->publications[i].skipped) lab->rows[i] = ++lab->row_count;
     lab->expected = g_new0(uint64_t, lab_words(lab));
-    WhyTrial *real = trial_add(lab, 0);
+    WhyTrial *real = lab_add(lab, 0);
     for (uint32_t i = 0; i < world->publication_count; i++) {
         const Publication *public = &world->publications[i].public;
         const uint64_t *members = world->groups[public->group].is_member;
@@ -204,28 +137,32 @@ static void real_read(Lab *lab)
 static void trial_free(gpointer data)
 {
     WhyTrial *trial = data;
-    g_clear_pointer(&trial->witness, witness_free);
+    g_clear_pointer(&trial->findings, g_byte_array_unref);
+    g_array_unref(trial->copies);
+    g_free(trial->paths);
     g_free(trial->missed);
     g_free(trial);
 }
 
-static void lead_clear(gpointer lead) { g_free(((Lead *)lead)->public.name); }
+static void untried_clear(gpointer untried) { g_strfreev(((Untried *)untried)->without); }
 
 Lab *lab_new(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GError **error)
 {
-    enum { ROOM_MOST = 256 << 20 };
+    enum { ROOM_MOST = 128 << 20 };
     g_autoptr(Lab) lab = g_new(Lab, 1);
     *lab = (Lab){ .run = *run, .question = question, .watched = *question,
                   .memory = memory / 3, .room = MIN(memory / 16, ROOM_MOST),
                   .scenario = run->plan->scenarios[run->variant * run->plan->point_count + run->point],
                   .trials = g_ptr_array_new_with_free_func(trial_free),
-                  .leads = g_array_new(FALSE, FALSE, sizeof(Lead)), .order = g_array_new(FALSE, FALSE, sizeof(int)) };
-    g_array_set_clear_func(lab->leads, lead_clear);
+                  .untried = g_array_new(FALSE, FALSE, sizeof(Untried)),
+                  .suspects = suspect_array_new(), .order = g_array_new(FALSE, FALSE, sizeof(int)) };
+    g_array_set_clear_func(lab->untried, untried_clear);
     if (!warmup_find(lab, error)) return NULL;
     Witness *witness = witness_new(&lab->watched, NULL, lab->memory);
-    if (!(lab->real = lab_run(lab, lab->scenario, witness, error))) return witness_free(witness), NULL;
+    lab->real = lab_run(lab, lab->scenario, (RunBudget){ 0 }, witness, error);
+    if (!lab->real) return witness_free(witness), NULL;
     real_read(lab);
-    leads_list(lab);
+    if (witness->stopped >= 0) lab_note_untried(lab, 0, witness->stopped);
     return g_steal_pointer(&lab);
 }
 
@@ -235,10 +172,11 @@ void lab_free(Lab *lab)
     g_clear_pointer(&lab->real, lab_run_free);
     g_clear_pointer(&witness, witness_free);
     g_ptr_array_unref(lab->trials);
-    g_array_unref(lab->leads);
+    g_array_unref(lab->untried);
+    g_array_unref(lab->suspects);
     g_array_unref(lab->order);
     g_free(lab->rows);
     g_free(lab->expected);
-    g_free(lab->suspects);
+    g_free(lab->judged);
     g_free(lab);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Charges each miss of the real run to a cause and, if the trials show one, to a disturbance. */
 #pragma once
-#include "report/question/why_lab.h"
+#include "world/why/lab.h"
 
 typedef struct Clue Clue;
 
@@ -36,6 +36,6 @@ Blame judge_blame(Judge *judge, uint32_t publication, NodeId node, uint32_t *abo
  * path. */
 GArray *sights_path(const Sight *sights, uint32_t nodes, NodeId source, NodeId node);
 
-/* why_tally.c: fills the numbers of `why`.  Sets *publication and *node to a miss of the largest culprit or cause, if
+/* tally.c: fills the numbers of `why`.  Sets *publication and *node to a miss of the largest culprit or cause, if
  * there is one. */
 void judge_count(Judge *judge, Why *why, uint32_t *publication, NodeId *node);

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Puts the answer and the story of one node together. */
-#include "report/question/why.h"
+#include "world/why/why.h"
 
 #include <string.h>
 
 #include "core/error.h"
-#include "report/caution.h"
-#include "report/question/why_blame.h"
 #include "world/availability.h"
+#include "world/why/blame.h"
 
 /* ---- the story ---- */
 
@@ -36,7 +35,7 @@ static uint32_t completing(const World *world, uint32_t index, NodeId node)
 }
 
 /* Lists the copies to the node, and then those that only the trial sends.  `trial` may be NULL. */
-static void copies_list(const World *world, const Witness *trial, uint32_t about, Story *story)
+static void copies_list(const World *world, const WhyTrial *trial, uint32_t about, Story *story)
 {
     const Watched *watched = witness_watched(world, about);
     const GArray *real = world->witness->copies;
@@ -52,8 +51,7 @@ static void copies_list(const World *world, const Witness *trial, uint32_t about
     for (guint i = 0; trial && i < trial->copies->len; i++) {
         const Listed *listed = &g_array_index(trial->copies, Listed, i);
         NodeId from = listed->copy.from;
-        if (listed->publication + 1 != trial->twins[about] || !g_hash_table_add(senders, GUINT_TO_POINTER(from)))
-            continue;
+        if (listed->publication != about || !g_hash_table_add(senders, GUINT_TO_POINTER(from))) continue;
         SimTime had = watched->sights[from].time;
         bool down = !up_at(world, from, MAX(had, listed->copy.sent));
         Copy copy = { .from = from, .to = story->node, .node = down ? from : NODE_NONE, .sent = -1, .ended = -1,
@@ -70,12 +68,12 @@ static bool times_divide(Lab *lab, uint32_t about, Story *story, GError **error)
     g_autofree NodeId *follows = memset(g_new(NodeId, world->nodes), 0xff, world->nodes * sizeof(NodeId));
     for (guint i = 1; i < story->path->len; i++)
         follows[g_array_index(story->path, NodeId, i)] = g_array_index(story->path, NodeId, i - 1);
-    g_autoptr(Witness) witness = lab_watch(lab, 0, follows, error);
-    if (!witness) return false;
+    g_autoptr(GArray) copies = lab_follow(lab, follows, error);
+    if (!copies) return false;
     story->waiting = story->latency;
-    for (guint i = 0; i < witness->copies->len; i++) {
-        const Copy *copy = &g_array_index(witness->copies, Listed, i).copy;
-        if (g_array_index(witness->copies, Listed, i).publication != about || copy->end != COPY_ARRIVED ||
+    for (guint i = 0; i < copies->len; i++) {
+        const Copy *copy = &g_array_index(copies, Listed, i).copy;
+        if (g_array_index(copies, Listed, i).publication != about || copy->end != COPY_ARRIVED ||
             follows[copy->to] != copy->from || copy->ended != sights[copy->to].time) continue;
         follows[copy->to] = NODE_NONE;
         SimTime all = copy->ended - copy->sent, travelling = MIN(all, copy->travelled);
@@ -96,7 +94,7 @@ static const WhyTrial *path_find(const Lab *lab, uint32_t index, uint32_t about,
     story->arrived = witness_watched(world, index)->delivered[story->node] >= 0 || sights[story->node].handed ||
                      sights[story->node].routed;
     const WhyTrial *trial = story->arrived ? NULL : lab_reference(lab, about, story->node);
-    if (!story->arrived) sights = trial ? witness_twin(trial->witness, about)->sights : NULL;
+    if (!story->arrived) sights = trial_sights(trial, about);
     story->path = sights_path(sights, world->nodes, world->publications[index].public.source, story->node);
     story->removed = trial ? lab_only_suspect(lab, trial->removed) : SUSPECT_NONE;
     story->anyway = lab->anyway && lab_misses(lab, lab->anyway, index, story->node);
@@ -121,7 +119,7 @@ static bool story_tell(Judge *judge, uint32_t index, Story *story, GError **erro
     const WhyTrial *trial = path_find(lab, index, about, story);
     if (world->witness->question->node == NODE_NONE) return true;
     if (!trial && lab->all && !(trial = lab_paths(lab, lab->all, error))) return false;
-    copies_list(world, trial ? trial->witness : NULL, about, story);
+    copies_list(world, trial, about, story);
     return story->latency < 0 || story->path->len < 2 || times_divide(lab, about, story, error);
 }
 
@@ -132,8 +130,7 @@ static Why *why_new(const World *world)
     Why *why = g_new(Why, 1);
     *why = (Why){ .nodes = world->nodes, .end = world->end, .deadline = world->scenario->settings.deadline,
                   .several_workloads = world->scenario->workloads->len + world->protocol->publishes > 1,
-                  .culprits = g_array_new(FALSE, FALSE, sizeof(Culprit)),
-                  .remarks = caution_remarks_of_run(world->result, NULL) };
+                  .culprits = g_array_new(FALSE, FALSE, sizeof(Culprit)) };
     if (world->topology->names) why->names = g_new0(char *, world->nodes + 1);
     for (NodeId v = 0; why->names && v < world->nodes; v++) why->names[v] = g_strdup(world->topology->names[v]);
     if (world->witness->question->each)
@@ -159,20 +156,25 @@ Why *why_run(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GE
     g_autoptr(Lab) lab = lab_new(run, question, memory, error);
     if (!lab || !has_publications(lab, error)) return NULL;
     const World *world = &lab->real->world;
+    lab_list_suspects(lab);
     g_auto(Judge) judge = judge_new(lab);
     if (judge_needs_trials(&judge) && !lab_try(lab, error)) return NULL;
     g_autoptr(Why) why = why_new(world);
-    why->suspects = lab_suspects(lab);
+    why->suspects = lab->judged ? g_array_ref(lab->suspects) : suspect_array_new();
+    why->untried = g_array_ref(lab->untried);
     why->undisturbed = lab->undisturbed;
     why->runs = lab->trials->len;
     uint32_t publication = PUBLICATION_NONE;
     NodeId node = NODE_NONE;
     judge_count(&judge, why, &publication, &node);
     if (question->node != NODE_NONE) publication = publication_for(lab, node = question->node);
-    if (node == NODE_NONE) return g_steal_pointer(&why);
-    why->story = g_new0(Story, 1);
-    why->story->node = node;
-    return story_tell(&judge, publication, why->story, error) ? g_steal_pointer(&why) : NULL;
+    if (node != NODE_NONE) {
+        why->story = g_new0(Story, 1);
+        why->story->node = node;
+        if (!story_tell(&judge, publication, why->story, error)) return NULL;
+    }
+    why->result = g_steal_pointer(&lab->real->result);
+    return g_steal_pointer(&why);
 }
 
 void why_free(Why *why)
@@ -185,7 +187,8 @@ void why_free(Why *why)
     g_free(why->story);
     g_array_unref(why->suspects);
     g_array_unref(why->culprits);
-    g_ptr_array_unref(why->remarks);
+    g_array_unref(why->untried);
+    result_free(why->result);
     g_strfreev(why->names);
     g_free(why->blames);
     g_free(why->parents);

@@ -2,7 +2,7 @@
 /* Counts the misses of a run by cause, by disturbance, and by node or link. */
 #include <string.h>
 
-#include "report/question/why_blame.h"
+#include "world/why/blame.h"
 
 typedef struct { Culprit culprit; uint32_t publication; NodeId node; } Charged;       /* with one of its misses */
 
@@ -95,7 +95,7 @@ static void count_one(Judge *judge, Why *why, Tally *tally, uint32_t index)
         if (each) {
             const WhyTrial *trial = lab_reference(judge->lab, index, v);
             why->blames[v].cause = CAUSES;
-            why->parents[v] = trial ? witness_twin(trial->witness, index)->sights[v].sender : NODE_NONE;
+            why->parents[v] = trial ? trial_sights(trial, index)[v].sender : NODE_NONE;
         }
         if (kind != STORY_MISSED) continue;
         uint32_t about;

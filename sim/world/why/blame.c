@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "report/question/why_blame.h"
+#include "world/why/blame.h"
 
 #include "world/availability.h"
 
@@ -109,9 +109,9 @@ static bool blame_arrived(const Judge *judge, uint32_t index, NodeId node, Blame
     }
     SimTime arrival = arrival_of(world, index, node, about);
     if (arrival < 0) return false;
-    const Downtime *down = downtime_next(world->witness->blamables, NULL, node, NODE_NONE, arrival, world->end);
+    const Downtime *down = downtime_next(world->witness->suspects, NULL, node, NODE_NONE, arrival, world->end);
     int cause = down ? DROP_NODE_DOWN : CAUSE_PAUSE;
-    if (!down) down = downtime_last_pause(world, world->witness->blamables, node, world->end);
+    if (!down) down = downtime_last_pause(world, world->witness->suspects, node, world->end);
     blame->cause = CAUSE_NOT_DELIVERED;
     if (!down) return true;
     const Watched *watched = witness_watched(world, *about);
@@ -185,7 +185,7 @@ static void downs_read(const Walk *walk, NodeId to, Clue *best)
         bool paused = i % 2;
         NodeId end = ends[i / 2], other = paused ? end : NODE_NONE;
         for (const Downtime *down = NULL;
-             (down = downtime_next(world->witness->blamables, down, end, other, published, until));) {
+             (down = downtime_next(world->witness->suspects, down, end, other, published, until));) {
             int suspect = lab_suspect_of(walk->judge->lab, down->by);
             uint32_t place = lab_place(walk->judge->lab, suspect);
             if (place == PLACE_HARMLESS || rank_of(CLUE_DOWN, place) >= best->rank) continue;
@@ -227,7 +227,7 @@ static Clue clue_about(Judge *judge, uint32_t about, NodeId node)
     Walk walk = { judge, about, witness_watched(judge->world, about), NULL };
     Clue best = no_clue();
     if (!trial) return drops_read(judge, walk.real, node, &best), best;
-    walk.paths = witness_twin(trial->witness, about)->sights;
+    walk.paths = trial_sights(trial, about);
     return walk_back(&walk, trial != judge->lab->references[0], node);
 }
 
@@ -278,11 +278,15 @@ Blame judge_blame(Judge *judge, uint32_t publication, NodeId node, uint32_t *abo
     *about = publication;
     if (blame_arrived(judge, publication, node, &blame, about)) return blame;
     Clue clue = clue_find(judge, publication, node, about);
+    if (class_of(&clue) == CLUE_NONE && witness_watched(judge->world, publication)->cut_off) {
+        clue.blame.cause = CAUSE_RUN_ENDED;             /* a copy that is still under way may bring it */
+        return clue.blame;
+    }
     if (class_of(&clue) < CLUE_UNKNOWN_DROP || bit_get(judge->own + lab_row(lab, publication), node)) return clue.blame;
     bool unknown = class_of(&clue) == CLUE_UNKNOWN_DROP;
     if (unknown && lab_misses(lab, lab->anyway, publication, node)) return clue.blame;
     clue.blame.suspect = lab_saviour(lab, publication, node);
     if (!unknown && clue.blame.suspect != SUSPECT_NONE)
-        clue.blame.cause = lab_lead(lab, clue.blame.suspect)->public.cause;
+        clue.blame.cause = lab_suspect(lab, clue.blame.suspect)->cause;
     return clue.blame;
 }

@@ -1,0 +1,358 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Lists the suspects of a run, and judges by trials which of them matter. */
+#include <math.h>
+
+#include "core/condition.h"
+#include "core/error.h"
+#include "scenario/edit.h"
+#include "scenario/effect/effects.h"
+#include "scenario/sets/sets.h"
+#include "world/why/lab.h"
+
+enum { TRIED_MOST = 48 };       /* leaves bits of a SuspectSet for capacities */
+
+/* ---- failures, loss and joins ---- */
+
+static Suspect *suspect_add(Lab *lab, const char *name, int cause, Edit removal)
+{
+    const Suspects *witnessed = lab->real->world.witness->suspects;
+    int found = suspect_find(witnessed, name);
+    Suspect suspect = found == SUSPECT_NONE ? (Suspect){ .cause = cause } : *suspect_at(witnessed, found);
+    suspect.name = g_strdup(name);
+    suspect.removal = g_array_new(FALSE, FALSE, sizeof(Edit));
+    suspect.tried = true;
+    suspect.place = PLACE_HARMLESS;
+    g_array_append_val(suspect.removal, removal);
+    g_array_append_val(lab->suspects, suspect);
+    return lab_suspect(lab, (int)lab->suspects->len - 1);
+}
+
+static void loss_add(Lab *lab)
+{
+    Suspect *loss = suspect_add(lab, SUSPECT_LOSS, DROP_LOSS, (Edit){ "network", NULL, "loss", "0", false });
+    g_autoptr(Edited) written = plan_edit(lab->run.plan, lab->run.variant, lab->run.point, NULL, 0);
+    for (guint i = 0; i < written->setting->sections->len; i++) {
+        const Section *link = written->setting->sections->pdata[i];
+        if (!g_str_equal(link->kind, "link") || !section_entry(link, "loss")) continue;
+        Edit lossless = { "link", g_intern_string(link->name), "loss", "0", false };
+        g_array_append_val(loss->removal, lossless);
+    }
+}
+
+static bool has_loss(const NetworkSettings *network)
+{
+    for (uint32_t i = 0; i < network->link_count; i++)
+        if (loss_any(&network->links[i].loss)) return true;
+    return loss_any(&network->loss);
+}
+
+/* True if a node joins after the first publication that is looked at. */
+static bool joins_late(const Lab *lab)
+{
+    const World *world = &lab->real->world;
+    const Suspects *suspects = world->witness->suspects;
+    int join = suspect_find(suspects, SUSPECT_JOIN);
+    SimTime first = SIM_NEVER;
+    for (uint32_t i = 0; i < world->publication_count; i++)
+        if (lab->rows[i]) first = MIN(first, world->publications[i].public.published);
+    for (guint i = 0; i < suspects->downtimes->len; i++) {
+        const Downtime *down = &g_array_index(suspects->downtimes, Downtime, i);
+        if (down->by == join && down->end > first) return true;
+    }
+    return false;
+}
+
+static gint by_drops(gconstpointer a, gconstpointer b)
+{
+    const Suspect *x = *(Suspect *const *)a, *y = *(Suspect *const *)b;
+    return (x->drops < y->drops) - (x->drops > y->drops);
+}
+
+/* If there are too many to try each, those that dropped the fewest messages share the last bit. */
+static void bits_give(Lab *lab)
+{
+    const double seconds = lab->question->patient ? 60 : 2, least = lab->question->patient ? 6 : 3;
+    double affordable = (seconds / world_seconds(lab->scenario) - 4) / 2;
+    guint most = (guint)fmin(fmax(affordable, least), TRIED_MOST);
+    g_autoptr(GPtrArray) sorted = g_ptr_array_new();
+    for (guint i = 0; i < lab->suspects->len; i++) g_ptr_array_add(sorted, lab_suspect(lab, (int)i));
+    g_ptr_array_sort(sorted, by_drops);
+    for (guint i = 0; i < sorted->len; i++) {
+        Suspect *suspect = sorted->pdata[i];
+        suspect->tried = sorted->len <= most || i + 1 < most;
+        suspect->bit = (SuspectSet)1 << MIN(i, most - 1);
+        lab->all |= suspect->bit;
+    }
+}
+
+void lab_list_suspects(Lab *lab)
+{
+    const Scenario *scenario = lab->scenario;
+    for (guint i = 0; i < scenario->failures->len; i++) {
+        const Part *failure = scenario->failures->pdata[i];
+        const char *name = suspect_at(lab->real->world.witness->suspects, (int)i)->name;
+        Suspect *suspect = suspect_add(lab, name, CAUSE_OTHER, (Edit){ .section = "failure", .name = failure->name });
+        suspect->kind = failure->variant->name;
+        if (suspect->cause == CAUSE_OTHER && part_has_trait(scenario, failure, TRAIT_HITS_LINKS))
+            suspect->cause = DROP_LINK_CUT;
+    }
+    if (has_loss(&scenario->network)) loss_add(lab);
+    if (joins_late(lab))
+        (void)suspect_add(lab, SUSPECT_JOIN, DROP_NODE_DOWN, (Edit){ "overlay", NULL, "join", "0 s", false });
+    bits_give(lab);
+}
+
+/* ---- comparing trials ---- */
+
+/* True if `these` misses are more than `those`, and not only the result of other random choices. */
+static bool is_more(const Lab *lab, const WhyTrial *these, const WhyTrial *those)
+{
+    if (these->too_large || those->too_large) return false;
+    uint64_t added = 0, removed = 0;
+    for (size_t i = 0; i < lab_words(lab); i++) {
+        added += (uint64_t)__builtin_popcountll(these->missed[i] & ~those->missed[i]);
+        removed += (uint64_t)__builtin_popcountll(those->missed[i] & ~these->missed[i]);
+    }
+    return (added && !removed) || (double)added - (double)removed > 2 * sqrt((double)(added + removed));
+}
+
+/* ---- capacities ---- */
+
+/* Returns the value of a key; infinity if it has none, and NaN if it is no plain number. */
+static double amount_of(const Param *param, const void *field)
+{
+    switch (param->type) {
+    case PARAM_COUNT: return *(const uint32_t *)field == PARAM_NO_COUNT ? INFINITY : *(const uint32_t *)field * 1.0;
+    case PARAM_WHOLE: case PARAM_SIZE:
+        return *(const uint64_t *)field == UINT64_MAX ? INFINITY : (double)*(const uint64_t *)field;
+    case PARAM_DURATION: return *(const SimTime *)field < 0 ? INFINITY : (double)*(const SimTime *)field;
+    default: return NAN;
+    }
+}
+
+/* True if a capacity applies, and is not yet as large as `lift`.  A lift of 0 stands for no limit. */
+static bool can_lift(const Subject *subject, const Param *param, const char *lift)
+{
+    Setting setting = subject_setting(subject, param->name);
+    if (setting.param != param) return false;
+    for (unsigned i = 0; key_condition(param, i); i++)
+        if (!condition_holds(subject, key_condition(param, i))) return false;
+    double now = amount_of(param, setting.field);
+    if (isnan(now)) return true;
+    uint64_t field = 0;
+    Param alone = *param;
+    alone.offset = 0;
+    if (!param_read(&alone, lift, ".", &field, NULL)) return false;
+    double lifted = amount_of(param, &field);
+    return lifted == 0 ? now != 0 : now < lifted;
+}
+
+/* The same if the capacity can be lifted for some set of nodes.  Sets subject->part to its configuration. */
+static bool can_lift_somewhere(Subject *subject, const Param *param, const char *lift)
+{
+    if (subject->part != &subject->scenario->protocol) return can_lift(subject, param, lift);
+    for (guint i = 0; (subject->part = scenario_protocol_part(subject->scenario, i)); i++)
+        if (can_lift(subject, param, lift)) return true;
+    return false;
+}
+
+/* Sets *halves if the run without `removed` loses more than half of its misses when `bit` is removed, too.  A scenario
+ * that is not valid with this value loses none. */
+static bool lift_halves(Lab *lab, SuspectSet removed, SuspectSet bit, bool *halves, GError **error)
+{
+    const WhyTrial *with = lab_trial(lab, removed, error);
+    if (!with || !with->count) return with != NULL;
+    g_autoptr(GError) problem = NULL;
+    const WhyTrial *lifted = lab_trial(lab, removed | bit, &problem);
+    if (g_error_matches(problem, SIM_ERROR, SIM_ERROR_INTERRUPTED) ||
+        g_error_matches(problem, SIM_ERROR, SIM_ERROR_MACHINE))
+        return g_propagate_error(error, g_steal_pointer(&problem)), false;
+    *halves = lifted && 2 * lifted->count < with->count && is_more(lab, with, lifted);
+    return true;
+}
+
+/* A capacity was reached if it dropped a message.  A store drops none, so for other capacities a trial decides: first
+ * without the other suspects, then with them.  One that was not reached keeps its bit, because trials have it. */
+static bool capacity_try(Lab *lab, Edit lift, SuspectSet *bit, GError **error)
+{
+    g_autofree char *name = g_strconcat(lift.section, ".", lift.key, NULL);
+    Suspect *suspect = suspect_add(lab, name, CAUSE_LIMIT, lift);
+    suspect->capacity = true;
+    suspect->bit = *bit;
+    *bit <<= 1;
+    bool reached = suspect->drops > 0;
+    if (!reached && !lift_halves(lab, lab->all, suspect->bit, &reached, error)) return false;
+    if (!reached && !lift_halves(lab, 0, suspect->bit, &reached, error)) return false;
+    if (reached) lab->all |= suspect->bit;
+    else g_array_set_size(lab->suspects, lab->suspects->len - 1);
+    return true;
+}
+
+/* A huge store can do harm itself if bandwidth is limited, because maps of its content become large.  So a second try
+ * gives it only room for all publications and packets of the run. */
+static bool key_try(Lab *lab, Subject subject, const Param *param, const char *section, SuspectSet *bit, GError **error)
+{
+    const World *world = &lab->real->world;
+    Edit lift = { section, NULL, param->name, key_fact_value(param, KEY_CAPACITY), .in_sets = true };
+    guint before = lab->suspects->len;
+    if (!lift.value || !can_lift_somewhere(&subject, param, lift.value)) return true;
+    if (!capacity_try(lab, lift, bit, error)) return false;
+    if (lab->suspects->len > before || !*bit || !world->access || param->type != PARAM_COUNT) return true;
+    double now = amount_of(param, subject_setting(&subject, param->name).field), all = world->publication_count;
+    if (all <= now || all >= g_ascii_strtod(lift.value, NULL)) return true;
+    g_autofree char *room = g_strdup_printf("%u", world->publication_count);
+    lift.value = g_intern_string(room);
+    return capacity_try(lab, lift, bit, error);
+}
+
+static bool capacities_add(Lab *lab, GError **error)
+{
+    static const char *const sections[] = { "network", "overlay", "protocol" };
+    SuspectSet bit = (SuspectSet)1 << TRIED_MOST;
+    for (size_t s = 0; s < G_N_ELEMENTS(sections); s++) {
+        Subject subject;
+        if (!subject_unnamed(lab->scenario, sections[s], &subject)) continue;
+        const Param *const tables[] = { subject.params, subject.part ? subject.part->variant->params : NULL };
+        for (size_t t = 0; t < G_N_ELEMENTS(tables); t++)
+            for (const Param *param = tables[t]; param && param->type && bit; param++)
+                if (!key_try(lab, subject, param, sections[s], &bit, error)) return false;
+    }
+    return true;
+}
+
+/* ---- which suspects matter ---- */
+
+/* If a trial is too large, only the copies that the suspect has dropped can tell. */
+static void suspect_judge(const Lab *lab, Suspect *suspect, const WhyTrial *none)
+{
+    const WhyTrial *real = lab_real_trial(lab), *without = lab_known(lab, suspect->bit);
+    const WhyTrial *alone = lab_known(lab, lab->all & ~suspect->bit);
+    suspect->too_large = without->too_large || alone->too_large || none->too_large;
+    suspect->without = lab_asked_misses(lab, without);
+    suspect->alone = lab_asked_misses(lab, alone);
+    suspect->matters = is_more(lab, alone, none) || is_more(lab, real, without) ||
+                       (suspect->too_large && suspect->drops);
+    suspect->strength = (int64_t)(alone->count - none->count + real->count - without->count);
+}
+
+/* Some suspects do harm only together, and stand in for each other, as two cuts on each side of a ring.  Then none
+ * matters alone or added to the others.  While most misses are left unexplained, this finds a smallest harmful set. */
+static bool accomplices_find(Lab *lab, const WhyTrial *none, GError **error)
+{
+    for (;;) {
+        SuspectSet removed = 0;
+        for (int i = 0; i < (int)lab->suspects->len; i++)
+            if (lab_suspect(lab, i)->matters) removed |= lab_suspect(lab, i)->bit;
+        const WhyTrial *left = lab_trial(lab, removed, error);
+        if (!left) return false;
+        if (2 * left->count < 2 * none->count + lab_real_trial(lab)->count || !is_more(lab, left, none)) return true;
+        int64_t harm = (int64_t)(left->count - none->count);
+        for (int i = (int)lab->suspects->len; i-- > 0;) {
+            const WhyTrial *fewer = lab_trial(lab, removed | lab_suspect(lab, i)->bit, error);
+            if (!fewer) return false;
+            if (!fewer->too_large && 2 * (int64_t)(fewer->count - none->count) > harm) removed = fewer->removed;
+        }
+        for (int i = 0; i < (int)lab->suspects->len; i++) {
+            Suspect *accomplice = lab_suspect(lab, i);
+            if (accomplice->bit & removed) continue;
+            accomplice->matters = true;
+            accomplice->strength = harm;
+        }
+    }
+}
+
+static gint by_strength(gconstpointer a, gconstpointer b, gpointer lab)
+{
+    const Suspect *x = lab_suspect(lab, *(const int *)a), *y = lab_suspect(lab, *(const int *)b);
+    if (x->strength != y->strength) return x->strength > y->strength ? -1 : 1;
+    return x->bit == y->bit ? by_drops(&x, &y) : 0;
+}
+
+static bool references_find(Lab *lab, GError **error)
+{
+    SuspectSet major = 0, matter = 0;
+    g_array_sort_with_data(lab->order, by_strength, lab);
+    for (guint i = 0; i < lab->order->len; i++) {
+        Suspect *suspect = lab_suspect(lab, g_array_index(lab->order, int, i));
+        suspect->place = i;
+        matter |= suspect->bit;
+        const Suspect *strongest = lab_suspect(lab, g_array_index(lab->order, int, 0));
+        if (!i || 2 * suspect->strength >= strongest->strength) major |= suspect->bit;
+    }
+    lab->anyway = lab_real_trial(lab);
+    if (!matter) return true;
+    lab->references[0] = lab_paths(lab, major, error);
+    if (!lab->references[0]) return false;
+    lab->references[1] = lab_paths(lab, matter, error);
+    lab->anyway = lab->references[1];
+    return lab->anyway != NULL;
+}
+
+/* Does the runs without all suspects, without each, and with each alone. */
+static bool trials_prepare(Lab *lab, GError **error)
+{
+    g_autofree SuspectSet *sets = g_new(SuspectSet, 2 * lab->suspects->len + 1);
+    size_t count = 0;
+    sets[count++] = lab->all;
+    for (int i = 0; i < (int)lab->suspects->len; i++) {
+        sets[count++] = lab_suspect(lab, i)->bit;
+        sets[count++] = lab->all & ~lab_suspect(lab, i)->bit;
+    }
+    return lab_prepare(lab, sets, count, error);
+}
+
+bool lab_try(Lab *lab, GError **error)
+{
+    const Suspects *witnessed = lab->real->world.witness->suspects;
+    if (!capacities_add(lab, error) || !trials_prepare(lab, error)) return false;
+    const WhyTrial *none = lab_known(lab, lab->all);
+    lab->undisturbed = none->too_large ? UINT64_MAX : lab_asked_misses(lab, none);
+    lab->judged = g_new(int, witnessed->list->len + 1);
+    for (guint i = 0; i < witnessed->list->len; i++) lab->judged[i] = SUSPECT_NONE;
+    for (int i = 0; i < (int)lab->suspects->len; i++) {
+        int found = suspect_find(witnessed, lab_suspect(lab, i)->name);
+        if (found != SUSPECT_NONE) lab->judged[found] = i;
+        suspect_judge(lab, lab_suspect(lab, i), none);
+    }
+    if (!accomplices_find(lab, none, error)) return false;
+    for (int i = 0; i < (int)lab->suspects->len; i++)
+        if (lab_suspect(lab, i)->matters) g_array_append_val(lab->order, i);
+    return references_find(lab, error);
+}
+
+/* ---- the results ---- */
+
+int lab_suspect_of(const Lab *lab, int witnessed)
+{
+    return lab->judged && witnessed != SUSPECT_NONE ? lab->judged[witnessed] : SUSPECT_NONE;
+}
+
+uint32_t lab_place(const Lab *lab, int suspect)
+{
+    return suspect == SUSPECT_NONE ? PLACE_HARMLESS : lab_suspect(lab, suspect)->place;
+}
+
+int lab_only_suspect(const Lab *lab, SuspectSet set)
+{
+    for (int i = 0; i < (int)lab->suspects->len; i++)
+        if (lab_suspect(lab, i)->bit == set && lab_suspect(lab, i)->tried) return i;
+    return SUSPECT_NONE;
+}
+
+const WhyTrial *lab_reference(const Lab *lab, uint32_t about, NodeId node)
+{
+    for (int r = 0; r < LAB_REFERENCES && lab->references[r]; r++) {
+        const Sight *sights = trial_sights(lab->references[r], about);
+        if (sights && sights[node].time >= 0) return lab->references[r];
+    }
+    return NULL;
+}
+
+int lab_saviour(const Lab *lab, uint32_t publication, NodeId node)
+{
+    for (guint i = 0; i < lab->order->len; i++) {
+        int suspect = g_array_index(lab->order, int, i);
+        if (!lab_misses(lab, lab_known(lab, lab_suspect(lab, suspect)->bit), publication, node)) return suspect;
+    }
+    return lab->order->len ? g_array_index(lab->order, int, 0) : SUSPECT_NONE;
+}

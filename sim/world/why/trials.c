@@ -1,0 +1,217 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The trials of a lab: orders them from the runner, watches each in its worker, and reads what it has found. */
+#include <string.h>
+
+#include "core/error.h"
+#include "scenario/edit.h"
+#include "world/budget.h"
+#include "world/why/lab.h"
+
+enum { FINDINGS_MOST = G_MAXINT32 };    /* bytes of sights that a worker may send */
+
+typedef struct {
+    Lab *lab;
+    SuspectSet removed;
+    bool paths;                 /* the sights are wanted */
+    const NodeId *follows;      /* for Witness.follows */
+    Edited *edited;
+} Order;
+
+/* RunResult.findings begin with this.  Then come WhyTrial.missed, the copies, and for each publication with sights
+ * its index as a uint64_t, and the sights. */
+typedef struct { SimTime stopped; uint64_t copies; } Findings;
+
+/* ---- in the worker ---- */
+
+static void put(GByteArray *bytes, const void *data, size_t size) { g_byte_array_append(bytes, data, (guint)size); }
+
+/* A publication that the protocol does not create in the trial is missed by no node. */
+static void misses_put(GByteArray *bytes, const Lab *lab, const Witness *witness)
+{
+    const World *world = &lab->real->world;
+    g_autofree uint64_t *missed = g_new0(uint64_t, lab_words(lab));
+    for (uint32_t i = 0; i < world->publication_count; i++) {
+        const Watched *twin = lab->rows[i] ? witness_twin(witness, i) : NULL;
+        for (uint32_t w = 0; twin && w < world->words; w++)
+            missed[lab_row(lab, i) + w] = lab->expected[lab_row(lab, i) + w] & ~twin->got[w];
+    }
+    put(bytes, missed, lab_words(lab) * sizeof *missed);
+}
+
+static void copies_put(GByteArray *bytes, const Lab *lab, const Witness *witness)
+{
+    g_autofree uint32_t *real = g_new0(uint32_t, witness->watched->len + 1);
+    for (uint32_t i = 0; i < lab->real->world.publication_count; i++) real[witness->twins[i]] = i;
+    for (guint i = 0; i < witness->copies->len; i++) {
+        Listed listed = g_array_index(witness->copies, Listed, i);
+        listed.publication = real[listed.publication + 1];
+        put(bytes, &listed, sizeof listed);
+    }
+}
+
+static void paths_put(GByteArray *bytes, const Lab *lab, const Witness *witness)
+{
+    for (uint64_t i = 0; i < lab->real->world.publication_count; i++) {
+        const Watched *twin = witness_twin(witness, (uint32_t)i);
+        if (!twin) continue;
+        put(bytes, &i, sizeof i);
+        put(bytes, twin->sights, witness->nodes * sizeof(Sight));
+    }
+}
+
+static RunResult *work(const Trial *trial, GError **error)
+{
+    const Order *order = trial->data;
+    Lab *lab = order->lab;
+    uint64_t memory = order->paths ? MIN(lab->memory, FINDINGS_MOST) : lab->memory;
+    g_autoptr(Witness) witness = witness_new(&lab->watched, &lab->real->world, memory);
+    witness->follows = order->follows;
+    LabRun *run = lab_run(lab, trial->scenario, trial->recording.budget, witness, error);
+    if (!run) return NULL;
+    RunResult *result = result_new();
+    result->event_count = budget_used(&run->world).events;
+    lab_run_free(run);
+    Findings head = { witness->stopped, witness->copies->len };
+    result->findings = g_byte_array_new();
+    put(result->findings, &head, sizeof head);
+    misses_put(result->findings, lab, witness);
+    copies_put(result->findings, lab, witness);
+    if (order->paths) paths_put(result->findings, lab, witness);
+    return result;
+}
+
+/* ---- reading the findings ---- */
+
+static void paths_read(const Lab *lab, WhyTrial *trial, const guint8 *at, const guint8 *end)
+{
+    const World *world = &lab->real->world;
+    trial->paths = g_new0(const Sight *, world->publication_count + 1);
+    for (uint64_t publication; at < end; at += world->nodes * sizeof(Sight)) {
+        memcpy(&publication, at, sizeof publication);
+        at += sizeof publication;
+        trial->paths[publication] = (const Sight *)(const void *)at;
+    }
+}
+
+/* Fills a trial from the result of its run, and returns Witness.stopped. */
+static SimTime findings_read(const Order *order, WhyTrial *trial, RunResult *result)
+{
+    const guint8 *at = result->findings->data, *end = at + result->findings->len;
+    size_t words = lab_words(order->lab);
+    Findings head;
+    memcpy(&head, at, sizeof head);
+    at += sizeof head;
+    memcpy(trial->missed, at, words * sizeof(uint64_t));
+    at += words * sizeof(uint64_t);
+    trial->count = 0;
+    for (size_t w = 0; w < words; w++) trial->count += (uint64_t)__builtin_popcountll(trial->missed[w]);
+    g_array_append_vals(g_array_set_size(trial->copies, 0), at, (guint)head.copies);
+    at += head.copies * sizeof(Listed);
+    if (!order->paths) return head.stopped;
+    paths_read(order->lab, trial, at, end);
+    trial->findings = g_steal_pointer(&result->findings);
+    return head.stopped;
+}
+
+/* Adds the trial of a run that is done or too large to the lab, or gives the known one its paths. */
+static void trial_take(const Order *order, RunResult *result)
+{
+    Lab *lab = order->lab;
+    WhyTrial *known = lab_known(lab, order->removed), *trial = known ? known : lab_add(lab, order->removed);
+    SimTime stopped = result ? findings_read(order, trial, result) : -1;
+    if (!result) {
+        trial->too_large = true;
+        trial->count = lab_real_trial(lab)->count;
+        memmove(trial->missed, lab_real_trial(lab)->missed, lab_words(lab) * sizeof(uint64_t));
+    }
+    if (!known && (!result || stopped >= 0)) lab_note_untried(lab, order->removed, stopped);
+}
+
+/* ---- ordering ---- */
+
+static Edited *scenario_without(const Lab *lab, SuspectSet removed)
+{
+    g_autoptr(GArray) edits = g_array_new(FALSE, FALSE, sizeof(Edit));
+    for (int i = 0; i < (int)lab->suspects->len; i++) {
+        const Suspect *suspect = lab_suspect(lab, i);
+        if (suspect->bit & removed) g_array_append_vals(edits, suspect->removal->data, suspect->removal->len);
+    }
+    return plan_edit(lab->run.plan, lab->run.variant, lab->run.point, (const Edit *)(void *)edits->data, edits->len);
+}
+
+/* Does the runs of these orders.  Fails if one of them does, but not if it is too large. */
+static bool orders_run(Lab *lab, Order *orders, Trial *trials, size_t count, GError **error)
+{
+    bool done = true;
+    for (size_t i = 0; i < count; i++) {
+        orders[i].edited = scenario_without(lab, orders[i].removed);
+        trials[i] = (Trial){ .scenario = orders[i].edited->scenario, .work = work, .data = &orders[i],
+                             .recording = { .budget = lab->real->world.witness->budget } };
+        done = done && edited_check(orders[i].edited, error);
+    }
+    done = done && lab->question->run_trials(lab->question->runner, trials, count, error);
+    for (size_t i = 0; i < count; i++) {
+        g_clear_pointer(&orders[i].edited, edited_free);
+        if (!done || trials[i].end != TRIAL_FAILED) continue;
+        g_propagate_prefixed_error(error, g_steal_pointer(&trials[i].problem), "in the run with fewer disturbances: ");
+        done = false;
+    }
+    return done;
+}
+
+static bool orders_take(Lab *lab, Order *orders, size_t count, GError **error)
+{
+    g_autofree Trial *trials = g_new(Trial, count);
+    bool done = orders_run(lab, orders, trials, count, error);
+    for (size_t i = 0; i < count; i++) {
+        if (done) trial_take(&orders[i], trials[i].result);
+        trial_clear(&trials[i]);
+    }
+    return done;
+}
+
+/* Paths that may never be needed are kept while there is room for them. */
+static bool room_take(Lab *lab)
+{
+    uint64_t bytes = (uint64_t)g_hash_table_size(lab->real->world.witness->by_origin) * lab->real->world.nodes *
+                     sizeof(Sight);
+    if (bytes > lab->room) return false;
+    lab->room -= bytes;
+    return true;
+}
+
+bool lab_prepare(Lab *lab, const SuspectSet *sets, size_t count, GError **error)
+{
+    g_autofree Order *orders = g_new(Order, count);
+    size_t ordered = 0;
+    for (size_t i = 0; i < count; i++) {
+        bool known = lab_known(lab, sets[i]) != NULL;
+        for (size_t k = 0; k < ordered; k++) known |= orders[k].removed == sets[i];
+        if (!known) orders[ordered++] = (Order){ lab, sets[i], .paths = room_take(lab) || sets[i] == lab->all };
+    }
+    return !ordered || orders_take(lab, orders, ordered, error);
+}
+
+const WhyTrial *lab_trial(Lab *lab, SuspectSet removed, GError **error)
+{
+    return lab_prepare(lab, &removed, 1, error) ? lab_known(lab, removed) : NULL;
+}
+
+const WhyTrial *lab_paths(Lab *lab, SuspectSet removed, GError **error)
+{
+    const WhyTrial *trial = lab_known(lab, removed);
+    if (trial && (trial->paths || trial->too_large)) return trial;
+    return orders_take(lab, &(Order){ lab, removed, .paths = true }, 1, error) ? lab_known(lab, removed) : NULL;
+}
+
+GArray *lab_follow(Lab *lab, const NodeId *follows, GError **error)
+{
+    Order order = { lab, .follows = follows };
+    Trial run;
+    bool done = orders_run(lab, &order, &run, 1, error);
+    g_autofree uint64_t *missed = g_new(uint64_t, lab_words(lab));
+    WhyTrial trial = { .missed = missed, .copies = done ? g_array_new(FALSE, FALSE, sizeof(Listed)) : NULL };
+    if (done && run.result) (void)findings_read(&order, &trial, run.result);
+    trial_clear(&run);
+    return trial.copies;
+}
