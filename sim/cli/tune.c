@@ -12,7 +12,8 @@ static char *metric, *directory;
 static gboolean fresh;
 
 static const GOptionEntry options[] = {
-    { "minimize", 0, 0, G_OPTION_ARG_STRING, &metric, "the cost that should be lowest (default: messages)", "METRIC" },
+    { "minimize", 0, 0, G_OPTION_ARG_STRING, &metric,
+      "the cost that should be lowest: a metric, or a key of [sweep] (default: messages)", "COST" },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
       "directory for the results (default: results/<scenario>-tune)", "DIR" },
     { "fresh", 0, 0, G_OPTION_ARG_NONE, &fresh, "delete earlier results of this directory first", NULL },
@@ -47,7 +48,7 @@ static bool run(char **arguments, GError **error)
 
 const Command command_tune = {
     .name = "tune",
-    .usage = "SCENARIO --minimize METRIC [options]",
+    .usage = "SCENARIO --minimize COST [options]",
     .summary = "find the cheapest setting that meets the expectations",
     .details = "Searches the variants and the [sweep].  A setting meets an [expect] section if its whole 95 % "
                "confidence interval does.  A goal of exactly 0 or 100 % is met if no run misses it.  An [expect] with "

@@ -38,6 +38,21 @@ check(done.returncode == 3 and '"best":null' in done.stdout, "no setting meets t
 says(2, "there is no goal", "a scenario without a goal", "tune", write("none.ini", GOSSIP))
 says(2, "did you mean 'messages'", "an unknown metric", "tune", gossip, "--minimize", "mesages")
 
+# 12,500 bytes need 50 ms at 2 Mbit/s and 100 ms at 1 Mbit/s.  With 50 ms of latency, only the first is in time.
+upload = write("upload.ini", "[scenario]\ndeadline = 120 ms\n" + NETWORK + "[overlay]\nkind = chain\nnodes = 2\n"
+               "[protocol]\nkind = flood\n[workload w]\nkind = publish\npublications = 20\nsize = 12500 B\n"
+               "[sweep]\nnetwork.upload = 1 Gbit/s, 2 Mbit/s, 1 Mbit/s, 500 kbit/s\n" + GOAL.replace("99", "90"))
+answer = ask("tune", upload, "--minimize", "network.upload")
+equal((answer["best"]["point"], [setting["cost"]["mean"] for setting in answer["settings"]]),
+      ({"network.upload": "2 Mbit/s"}, [5e5, 1e6, 2e6, 1e9]), "a swept key can be the cost")
+says(0, "Its cost (upload) is 2 Mbit/s", "and is told with its unit", "tune", upload, "--minimize", "network.upload")
+says(0, "tune.svg", "and is drawn", "plot", "results/upload-tune")
+says(0, "the same cost", "equal costs are named", "tune", upload)
+says(2, "no key of [sweep]", "a key that is not swept", "tune", upload, "--minimize", "network.download")
+says(2, "'unlimited' cannot be a cost", "a value that is no number", "tune",
+     write("free.ini", open(upload, encoding="utf-8").read().replace("1 Gbit/s", "unlimited")), "--minimize",
+     "network.upload")
+
 # Four equal settings have overlapping costs, so none may lose for lack of runs.  Twice the fanout is no rival.
 rivals = write("rivals.ini", GOSSIP.split("[sweep]")[0].replace("1000", "200") +
                "".join(f"[variant {name}]\nprotocol.fanout = 3\n" for name in "abcd") +

@@ -36,7 +36,7 @@ static PlotSheet *plot_tune(Samples *samples, const PlotAsk *ask)
     double goal = guides.y[0];
     if (measure_is_share(ask->y) && goal >= 0.9 && goal < 1)
         guided.y_axis = (AxisWish){ .range_key = "y-range", .range = { .low = 100 - 800 * (1 - goal), .high = 100 } };
-    return plot_tradeoff(samples, &guided);
+    return sweep_find(samples, ask->x) >= 0 ? plot_sweep(samples, &guided) : plot_tradeoff(samples, &guided);
 }
 
 void plot_choice_tune(GPtrArray *requests, Samples *samples)

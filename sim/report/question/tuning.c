@@ -164,10 +164,29 @@ static bool awaits_crashes(const Tuner *tuner, const Candidate *setting)
     return crashes.least < crashes.most && crashes.value * (double)crashes.count < CAUTION_CRASHES;
 }
 
+const SweepKey *tuning_key(const Tuning *tuning)
+{
+    return sweep_key(tuning->samples, (guint)sweep_find(tuning->samples, tuning->metric));
+}
+
+const SweepValue *tuning_key_value(const Tuning *tuning, const Candidate *setting)
+{
+    const SweepKey *key = tuning_key(tuning);
+    int point = samples_find(tuning->samples->points, tuning->plan->points[setting->point].json);
+    return &key->values[key->places[point]];
+}
+
+static Estimate cost_of(const Tuning *tuning, const Candidate *setting)
+{
+    if (!tuning->of_key) return estimate_of(tuning, setting, tuning->metric, NULL, 0, SAMPLES_CONFIDENCE);
+    double value = tuning_key_value(tuning, setting)->value;
+    return (Estimate){ .value = value, .low = value, .high = value, .count = setting->runs };
+}
+
 static void judge(const Tuner *tuner, Candidate *setting)
 {
     const Plan *plan = tuner->tuning->plan;
-    setting->cost = estimate_of(tuner->tuning, setting, tuner->tuning->metric, NULL, 0, SAMPLES_CONFIDENCE);
+    setting->cost = cost_of(tuner->tuning, setting);
     setting->state = CANDIDATE_WITHOUT_GOAL;
     for (guint i = 0; i < plan->expects->len && setting->state != CANDIDATE_MISSES; i++) {
         const Expect *goal = plan->expects->pdata[i];
@@ -264,6 +283,19 @@ static bool plan_round(Tuner *tuner)
     return true;
 }
 
+static bool has_costs(const Tuning *tuning, GError **error)
+{
+    const SweepKey *key = tuning->of_key ? tuning_key(tuning) : NULL;
+    for (guint i = 0; key && i < key->count; i++)
+        if (!isfinite(key->values[i].value))
+            return error_set(error, SIM_ERROR_RANGE, "--minimize %s: '%s' cannot be a cost; sweep only numbers, with "
+                             "or without a unit", tuning->metric, key->values[i].raw);
+    if (key || samples_find(tuning->samples->metrics, tuning->metric) >= 0) return true;
+    g_autofree char *hint = suggest_from(tuning->metric, tuning->samples->metrics);
+    return error_set(error, SIM_ERROR_UNKNOWN, "--minimize: no run of this scenario measures '%s'%s", tuning->metric,
+                     hint);
+}
+
 static bool run_round(Tuner *tuner, GError **error)
 {
     Tuning *tuning = tuner->tuning;
@@ -275,11 +307,7 @@ static bool run_round(Tuner *tuner, GError **error)
                                    (SampleRange){ .first = outcome.first, .last = outcome.last, .finished = true },
                                    error);
     if (!tuning->samples) return false;
-    if (samples_find(tuning->samples->metrics, tuning->metric) < 0) {
-        g_autofree char *hint = suggest_from(tuning->metric, tuning->samples->metrics);
-        return error_set(error, SIM_ERROR_UNKNOWN, "--minimize: no run of this scenario measures '%s'%s",
-                         tuning->metric, hint);
-    }
+    if (!has_costs(tuning, error)) return false;
     for (uint32_t i = 0; i < tuning->count; i++) judge(tuner, &tuning->settings[i]);
     qsort(tuning->settings, tuning->count, sizeof(Candidate), by_cost);
     return true;
@@ -287,13 +315,22 @@ static bool run_round(Tuner *tuner, GError **error)
 
 /* ---- the whole search ---- */
 
+static bool is_swept(const Plan *plan, const char *key)
+{
+    for (uint32_t i = 0; i < plan->axis_count; i++)
+        if (strcmp(plan->axes[i].key, key) == 0) return true;
+    return false;
+}
+
 static bool can_search(const Plan *plan, const char *metric, GError **error)
 {
-    if (!metric_find(metric)) {
+    if (!metric_find(metric) && !is_swept(plan, metric)) {
         g_autoptr(GPtrArray) all = metrics_declared(true), names = g_ptr_array_new();
         for (guint i = 0; i < all->len; i++) g_ptr_array_add(names, (char *)((const MetricName *)all->pdata[i])->name);
+        for (uint32_t i = 0; i < plan->axis_count; i++) g_ptr_array_add(names, plan->axes[i].key);
         g_autofree char *hint = suggest_from(metric, names);
-        return error_set(error, SIM_ERROR_UNKNOWN, "--minimize: unknown metric '%s'%s", metric, hint);
+        return error_set(error, SIM_ERROR_UNKNOWN, "--minimize: unknown metric '%s', and no key of [sweep]%s", metric,
+                         hint);
     }
     if (samples_measures_machine(metric))
         return error_set(error, SIM_ERROR_RANGE, "--minimize: '%s' measures this machine, not the setting; use a "
@@ -312,7 +349,7 @@ bool tuning_search(const Experiment *experiment, Plan *plan, const char *metric,
 {
     enum { REPLICATIONS_MOST = 100000 };
     uint32_t count = plan->variant_count * plan->point_count;
-    *out = (Tuning){ .plan = plan, .metric = metric };
+    *out = (Tuning){ .plan = plan, .metric = metric, .of_key = is_swept(plan, metric) };
     if (!can_search(plan, metric, error)) return false;
     g_autofree uint32_t *wanted = g_new0(uint32_t, count);
     Tuner tuner = { out, *experiment, wanted, CLAMP(plan->replications_max, FIRST_RUNS, REPLICATIONS_MOST), 0 };
@@ -333,6 +370,7 @@ bool tuning_search(const Experiment *experiment, Plan *plan, const char *metric,
         }
         if (!run_round(&tuner, error)) return false;
     } while (plan_round(&tuner));
+    if (out->best) out->best_at = out->of_key ? tuning_key_value(out, out->best)->at : out->best->cost.value;
     return true;
 }
 

@@ -8,7 +8,7 @@
  */
 #pragma once
 #include "experiment/experiment.h"
-#include "report/samples.h"
+#include "report/sweep.h"
 
 typedef enum {
     CANDIDATE_OPEN,               /* needs more runs, or is too expensive to be worth them */
@@ -33,11 +33,13 @@ typedef struct {
 
 typedef struct {
     const Plan *plan;
-    const char *metric;         /* the cost */
+    const char *metric;         /* the cost: a metric or a swept key */
+    bool of_key;                /* it is a swept key; its values are in the units of core/units.h */
     Candidate *settings;        /* the cheapest first */
     uint32_t count;
     const Candidate *best;      /* NULL: no setting meets the goals */
     const Candidate *second;    /* the next cheapest that meets them; may be NULL */
+    double best_at;             /* the cost of `best`; for a key, in the unit of its axis in a figure */
     uint64_t runs;
     Samples *samples;
 } Tuning;
@@ -45,6 +47,10 @@ typedef struct {
 /* Does the search.  `plan` is experiment->plan; its number of replications is changed.  Returns false and sets *error
  * if there is no goal, if `metric` is unknown, if a run fails, or after Ctrl-C. */
 bool tuning_search(const Experiment *experiment, Plan *plan, const char *metric, Tuning *out, GError **error);
+
+/* Returns the swept key that is the cost, and its value in a setting.  They need `of_key` and `samples`. */
+const SweepKey *tuning_key(const Tuning *tuning);
+const SweepValue *tuning_key_value(const Tuning *tuning, const Candidate *setting);
 
 void tuning_clear(Tuning *tuning);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Tuning, tuning_clear)

@@ -68,23 +68,31 @@ static uint32_t count_in(const Tuning *tuning, CandidateState state, const Candi
     return count;
 }
 
+static char *cost_text(const Tuning *tuning, const Candidate *setting)
+{
+    return tuning->of_key ? table_clean(tuning_key_value(tuning, setting)->text)
+                          : measure_text(tuning->metric, &setting->cost);
+}
+
 static void add_headline(GString *text, const Tuning *tuning)
 {
     const Candidate *best = tuning->best, *second = tuning->second;
-    g_autofree char *goals = goals_text(tuning, best), *cost = measure_label(tuning->metric);
+    g_autofree char *goals = goals_text(tuning, best);
+    g_autofree char *cost = tuning->of_key ? table_clean(tuning_key(tuning)->heading) : measure_label(tuning->metric);
     uint32_t close = count_in(tuning, CANDIDATE_CLOSE, best);
     if (best) {
-        g_autofree char *name = name_of(tuning, best), *value = measure_text(tuning->metric, &best->cost);
+        g_autofree char *name = name_of(tuning, best), *value = cost_text(tuning, best);
         g_string_append_printf(text, "%s is the cheapest setting that %s %s.  Its cost (%s) is %s.", name,
                                close ? "is known to meet" : "meets", goals, cost, value);
     } else {
         g_string_append_printf(text, "No setting %s %s.", close ? "is known to meet" : "meets", goals);
     }
     if (second) {
-        g_autofree char *name = name_of(tuning, second), *value = measure_text(tuning->metric, &second->cost);
+        g_autofree char *name = name_of(tuning, second), *value = cost_text(tuning, second);
+        bool same = second->cost.high == best->cost.low && second->cost.low == best->cost.high;
         bool alike = !(second->cost.low > best->cost.high);
         g_string_append_printf(text, "  The runner-up is %s, with %s%s.", name, value,
-                               alike ? "; the intervals of the two costs overlap" : "");
+                               same ? ", which is the same cost" : alike ? "; the intervals of the two costs overlap" : "");
     } else if (best) {
         g_string_append(text, "  There is no runner-up.");
     }
@@ -120,14 +128,15 @@ static void add_table(GString *out, const Tuning *tuning, guint rows, guint widt
     double largest = 0;
     for (uint32_t i = first; i < first + shown; i++) largest = fmax(largest, fabs(tuning->settings[i].cost.value));
     Scale scale = measure_scale(tuning->metric, largest);
-    g_autofree char *cost = measure_heading(tuning->metric, scale);
+    g_autofree char *cost = tuning->of_key ? g_strdup("cost") : measure_heading(tuning->metric, scale);
     g_autofree char *label = one ? measure_label(((const Expect *)tuning->plan->expects->pdata[0])->metric) : NULL;
     g_autoptr(Table) table = table_new("lrlrr");
     table_row(table, "", cost, "verdict", one ? label : "deciding goal", "runs", NULL);
     for (const Candidate *s = tuning->settings + first; s < tuning->settings + first + shown; s++) {
         g_autofree char *value = value_text(s);
         table_take(table, name_of(tuning, s));
-        table_estimate(table, &s->cost, scale);
+        if (tuning->of_key) table_take(table, cost_text(tuning, s));
+        else table_estimate(table, &s->cost, scale);
         table_add(table, verdict_of(tuning, s));
         table_take(table, one || !s->goal ? g_strdup(value) : g_strdup_printf("%s: %s", s->goal->name, value));
         table_take(table, g_strdup_printf("%u", s->runs));
@@ -201,7 +210,7 @@ bool tuning_store(const Tuning *tuning, const char *directory, GError **error)
     const Expect *goal = best ? best->goal : tuning->plan->expects->pdata[0];
     g_autofree char *low = goal->against ? NULL : format_number(goal->value);
     g_autofree char *high = low && goal->op == EXPECT_WITHIN ? format_number(goal->high) : NULL;
-    g_autofree char *cost = best ? format_number(best->cost.value) : NULL;
+    g_autofree char *cost = best ? format_number(tuning->best_at) : NULL;
     g_autofree char *marked = best ? name_of(tuning, best) : NULL;
     g_autofree char *name = layout_print(marked ? marked : "", false);
     g_autofree char *text = g_strjoin("\n", tuning->metric, goal->metric, low ? low : "", high ? high : "",
