@@ -15,6 +15,7 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/memory.h"
+#include "protocol/backlog.h"
 #include "protocol/batch.h"
 #include "protocol/repeat.h"
 #include "protocol/seen.h"
@@ -74,15 +75,21 @@ KEY_FACTS(params,
 typedef struct {
     Window window;              /* stored publications */
     bool ticking;
+    uint32_t oldest_due;        /* no older publication has rounds left; PUBLICATION_NONE: none has */
     SimTime phase;              /* with a constant interval: round i of this node is at phase + i * interval */
 } State;
 
 /* The state in the version that knows `round-bytes` and `forget-after`. */
-typedef struct { State state; Seen seen; } LimitedState;
+typedef struct { State state; Seen seen; Backlog backlog; } LimitedState;
 
 static bool has_rounds(const Config *config) { return config->mode != MODE_PUSH || config->infect == INFECT_FOREVER; }
 
 static bool is_limited(const Config *config) { return has_rounds(config) && config->round_bytes != UINT64_MAX; }
+
+static bool has_backlog(const Config *config)
+{
+    return is_limited(config) && config->mode != MODE_PULL && config->infect == INFECT_FOREVER;
+}
 
 static void check(void *data, const Keys *keys)
 {
@@ -158,6 +165,7 @@ static void start(Node *self)
     const Config *config = node_config(self);
     State *state = node_state(self);
     if (!has_rounds(config)) return;
+    state->oldest_due = PUBLICATION_NONE;
     if (config->clock == CLOCK_PERIODIC && config->interval.kind == LAW_CONSTANT)
         state->phase = (SimTime)random_below(node_random(self), (uint64_t)config->interval.a);
     if (config->mode != MODE_PUSH) tick_first(self);
@@ -175,6 +183,31 @@ static bool in_this_round(const Node *self, const Piece *piece)
     return piece->since < round || (!piece->hops && piece->since == round);
 }
 
+static Backlog *backlog_of(Node *self) { return &((LimitedState *)node_state(self))->backlog; }
+
+/* Puts a piece into the backlog, unless it has been sent often enough.  Here Piece.rounds counts the copies sent. */
+static void backlog_offer(Node *self, const Piece *piece)
+{
+    const Config *config = node_config(self);
+    if (piece->rounds < config->rounds * config->fanout) backlog_add(self, backlog_of(self), piece);
+}
+
+static void store(Node *self, const Message *message)
+{
+    const Config *config = node_config(self);
+    State *state = node_state(self);
+    bool full = state->window.count == config->keep;
+    const Piece pushed_out = full ? state->window.pieces[0] : (Piece){ 0 };
+    const Piece *piece = window_add(self, &state->window, message, config->keep);
+    if (!piece) return;
+    if (has_backlog(config)) {
+        if (full) backlog_remove(self, backlog_of(self), &pushed_out);
+        backlog_offer(self, piece);
+    } else if (state->oldest_due == PUBLICATION_NONE || window_before(self, piece->publication, state->oldest_due)) {
+        state->oldest_due = piece->publication;
+    }
+}
+
 /* Handles a new publication.  If nodes push each publication only once (infect = die), forwards it immediately.  If
  * nodes have rounds, stores it for the next rounds. */
 static void learn(Node *self, const Message *message)
@@ -182,7 +215,7 @@ static void learn(Node *self, const Message *message)
     const Config *config = node_config(self);
     if (config->mode != MODE_PULL && config->infect == INFECT_DIE) send_to_targets(self, message);
     if (!has_rounds(config)) return;
-    window_add(self, &((State *)node_state(self))->window, message, config->keep);
+    store(self, message);
     tick_first(self);
 }
 
@@ -208,43 +241,63 @@ static void load_send(Node *self, NodeId to, Load *load)
     load->bytes = 0;
 }
 
-/* Least often sent first, then the newest. */
-static gint by_urgency(gconstpointer a, gconstpointer b)
+/* Takes the most urgent piece of this round that has at most `room` bytes out of the backlog; NULL if there is none.
+ * Adds the pieces that must wait for the next round to `later`. */
+static Piece *urgent_take(Node *self, uint64_t room, GPtrArray *later)
 {
-    const Piece *x = *(Piece *const *)a, *y = *(Piece *const *)b;
-    return x->rounds != y->rounds ? (x->rounds < y->rounds ? -1 : 1) : (x < y) - (x > y);
+    const Window *window = &((const State *)node_state(self))->window;
+    for (uint32_t next; (next = backlog_take(backlog_of(self), room)) != PUBLICATION_NONE; ) {
+        Piece *piece = window_find(self, window, next);
+        if (in_this_round(self, piece)) return piece;
+        g_ptr_array_add(later, piece);
+    }
+    return NULL;
 }
 
-/* With `round-bytes`, Piece.rounds counts the copies that the node has sent. */
+/* Sends one message with the most urgent pieces that fit. */
+static void urgent_send(Node *self, NodeId to, GPtrArray *later)
+{
+    const Config *config = node_config(self);
+    g_autoptr(GArray) items = g_array_new(FALSE, FALSE, sizeof(BatchItem));
+    g_autoptr(GPtrArray) taken = g_ptr_array_new();
+    Load load = { items, 0 };
+    while (load.bytes <= config->round_bytes) {
+        Piece *piece = urgent_take(self, taken->len ? config->round_bytes - load.bytes : UINT64_MAX, later);
+        if (!piece) break;
+        piece->rounds += load_add(self, &load, piece);
+        g_ptr_array_add(taken, piece);
+    }
+    for (guint i = 0; i < taken->len; i++) backlog_offer(self, taken->pdata[i]);
+    load_send(self, to, &load);
+}
+
 static void push_round_limited(Node *self)
 {
     const Config *config = node_config(self);
-    const Window *window = &((const State *)node_state(self))->window;
-    double most = config->rounds * config->fanout;
-    g_autoptr(GPtrArray) due = g_ptr_array_new();
-    for (Piece *piece = window->pieces; piece && piece < window->pieces + window->count; piece++)
-        if (piece->rounds < most && in_this_round(self, piece)) g_ptr_array_add(due, piece);
-    if (!due->len) return;
-    g_autofree uint32_t *targets = g_new(uint32_t, (size_t)config->fanout + 1);
-    g_autoptr(GArray) items = g_array_new(FALSE, FALSE, sizeof(BatchItem));
-    Load load = { items, 0 };
-    for (uint32_t t = 0, count = draw_targets(self, targets); t < count; t++) {
-        g_ptr_array_sort(due, by_urgency);
-        for (guint i = 0; i < due->len; i++) {
-            Piece *piece = due->pdata[i];
-            if (piece->rounds < most) piece->rounds += load_add(self, &load, piece);
-        }
-        load_send(self, node_neighbor(self, targets[t]), &load);
+    g_autoptr(GPtrArray) later = g_ptr_array_new();
+    const Piece *any = urgent_take(self, UINT64_MAX, later);
+    if (any) {                                  /* a round with nothing to send draws no random numbers */
+        backlog_offer(self, any);
+        g_autofree uint32_t *targets = g_new(uint32_t, (size_t)config->fanout + 1);
+        for (uint32_t t = 0, count = draw_targets(self, targets); t < count; t++)
+            urgent_send(self, node_neighbor(self, targets[t]), later);
     }
+    for (guint i = 0; i < later->len; i++) backlog_offer(self, later->pdata[i]);
 }
 
 static void push_round(Node *self)
 {
     const Config *config = node_config(self);
-    const Window *window = &((const State *)node_state(self))->window;
-    for (uint32_t i = 0; i < window->count; i++) {
+    State *state = node_state(self);
+    const Window *window = &state->window;
+    if (state->oldest_due == PUBLICATION_NONE) return;
+    uint32_t first = window_place(self, window, state->oldest_due);
+    state->oldest_due = PUBLICATION_NONE;
+    for (uint32_t i = first; i < window->count; i++) {
         Piece *piece = &window->pieces[i];
-        if (piece->rounds >= config->rounds || !in_this_round(self, piece)) continue;
+        if (piece->rounds >= config->rounds) continue;
+        if (state->oldest_due == PUBLICATION_NONE) state->oldest_due = piece->publication;
+        if (!in_this_round(self, piece)) continue;
         piece->rounds++;
         Message message = node_message(self, piece->publication, piece->hops, RUMOUR);
         send_to_targets(self, &message);
@@ -304,8 +357,11 @@ static void receive(Node *self, NodeId from, const Message *message)
 static void forget(Node *self)
 {
     LimitedState *limited = node_state(self);
-    for (uint32_t old; (old = seen_forget(self, &limited->seen)) != PUBLICATION_NONE; )
+    for (uint32_t old; (old = seen_forget(self, &limited->seen)) != PUBLICATION_NONE; ) {
+        const Piece *piece = window_find(self, &limited->state.window, old);
+        if (piece) backlog_remove(self, &limited->backlog, piece);
         window_remove(self, &limited->state.window, old);
+    }
 }
 
 static void publish_limited(Node *self, const Message *publication)
@@ -347,6 +403,7 @@ static void timer_limited(Node *self, uint32_t tag)
 static void stop_limited(Node *self)
 {
     seen_clear(&((LimitedState *)node_state(self))->seen);
+    backlog_clear(backlog_of(self));
     stop(self);
 }
 

@@ -41,6 +41,20 @@ static void a_limited_round_limits_the_answer_to_a_pull(void)
     g_assert_cmpfloat_with_epsilon(metric_value(result, "latency_max_ms"), 4502, 1e-6);
 }
 
+/* Node 0 has 100,000 publications of 600 B, and one older one of 300 B.  Each round carries the newest large one that
+ * was never sent, and the first also the small one, which alone fits behind it.  The backlog must not be searched in
+ * each of the 20,000 rounds: this would take minutes. */
+static void a_round_takes_what_fits_from_a_long_backlog(void)
+{
+    g_autoptr(RunResult) result = run_text(
+        "[scenario]\nduration = 20000.5 s\n[network]\nlatency = 1 ms\n[overlay]\nkind = chain\nnodes = 2\n[protocol]\n"
+        "kind = gossip\ninfect = forever\nclock = synchronous\nfanout = 1\nrounds = 1\nround-bytes = 1 kB\n"
+        "keep = 1000000\n[workload small]\nkind = publish\npublications = 1\nstart = 100 ms\nsize = 300 B\n"
+        "[workload large]\nkind = publish\npublications = 100000\nstart = 200 ms\ninterval = 1 us\nsize = 600 B\n", 0);
+    g_assert_cmpfloat_with_epsilon(metric_value(result, "latency_max_ms[workload.small]"), 901, 1e-6);
+    g_assert_cmpfloat(metric_value(result, "deliveries[workload.large]"), ==, 20000);
+}
+
 /* In a ring of 5 with 1 s per hop, the two copies cross between nodes 2 and 3.  Nodes that forget within 1 s send them
  * on, so two nodes deliver again at 3 s and at 4 s.  At 5 s both copies meet at node 0, and one circles on until 20 s. */
 static void a_forgotten_publication_circles(void)
@@ -144,6 +158,7 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     ADD(a_limited_round_makes_a_burst_wait);
     ADD(a_limited_round_limits_the_answer_to_a_pull);
+    ADD(a_round_takes_what_fits_from_a_long_backlog);
     ADD(a_forgotten_publication_circles);
     ADD(only_a_memory_shorter_than_the_delay_repeats);
     ADD(a_workload_sends_in_bursts);
