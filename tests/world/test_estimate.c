@@ -104,6 +104,13 @@ static const struct { const char *name, *text; } scenarios[] = {
       "[scenario]\nreplications = 1\nwarmup = 80 s\nduration = 110 s\n[network]\nlatency = 10 ms\n"
       "[overlay]\nkind = cyclon\nnodes = 500\n[protocol]\nkind = flood\n[workload news]\nkind = publish\n"
       "publications = 100\n" },
+    { "guarantees of a small group",
+      "[overlay]\nkind = random-regular\ndegree = 4\nnodes = 20000\n[protocol]\nkind = flood\n[group g]\nmembers = 10\n"
+      "overlay = members\n[workload w]\nkind = publish\ngroup = g\nsource = members(g)\npublications = 20000\n"
+      "interval = 1 ms\n[record]\nguarantees = yes\n" },
+    { "memberlist with crashes",
+      "[scenario]\nreplications = 1\nduration = 20 s\n[network]\nlatency = 10 ms\n[overlay]\nkind = complete\nnodes = 600\n"
+      "[protocol]\nkind = memberlist\n[workload w]\nkind = publish\npublications = 1\nsize = 100 B\n" CRASHES("30 %") },
     { "stress of links under churn",
       "[scenario]\nreplications = 1\n[network]\nlatency = barabasi-albert(3000, 2)\n[overlay]\n"
       "kind = random-regular\ndegree = 4\nnodes = 100\n[protocol]\nkind = flood\n[workload news]\n"

@@ -238,11 +238,29 @@ static void stop(Node *self)
 
 static double per_second(SimTime period) { return period > 0 ? (double)SIM_S / (double)period : 0; }
 
+/* Packets of gossip about failed members that a node sends: several pieces of news for each, until all are dead. */
+static double news_packets(const Config *config, const RunSize *run)
+{
+    enum { NEWS_PER_MEMBER = 4, BUSY_SECONDS = 40 };
+    double all = NEWS_PER_MEMBER * (1 - run->up) * run->nodes * transmit_limit(config, (uint32_t)run->nodes);
+    return fmin(all, config->gossip_nodes * per_second(config->gossip_interval) * fmin(run->seconds, BUSY_SECONDS));
+}
+
 static double idle(const void *data, const RunSize *run)
 {
     const Config *config = data;
-    return 2 * (per_second(config->probe_interval) + per_second(config->push_pull_interval) +
-                per_second(config->rejoin_interval));
+    double news = config->probe_interval > 0 && run->seconds > 0 ? news_packets(config, run) / run->seconds : 0;
+    return news + 2 * (per_second(config->probe_interval) + per_second(config->push_pull_interval) +
+                       per_second(config->rejoin_interval));
+}
+
+/* A node stores the pages of its list that have a failed member, and for each of these members a suspicion, its timer
+ * and news.  The bytes were measured. */
+static double heap(const void *config, const RunSize *run)
+{
+    enum { BYTES_MEMBER = 16, BYTES_FAILED = 360 };
+    double pages_used = 1 - pow(run->up, PAGE_MEMBERS), failed = (1 - run->up) * run->nodes;
+    return run->up * (pages_used * run->nodes * BYTES_MEMBER + failed * BYTES_FAILED);
 }
 
 static double copies(const void *config, const RunSize *run) { return transmit_limit(config, (uint32_t)run->nodes); }
@@ -258,8 +276,8 @@ const Protocol protocol_memberlist = {
         .params = params, .config_size = sizeof(Config), .check = check,
     },
     .state_size = sizeof(MemberlistState), .detects = true, .counters = counters, .values = values,
-    .idle = idle, .copies = copies, .start = start, .publish = publish, .receive = receive, .timer = timer,
-    .stop = stop, .value = value,
+    .idle = idle, .copies = copies, .heap = heap, .start = start, .publish = publish, .receive = receive,
+    .timer = timer, .stop = stop, .value = value,
 };
 
 KIND_TRAITS(protocol_memberlist, { TRAIT_NEEDS_ALL_LINKED, NULL }, { TRAIT_OWN_VERDICTS, NULL })

@@ -10,8 +10,6 @@
 #include "protocol/cluster.h"
 #include "protocol/memberlist/memberlist.h"
 
-enum { PAGE_MEMBERS = 32 };
-
 typedef struct {
     SimTime begun, shortest, longest;
     uint64_t timer;
