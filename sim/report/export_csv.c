@@ -3,19 +3,11 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/formula.h"
 #include "core/units.h"
 #include "report/export.h"
 #include "report/sweep.h"
 #include "scenario/columns.h"
-
-/* True if a spreadsheet would calculate the text as a formula.  A number such as "-1" is not a formula. */
-static bool is_formula(const char *text)
-{
-    char *end;
-    if (!*text || !strchr("=+-@\t\r", *text)) return false;
-    g_ascii_strtod(text, &end);
-    return end == text || *end;
-}
 
 /* Adds a field with a text, quoted if it contains a comma, a quote or a line break, or if it begins or ends with a
  * space.  A text that a spreadsheet would calculate as a formula (=1+1) gets a leading apostrophe, so that it stays
@@ -28,7 +20,7 @@ static void add_text(GString *out, const char *text)
     g_autofree char *doubled = g_strjoinv("\"\"", parts);
     const char *quote = quoted ? "\"" : "";
     if (out->str[out->len - 1] != '\n') g_string_append_c(out, ',');
-    g_string_append_printf(out, "%s%s%s%s", quote, is_formula(text) ? "'" : "", doubled, quote);
+    g_string_append_printf(out, "%s%s%s%s", quote, text_is_formula(text) ? "'" : "", doubled, quote);
 }
 
 /* Adds a field with a number; the field is empty if the number is NaN or infinite. */

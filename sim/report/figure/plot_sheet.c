@@ -5,6 +5,7 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "core/formula.h"
 #include "core/units.h"
 #include "report/figure/font.h"
 #include "report/table.h"
@@ -39,10 +40,11 @@ void plot_sheet_free(PlotSheet *sheet)
 
 /* Appends `text` to `out`.  Quotes and backslashes have a special meaning for gnuplot, so this function writes them as
  * "&quot;" and "&#92;"; plots/style.gp converts them back.  It also replaces "]]>", which would end a CDATA section of
- * an SVG. */
+ * an SVG.  A text that a spreadsheet would calculate begins with "&zwnj;", which stands for nothing. */
 void plot_sheet_append(GString *out, const char *text)
 {
     g_autofree char *clean = font_printable(text);
+    if (text_is_formula(clean) && clean[1]) g_string_append(out, "&zwnj;");
     for (const char *c = clean; *c; c++) {
         if (*c == '&') g_string_append(out, "&amp;");
         else if (*c == '"') g_string_append(out, "&quot;");

@@ -124,6 +124,22 @@ static void texts_stay_text_in_every_format(Made *made, gconstpointer unused)
     assert_nothing_ran(made);
 }
 
+static void no_cell_of_the_data_is_a_formula(Made *made, gconstpointer unused)
+{
+    (void)unused;
+    static char *names[] = { "=1+1", "@SUM(A1)", "+a", "-b", NULL };
+    made_scenario(made, "[plot p]\n");
+    made_runs(made, names, swept);
+    g_assert_null(problem(made));
+    g_autofree char *svg = made_text(made, "p.svg");
+    g_assert_nonnull(strstr(svg, "<text>=1+1</text>"));
+    static const char *const files[] = { "data/p.tsv", "data/p.labels.tsv", "data/p.layout.tsv" };
+    for (size_t i = 0; i < G_N_ELEMENTS(files); i++) {
+        g_autofree char *text = made_text(made, files[i]);
+        g_assert_false(g_regex_match_simple("(^|\t)([=@]|[-+][a-z])", text, G_REGEX_MULTILINE, 0));
+    }
+}
+
 /* GMarkup reads XML: it refuses "]]>" in a text and characters that XML does not know. */
 static void an_svg_is_well_formed_with_any_title(Made *made, gconstpointer unused)
 {
@@ -218,6 +234,7 @@ int main(int argc, char **argv)
     CASE(absurd_times_fit_into_a_sequence);
     CASE(a_view_in_place_of_a_table_is_refused);
     CASE(texts_stay_text_in_every_format);
+    CASE(no_cell_of_the_data_is_a_formula);
     CASE(an_svg_is_well_formed_with_any_title);
     CASE(a_script_among_the_results_is_not_executed);
     CASE(symbolic_links_are_not_followed);
