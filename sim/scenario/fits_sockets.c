@@ -38,7 +38,9 @@ void fits_sockets(const Making *making)
     refuse_key(making, network, "rate", "unlimited", "bandwidth");
     refuse_key(making, network, "classes", NULL, "bandwidth");
     refuse_key(making, network, "processing", "0 s", "processing times");
-    refuse_key(making, protocol, "over", "datagram", "communication models");
+    bool connections = scenario->protocol_settings.over == OVER_CONNECTION;
+    refuse_key(making, protocol, "over", "datagram",
+               connections ? "simulated connections with their queues and windows" : "communication models");
     refuse_key(making, protocol, "synchronous", "no", "synchronous rounds");
     const Protocol *kind = scenario_protocol(scenario);         /* NULL after an error in [protocol] */
     if (kind && kind->publishes) refuse(making, protocol, "kind", "protocols that create publications");

@@ -30,13 +30,22 @@ bool typed_is_numeric(const Typed *typed)
     return typed_unit(typed) != UNIT_NONE || is_whole(typed) || typed->param->type == PARAM_NUMBER;
 }
 
+/* True if `at` lies in a name between brackets, as in bytes[nodes.a;b] or nodes(a;b). */
+static bool is_in_name(const char *text, const char *at)
+{
+    const char *before = at;
+    while (before > text && !strchr("[]() \t", before[-1])) before--;
+    char after = at[strcspn(at, "[]() \t")];
+    return before > text && ((before[-1] == '[' && after == ']') || (before[-1] == '(' && after == ')'));
+}
+
 char *typed_plain(const char *text)
 {
     g_autoptr(GString) out = g_string_new(NULL);
     for (const char *p = text; *p; ) {
         size_t blank = (guchar)*p < 0x80 ? 0 : blank_length(p);
         bool apart = p > text && g_ascii_isspace(p[-1]), listed = g_ascii_isdigit(p[1 + strspn(p + 1, " ")]);
-        if ((*p == ';' && !listed) || (apart && g_str_has_prefix(p, "//"))) break;
+        if ((*p == ';' && !listed && !is_in_name(text, p)) || (apart && g_str_has_prefix(p, "//"))) break;
         if (blank) g_string_append_c(out, ' '), p += blank;
         else if (g_str_has_prefix(p, "…")) g_string_append(out, ".."), p += strlen("…");
         else if (g_str_has_prefix(p, "‑")) g_string_append_c(out, '-'), p += strlen("‑");

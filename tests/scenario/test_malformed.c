@@ -211,6 +211,7 @@ static const Row rows[] = {
       "run-on = sockets does not support bandwidth", 1 },
     { WHOLE SOCKETS "network.processing = 1 ms\n", "13: [network] processing: ",
       "does not support processing times", 1 },
+    { WHOLE SOCKETS "protocol.over = connection\n", "13: [protocol] over: ", "does not support simulated connections", 1 },
     { WHOLE SOCKETS "protocol.over = stream\n", "13: [protocol] over: ", "does not support communication models", 1 },
     { WHOLE SOCKETS "scenario.warmup = 1 s\n", "13: [scenario] warmup: ", "does not support a warm-up", 1 },
     { WHOLE SOCKETS "workload.news.packets = 4\n", "13: [workload news] packets: ",

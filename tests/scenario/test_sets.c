@@ -48,16 +48,37 @@ static void errors(void)
     }
 }
 
+static void too_many_metrics_are_refused_once(void)
+{
+    g_autoptr(GString) text = g_string_new(GOSSIP);
+    for (int i = 0; i < 1005; i++) g_string_append_printf(text, "[metric m%d]\nof = bytes\nper = messages\n", i);
+    g_autofree char *faults = NULL;
+    g_assert_null(given_plan(text->str, NULL, &faults));
+    g_assert_nonnull(strstr(faults, "[metric m1000] more than 1000 sections"));
+    g_assert_null(strchr(g_strchomp(faults), '\n'));
+}
+
+static void a_name_can_have_a_semicolon(void)
+{
+    g_autofree char *faults = NULL;
+    g_autoptr(Plan) plan = given_plan(GOSSIP "source = nodes(a;b)\n[nodes a;b]\nmembers = 2\n[scenario]\n"
+                                      "answer = delivery_ratio[nodes.a;b], bytes ; a comment\n"
+                                      "[expect e]\nmetric = bytes[nodes.a;b]\nop = le\nvalue = 1000000\n", NULL, &faults);
+    g_assert_cmpstr(faults ? faults : "", ==, "");
+    g_assert_nonnull(plan);
+}
+
 static void too_many_sets_are_refused(void)
 {
     g_autoptr(GString) plain = g_string_new(GOSSIP), keyed = g_string_new(NETWORK TREE NEWS "[protocol]\nkind = gossipsub\n");
     const Param *param = params_find(category_find(category_of("protocol"), "gossipsub", NULL)->params, "p1-weight");
-    for (int i = 0; i <= SETS_MOST; i++) g_string_append_printf(plain, "[nodes s%d]\nmembers = 2\n", i);
+    for (int i = 0; i < SETS_MOST + 7; i++) g_string_append_printf(plain, "[nodes s%d]\nmembers = 2\n", i);
     for (int i = 0; i < 20; i++, param++)
         g_string_append_printf(keyed, "[nodes s%d]\nmembers = 2\nprotocol.%s = %s\n", i, param->name, param->fallback);
     g_autofree char *many = NULL, *mixed = NULL;
     g_assert_null(given_plan(plain->str, NULL, &many));
     g_assert_nonnull(strstr(many, "more than 63 sets"));
+    g_assert_null(strchr(g_strchomp(many), '\n'));
     g_assert_null(given_plan(keyed->str, NULL, &mixed));
     g_assert_nonnull(strstr(mixed, "in more than 4096 ways"));
 }
@@ -92,6 +113,8 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/sets/errors", errors);
     g_test_add_func("/sets/limits", too_many_sets_are_refused);
+    g_test_add_func("/sets/limit_of_metrics", too_many_metrics_are_refused_once);
+    g_test_add_func("/sets/semicolon", a_name_can_have_a_semicolon);
     g_test_add_func("/sets/layers", layers_and_spellings);
     int status = g_test_run();
     given_remove();

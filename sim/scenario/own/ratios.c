@@ -152,6 +152,7 @@ void ratio_fill(const Making *making, const Section *section)
 {
     Scenario *scenario = making->scenario;
     if (!scenario->ratios) scenario->ratios = g_ptr_array_new_with_free_func(ratio_free);
+    if (scenario->ratios->len > RATIOS_MOST) return;            /* the first one too many has the error */
     Ratio *ratio = g_new0(Ratio, 1);
     ratio->name = section->name;
     params_fill(ratio_params, section->keys, ratio);

@@ -155,7 +155,8 @@ void making_set(Making *making, const Section *section)
         sets->givers = g_array_new(FALSE, TRUE, sizeof(uint64_t));
     }
     if (sets->count == SETS_MOST) {
-        keys_fault(section->keys, NULL, "more than %d sets of nodes; use fewer", SETS_MOST);
+        if (!sets->too_many) keys_fault(section->keys, NULL, "more than %d sets of nodes; use fewer", SETS_MOST);
+        sets->too_many = true;
         return;
     }
     if (strcmp(section->name, SET_OTHERS) == 0)

@@ -30,6 +30,7 @@ typedef struct {
 typedef struct NodeSets {
     NodeSet list[SETS_MOST];
     uint32_t count;
+    bool too_many;              /* true if the file has more than SETS_MOST */
     GArray *givers;             /* array of uint64_t: for each key of the protocol, the sets that have it */
     ProtocolProfile *profiles;  /* all that a node can have, sorted by `sets` */
     guint profile_count;
