@@ -34,7 +34,7 @@ uint32_t protocol_values_length(const World *world) { return 2 * protocol_metric
 static void protocol_metrics_prepare(World *world)
 {
     if (world->sets) world->sets->counters = protocol_metrics_count(world->protocol->counters);
-    world->protocol_nodes.counters = g_new0(uint64_t, counters_length(world));
+    world->protocol_nodes.counters = g_new0(WideCount, counters_length(world));
     world->protocol_nodes.values = g_new0(double, protocol_values_length(world));
 }
 

@@ -61,7 +61,12 @@ shows 2 "'duplicates' is built in; use another name, such as 'my_duplicates'" "a
     "$BANYAN" check old.ini --plugin mine.py
 shows 2 "did you mean 'error_mean'" "a measure is not a metric" ring --set scenario.answer=error
 shows 2 'sockets does not support measures' "sockets refuse measures" ring --set scenario.run-on=sockets
-mine <<< 'measures = ["hops"]'
+mine <<< 'measures = ["hops", "latency"]'
+shows 0 'delivery_ratio' "a class that never measures keeps its own list of this name" ring
+mine <<< $'counters = ["huge"]\ndef start(self): self.count("huge", 2**62)'
+huge() { ring | awk -F, '{ for (i = 1; i < NF; i++) if ($i == "huge") print $(i + 1) / 2^62 }'; }
+shows 0 '^11$' "a counter can exceed 64 bits" huge
+mine <<< $'measures = ["hops"]\ndef start(self): self.measure("hops", 1)'
 shows 2 "'hops_mean', which is built in; .* 'my_hops'" "a measure cannot have an old name" ring
 mine <<< $'measures = ["x"]\ndef start(self): self.measure("x", float("nan"))'
 shows 2 'measure only finite numbers' "a value must be finite" ring

@@ -36,6 +36,14 @@ mine <<< 'def start(self): self.after(0, self.start)'
 shows 2 'node 0 at 0 s: simulated time stands still: a timer calls start' "a timer without a delay" ring
 grep -q 'mine.py, line 6, in start' <<< "${output:?}"
 outcome $? "the message has its line"
+mine <<'END'
+def start(self):
+    if self.id == 0: self.step(0)
+def step(self, done):
+    if done < 1500000: self.after(0, self.step, done + 1)
+END
+shows 2 'stands still' "a long chain of timers without a delay" ring
+shows 0 ',delivery_ratio,' "--force runs it to its end, as promises.md says" ring --force
 mine <<< $'def start(self):\n    while self.now < 1: pass'
 shows 2 'self.now does not change while a method runs' "a loop that waits for the time" ring
 mine <<< $'def publish(self, p): self.send(1, p)\ndef receive(self, sender, p): self.send(sender, p)'

@@ -146,6 +146,9 @@ def _measures(protocol: type, code: Source) -> dict[str, str]:
     has_other_use = owner_of(protocol, "measure") or code.sets("measure") or code.reads("measures")
     if has_other_use and not code.calls_ours("measure"):
         return {}
+    waits_for_end = owner_of(protocol, "at_end") and not code.mentions("at_end")
+    if not code.mentions("measure") and not waits_for_end:
+        return {}
     return {name: str(given[name]) if isinstance(given, dict) else f'the values of self.measure("{name}", …)'
             for name in given}
 

@@ -21,7 +21,7 @@
 
 /* The values of a measure in some time.  A counter uses only `count`. */
 typedef struct {
-    uint64_t count;
+    WideCount count;
     double least, most;
     ExactSum *sum;              /* NULL: no values */
 } Tally;

@@ -172,7 +172,7 @@ static bool read_protocol(World *world, int control)
 {
     uint32_t count = protocol_metrics_count(world->protocol->counters);
     uint32_t values = protocol_values_length(world);
-    g_autofree uint64_t *counters = g_new(uint64_t, count + 1);
+    g_autofree WideCount *counters = g_new(WideCount, count + 1);
     g_autofree double *sums = g_new(double, values + 1);
     if (!control_read(control, counters, count * sizeof *counters) ||
         !control_read(control, sums, values * sizeof *sums)) return false;
