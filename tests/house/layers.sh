@@ -18,6 +18,9 @@ house() {
     mkdir -p "$scratch"/sim/{core,graph,ipc/rpc,network,protocol,overlay/chord,model,world/live,experiment,report,cli,scenario}
     touch "$scratch"/sim/{core/core,graph/graph,ipc/rpc/rpc,network/network,protocol/protocol,overlay/overlay}.h
     touch "$scratch"/sim/{model/model,overlay/unsent,overlay/chord/table,world/world,experiment/store,report/table,cli/cli,scenario/plan,registry}.h
+    touch "$scratch"/sim/{world/world_private,ipc/rpc/rpc_private}.h
+    echo '#include "world/world_private.h"' > "$scratch/sim/world/changes.h"
+    echo '#include "world/changes.h"' > "$scratch/sim/world/live/live.h"
     echo '#include "protocol/protocol.h"' > "$scratch/sim/protocol/flood.c"
 }
 
@@ -32,7 +35,7 @@ allowed=(
     'protocol/gossip.c "protocol/protocol.h" "graph/graph.h" "core/core.h" <math.h>'
     'model/rpc.c "model/model.h" "ipc/rpc/rpc.h"'
     'overlay/chord/chord.c "overlay/overlay.h" "overlay/unsent.h" "overlay/chord/table.h"'
-    'world/live/live.c "world/world.h"'
+    'world/live/live.c "world/world.h" "world/world_private.h" "world/changes.h"'
     'report/report.c "experiment/store.h" "world/world.h"'
     'main.c "cli/cli.h" "registry.h"'
     'registry.h "cli/cli.h" "protocol/protocol.h"'
@@ -54,6 +57,10 @@ forbidden=(
     'world/world.c "experiment/store.h"'
     'cli/cli.h "world/world.h"'
     'world/world.c <igraph.h>'
+    'report/why.c "world/world_private.h"'
+    'report/why.c "world/changes.h"'
+    'report/why.h "world/live/live.h"'
+    'ipc/ipc.c "ipc/rpc/rpc_private.h"'
     'attic/old.c "core/core.h"'
     'core/engine.c "nowhere.h"'
 )
