@@ -10,7 +10,9 @@ const char *const schema_run_tables[] = { RESULT_TABLES(NAME_OF) "problem", "ori
 
 const char *const schema_tables[] = { "meta", "run", RESULT_TABLES(NAME_OF) "problem", "origin", NULL };
 
-const char *const schema_detail_tables[] = { "node", "link", "publication", "delivery", "packet", "step", NULL };
+const char *const schema_detail_tables[] = {
+    "node", "link", "publication", "delivery", "arrival", "side", "packet", "step", NULL
+};
 
 static const char fixed[] =
     "CREATE TABLE meta(key TEXT PRIMARY KEY, value TEXT) WITHOUT ROWID;"

@@ -82,6 +82,7 @@ static void count(World *world, PublicationState *publication, NodeId node, cons
                           .stayed = true };
     if (G_UNLIKELY(deadline >= 0 && delivery.latency > deadline)) {
         count_late(world, publication, node);
+        if (world->recording.deliveries) recording_delivery(world, publication, node, message->hops, ARRIVAL_LATE);
         return;
     }
     delivery.overtaken = is_overtaken(world, publication, node);
@@ -99,7 +100,7 @@ static void count(World *world, PublicationState *publication, NodeId node, cons
     delivery_add(world, publication->part, publication, &delivery);
     if (G_UNLIKELY(world->tallies != NULL)) tally_delivered(world, publication, delivery);
     if (G_UNLIKELY(world->real != NULL)) real_delivered(world, publication, node, message->hops);
-    if (world->recording.deliveries) recording_delivery(world, publication, node, message->hops);
+    if (world->recording.deliveries) recording_delivery(world, publication, node, message->hops, NULL);
 }
 
 /* Delivers a publication that the node has not received since its last start. */
@@ -118,6 +119,7 @@ static G_GNUC_NO_INLINE void deliver(World *world, PublicationState *publication
     }
     const Members *members = &world->groups[publication->public.group];
     if (!members->is_member || bit_get(members->is_member, node)) count(world, publication, node, message);
+    else if (world->recording.deliveries) recording_delivery(world, publication, node, message->hops, ARRIVAL_RELAY);
 }
 
 bool node_deliver(Node *self, const Message *message)

@@ -11,6 +11,7 @@
 #include "world/publications.h"
 #include "world/recorder.h"
 #include "world/recording.h"
+#include "world/recording.h"
 #include "world/remarks.h"
 #include "world/start/start.h"
 #include "world/transport/cut.h"
@@ -180,6 +181,7 @@ void failure_split_way(FailureScope *scope, const uint32_t *part, uint32_t from,
     uint32_t index = partition_add(scope->world, part, from, to);
     uint64_t hits = scope->hits;
     span_add(scope, (Change){ .type = CHANGE_PARTITION, .kind = "part", .index = index }, at, until, "heal");
+    recording_sides(scope->world, scope->name, part, at, until);
     NodeId other = 0;
     while (other < scope->world->nodes && part[other] == part[0]) other++;
     if (other == scope->world->nodes) scope->hits = hits;

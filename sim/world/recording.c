@@ -2,18 +2,22 @@
 #include "world/recording.h"
 
 #include <math.h>
+#include <stdlib.h>
 
+#include "core/compare.h"
 #include "world/changes.h"
 #include "world/live/live_overlay.h"
 #include "world/modules.h"
 
 typedef struct { SimTime begin, end; } Span;
 
-/* With DELIVERIES_LAST, the deliveries of only one publication are recorded.  This struct helps to choose it. */
+/* With DELIVERIES_LAST, the deliveries of only some publications are recorded.  This struct helps to choose them. */
 typedef struct Choice {
     GArray *failures;           /* array of Span: the periods in which a node, link or partition has a failure */
-    uint32_t chosen;            /* index of the chosen publication; PUBLICATION_NONE: none */
+    GArray *sample;             /* array of uint32_t: the indices of the earlier publications that are recorded */
+    uint32_t chosen;            /* index of the last publication so far; PUBLICATION_NONE: none */
     uint32_t rejected;          /* cache: the last publication for which is_chosen() returned false */
+    GArray *rows;               /* array of ArrivalRow: those of the chosen publication, unless it is in the sample */
 } Choice;
 
 /* Returns the periods in which at least one node is down, a link is cut, or the network is partitioned.  They are known
@@ -43,24 +47,45 @@ static bool is_during_failure(World *world, SimTime time)
     return false;
 }
 
+/* Chooses publications at even distances among those before number `last` that are made in the same state as that one:
+ * during a failure, or not. */
+static void sample_choose(World *world, uint32_t last)
+{
+    g_autoptr(GArray) alike = g_array_new(FALSE, FALSE, sizeof(uint32_t));
+    bool during = is_during_failure(world, world->publications[last].public.published);
+    for (uint32_t i = 0; i < last; i++) {
+        SimTime published = world->publications[i].public.published;
+        if (published >= world->warmup && is_during_failure(world, published) == during) g_array_append_val(alike, i);
+    }
+    for (uint64_t i = 0, count = MIN(world->recording.sample, alike->len); i < count; i++)
+        g_array_append_val(world->choice->sample, g_array_index(alike, uint32_t, (2 * i + 1) * alike->len / (2 * count)));
+}
+
 static void recording_prepare(World *world)
 {
     if (world->recording.deliveries != DELIVERIES_LAST) return;
     world->choice = g_new0(Choice, 1);
-    *world->choice = (Choice){ failure_spans(world), PUBLICATION_NONE, PUBLICATION_NONE };
+    *world->choice = (Choice){ failure_spans(world), g_array_new(FALSE, FALSE, sizeof(uint32_t)), PUBLICATION_NONE,
+                               PUBLICATION_NONE, g_array_new(FALSE, FALSE, sizeof(ArrivalRow)) };
     uint32_t last = world->publishing->planned_count;
     while (last > 0 && !is_during_failure(world, world->publications[last - 1].public.published)) last--;
     if (!last) last = world->publishing->planned_count;
+    if (last && world->recording.sample) sample_choose(world, last - 1);
     if (last && world->live)
         engine_at(world->engine, world->publications[last - 1].public.published, EVENT_MARK, 0, 0, MARK_OVERLAY);
 }
 
 static void recording_free(World *world)
 {
-    if (world->choice) g_array_unref(world->choice->failures);
+    if (world->choice) {
+        g_array_unref(world->choice->failures);
+        g_array_unref(world->choice->sample);
+        g_array_unref(world->choice->rows);
+    }
     g_free(world->choice);
     if (!world->shard) return;
     g_array_unref(world->result->deliveries);
+    g_array_unref(world->result->arrivals);
     g_free(world->result);
 }
 
@@ -83,16 +108,47 @@ static bool is_chosen(World *world, const PublicationState *publication)
         }
     }
     choice->chosen = index;
-    g_array_set_size(world->result->deliveries, 0);
+    g_array_set_size(choice->rows, 0);
     return true;
 }
 
-void recording_delivery(World *world, const PublicationState *publication, NodeId node, uint32_t hops)
+static bool is_in_sample(const World *world, const PublicationState *publication)
 {
-    if (world->recording.deliveries == DELIVERIES_LAST && !is_chosen(world, publication)) return;
-    DeliveryRow row = { publication_origin(world, publication), publication->public.number, node, world->sender,
-                        publication->public.published, world->now, hops };
-    g_array_append_val(world->result->deliveries, row);
+    const GArray *sample = world->choice->sample;
+    uint32_t index = (uint32_t)(publication - world->publications);
+    return sample->len && bsearch(&index, sample->data, sample->len, sizeof index, compare_u32);
+}
+
+static void row_add(RunResult *result, const ArrivalRow *row)
+{
+    DeliveryRow delivery = { row->workload, row->publication, row->node, row->sender, row->published, row->delivered,
+                             row->hops };
+    if (row->reason) g_array_append_vals(result->arrivals, row, 1);
+    else g_array_append_val(result->deliveries, delivery);
+}
+
+void recording_delivery(World *world, const PublicationState *publication, NodeId node, uint32_t hops,
+                        const char *reason)
+{
+    if (!publication->counted) return;
+    bool is_last = world->choice && is_chosen(world, publication);
+    bool stays = !world->choice || is_in_sample(world, publication);
+    if (!is_last && !stays) return;
+    ArrivalRow row = { publication_origin(world, publication), publication->public.number, node, world->sender,
+                       publication->public.published, world->now, hops, reason };
+    if (stays) row_add(world->result, &row);
+    else g_array_append_val(world->choice->rows, row);
+}
+
+void recording_sides(World *world, const char *failure, const uint32_t *part, SimTime at, SimTime until)
+{
+    enum { PARTITIONS_MOST = 16 };
+    GArray *sides = world->result->sides;
+    if (!world->recording.overlay || at > world->end || sides->len / world->nodes >= PARTITIONS_MOST) return;
+    for (NodeId v = 0; v < world->nodes; v++) {
+        SideRow row = { at, until > world->end ? -1 : until, result_text(world->result, failure), v, part[v] };
+        g_array_append_val(sides, row);
+    }
 }
 
 static void recording_divide(World *whole, World *shard)
@@ -103,17 +159,22 @@ static void recording_divide(World *whole, World *shard)
         (void)result_text(shard->result, ((const Part *)parts->pdata[i])->name);
     shard->result = g_memdup2(shard->result, sizeof *shard->result);
     shard->result->deliveries = g_array_new(FALSE, FALSE, sizeof(DeliveryRow));
+    shard->result->arrivals = g_array_new(FALSE, FALSE, sizeof(ArrivalRow));
     if (!shard->choice) return;
     shard->choice = g_memdup2(shard->choice, sizeof *shard->choice);
     g_array_ref(shard->choice->failures);
+    g_array_ref(shard->choice->sample);
+    shard->choice->rows = g_array_new(FALSE, FALSE, sizeof(ArrivalRow));
 }
 
 static void recording_add(World *world, const World *shard)
 {
-    const GArray *own = shard->result->deliveries;
-    if (!own->len) return;
-    if (shard->choice && !is_chosen(world, &world->publications[shard->choice->chosen])) return;
-    g_array_append_vals(world->result->deliveries, own->data, own->len);
+    const RunResult *own = shard->result;
+    const Choice *choice = shard->choice;
+    g_array_append_vals(world->result->deliveries, own->deliveries->data, own->deliveries->len);
+    g_array_append_vals(world->result->arrivals, own->arrivals->data, own->arrivals->len);
+    if (choice && choice->chosen != PUBLICATION_NONE && is_chosen(world, &world->publications[choice->chosen]))
+        g_array_append_vals(world->choice->rows, choice->rows->data, choice->rows->len);
 }
 
 bool world_position(const World *world, NodeId node, double *x, double *y)
@@ -158,6 +219,13 @@ static gint by_time(gconstpointer a, gconstpointer b)
     return (x->node > y->node) - (x->node < y->node);
 }
 
+static gint arrivals_by_time(gconstpointer a, gconstpointer b)
+{
+    const ArrivalRow *x = a, *y = b;
+    if (x->delivered != y->delivered) return x->delivered < y->delivered ? -1 : 1;
+    return compare_u32(&x->node, &y->node);
+}
+
 static void publications_write(World *world)
 {
     for (guint i = 0; i < world->publishing->due->len; i++) {
@@ -174,7 +242,10 @@ static void publications_write(World *world)
 void recording_end(World *world)
 {
     if (world->recording.deliveries) publications_write(world);
-    if (world->shortcuts.node_order) g_array_sort(world->result->deliveries, by_time);
+    for (guint i = 0; world->choice && i < world->choice->rows->len; i++)
+        row_add(world->result, &g_array_index(world->choice->rows, ArrivalRow, i));
+    if (world->shortcuts.node_order || world->recording.sample) g_array_sort(world->result->deliveries, by_time);
+    g_array_sort(world->result->arrivals, arrivals_by_time);
     if (world->recording.overlay && !world->result->nodes->len) recording_overlay(world);
 }
 

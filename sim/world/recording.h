@@ -15,5 +15,9 @@ void recording_end(World *world);           /* writes the publications; call aft
 /* Sets *x and *y to the position of a node.  If it has none, they are NaN, and the function returns false. */
 bool world_position(const World *world, NodeId node, double *x, double *y);
 
-/* Adds a row to the table `delivery`, unless only the deliveries of another publication are recorded. */
-void recording_delivery(World *world, const PublicationState *publication, NodeId node, uint32_t hops);
+/* Adds a row to the table `delivery`, or with a `reason` to `arrival`, if this publication is recorded. */
+void recording_delivery(World *world, const PublicationState *publication, NodeId node, uint32_t hops,
+                        const char *reason);
+
+/* Writes the sides of a partition, if the run records its overlay.  `part` has a value for each node. */
+void recording_sides(World *world, const char *failure, const uint32_t *part, SimTime at, SimTime until);

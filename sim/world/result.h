@@ -63,6 +63,20 @@
     X(Row, TIME, delivered) \
     X(Row, COUNT, hops)
 
+#define ARRIVAL_LATE "late"             /* after the deadline */
+#define ARRIVAL_RELAY "relay"           /* at a node outside the group */
+
+#define ARRIVAL_COLUMNS(X, Row)         /* first copies that are not in `delivery` */ \
+    DELIVERY_COLUMNS(X, Row) \
+    X(Row, TEXT, reason)                /* ARRIVAL_LATE or ARRIVAL_RELAY */
+
+#define SIDE_COLUMNS(X, Row)            /* the part of each node in a partition */ \
+    X(Row, TIME, begin) \
+    X(Row, TIME, end)                   /* -1: the partition does not heal */ \
+    X(Row, TEXT, failure) \
+    X(Row, NODE, node) \
+    X(Row, COUNT, side)
+
 #define PACKET_COLUMNS(X, Row)          /* packets of the communication models, ordered by time of sending */ \
     X(Row, TEXT, model)                 /* for example "stream" */ \
     X(Row, TEXT, kind)                  /* for example "syn" */ \
@@ -129,7 +143,9 @@
     X(remark, remarks, RemarkRow, REMARK_COLUMNS, "") \
     X(node_result, node_results, NodeResultRow, NODE_RESULT_COLUMNS, "node") \
     X(verdict, verdicts, VerdictRow, VERDICT_COLUMNS, "") \
-    X(violation, violations, ViolationRow, VIOLATION_COLUMNS, "")
+    X(violation, violations, ViolationRow, VIOLATION_COLUMNS, "") \
+    X(arrival, arrivals, ArrivalRow, ARRIVAL_COLUMNS, "") \
+    X(side, sides, SideRow, SIDE_COLUMNS, "")
 
 /* The C type of the values in each type of column. */
 typedef const char *ResultTEXT;         /* a NULL pointer is stored as the SQL value NULL */

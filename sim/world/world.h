@@ -15,6 +15,7 @@ typedef enum { DELIVERIES_NONE, DELIVERIES_ALL, DELIVERIES_LAST } RecordedDelive
 typedef struct {
     bool overlay;               /* record the nodes and links */
     int deliveries;             /* which deliveries to record; a value of RecordedDeliveries */
+    uint32_t sample;            /* with DELIVERIES_LAST: so many earlier publications are recorded too */
     bool series;                /* record some metrics 100 times during the run */
     uint32_t sequence;          /* number of packets to record for a message-sequence chart; 0: none.  A run with a
                                  * failure records up to twice as many. */
