@@ -4,14 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/compare.h"
 #include "registry.h"
+#include "report/figure/picture_choice.h"
 #include "report/figure/plot_parts.h"
+#include "world/result.h"
 
-enum {
-    MOST_NODES = 2000,          /* maximum number of nodes in a picture; more could not be distinguished */
-    MOST_PANELS = 12, MOST_POINTS = 2
-};
+enum { MOST_PANELS = 8, MOST_POINTS = 2 };
 
 typedef struct {
     Samples *samples;
@@ -29,15 +27,22 @@ static bool read_nodes(Reader *reader)
 {
     Samples *samples = reader->samples;
     g_autoptr(sqlite3_stmt) rows = query_new(
-        samples, "SELECT node, name, count(*) OVER () FROM node WHERE run = ?", "i", reader->run);
+        samples, "SELECT node, name, count(*) OVER (), x, y FROM node WHERE run = ?", "i", reader->run);
     for (guint count, node; query_next(samples, rows) && query_index(rows, 2, G_MAXINT32, &count);) {
-        if (!reader->picture) reader->picture = plot_picture_new(count);
+        if (!reader->picture) {
+            reader->picture = plot_picture_new(count);
+            reader->picture->placed = true;
+        }
         if (!query_index(rows, 0, count, &node))
             return query_fail(samples, SIM_ERROR_RESULT,
                               "%s: table node: '%s' is not a node from 0 to %u; use results that 'banyan run' wrote",
                               sqlite3_db_filename(samples->db, "main"), query_text(rows, 0), count - 1);
-        g_free(reader->picture->node[node].name);
-        reader->picture->node[node].name = query_copy(rows, 1);
+        PictureNode *read = &reader->picture->node[node];
+        g_free(read->name);
+        read->name = query_copy(rows, 1);
+        read->x = query_number(rows, 3);
+        read->y = query_number(rows, 4);
+        reader->picture->placed &= fabs(read->x) < 1e100 && fabs(read->y) < 1e100;
     }
     return reader->picture != NULL;
 }
@@ -55,67 +60,63 @@ static void read_links(Reader *reader)
     }
 }
 
-/* Selects a typical publication: the one that reached the median number of nodes.  The candidates are:
- * - only publications after the warm-up, because earlier deliveries were not recorded;
- * - only publications during a failure, if there are any;
- * - only the recorded publication, if the run recorded the deliveries of just one. */
-static const char typical[] =
-    "WITH hits AS (SELECT workload, publication, count(*) AS reached FROM delivery WHERE run = ?1 GROUP BY 1, 2), "
-    "made AS (SELECT p.workload, p.publication, published_s, source, expected, coalesce(reached, 0) AS reached, "
-    "  (SELECT sum(CASE WHEN kind IN ('down', 'leave', 'cut', 'part') THEN 1 "
-    "  WHEN kind IN ('up', 'restart', 'mend', 'heal') THEN -1 ELSE 0 END) "
-    "  FROM event e WHERE e.run = ?1 AND e.time_s <= published_s) > 0 AS failed "
-    "  FROM publication p LEFT JOIN hits h ON h.publication = p.publication AND h.workload IS p.workload "
-    "  WHERE p.run = ?1 AND published_s >= (SELECT min(published_s) FROM delivery WHERE run = ?1) "
-    "  AND (reached > 0 OR (SELECT count(*) FROM hits) > 1)), "
-    "chosen AS (SELECT * FROM made WHERE coalesce(failed, 0) = (SELECT max(coalesce(failed, 0)) FROM made)) "
-    "SELECT workload, publication, published_s, source, expected FROM chosen "
-    "ORDER BY reached, published_s, publication LIMIT 1 OFFSET (SELECT count(*) / 2 FROM chosen)";
+static void read_publication(Reader *reader, const Candidate *chosen)
+{
+    Picture *picture = reader->picture;
+    g_autoptr(sqlite3_stmt) row = query_new(
+        reader->samples, "SELECT source, expected, payload_messages FROM publication WHERE run = ? AND workload IS ? "
+        "AND publication = ?", "isi", reader->run, chosen->workload, chosen->number);
+    if (!query_next(reader->samples, row)) return;
+    picture->workload = g_strdup(chosen->workload);
+    picture->number = chosen->number;
+    picture->published = reader->published = reader->last = chosen->published;
+    picture->mean = chosen->mean;
+    picture->during = chosen->after_others;
+    if (chosen->after_others && isfinite(chosen->failure_end))
+        picture->failure_left = chosen->failure_end - chosen->published;
+    picture->copies = query_number(row, 2);
+    reader->expected = sqlite3_column_int64(row, 1);
+    (void)query_index(row, 0, picture->nodes, &picture->source);
+}
 
-/* Chooses the publication that the picture shows.  Uses the publication of the picture `like` if this run has
- * recorded it. */
 static void choose_publication(Reader *reader, const Picture *like)
 {
     Samples *samples = reader->samples;
-    g_autoptr(sqlite3_stmt) same = query_new(
-        samples, "SELECT workload, publication, published_s, source, expected FROM publication WHERE run = ? AND "
-        "workload IS ? AND publication = ? AND (delivered = 0 OR EXISTS (SELECT 1 FROM delivery WHERE run = ?1 AND "
-        "workload IS ?2 AND publication = ?3))",
-        "isi", reader->run, like ? like->workload : NULL, like ? like->number : -1);
-    bool has_same = query_next(samples, same);
-    g_autoptr(sqlite3_stmt) any = has_same ? NULL : query_new(samples, typical, "i", reader->run);
-    sqlite3_stmt *row = has_same ? same : query_next(samples, any) ? any : NULL;
-    g_autoptr(sqlite3_stmt) none = row ? NULL : query_new(
+    g_autoptr(GArray) candidates = candidates_read(samples, reader->run);
+    const Candidate *chosen = candidates_find(candidates, like);
+    g_autoptr(Picture) typical = chosen ? NULL : plot_picture_typical(samples, &reader->run, 1);
+    if (!chosen) chosen = candidates_find(candidates, typical);
+    if (chosen) {
+        read_publication(reader, chosen);
+        return;
+    }
+    g_autoptr(sqlite3_stmt) none = query_new(
         samples, "SELECT 1 FROM event WHERE run = ?1 AND kind = 'down' AND "
         "NOT EXISTS (SELECT 1 FROM publication WHERE run = ?1) LIMIT 1", "i", reader->run);
-    reader->picture->unpublished = !row && strstr(samples->text, "[workload") && query_next(samples, none);
-    if (!row) return;
-    reader->picture->workload = query_copy(row, 0);
-    reader->picture->number = sqlite3_column_int64(row, 1);
-    reader->expected = sqlite3_column_int64(row, 4);
-    reader->picture->published = reader->published = reader->last = sqlite3_column_double(row, 2);
-    (void)query_index(row, 3, reader->picture->nodes, &reader->picture->source);
+    reader->picture->unpublished = strstr(samples->text, "[workload") && query_next(samples, none);
 }
+
+static const char first_copies[] =
+    "SELECT node, delivered_s, sender, hops, NULL FROM delivery WHERE run = ?1 AND workload IS ?2 AND publication = ?3 "
+    "UNION ALL SELECT node, delivered_s, sender, hops, reason FROM arrival "
+    "WHERE run = ?1 AND workload IS ?2 AND publication = ?3";
 
 static void read_deliveries(Reader *reader)
 {
     Picture *picture = reader->picture;
-    g_autoptr(sqlite3_stmt) rows = query_new(
-        reader->samples, "SELECT node, delivered_s, sender FROM delivery "
-        "WHERE run = ? AND workload IS ? AND publication = ?", "isi", reader->run, picture->workload, picture->number);
-    for (guint node; query_next(reader->samples, rows); ) {
-        if (!query_index(rows, 0, picture->nodes, &node)) continue;
-        double delivered = sqlite3_column_double(rows, 1);
-        picture->node[node].latency = round(1e9 * (delivered - reader->published)) / 1e6;
+    g_autoptr(sqlite3_stmt) rows = query_new(reader->samples, first_copies, "isi", reader->run, picture->workload,
+                                             picture->number);
+    for (guint number; query_next(reader->samples, rows); ) {
+        double delivered = query_number(rows, 1);
+        if (!query_index(rows, 0, picture->nodes, &number) || !(fabs(delivered) < 1e12)) continue;
+        PictureNode *node = &picture->node[number];
+        node->arrival = fmax(round(1e9 * (delivered - reader->published)) / 1e6, 0);
+        if (sqlite3_column_type(rows, 4) == SQLITE_NULL) node->latency = node->arrival;
+        if (strcmp(query_text(rows, 4), ARRIVAL_RELAY) == 0) node->state = PICTURE_ASIDE;
         reader->last = fmax(reader->last, delivered);
-        (void)query_index(rows, 2, picture->nodes, &picture->node[node].sender);
+        (void)query_index(rows, 2, picture->nodes, &node->sender);
+        (void)query_index(rows, 3, G_MAXINT32, &node->hops);
     }
-}
-
-static int by_ends(const void *x, const void *y)
-{
-    const PictureLink *a = x, *b = y;
-    return a->a != b->a ? compare_u32(&a->a, &b->a) : compare_u32(&a->b, &b->b);
 }
 
 /* Applies one event to the number of failures of a node or link: +1 if a failure begins, -1 if a failure ends. */
@@ -134,7 +135,8 @@ static void apply_event(Picture *picture, sqlite3_stmt *row)
     } else if (query_index(row, 2, picture->nodes, &other)) {
         const PictureLink wanted = { .a = MIN(number, other), .b = MAX(number, other) };
         GArray *links = picture->links;
-        PictureLink *link = links->len ? bsearch(&wanted, links->data, links->len, sizeof *link, by_ends) : NULL;
+        PictureLink *link = links->len ? bsearch(&wanted, links->data, links->len, sizeof *link,
+                                                 picture_links_compare) : NULL;
         if (link) link->cut = MAX(link->cut + step, 0);
     }
 }
@@ -148,7 +150,7 @@ static bool cuts_way(const Picture *picture, sqlite3_stmt *row)
     if (strcmp(query_text(row, 0), "cut") != 0) return false;
     for (int i = 0; i < 2; i++) {
         if (!query_index(row, i + 1, picture->nodes, &end[i]) || picture->node[end[i]].failures) return false;
-        has += end[i] == picture->source || !isnan(picture->node[end[i]].latency);
+        has += end[i] == picture->source || !isnan(picture->node[end[i]].arrival);
     }
     return has == 1;
 }
@@ -167,7 +169,7 @@ static void read_failures(const Reader *reader)
         if (time > reader->last + reader->slowest) break;
         if (time <= reader->published) apply_event(picture, rows);
         else if (is_departure(query_text(rows, 0)) && query_index(rows, 1, picture->nodes, &node))
-            picture->node[node].crashed_later = isnan(picture->node[node].latency) && !picture->node[node].failures;
+            picture->node[node].crashed_later = isnan(picture->node[node].arrival) && !picture->node[node].failures;
         else if (time <= reader->last && cuts_way(picture, rows)) apply_event(picture, rows);
     }
     for (guint i = 0; i < picture->nodes; i++) {
@@ -175,7 +177,8 @@ static void read_failures(const Reader *reader)
         node->crashed_later = node->crashed_later && i != picture->source;
         if (node->failures || node->crashed_later) node->state = node->absent ? PICTURE_ASIDE : PICTURE_DOWN;
         else if (i == picture->source) node->state = PICTURE_SOURCE;
-        else node->state = isnan(node->latency) && picture->number >= 0 ? PICTURE_CUT_OFF : PICTURE_REACHED;
+        else if (node->state != PICTURE_ASIDE)
+            node->state = isnan(node->latency) && picture->number >= 0 ? PICTURE_CUT_OFF : PICTURE_REACHED;
     }
 }
 
@@ -193,6 +196,19 @@ static void read_unseen(const Reader *reader)
     if (!query_next(reader->samples, row)) return;
     reader->picture->partitioned = sqlite3_column_double(row, 0) > 0;
     reader->picture->paused = (guint)sqlite3_column_int(row, 1);
+}
+
+/* Marks the nodes that a partition has separated from the source while the publication spread. */
+static void read_sides(const Reader *reader)
+{
+    Picture *picture = reader->picture;
+    g_autoptr(sqlite3_stmt) rows = query_new(
+        reader->samples, "WITH open AS (SELECT * FROM side WHERE run = ?1 AND begin_s <= ?3 AND "
+        "(end_s IS NULL OR end_s > ?2)) SELECT other.node FROM open own JOIN open other USING (failure, begin_s) "
+        "WHERE own.node = ?4 AND other.side <> own.side", "iddi", reader->run, reader->published, reader->last,
+        (gint64)picture->source);
+    for (guint node; query_next(reader->samples, rows);)
+        if (query_index(rows, 0, picture->nodes, &node)) picture->node[node].apart = true;
 }
 
 /* Returns the value of a key of a section, or NULL.  The sweep point and the variant can override the scenario. */
@@ -227,11 +243,13 @@ static void set_members(const Reader *reader)
     g_autofree char *group = reader->picture->workload ? setting_of(reader, section, "group") : NULL;
     if (!group || strcmp(g_strstrip(group), "all") == 0) return;
     Picture *picture = reader->picture;
+    picture->grouped = true;
     g_autoptr(sqlite3_stmt) rows = query_new(reader->samples, members, "isii", reader->run, picture->workload,
                                              picture->number, reader->expected);
     g_autofree bool *member = g_new0(bool, picture->nodes);
     for (guint node; query_next(reader->samples, rows); )
         if (query_index(rows, 0, picture->nodes, &node)) member[node] = true;
+    for (guint i = 0; i < picture->nodes; i++) member[i] |= !isnan(picture->node[i].arrival);
     gint64 unknown = reader->expected, others = 0;      /* members that are not found; nodes that could be them */
     for (guint i = 0; i < picture->nodes; i++) {
         const PictureNode *node = &picture->node[i];
@@ -252,6 +270,25 @@ static bool is_live(const Reader *reader)
     return kind && ((const Overlay *)kind)->live;
 }
 
+static double deadline_of(const Reader *reader)
+{
+    g_autofree char *text = setting_of(reader, "scenario", "deadline");
+    SimTime deadline;
+    return text && parse_duration(g_strstrip(text), &deadline, NULL) ? (double)deadline / SIM_S : NAN;
+}
+
+/* The number of expected members, which results of 0.1.0 lack.  It is at least that of the nodes with a copy. */
+static guint expected_of(const Reader *reader)
+{
+    guint with_copy = 0, counted = 0;
+    for (const PictureNode *node = reader->picture->node; node < reader->picture->node + reader->picture->nodes; node++) {
+        bool is_up = node->state == PICTURE_REACHED || node->state == PICTURE_CUT_OFF;
+        counted += is_up || node->crashed_later;
+        with_copy += is_up && !isnan(node->arrival);
+    }
+    return reader->expected > 0 ? (guint)CLAMP(reader->expected, with_copy, reader->picture->nodes) : counted;
+}
+
 Picture *plot_picture_read(Samples *samples, gint64 run, const Picture *like)
 {
     Reader reader = { .samples = samples, .run = run, .published = INFINITY, .last = INFINITY };
@@ -264,7 +301,10 @@ Picture *plot_picture_read(Samples *samples, gint64 run, const Picture *like)
     read_deliveries(&reader);
     read_failures(&reader);
     read_unseen(&reader);
+    if (reader.picture->partitioned) read_sides(&reader);
     set_members(&reader);
+    reader.picture->expected = expected_of(&reader);
+    reader.picture->deadline = deadline_of(&reader);
     reader.picture->live = is_live(&reader);
     return reader.picture;
 }
@@ -275,19 +315,12 @@ char *plot_picture_name(const PlotRoles *roles, const PlotCell *cell)
     return g_strconcat(name, *name && *title ? ", " : "", title, NULL);
 }
 
-/* A run may have recorded only a later publication than the first panel shows.  Then tries that one in all panels. */
-static void align(Samples *samples, const PlotRoles *roles, GPtrArray *pictures)
+static Picture *typical_of(Samples *samples, const PlotRoles *roles)
 {
-    Picture *latest = NULL;
-    for (guint i = 0; i < pictures->len; i++)
-        if (!latest || ((Picture *)pictures->pdata[i])->published > latest->published) latest = pictures->pdata[i];
-    for (guint i = 0; i < pictures->len; i++) {
-        Picture *picture = pictures->pdata[i];
-        if (picture->number == latest->number || picture->number < 0) continue;
-        gint64 run = plot_recorded_run(samples, plot_cell(roles, i)->variant, plot_cell(roles, i)->point, "node");
-        Picture *again = plot_picture_read(samples, run, latest);
-        if (again) pictures->pdata[i] = again, plot_picture_free(picture);
-    }
+    g_autofree gint64 *runs = g_new0(gint64, roles->cells->len + 1);
+    for (guint i = 0; i < roles->cells->len; i++)
+        runs[i] = plot_recorded_run(samples, plot_cell(roles, i)->variant, plot_cell(roles, i)->point, "node");
+    return plot_picture_typical(samples, runs, roles->cells->len);
 }
 
 GPtrArray *plot_pictures(Samples *samples, const PlotAsk *ask, PlotRoles **roles)
@@ -296,10 +329,11 @@ GPtrArray *plot_pictures(Samples *samples, const PlotAsk *ask, PlotRoles **roles
     *roles = plot_roles(samples, ask, &(RoleRules){ .table = "node", .most_curves = MOST_PANELS,
         .most_panels = MOST_PANELS, .most_parts = MOST_PANELS, .most_settings = MOST_POINTS });
     if (!*roles) return NULL;
+    g_autoptr(Picture) typical = typical_of(samples, *roles);
     for (guint i = 0; i < (*roles)->cells->len; ) {
         const PlotCell *cell = plot_cell(*roles, i);
         gint64 run = plot_recorded_run(samples, cell->variant, cell->point, "node");
-        Picture *picture = plot_picture_read(samples, run, pictures->len ? pictures->pdata[0] : NULL);
+        Picture *picture = plot_picture_read(samples, run, typical);
         g_autofree char *name = plot_picture_name(*roles, cell);
         GString *omitted = (*roles)->omitted;
         if (!picture) {
@@ -310,15 +344,8 @@ GPtrArray *plot_pictures(Samples *samples, const PlotAsk *ask, PlotRoles **roles
         g_ptr_array_add(pictures, picture);
         i++;
     }
-    align(samples, *roles, pictures);
     bool published = false;
-    for (guint i = 0; i < pictures->len; i++) {
-        Picture *picture = pictures->pdata[i];
-        picture->all = picture->nodes;
-        plot_picture_sample(picture, MOST_NODES);
-        plot_picture_place(picture);
-        published = published || picture->number >= 0;
-    }
+    for (guint i = 0; i < pictures->len; i++) published |= ((const Picture *)pictures->pdata[i])->number >= 0;
     if (pictures->len && !published && (ask->make == plot_film || strcmp(ask->y, "latency") == 0))
         return query_fail(samples, SIM_ERROR_RESULT, "this figure shows a publication, and no recorded run has one; "
                           "add a [workload] whose source is up"), NULL;

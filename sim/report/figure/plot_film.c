@@ -3,18 +3,20 @@
 
 #include "report/figure/plot_parts.h"
 
-enum { MOST_LINKS = 8000 };
+enum { MOST_NODES = 2000, MOST_LINKS = 8000 };
 
 #define NEVER 1e12              /* latency of nodes that were not reached, ms */
 
-static void add_panel(PlotSheet *sheet, const Picture *picture)
+static void add_panel(PlotSheet *sheet, Picture *picture)
 {
+    plot_picture_sample(picture, MOST_NODES);
+    plot_picture_place(picture);
+    g_autofree double *x = g_new0(double, picture->nodes), *y = g_new0(double, picture->nodes);
+    (void)plot_picture_frame(picture, x, y);
     plot_sheet_block(sheet);
     for (guint i = 0; i < picture->links->len && picture->links->len <= MOST_LINKS; i++) {
         const PictureLink *link = &g_array_index(picture->links, PictureLink, i);
-        plot_sheet_row(sheet, "nnnn", picture->node[link->a].x, picture->node[link->a].y,
-                       picture->node[link->b].x - picture->node[link->a].x,
-                       picture->node[link->b].y - picture->node[link->a].y);
+        plot_sheet_row(sheet, "nnnn", x[link->a], y[link->a], x[link->b] - x[link->a], y[link->b] - y[link->a]);
     }
     /* gnuplot needs at least one link, so add one that is outside the visible area. */
     if (sheet->block_empty) plot_sheet_row(sheet, "nnnn", 9.0, 9.0, 0.0, 0.0);
@@ -22,7 +24,7 @@ static void add_panel(PlotSheet *sheet, const Picture *picture)
     for (guint i = 0; i < picture->nodes; i++) {
         const PictureNode *node = &picture->node[i];
         double state = MAX((int)node->state - 1, 0);            /* 0: up, 1: down, 2: source, 3: not a member */
-        plot_sheet_row(sheet, "nnnn", node->x, node->y, isnan(node->latency) ? NEVER : node->latency, state);
+        plot_sheet_row(sheet, "nnnn", x[i], y[i], isnan(node->latency) ? NEVER : node->latency, state);
     }
 }
 
@@ -36,7 +38,7 @@ PlotSheet *plot_film(Samples *samples, const PlotAsk *ask)
     plot_roles_tell(roles, sheet);
     double last = 1, nodes = 1;
     for (guint i = 0; i < pictures->len; i++) {
-        const Picture *picture = pictures->pdata[i];
+        Picture *picture = pictures->pdata[i];
         g_autofree char *name = plot_picture_name(roles, plot_cell(roles, i));
         Paint paint = plot_cell_paint(samples, roles, plot_cell(roles, i));
         plot_sheet_mark(sheet, "curve", name, paint.number + 1.0);

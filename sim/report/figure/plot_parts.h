@@ -125,50 +125,9 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(PlotHistogram, plot_histogram_free)
 /* The quantile for a share from 0 to 1 (0.5: the median); NaN if the histogram is empty. */
 double plot_histogram_quantile(const PlotHistogram *histogram, double share);
 
-/* Returns a Picture *, ready to be drawn, for each cell of *roles, which it sets.  Runs that recorded no overlay are
+/* Returns a Picture * for each cell of *roles, which it sets.  Runs that recorded no overlay are
  * left out.  If no run remains, returns NULL and sets samples->error. */
 GPtrArray *plot_pictures(Samples *samples, const PlotAsk *ask, PlotRoles **roles);
 
 /* The heading of the picture of a cell.  Free it. */
 char *plot_picture_name(const PlotRoles *roles, const PlotCell *cell);
-
-/* ---- the drawing of one overlay: its links, the path of a publication, the nodes that it did not reach ---- */
-
-#define OVERLAY_HEAD (10.5 * CANVAS_MM)         /* height of the heading of a panel (its name and legend), px */
-
-#define OVERLAY_LINE 13.0                       /* further lines of a long name stand above the heading, px */
-enum { OVERLAY_SHADES = 4 };
-
-typedef struct {
-    const Picture *picture;     /* must already contain the positions of the nodes */
-    const char *name;
-    Paint paint;                /* colour of the variant; all zero: that of the first variant */
-    /* "latency" or "degree": nodes are shaded by this value.  Otherwise they have the colour of the variant.
-     * "": the panel has no legend. */
-    const char *shaded_by;
-    double left, top;           /* position of the panel, px */
-    /* Side of the square in which the nodes are drawn, px.  It begins OVERLAY_HEAD + `legend` below `top`. */
-    double side;
-    double legend;              /* room for further lines of the legend, px */
-
-    /* overlay_panel() sets these members. */
-    Canvas *canvas;
-    const char *colour;
-    double *x, *y;              /* positions of the nodes, px */
-    double dot;                 /* radius of a node, px */
-    double *values;             /* latency or degree of each node; NULL if the nodes are not shaded */
-    double bounds[OVERLAY_SHADES];      /* upper limit of the values of each shade */
-    const char *unit;           /* unit of the values */
-} OverlayPanel;
-
-void overlay_panel(Canvas *canvas, const OverlayPanel *panel);
-
-/* The room that the legend of the panel needs after its first line, px.  panel->canvas must be NULL. */
-double overlay_legend_height(const OverlayPanel *panel);
-
-/* Draws the name of each node so that it hides as little as possible.  All names stay inside the square that contains
- * the nodes; panel->top must be the top of this square. */
-void overlay_names(const OverlayPanel *panel);
-
-/* The width of the widest name, px; 0 if no node has a name. */
-double overlay_names_widest(const Picture *picture);

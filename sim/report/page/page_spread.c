@@ -26,11 +26,25 @@ typedef struct {
     guint links;                /* number of links in all elements of `worlds` */
     GPtrArray *worlds;          /* nodes and links of the overlays, as JSON texts (char *) */
     int *drawn;                 /* for each variant and sweep point: index of the run that is shown; -1: none */
-    Picture **first;            /* for each sweep point: the picture of the first variant, or NULL */
+    Picture **typical;          /* for each sweep point: names the publication that all variants show */
     PageWhy why;
 } Spreads;
 
 /* ---- the nodes and links of an overlay ("world" in the JSON data) ---- */
+
+/* Adds the coordinates of a small overlay, each from -1000 to 1000 and with y downwards. */
+static void add_places(JsonBuilder *json, const Picture *picture)
+{
+    enum { PLACED_MOST = 150 };
+    if (!picture->placed || picture->nodes > PLACED_MOST || !picture->links->len || picture->live) return;
+    g_autofree double *x = g_new0(double, picture->nodes), *y = g_new0(double, picture->nodes);
+    double aspect = plot_picture_frame(picture, x, y);
+    json_add(json, "places: [");
+    for (guint i = 0; i < picture->nodes; i++)
+        json_add(json, "%d, %d", (int)lround(1000 * (2 * x[i] - 1) * fmin(1 / aspect, 1)),
+                 (int)lround(1000 * (2 * y[i] - 1) * fmin(aspect, 1)));
+    json_add(json, "],");
+}
 
 static char *world_text(const Picture *picture, guint all)
 {
@@ -40,7 +54,9 @@ static char *world_text(const Picture *picture, guint all)
         const PictureLink *link = &g_array_index(picture->links, PictureLink, i);
         json_add(json, "%d, %d", link->a, link->b);
     }
-    json_add(json, "], names:");
+    json_add(json, "],");
+    add_places(json, picture);
+    json_add(json, "names:");
     bool named = picture->node[picture->nodes - 1].id != picture->nodes - 1;
     for (guint i = 0; i < picture->nodes; i++) named = named || picture->node[i].name;
     if (named) json_add(json, "[");
@@ -121,7 +137,7 @@ static void add_result(JsonBuilder *json, Spreads *spreads, guint variant, guint
 {
     Samples *samples = spreads->page->samples;
     gint64 run = plot_recorded_run(samples, variant, point, "node");
-    g_autoptr(Picture) picture = plot_picture_read(samples, run, spreads->first[point]);
+    g_autoptr(Picture) picture = plot_picture_read(samples, run, spreads->typical[point]);
     spreads->drawn[variant * samples->points->len + point] =
         picture ? place_of_run(spreads->page, run, variant, point) : -1;
     if (!picture || picture->source == NODE_NONE) {
@@ -133,8 +149,13 @@ static void add_result(JsonBuilder *json, Spreads *spreads, guint variant, guint
     add_spread(json, picture, world_of(spreads, picture, all));
     page_why(json, &spreads->why, samples, run, picture);
     json_add(json, "}");
-    /* Keep the picture of the first variant, so that the other variants can show the same publication. */
-    if (!spreads->first[point]) spreads->first[point] = g_steal_pointer(&picture);
+}
+
+static Picture *typical_at(Samples *samples, guint point)
+{
+    g_autofree gint64 *runs = g_new0(gint64, samples->variants->len + 1);
+    for (guint v = 0; v < samples->variants->len; v++) runs[v] = plot_recorded_run(samples, v, point, "node");
+    return plot_picture_typical(samples, runs, samples->variants->len);
 }
 
 void page_spreads(JsonBuilder *json, const Page *page)
@@ -142,9 +163,10 @@ void page_spreads(JsonBuilder *json, const Page *page)
     guint points = page->samples->points->len, cells = page->samples->variants->len * points;
     g_autoptr(GPtrArray) worlds = g_ptr_array_new_with_free_func(g_free);
     g_autofree int *drawn = g_new(int, cells + 1);
-    g_autofree Picture **first = g_new0(Picture *, points + 1);
+    g_autofree Picture **typical = g_new0(Picture *, points + 1);
+    for (guint p = 0; p < points; p++) typical[p] = typical_at(page->samples, p);
     Spreads spreads = { .page = page, .most = CLAMP(ALL_NODES / MAX(cells, 1), LEAST_NODES, MOST_NODES),
-                        .worlds = worlds, .drawn = drawn, .first = first };
+                        .worlds = worlds, .drawn = drawn, .typical = typical };
     json_add(json, "spreads: [");
     for (guint cell = 0; cell < cells; cell++) add_result(json, &spreads, cell / points, cell % points);
     page_why_clear(&spreads.why);
@@ -153,5 +175,5 @@ void page_spreads(JsonBuilder *json, const Page *page)
     json_add(json, "], drawn: [");
     for (guint cell = 0; cell < cells; cell++) json_add(json, "%d", drawn[cell]);
     json_add(json, "]");
-    for (guint p = 0; p < points; p++) g_clear_pointer(&first[p], plot_picture_free);
+    for (guint p = 0; p < points; p++) plot_picture_free(typical[p]);
 }

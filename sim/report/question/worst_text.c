@@ -8,7 +8,7 @@
 #include "report/layout.h"
 #include "report/table.h"
 
-enum { LINES_MOST = 22, SENTENCES_MOST = 3, SPOTS_WIDTH = 26 };
+enum { LINES_MOST = 22, SENTENCES_MOST = 3, SPOTS_WIDTH = 26, SPOTS_ALWAYS = 2 };
 
 static void add_node(GString *text, const Worst *worst, NodeId node)
 {
@@ -26,7 +26,7 @@ static char *spots_text(const WorstAnswer *answer, const Worst *worst)
         if (i) g_string_append(text, ", ");
         add_node(text, worst, worst->spots[i].a);
         if (answer->links) g_string_append(text, "–"), add_node(text, worst, worst->spots[i].b);
-        if (i && layout_width(text->str) > SPOTS_WIDTH)
+        if (i >= SPOTS_ALWAYS && layout_width(text->str) > SPOTS_WIDTH)
             return g_string_free(g_string_append(g_string_truncate(text, before), ", …"), FALSE);
     }
     return g_string_free(text, FALSE);

@@ -23,31 +23,31 @@ overlay=('[plot o]' 'x = overlay')
 draw split 'kind = ring' "${overlay[@]}" '[variant whole]' '[variant halves]' 'failure.f.kind = partition' \
     '[plot shades]' 'x = overlay' 'y = latency'
 has "$plots/o.svg" 'network is partitioned at this time \(halves\)' "the overlay tells which panel has a partition"
-has "$plots/shades.caption.md" 'own scale.*ring is a node' "shades and rings are explained"
+has "$plots/shades.svg" 'up to [0-9]+ ms.*not reached' "shades and rings are explained"
 draw later 'kind = ring' "${overlay[@]}" '[failure f]' 'kind = partition' 'at = 9.5 s'
 lacks "$plots/o.caption.md" partition "a partition after the message is not told"
 
 draw still 'kind = complete' "${overlay[@]}" '[failure f]' 'kind = pause' 'nodes = 3..4' 'at = 2 s' 'until = 15 s' \
     '[failure g]' 'kind = crash' 'nodes = 7..7' 'at = 3 s' '[plot t]' 'x = time'
 has "$plots/o.caption.md" 'nodes are paused' "paused nodes are told"
-lacks "$plots/o.caption.md" 'grey lines|bold cross' "without links, the caption explains none"
+lacks "$plots/o.caption.md" 'link' "without links, the caption explains none"
 has "$plots/t.caption.md" 'begins at 2 s ends at 15 s' "a failure does not end with the last publication"
 ends=$(awk -F '\t' '$1 == "ends" { print $4 }' "$plots/data/t.labels.tsv" | xargs)
 [ "$ends" = "0 1" ]; outcome $? "and has no line for its end: $ends"
 
 draw live 'kind = hyparview' "${overlay[@]}"
-has "$plots/o.caption.md" 'at the end of the run' "the links of a live overlay are those at the end"
+has "$plots/o.caption.md" 'A bar is the first copy' "a live overlay gets a cascade, which needs no links"
 
 draw parts 'kind = chain' '[scenario]' 'answer = delivery_ratio[nodes.far], delivery_ratio[group.g], fifo_violations' \
     '[nodes far]' 'members = 5..9' '[group g]' 'members = 0, 5, 9' '[workload v]' 'kind = publish' 'group = g' \
     '[record]' 'guarantees = yes' '[sweep]' 'network.loss = 0 %, 1 %'
 has "$plots/nodes-reached-nodes-far.svg" 'nodes reached, set far' "a set is named in words"
 has answer 'Nodes reached \(group g\)' "and so is a group"
-has "$plots/overlay.caption.md" 'of the workload [vw] ' "of several workloads, the one shown is named"
+has "$plots/overlay.caption.md" 'of the workload [vw];' "of several workloads, the one shown is named"
 lacks "$plots/FIFO-violations.caption.md" record "a caption has no advice for the scenario"
 
 draw relay 'kind = chain' '[group g]' 'members = 0, 5, 9' "${overlay[@]}" '[variant v]' 'workload.w.group = g'
-has "$plots/o.caption.md" 'outside the group also pass' "gaps in the path are explained"
+has "$plots/o.svg" 'not taking part' "relays outside a group are explained"
 
 # The ends of this sweep differ almost as much as its extremes.  Ten publications reach at most 40 nodes each.
 draw corners 'kind = chain' '[scenario]' 'answer = deliveries' '[sweep]' 'overlay.nodes = 40, 41' \

@@ -25,7 +25,8 @@ draw churn && xargs "$here/texts" < list
 outcome $? "the figures of three good protocols are readable"
 holds "$(label nodes-reached ymin) >= 70 && $(label time ymin) >= 70" "axes of shares begin near them"
 holds "$(label time xmin) >= 14 && $(label time xmax) <= 22" "publications from 15 s to 20.5 s fill the axis of time"
-equals "$(texts overlay | grep ' down$' | uniq -c | awk '{ print $1 }' | xargs)" 3 "all panels have the same nodes down"
+equals "$(texts overlay | grep -c '% reached') $(grep -c 'different moments' "$plots/overlay.caption.md")" "3 0" \
+    "all panels show the same publication"
 shows 0 "\"low\":$(label nodes-reached ymin)(\.0)?,\"high\":100" "the page has the axis of the figure" page churn
 grep -q '"10.\?s","30.\?s","120.\?s"' <<< "$output"
 outcome $? "and short names for the swept values"
@@ -66,7 +67,7 @@ draw silent '[scenario]' 'replications = 2' 'duration = 10 s' "${network[@]}" '[
     'nodes = 10' '[protocol]' 'kind = flood' '[failure three]' 'kind = crash' 'nodes = 7..9' 'at = 5 s'
 [ ! -e "$plots/overlay.svg" ]; outcome $? "without a publication there is no overlay by default"
 draw silent '[plot asked]' 'x = overlay'
-equals "$(texts asked | grep -E '^[0-9]+ ' | xargs)" "7 up 3 down" "on request it shows who is up"
+equals "$(texts asked | grep -E '^[0-9]+ ' | xargs)" "7 up, 3 down" "on request it shows who is up"
 ! grep -q message "$plots/asked.caption.md"; outcome $? "and speaks of no message"
 ! draw silent '[plot empty]' 'x = cdf(latency)' '[plot last]' 'x = histogram(degree)' &&
     [ -s "$plots/last.svg" ] && grep -q latency said
@@ -77,10 +78,10 @@ chain=('[scenario]' 'replications = 1' "${network[@]}" '[overlay]' 'kind = chain
        '[group g]' 'members = 0..5' '[workload w]' 'kind = publish' 'group = g' 'publications = 1' '[plot o]' 'x = overlay'
        '[variant cut]' 'failure.f.kind = link-cut' 'failure.f.links = 2-3')
 draw alone "${chain[@]}"
-equals "$(texts o | grep -E '^[0-9]+ ' | xargs)" "2 reached 7 cut off or not taking part" "unknown members are not denied"
+equals "$(texts o | grep reached | xargs)" "40.0 % reached (mean 40.0 %) 3 not reached" "only the members count"
 draw pair "${chain[@]}" '[variant whole]' 'network.loss = 0 %'
-equals "$(texts o | grep -E '^[0-9]+ ' | head -3 | xargs)" "2 reached 3 cut off 4 not taking part" \
-    "another variant tells the members"
+equals "$(sed -n 's/.*<g fill="#\(a3abb5\|e8890c\)">\(.*\)/\2/p' "$plots/o.svg" | awk -F '<circle' '{ print NF - 1 }' | xargs)" "9 4" \
+    "another variant tells the members: twice 4 others and 3 that are missed, each with one in the legend"
 
 draw keys '[scenario]' 'replications = 1' "${network[@]}" '[overlay]' 'kind = star' '[protocol]' 'kind = flood' \
     '[workload w]' 'kind = publish' '[sweep]' 'overlay.nodes = 20, 30, 40' 'network.loss = 0 %, 10 %, 60 %' \

@@ -126,7 +126,7 @@ check "the spread rises in steps" steps
 names() {       # Cleo cuts off two nodes, Ben and Finn one.
     named '[sweep]' 'failure.f.nodes = Dan, Ben, Cleo, Gus' &&
         [ "$(cut -f1,3 results/named/plots/data/nodes-reached.tsv | sed 1d | xargs)" = 'Cleo 50 Ben 75 Dan 100 Gus 100' ] &&
-        has results/named/plots/overlay.svg '2 cut off'
+        has results/named/plots/overlay.svg '50.0 % reached (mean 50.0 %)'
 }
 check "failed nodes are rows, the worst first, and the overlay shows the worst" names
 
@@ -150,7 +150,7 @@ source_is_up() {
     printf '%s\n' "$base" "$tree" "$mesh" '[overlay]' 'nodes = 100' |
         sed 's/^replications = 3/replications = 10/; /^spare/d; s/^fraction = 0 %/fraction = 30 %/' > down.ini
     run down && plot down && [ "$(sqlite3 results/down/results.db "SELECT count(*) FROM event WHERE node = 0")" -gt 0 ] &&
-        ! texts results/down/plots/overlay.svg | grep -x '0 reached\|.*source is down.*' || return 1
+        ! texts results/down/plots/overlay.svg | grep -x '0 % reached.*\|.*source is down.*' || return 1
     sed -i 's/^fraction = 30 %/nodes = 0/' down.ini
     printf '%s\n' '[plot o]' 'x = overlay' >> down.ini
     run down && plot down && texts results/down/plots/o.svg | grep -q 'source is down'

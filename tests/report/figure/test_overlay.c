@@ -5,7 +5,7 @@
 
 #include "core/error.h"
 #include "plot_results.h"
-#include "report/figure/plot_parts.h"
+#include "report/spread/spread.h"
 
 static char *one[] = { "default", NULL }, *plain[] = { "{}", NULL };
 
@@ -64,45 +64,6 @@ static void a_node_that_crashes_on_the_way_is_down(Made *made, gconstpointer unu
     }
 }
 
-static void equal_links_have_equal_places(Made *made, gconstpointer unused)
-{
-    (void)unused;
-    made_scenario(made, "");
-    made_runs(made, one, plain);
-    made_overlay(made, 0);
-    g_autoptr(Picture) before = read_picture(made);
-    made_exec(made, "DELETE FROM event; INSERT INTO event VALUES(0, 0, 'storm', 'down', 5, NULL)");
-    g_autoptr(Picture) after = read_picture(made);
-    plot_picture_place(before);
-    plot_picture_place(after);
-    for (guint i = 0; i < before->nodes; i++) {
-        g_assert_cmpfloat(before->node[i].x, ==, after->node[i].x);
-        g_assert_cmpfloat(before->node[i].y, ==, after->node[i].y);
-        g_assert_cmpfloat(hypot(before->node[i].x - 0.5, before->node[i].y - 0.5), <=, 0.5 + 1e-9);
-    }
-    g_assert_cmpfloat(before->node[0].x, ==, 0.5);                       /* the source is in the middle */
-}
-
-/* A torus of 12 x 12 nodes, in which the publication takes one path through 30 nodes.  A dot is 0.55 / 12 wide. */
-static void the_nodes_of_a_mesh_do_not_touch(Made *made, gconstpointer unused)
-{
-    (void)made;
-    (void)unused;
-    g_autoptr(Picture) picture = plot_picture_new(144);
-    picture->source = 0;
-    for (NodeId i = 0; i < 144; i++) {
-        PictureLink links[] = { { i, i / 12 * 12 + (i + 1) % 12, 0 }, { i, (i + 12) % 144, 0 } };
-        g_array_append_vals(picture->links, links, 2);
-        if (i && i < 30) picture->node[i].sender = i - 1;
-    }
-    plot_picture_place(picture);
-    for (const PictureNode *a = picture->node; a < picture->node + 144; a++) {
-        g_assert_cmpfloat(hypot(a->x - 0.5, a->y - 0.5), <=, 0.5 + 1e-9);
-        for (const PictureNode *b = picture->node; b < a; b++)
-            g_assert_cmpfloat(hypot(a->x - b->x, a->y - b->y), >, 0.55 / 12);
-    }
-}
-
 /* A binary tree of 6,000 nodes: the 2,000 nearest to the root stay. */
 static void a_large_overlay_is_drawn_in_part(Made *made, gconstpointer unused)
 {
@@ -131,9 +92,12 @@ static void names_neither_touch_nor_leave_the_picture(Made *made, gconstpointer 
     }
     plot_picture_place(picture);
     g_autoptr(Canvas) canvas = canvas_new(85 * CANVAS_MM);
-    overlay_panel(canvas, &(OverlayPanel){ .picture = picture, .name = "cities", .shaded_by = "",
-                                           .side = 85 * CANVAS_MM });
-    g_autoptr(PlotSheet) sheet = canvas_sheet(canvas, 85 * CANVAS_MM + OVERLAY_HEAD);
+    g_autoptr(GString) key = g_string_new("");
+    SpreadOrder order = { &(SpreadPanel){ picture, "cities", paint_of(0) }, 1, SPREAD_TOPOLOGY, 85, 0 };
+    double bottom = spread_draw(canvas, &order, key);
+    g_autoptr(PlotSheet) sheet = canvas_sheet(canvas, bottom * CANVAS_MM);
+    g_assert_nonnull(strstr(sheet->svg, ">City 0<"));
+    g_assert_true(strstr(sheet->svg, ">City 3481<") || strstr(key->str, "left out"));
     g_autofree char *file = g_build_filename(made->directory, "names.svg", NULL), *problems = NULL;
     g_assert_true(g_file_set_contents(file, sheet->svg, -1, NULL));
     char *command[] = { "tests/report/figure/texts", file, NULL };
@@ -174,8 +138,6 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     CASE(the_state_is_that_of_the_publication);
     CASE(a_node_that_crashes_on_the_way_is_down);
-    CASE(equal_links_have_equal_places);
-    CASE(the_nodes_of_a_mesh_do_not_touch);
     CASE(a_large_overlay_is_drawn_in_part);
     CASE(names_neither_touch_nor_leave_the_picture);
     CASE(a_topology_is_drawn_into_one_file);

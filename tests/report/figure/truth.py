@@ -210,29 +210,34 @@ class Figure:
             assert -0.21 < last - share < 1e-6, f"{variant} ends at {last}, not at {share}"
             seen["spread"] += 1
 
-    def fates(self, variant):
-        """For each publication: how many nodes it reached, were down when it was sent, or remain."""
-        run = self.recorded(variant)
-        nodes, = self.db.execute("SELECT count(*) FROM node WHERE run = ?", (run,)).fetchone()
-        for number, sent in self.db.execute("SELECT publication, published_s FROM publication WHERE run = ?", (run,)):
-            reached = {row[0] for row in self.db.execute(
-                "SELECT node FROM delivery WHERE run = ? AND publication = ?", (run, number))}
-            state = dict(self.db.execute("SELECT node, kind FROM event WHERE run = ? AND time_s <= ? "
-                                         "ORDER BY time_s", (run, sent)))
-            down = {node for node, kind in state.items() if kind == "down"}
-            yield number, (len(reached - down), len(down), nodes - 1 - len(reached | down))
+    def reaches(self, variant):
+        """For each recorded publication: the numbers that may stand in its panel."""
+        for row in self.db.execute(
+                "SELECT publication, expected, delivered, payload_messages, max(delivered_s) - p.published_s, "
+                "max(hops), count(node) FROM publication p LEFT JOIN delivery USING (run, workload, publication) "
+                "WHERE run = ? GROUP BY publication", (self.recorded(variant),)):
+            number, expected, delivered, copies, last, hops, reached = row
+            yield number, {"reached": 100 * delivered / max(expected, 1), "lost": expected - delivered,
+                           "last": 1000 * (last or 0), "hops": hops or 0, "copies": copies / max(reached, 1)}
 
     def check_overlay(self):
+        forms = {"reached": r"([\d.]+) % reached.*", "lost": r"(\d+) not reached", "last": r"last after ([\d.]+) ms",
+                 "hops": r"(?:up to )?(\d+) hops?", "copies": r"([\d.]+) copies/node"}
         panels = {}
         for text in self.texts:
+            plain = text.replace("\xa0", " ")
             if text in self.variants:
-                counts = panels[text] = collections.Counter()
-            elif found := re.fullmatch(r"(\d+) (reached|down|cut off|crashed meanwhile)", text):
-                counts[found[2]] = int(found[1])
-                self.explain(text, True, "count")
-        moments = [{number for number, fate in self.fates(variant)
-                    if fate == (counts["reached"], counts["down"], counts["cut off"] + counts["crashed meanwhile"])}
-                   for variant, counts in panels.items()]
+                said = panels[text] = {}
+            for name, form in forms.items():
+                if found := re.fullmatch(form, plain):
+                    said[name] = float(found[1])
+                    self.explain(text, True, "count")
+            if re.fullmatch(r"[\d.]+|last after [\d.]+ s|\d+ behind .*|nodes.*\(%\), branch by branch", plain):
+                self.explain(text, True, "axis")        # overlay.sh checks the blocks and the times
+        assert all("reached" in said for said in panels.values()), f"a panel has no reach: {panels}"
+        moments = [{number for number, true in self.reaches(variant)
+                    if all(math.isclose(said[name], true[name], rel_tol=0.005, abs_tol=0.051) for name in said)}
+                   for variant, said in panels.items()]
         assert set.intersection(*moments), f"no publication has the counts {panels}"
 
     def check(self):
