@@ -8,7 +8,7 @@
 #include "report/layout.h"
 #include "report/table.h"
 
-enum { LINES_MOST = 22, SENTENCES_MOST = 3, SPOTS_WIDTH = 26, SPOTS_ALWAYS = 2 };
+enum { LINES_MOST = 22, SENTENCES_MOST = 3, SPOTS_WIDTH = 20, NAMES_WIDTH = 74 };
 
 static void add_node(GString *text, const Worst *worst, NodeId node)
 {
@@ -17,8 +17,8 @@ static void add_node(GString *text, const Worst *worst, NodeId node)
     g_string_append(text, clean);
 }
 
-/* Returns the failures as a short list for people. */
-static char *spots_text(const WorstAnswer *answer, const Worst *worst)
+/* Returns the failures as a list for people, of about `width` columns at most. */
+static char *spots_text(const WorstAnswer *answer, const Worst *worst, guint width)
 {
     GString *text = g_string_new("");
     for (uint32_t i = 0; i < answer->size; i++) {
@@ -26,7 +26,7 @@ static char *spots_text(const WorstAnswer *answer, const Worst *worst)
         if (i) g_string_append(text, ", ");
         add_node(text, worst, worst->spots[i].a);
         if (answer->links) g_string_append(text, "–"), add_node(text, worst, worst->spots[i].b);
-        if (i >= SPOTS_ALWAYS && layout_width(text->str) > SPOTS_WIDTH)
+        if (i && layout_width(text->str) > width)
             return g_string_free(g_string_append(g_string_truncate(text, before), ", …"), FALSE);
     }
     return g_string_free(text, FALSE);
@@ -75,7 +75,7 @@ static Table *table_of(const WorstAnswer *answer)
         table_take(table, measure_number(worst->ratio, scale));
         table_take(table, measure_number(worst->confirmed, scale));
         table_take(table, g_strdup_printf("%u", worst->runs));
-        table_take(table, spots_text(answer, worst));
+        table_take(table, spots_text(answer, worst, SPOTS_WIDTH));
     }
     return table;
 }
@@ -143,6 +143,9 @@ char *worst_text(const WorstAnswer *answer, guint width)
         g_string_append_printf(out, "%s# This section repeats it%s%s:\n%s", v ? "" : "\n",
                                plan->variant_count > 1 ? " for " : "", plan->variant_count > 1 ? name : "",
                                answer->found[v].section);
+        if (!g_array_index(answer->found[v].result->nodes, NodeRow, 0).name) continue;
+        g_autofree char *names = spots_text(answer, &answer->found[v], NAMES_WIDTH);
+        g_string_append_printf(out, "# %s\n", names);
     }
     return g_strdup(out->str);
 }
