@@ -119,11 +119,7 @@ static void put_metrics(GString *out)
 static void put_status(GString *out)
 {
     heading(out, "EXIT STATUS");
-    item(out, "0", "done");
-    item(out, "1", "the machine failed: disk, memory or a killed worker process");
-    item(out, "2", "wrong input: scenario, options or files");
-    item(out, "3", "an expectation of the scenario failed");
-    item(out, "130", "stopped by Ctrl-C; finished runs are kept");
+    for (const ExitStatus *status = exit_statuses; status->meaning; status++) item(out, status->status, status->meaning);
 }
 
 char *help_man(void)

@@ -95,3 +95,12 @@ void words_row(int width, const char *name, const char *text)
 {
     words_print((guint)width + 4, "  %-*s  %s", width, name, text);
 }
+
+const ExitStatus exit_statuses[] = {
+    { "0", "done" },
+    { "1", "the machine failed: disk, memory or a killed worker process" },
+    { "2", "wrong input: scenario, options or files; with --strict, also a warning" },
+    { "3", "an expectation of the scenario failed, or a search found nothing that meets it" },
+    { "130", "stopped by Ctrl-C; finished runs are kept" },
+    { NULL, NULL }
+};

@@ -39,3 +39,6 @@ char *help_man(void);
 char *help_completion(void);
 
 extern const ValueForm node_set_forms[];        /* the last entry has the name NULL */
+
+typedef struct { const char *status, *meaning; } ExitStatus;
+extern const ExitStatus exit_statuses[];        /* of all commands; the last entry has the meaning NULL */

@@ -51,8 +51,9 @@ static void add_forms(GString *page, const char *heading, const ValueForm *forms
 
 static void add_index(GString *page)
 {
-    g_string_append(page, "# Reference\n\nAll sections of a scenario with their kinds and keys, and "
-                          "[all metrics](metrics.md).  `banyan explain NAME` prints single entries.\n");
+    g_string_append(page, "# Reference\n\nAll sections of a scenario with their kinds and keys, "
+                          "[all metrics](metrics.md), and [all commands](commands.md).  `banyan explain NAME` prints "
+                          "single entries.\n");
     add_sections(page, "Multicast and experiments", false);
     add_sections(page, "Communication between processes", true);
     add_forms(page, "Distributions", distribution_forms);
@@ -81,6 +82,8 @@ bool reference_write(const char *directory, GError **error)
     }
     reference_metrics(page);
     if (!page_write(directory, "metrics", page, error)) return false;
+    reference_commands(page);
+    if (!page_write(directory, "commands", page, error)) return false;
     add_index(page);
     return page_write(directory, "README", page, error);
 }

@@ -3,7 +3,8 @@
 #pragma once
 #include "scenario/sections.h"
 
-/* Writes the pages in Markdown: README.md, one for each section, and metrics.md.  Creates the directory. */
+/* Writes the pages in Markdown: README.md, one for each section, metrics.md and commands.md.  Creates the
+ * directory. */
 bool reference_write(const char *directory, GError **error);
 
 /* ---- shared by the files of this directory ---- */
@@ -19,3 +20,4 @@ void reference_metric_table(GString *page, const char *prefix, const MetricName 
 
 void reference_section(GString *page, const SectionKind *section);
 void reference_metrics(GString *page);
+void reference_commands(GString *page);
