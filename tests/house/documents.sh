@@ -46,8 +46,8 @@ for document in README.md .github/*.md $(find scenarios sim tests topologies -na
 done
 
 for page in sim/docs/*.md; do
-    grep -qE "^\| .*\]\($page\)" README.md
-    outcome $? "$page is in the table of the README"
+    [ "$page" = sim/docs/README.md ] || grep -qE "^\| .*\]\(${page##*/}\)" sim/docs/README.md
+    outcome $? "$page is in the index of the manual"
 done
 
 find sim -mindepth 1 -type d ! -name __pycache__ | while read -r directory; do
