@@ -62,6 +62,7 @@ typedef struct {
     char *trace;                /* file in the results directory with one line per event; NULL: off */
     bool guarantees;
     bool counters;              /* not a key: a figure needs the series of the counters of a built-in protocol */
+    const char *courses;        /* not a key: the metrics that figures show over time, with commas; NULL: none */
 } Record;
 
 enum { OVER_CONNECTION = 5 };   /* the value of ProtocolSettings.over that follows those of CarrierKind */

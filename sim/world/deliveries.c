@@ -9,6 +9,7 @@
 #include "world/availability.h"
 #include "world/coding.h"
 #include "world/guarantee/guarantees.h"
+#include "world/measure/courses.h"
 #include "world/modules.h"
 #include "world/real/real.h"
 #include "world/recorder.h"
@@ -98,6 +99,7 @@ static void count(World *world, PublicationState *publication, NodeId node, cons
     if (delivery.stayed) histogram_add(&publication->latency[0], (uint64_t)delivery.latency);
     else if (delivery.expected) histogram_add(&publication->latency[1], (uint64_t)delivery.latency);
     delivery_add(world, publication->part, publication, &delivery);
+    if (G_UNLIKELY(world->scenario->record.courses != NULL)) courses_delivered(world, publication, &delivery);
     if (G_UNLIKELY(world->tallies != NULL)) tally_delivered(world, publication, delivery);
     if (G_UNLIKELY(world->real != NULL)) real_delivered(world, publication, node, message->hops);
     if (world->recording.deliveries) recording_delivery(world, publication, node, message->hops, NULL);
@@ -195,6 +197,7 @@ void deliveries_evaluate(World *world, const PublicationState *publication)
                         .reached = publication->delivered, .latency = publication->latency };
     if (availability_changes(world)) stayed_count(world, publication, &outcome);
     outcome_add(publication->part, &world->subtotals->completion, &outcome);
+    courses_evaluate(world, publication, 0, &outcome);
     if (world->tallies) tallies_evaluate(world, publication);
 }
 
@@ -228,8 +231,7 @@ void traffic_add(Traffic *sum, const Traffic *more)
     sum->duplicates += more->duplicates;
 }
 
-/* Adds the message counts of a publication to the counts of its workload and group. */
-static void costs_add(Deliveries *part, const Traffic *traffic)
+void costs_add(Deliveries *part, const Traffic *traffic)
 {
     for (int p = 0; p < 2; p++) part->sent[p] += traffic->sent[p], part->bytes[p] += traffic->bytes[p];
     part->payload += traffic->sent[1];

@@ -26,6 +26,7 @@ void deliveries_end(World *world);
 
 void deliveries_report(World *world);                       /* adds the metrics of each group and workload */
 
+void costs_add(Deliveries *part, const Traffic *traffic);   /* adds the message counts of a publication */
 void deliveries_sum(Deliveries *to, const Deliveries *from);
 void deliveries_clear(Deliveries *part);                    /* frees the histograms */
 

@@ -38,6 +38,7 @@ typedef struct {
     X(pauses) \
     X(availability) \
     X(stress) \
+    X(courses) \
     X(publications) \
     X(recording) \
     X(access) \

@@ -11,6 +11,8 @@
 #include "world/breakdown.h"
 #include "world/deliveries.h"
 #include "world/host/models.h"
+#include "world/measure/courses.h"
+#include "world/measure/distributions.h"
 #include "world/measure/measures.h"
 #include "world/modules.h"
 #include "world/protocol_metrics.h"
@@ -105,6 +107,7 @@ void recorder_sample(World *world)
         increase_add(world, "detections", world->seen.detections.detections, recorder->last_detections);
     if (connected_measure(world, recorder->samples++, &connected))
         series_add(world, "connected", world->now, connected);
+    if (world->models) models_sample(world);
     recorder->last = *now;
     recorder->last_deliveries = recorder->deliveries;
     recorder->last_detections = world->seen.detections.detections;
@@ -125,35 +128,6 @@ static void ratios_add(World *world)
     }
     for (uint32_t i = 0; i < SERIES_STEPS; i++)
         if (expected[i] > 0) series_add(world, "delivery_ratio", series_time(world, i), delivered[i] / expected[i]);
-}
-
-static void histogram_write(World *world, const char *name, const Histogram *histogram)
-{
-    uint32_t position = 0;
-    HistogramRow row = { .name = name };
-    while (histogram_next(histogram, &position, &row.low, &row.high, &row.count))
-        g_array_append_val(world->result->histograms, row);
-}
-
-static void histograms_write(World *world)
-{
-    static const char *const names[] = { "load", "load_bytes", "degree", "out_degree" };
-    Histogram of_nodes[G_N_ELEMENTS(names)] = { 0 };
-    uint64_t publications = world->seen.all.publications;
-    for (NodeId v = 0; v < world->nodes; v++) {
-        const NodeLoad *load = &world->load[v];
-        histogram_add(&of_nodes[0], load->messages);
-        histogram_add(&of_nodes[1], load->bytes);
-        /* A live overlay forgets a node that is down; it would seem isolated. */
-        if (!world->live || bit_get(world->up, v)) histogram_add(&of_nodes[2], node_degree(world_node(world, v)));
-        if (publications) histogram_add(&of_nodes[3], (load->payload + publications / 2) / publications);
-    }
-    histogram_write(world, "latency", &world->seen.all.latency);
-    histogram_write(world, "hops", &world->seen.all.hops);
-    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
-        histogram_write(world, names[i], &of_nodes[i]);
-        histogram_clear(&of_nodes[i]);
-    }
 }
 
 void counters_add(Counters *sum, const Counters *more, int times)
@@ -208,6 +182,11 @@ void recorder_deliveries(World *world, const Deliveries *deliveries, const char 
         if (metrics[i]->deliveries) metrics[i]->deliveries(deliveries, &report);
         metric_rows_yield(world, metrics[i], before);
     }
+}
+
+void recorder_rows(World *world, const Metric *metric, const Deliveries *deliveries, GArray *rows)
+{
+    metric->deliveries(deliveries, &(Report){ world->result, rows, NULL });
 }
 
 void recorder_completion(World *world, const Histogram *times, const Deliveries *part, Report *report)
@@ -281,7 +260,7 @@ void recorder_end(World *world)
     /* changes_schedule() has added some rows in advance, so the rows are not in the order of time yet. */
     g_array_sort(world->result->events, by_time);
     recording_end(world);
-    histograms_write(world);
+    distributions_report(world);
     Report report = { world->result, world->result->metrics, NULL };
     recorder_deliveries(world, &seen->all, NULL);
     recorder_completion(world, &world->subtotals->completion, &seen->all, &report);
@@ -296,6 +275,7 @@ void recorder_end(World *world)
     protocol_metrics_report(world, &report);
     columns_arrange(world, of_protocol);
     own_metrics_report(world);
+    courses_report(world);
     world->result->event_count = seen->counters.reached + seen->counters.timers + seen->counters.publications +
                                  (seen->packets ? seen->packets->arrived : 0);
 }

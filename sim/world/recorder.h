@@ -43,6 +43,9 @@ void counters_add(Counters *sum, const Counters *more, int times);
  * the metrics of the whole run. */
 void recorder_deliveries(World *world, const Deliveries *deliveries, const char *part);
 
+/* Appends what one metric says about the deliveries to `rows`, an array of MetricRow. */
+void recorder_rows(World *world, const Metric *metric, const Deliveries *deliveries, GArray *rows);
+
 /* Reports the time until all members have a publication.  Deliveries is frozen, and has no place for its histogram. */
 void recorder_completion(World *world, const Histogram *times, const Deliveries *part, Report *report);
 

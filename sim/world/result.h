@@ -19,6 +19,15 @@
     X(Row, WHOLE, high) \
     X(Row, WHOLE, count)
 
+#define DISTRIBUTION_COLUMNS(X, Row)    /* numbers that need not be whole, such as those of a measure */ \
+    X(Row, TEXT, name) \
+    X(Row, REAL, value) \
+    X(Row, WHOLE, count)                /* of the values above that of the row before, up to `value` */
+
+#define MEMBERSHIP_COLUMNS(X, Row) \
+    X(Row, TEXT, nodes)                 /* name of a set of nodes */ \
+    X(Row, NODE, node)
+
 #define SERIES_COLUMNS(X, Row) \
     X(Row, TEXT, name) \
     X(Row, REAL, time_s) \
@@ -142,6 +151,8 @@
     X(step, steps, StepRow, STEP_COLUMNS, "") \
     X(remark, remarks, RemarkRow, REMARK_COLUMNS, "") \
     X(node_result, node_results, NodeResultRow, NODE_RESULT_COLUMNS, "node") \
+    X(membership, memberships, MembershipRow, MEMBERSHIP_COLUMNS, "") \
+    X(distribution, distributions, DistributionRow, DISTRIBUTION_COLUMNS, "") \
     X(verdict, verdicts, VerdictRow, VERDICT_COLUMNS, "") \
     X(violation, violations, ViolationRow, VIOLATION_COLUMNS, "") \
     X(arrival, arrivals, ArrivalRow, ARRIVAL_COLUMNS, "") \

@@ -27,6 +27,7 @@ static void stress_free(World *world)
     SimTime **direct = world->stress ? world->stress->direct : NULL;
     for (NodeId v = 0; direct && v < world->nodes; v++) big_free(direct[v], world->nodes, sizeof(SimTime));
     big_free(direct, world->nodes, sizeof(SimTime *));
+    if (world->stress) histogram_clear(&world->stress->copies);
     g_clear_pointer(&world->stress, g_free);
 }
 
@@ -79,6 +80,7 @@ void stress_count_publication(World *world, PublicationState *publication)
     for (uint32_t i = 0; i < world->stress->physical_links; i++) {
         if (!publication->copies[i]) continue;
         seen->stressed++;
+        histogram_add(&world->stress->copies, publication->copies[i]);
         seen->stress += publication->copies[i];
         seen->stress_most = MAX(seen->stress_most, publication->copies[i]);
     }

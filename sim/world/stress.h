@@ -15,6 +15,7 @@ typedef struct Stress {
     SimTime **direct;
     uint32_t free;              /* number of arrays direct[s] that may still be allocated (see STRETCH_MEMORY) */
     uint32_t physical_links;    /* number of physical links on which copies are counted; may be 0 */
+    Histogram copies;           /* of each publication on each physical link that it used */
 } Stress;
 
 /* Returns true if stretch or stress is measured.  `when` is the value of the key `stretch` or `stress` in [record]. */

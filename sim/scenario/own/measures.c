@@ -17,11 +17,17 @@ static const struct { const char *suffix, *before, *after, *help; } forms[MEASUR
 static GHashTable *expanded;            /* maps a table of measures to the table of their metrics */
 G_LOCK_DEFINE_STATIC(expanded);
 
+const char *measure_metric(const char *measure, MeasureMetric metric)
+{
+    g_autofree char *name = g_strconcat(measure, "_", forms[metric].suffix, NULL);
+    return g_intern_string(name);
+}
+
 static MetricName metric_of(const MetricName *measure, MeasureMetric m)
 {
     const char *label = measure->label ? measure->label : measure->name;
     return (MetricName){
-        .name = g_strconcat(measure->name, "_", forms[m].suffix, NULL),
+        .name = measure_metric(measure->name, m),
         .unit = measure->unit ? measure->unit : "1",
         .label = g_strconcat(forms[m].before, label, forms[m].after, NULL),
         .better = measure->better,

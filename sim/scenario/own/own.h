@@ -14,6 +14,9 @@ typedef enum { MEASURE_MEAN, MEASURE_MIN, MEASURE_MAX, MEASURE_P50, MEASURE_P99,
 /* Returns MEASURE_METRICS metrics for each entry of `measures`, in a table that is never freed; NULL for NULL. */
 const MetricName *metrics_of_measures(const MetricName *measures);
 
+/* Returns the name of one of these metrics, such as "error_mean" for the measure "error".  It is never freed. */
+const char *measure_metric(const char *measure, MeasureMetric metric);
+
 /* Returns the tables (const MetricName *) with the metrics of the measures of all protocols and overlays, and with the
  * counters of all overlays.  Free the array. */
 GPtrArray *measures_tables(void);
@@ -41,7 +44,8 @@ void ratios_list(GPtrArray *declared);
 /* Checks a section [metric NAME], and adds it to the scenario. */
 void ratio_fill(const Making *making, const Section *section);
 
-/* Sets Record.counters where a section [plot] draws a counter of a built-in protocol over time, also in a [metric]. */
+/* Sets Record.courses, and Record.counters where a section [plot] draws a counter of a built-in protocol over time, also
+ * in a [metric]. */
 void counters_follow_plots(const Plan *plan);
 
 /* ---- guarantees.c ---- */

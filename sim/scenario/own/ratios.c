@@ -167,19 +167,32 @@ static void drawn_add(GHashTable *drawn, const char *name)
     g_hash_table_add(drawn, g_strndup(name, strcspn(name, "[")));
 }
 
-void counters_follow_plots(const Plan *plan)
+/* Returns the metrics that sections [plot] draw over time, without brackets, as one list; NULL if there are none. */
+static const char *courses_of(const Plan *plan)
 {
     const GPtrArray *sections = plan->layers->file->sections;
+    g_autoptr(GString) list = g_string_new("");
+    for (guint i = 0; i < sections->len; i++) {
+        const Section *section = sections->pdata[i];
+        if (strcmp(section->kind, "plot") != 0 || strcmp(text_of(section, "x"), "time") != 0) continue;
+        g_auto(GStrv) names = parse_list(text_of(section, "y"));
+        for (char **name = names; *name; name++)
+            g_string_append_printf(list, "%s%.*s", list->len ? "," : "", (int)strcspn(*name, "["), *name);
+    }
+    return list->len ? g_intern_string(list->str) : NULL;
+}
+
+void counters_follow_plots(const Plan *plan)
+{
+    const char *courses = courses_of(plan);
+    g_auto(GStrv) names = parse_list(courses ? courses : "");
     for (Scenario **s = plan->scenarios; *s; s++) {
         Scenario *scenario = *s;
         const Protocol *protocol = scenario_protocol(scenario);
+        scenario->record.courses = courses;
         if (!protocol || !protocol->counters || registry_is_added(scenario->protocol.variant)) continue;
         g_autoptr(GHashTable) drawn = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-        for (guint i = 0; i < sections->len; i++) {
-            const Section *section = sections->pdata[i];
-            if (strcmp(section->kind, "plot") == 0 && strcmp(text_of(section, "x"), "time") == 0)
-                drawn_add(drawn, text_of(section, "y"));
-        }
+        for (char **name = names; *name; name++) drawn_add(drawn, *name);
         for (guint i = scenario->ratios ? scenario->ratios->len : 0; i-- > 0;) {
             const Ratio *ratio = scenario->ratios->pdata[i];
             if (!g_hash_table_contains(drawn, ratio->name) || !ratio->of || !ratio->per) continue;

@@ -261,6 +261,30 @@ static void accounts_report(World *world)
     }
 }
 
+/* Adds to the point of the series `name` that this sample has among the rows from `first` on. */
+static void sample_add(World *world, guint first, const char *name, double value)
+{
+    GArray *series = world->result->series;
+    SeriesRow row = { result_text(world->result, name), (double)world->now / 1e9, 0 };
+    guint i = first;
+    while (i < series->len && g_array_index(series, SeriesRow, i).name != row.name) i++;
+    if (i == series->len) g_array_append_val(series, row);
+    g_array_index(series, SeriesRow, i).value += value;
+}
+
+void models_sample(World *world)
+{
+    enum { MOST_OBJECTS = 8 };          /* so many have a series of their own */
+    guint first = world->result->series->len;
+    for (unsigned i = 0; i < ipc_account_count(world->models->ipc); i++) {
+        const Account *account = ipc_account_at(world->models->ipc, i);
+        g_autofree char *all = g_strdelimit(g_strconcat(account->model, "_queued", NULL), "-", '_');
+        g_autofree char *own = i < MOST_OBJECTS ? g_strdup_printf("%s[%s]", all, account->object) : NULL;
+        sample_add(world, first, all, (double)account_balance(account));
+        if (own) sample_add(world, first, own, (double)account_balance(account));
+    }
+}
+
 void models_report(World *world)
 {
     if (!world->models) return;

@@ -21,6 +21,7 @@ typedef struct Models {
 
 void models_settle(World *world);                           /* runs the processes that are ready, if there are any */
 void models_report(World *world);                           /* adds the metrics of the models to the recorder */
+void models_sample(World *world);       /* adds to the series of the messages that wait; needs World.models */
 void models_control(World *world, const Change *change);    /* applies a failure to a process, broker or similar */
 
 /* Returns a new array with the nodes that `target` names.  `target` is a node such as "n3", or the name of a

@@ -10,7 +10,7 @@
 #include "registry/plugins.h"
 #include "scenario/own/own.h"
 #include "world/halt.h"
-#include "world/measure/percentiles.h"
+#include "world/measure/distributions.h"
 #include "world/measure/rows.h"
 #include "world/measure/sum.h"
 #include "world/modules.h"
@@ -201,8 +201,12 @@ static void measure_report(World *world, Table table, uint32_t i)
 {
     const MetricName *names = &metrics_of_measures(world->measures->tables[table])[(size_t)i * MEASURE_METRICS];
     for (int m = 0; m < MEASURE_METRICS; m++) metric_rows_remove(world->result, names[m].name);
-    for (uint32_t part = 0; part < world->measures->parts; part++)
-        part_report(world, names, &parts_of(world->measures, table, i)[part], part);
+    for (uint32_t part = 0; part < world->measures->parts; part++) {
+        Quantity *measure = &parts_of(world->measures, table, i)[part];
+        part_report(world, names, measure, part);
+        distribution_write(world->result, metric_in_part(world, world->measures->tables[table][i].name, part),
+                           &measure->percentiles);
+    }
 }
 
 void measures_report(World *world)

@@ -96,9 +96,30 @@ static double bucket_mean(const Percentiles *all, uint64_t rank)
     return NAN;
 }
 
+static void sort_keys(Percentiles *all)
+{
+    if (all->keys && all->sorted != all->count) g_array_sort(all->keys, compare_u64);
+    all->sorted = all->count;
+}
+
+void percentiles_visit(Percentiles *all, void (*visit)(void *data, double value, uint64_t count), void *data)
+{
+    sort_keys(all);
+    for (guint i = 0, end = 0; all->keys && i < all->keys->len; i = end) {
+        uint64_t key = g_array_index(all->keys, uint64_t, i);
+        while (end < all->keys->len && g_array_index(all->keys, uint64_t, end) == key) end++;
+        visit(data, value_of(key), end - i);
+    }
+    for (uint32_t o = 0; all->octaves && o < OCTAVES; o++)
+        for (uint32_t b = 0; all->octaves[o] && b < BUCKETS; b++) {
+            const RankBucket *bucket = &all->octaves[o][b];
+            if (bucket->count) visit(data, value_of((uint64_t)(bucket->sum / bucket->count)), bucket->count);
+        }
+}
+
 void percentiles_find(Percentiles *all, const double *shares, double *values, size_t count)
 {
-    if (all->keys) g_array_sort(all->keys, compare_u64);
+    sort_keys(all);
     for (size_t i = 0; i < count; i++) {
         /* The factor corrects rounding errors, as in histogram_quantile(). */
         uint64_t rank = (uint64_t)fmax(ceil(shares[i] * (double)all->count * (1 - 1e-12)), 1);

@@ -7,6 +7,7 @@
 #include "world/availability.h"
 #include "world/deliveries.h"
 #include "world/live/detection.h"
+#include "world/measure/distributions.h"
 #include "world/protocol_metrics.h"
 #include "world/recorder.h"
 #include "world/sets/sets.h"
@@ -134,6 +135,7 @@ void tallies_report(World *world, Report *report)
         load_report(world, s, report);
         protocol_metrics_of_set(world, s, report);
         report_part(report, NULL);
+        distributions_of_set(world, s, &tallies->parts[s]);
     }
     if (tallies->nodes) nodes_report(world);
 }

@@ -6,6 +6,7 @@
 #include "core/memory.h"
 #include "world/availability.h"
 #include "world/deliveries.h"
+#include "world/measure/courses.h"
 #include "world/modules.h"
 #include "world/sets/sets.h"
 #include "world/shard.h"
@@ -208,6 +209,7 @@ void tallies_evaluate(World *world, const PublicationState *publication)
                                        .delivered = latency[0].count + latency[1].count, .latency = latency,
                                        .reached = of_sets[s].reached - sum.late_stayed };
         outcome_add(&tallies->parts[s], &tallies->completion[s], &outcome);
+        courses_evaluate(world, publication, s + 1, &outcome);
         arrivals_clear(&sum);
     }
     arrivals_free(world, arrivals);
