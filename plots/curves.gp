@@ -29,12 +29,12 @@ do for [p = 1:panels] {
         "linecolor rgb tint[pen(b)] fillstyle transparent solid band*pale noborder" }
     if (steps == 1) { command = command.", ".each."2:(lifted($3)) with fillsteps linecolor rgb tint[pen(b)] ".\
         "fillstyle solid 0.35 noborder" }
-    command = command.", ".each."2:(lifted($3)) ".line_.(steps == 1 ? " linewidth 1" : \
-        " linestyle dash_[pen(b)]")." linecolor rgb tint[pen(b)]"
+    command = command.", ".each."2:(lifted($3)) ".line_.(steps == 1 ? " linewidth 1" : " linestyle dash_[pen(b)]".\
+        (lowest <= highest && bold_[pen(lowest)] > 0 ? " linewidth bold_[pen(b)]" : ""))." linecolor rgb tint[pen(b)]"
     if (marked) { command = command.", ".each."2:(lifted($3)) with points pointtype 7 linecolor rgb '#ffffff' ".\
         "pointsize shrink(b, p)*dot_size[pen(b)] + 0.15, ".each."2:(lifted($3)) with points ".\
         "pointtype dot[pen(b)] pointsize shrink(b, p)*dot_size[pen(b)] linecolor rgb tint[pen(b)]" }
     eval lowest <= highest ? command : empty
-    if (p == 1) { unset label; do for [i = 1:arrows] { unset arrow 5000 + i } }
+    if (p == 1) { unset label; eval drawn }
 }
 unset multiplot

@@ -2,17 +2,23 @@
 #
 # reads: NAME.layout.tsv next to the data; tab-separated: kind, six numbers, text, the same text for TeX.
 #        Lengths are in mm from the top left corner.
-#   look   number of a variant or curve, from 0; text: its colours for line and name, or "-" for those of style.gp
+#   look   number of a variant or curve, from 0; width of a solid line, or 0; text: its colours for line and name, or
+#          "-" for those of style.gp
 #   block  look, hollow: how the next block of the data is drawn; looks count from 1
 #   panel  left, top, width, height, first block, last block
-#   text   x, y, anchor (0: the text starts at x, 1: its middle is there, 2: it ends there), colour
+#   text   x, y, anchor (0: the text starts at x, 1: its middle is there, 2: it ends there), colour, small, angle
 #   line   x, y, x, y, colour
 #   mark   x, y, look
+#   ring   x, y
+#   fill   left, top, width, height, in front of the grid; text: its colour
+#   xaxis, yaxis   low, high, logarithmic, the low end is 0: for the next panels, if the figure has the label `parts`
 #   xtick, ytick   a value with a line of the grid
 #        A colour is a look, or 0 black, -1 grey, -2 red, -3 white, -4 light grey, -5 black and dashed.
 # sets:  labels and arrows for all texts, marks and lines; panels; place(p): the command that puts the plot at panel p;
+#        texts(on): the command that shows or hides all texts;
 #        lifted(v): where the value v is drawn; the label `zero` is the place of 0 on a logarithmic axis;
-#        first_[p], last_[p]; look_of[block], hollow_[block]; tint[look], dash_[look], dot[look], dot_size[look]
+#        first_[p], last_[p]; look_of[block], hollow_[block]; tint[look], dash_[look], bold_[look], dot[look],
+#        dot_size[look]
 layout = data[1:strlen(data)-4].".layout.tsv"
 unset logscale                                 # stats would skip values of 0
 stats [*:*][*:*] layout using 0 nooutput
@@ -21,6 +27,7 @@ array kind_[items]; array words_[items]
 array a_[items]; array b_[items]; array c_[items]; array d_[items]; array e_[items]; array f__[items]
 array tint[items]; array name_tint[items]; array dash_[items]; array dot[items]; array dot_size[items]
 array look_of[items]; array hollow_[items]; array box_[items]; array first_[items]; array last_[items]
+array bold_[items]; array axes_[items]
 n = 0
 take(t) = (n = n + 1, kind_[n] = strcol(1), a_[n] = $2, b_[n] = $3, c_[n] = $4, d_[n] = $5, e_[n] = $6, f__[n] = $7, \
            words_[n] = plain(strcol(t)), 0)
@@ -39,24 +46,37 @@ unset label 98; unset label 99
 if (number("xlog", 1) == 1) { set logscale x }
 if (number("ylog", 1) == 1) { set logscale y }
 set xtics (); set ytics (); unset mxtics; unset mytics; set format xy ""
-looks = 0; blocks = 0; panels = 0; arrows = 0
+looks = 0; blocks = 0; panels = 0; axes = ""; parts = count("parts")
 do for [i = 1:items] {
     if (kind_[i] eq "look") {
         k = int(a_[i]); looks = looks + 1; s = k % 12; own = words_[i] ne "-"
         tint[looks] = own ? word(words_[i], 1) : colour[k + 1]
         name_tint[looks] = own ? word(words_[i], 2) : named[k + 1]
-        dash_[looks] = (k + 3*(k/8)) % 8 + 1
+        dash_[looks] = b_[i] > 0 ? 1 : (k + 3*(k/8)) % 8 + 1; bold_[looks] = b_[i]
         dot[looks] = s < 8 ? shape[s + 1] : more_shapes[s - 7]
         dot_size[looks] = s < 8 ? size_[s + 1] : 0.62
     }
     if (kind_[i] eq "block") { blocks = blocks + 1; look_of[blocks] = int(a_[i]); hollow_[blocks] = int(b_[i]) }
     if (kind_[i] eq "panel") {
         panels = panels + 1; box_[panels] = i; first_[panels] = int(e_[i]); last_[panels] = int(f__[i])
+        axes_[panels] = axes
     }
     if (kind_[i] eq "text") {
         set label 5000 + i words_[i] at screen across(a_[i]), screen upwards(b_[i]) textcolor rgb text_tint(d_[i]) front
         if (c_[i] == 1) { set label 5000 + i center }
         if (c_[i] == 2) { set label 5000 + i right }
+        if (e_[i] == 1) { set label 5000 + i font small }
+        if (f__[i] != 0) { set label 5000 + i rotate by f__[i] }
+    }
+    if (kind_[i] eq "ring") {
+        set label 5000 + i "" at screen across(a_[i]), screen upwards(b_[i]) \
+            point pointtype 6 pointsize 1.6 linecolor rgb ink linewidth 0.9 front
+    }
+    if (kind_[i] eq "fill") {
+        set object 5000 + i rectangle from screen across(a_[i]), screen upwards(b_[i]) \
+            to screen across(a_[i] + c_[i]), screen upwards(b_[i] + d_[i]) behind noclip \
+            fillcolor rgb words_[i] fillstyle solid 1 noborder
+        if (e_[i] == 1) { set object 5000 + i front }
     }
     if (kind_[i] eq "mark") {
         k = int(c_[i])
@@ -64,15 +84,30 @@ do for [i = 1:items] {
             point pointtype dot[k] pointsize 0.85*dot_size[k] linecolor rgb tint[k] front
     }
     if (kind_[i] eq "line") {
-        k = int(e_[i]); arrows = i
-        ends = sprintf("from screen %f, screen %f to screen %f, screen %f nohead back ", \
-                       across(a_[i]), upwards(b_[i]), across(c_[i]), upwards(d_[i]))
-        eval "set arrow 5000 + i ".ends.(k > 0 ? "linestyle dash_[k] linecolor rgb tint[k]" : \
-            "linecolor rgb greys[1 - k] linewidth ".(k == -4 ? "0.5" : k == -5 ? "0.8 dashtype (4, 3)" : "0.8"))
+        k = int(e_[i])
+        ends = sprintf("from screen %f, screen %f to screen %f, screen %f nohead %s ", \
+                       across(a_[i]), upwards(b_[i]), across(c_[i]), upwards(d_[i]), k == -5 ? "front" : "back")
+        eval "set arrow 5000 + i ".ends.(k > 0 ? "linestyle dash_[k] linecolor rgb tint[k]".\
+            (bold_[k] > 0 ? " linewidth bold_[k]" : "") : \
+            "linecolor rgb greys[1 - k] linewidth ".(k == -4 ? "0.5" : k == -5 ? "0.8 dashtype (7, 5)" : "0.8"))
     }
+    if (kind_[i] eq "xaxis") { axes = "; zero_at = 0" }
+    if (kind_[i][2:*] eq "axis") {
+        s = kind_[i][1:1]
+        axes = axes.sprintf("; unset logscale %s; set %srange [%.10e:%.10e]", s, s, a_[i], b_[i]).\
+            (c_[i] == 1 ? "; set logscale ".s : "").sprintf("; set %stics (); unset m%stics", s, s).\
+            (d_[i] == 1 ? sprintf("; zero_at = %.10e", 1.0001*a_[i]) : "")
+    }
+    if (kind_[i][2:*] eq "tick") { axes = axes.sprintf("; set %stics add ('' %.10e)", kind_[i][1:1], a_[i]) }
     if (kind_[i] eq "xtick") { set xtics add ("" a_[i]) }
     if (kind_[i] eq "ytick") { set ytics add ("" a_[i]) }
 }
 
 place(p) = (j_ = box_[p], sprintf("set lmargin at screen %f; set rmargin at screen %f; set tmargin at screen %f; ".\
-    "set bmargin at screen %f", across(a_[j_]), across(a_[j_] + c_[j_]), upwards(b_[j_]), upwards(b_[j_] + d_[j_])))
+    "set bmargin at screen %f", across(a_[j_]), across(a_[j_] + c_[j_]), upwards(b_[j_]), upwards(b_[j_] + d_[j_])).\
+    (parts ? axes_[p] : ""))
+texts(on) = "do for [i_ = 1:items] { if (kind_[i_] eq 'text') { set label 5000 + i_ ".(on ? "words_[i_]" : "''")." } }"
+# Call it after each panel of a multiplot, so that nothing is drawn twice.  Texts and dashed lines stay, and lie on
+# the last panel.
+drawn = "do for [i_ = 1:items] { if (kind_[i_] eq 'line' && e_[i_] != -5) { unset arrow 5000 + i_ }; ".\
+    "if (kind_[i_] eq 'fill') { unset object 5000 + i_ } }; unset for [i_ = 1:titles + captions] label 1000 + i_"

@@ -19,7 +19,7 @@ static const struct { const char *key; Words words; } terms[] = {
     { "fraction", { "nodes affected", true, false } },
     { "loss", { "messages lost", true, false } },
     { "degree", { "neighbors", false, false } },
-    { "fanout", { "neighbors contacted", false, false } },
+    { "arrivals", { "mean time between arrivals", false, false } },
     { "arity", { "children", false, false } },
 };
 

@@ -31,8 +31,8 @@ bool look_color(const char *text, uint32_t *rgb, GError **error)
     return true;
 }
 
-/* Reads one end of a range.  It may be negative, because an axis can show differences. */
-static bool read_end(const char *text, double *value, Unit *unit)
+/* It may be negative, because an axis can show differences. */
+bool look_value(const char *text, double *value, Unit *unit)
 {
     *unit = UNIT_NONE;
     if (parse_number(text, value, NULL)) return true;
@@ -50,11 +50,11 @@ bool look_range(const char *text, LookRange *range, GError **error)
 {
     g_auto(GStrv) ends = g_strsplit(text, "..", -1);
     Unit first = UNIT_NONE;
-    bool valid = g_strv_length(ends) == 2 && read_end(g_strstrip(ends[0]), &range->low, &first) &&
-                 read_end(g_strstrip(ends[1]), &range->high, &range->unit);
+    bool valid = g_strv_length(ends) == 2 && look_value(g_strstrip(ends[0]), &range->low, &first) &&
+                 look_value(g_strstrip(ends[1]), &range->high, &range->unit);
     if (valid && first == UNIT_NONE && range->unit != UNIT_NONE) {      /* as in "90 .. 100 %" */
         g_autofree char *whole = g_strconcat(ends[0], ends[1] + strspn(ends[1], "+-.0123456789"), NULL);
-        valid = read_end(whole, &range->low, &first);
+        valid = look_value(whole, &range->low, &first);
     }
     if (!valid || first != range->unit)
         return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a range; write for example 0 .. 8, 90 %% .. 100 %% or "
@@ -97,19 +97,51 @@ bool look_size(const char *text, double *width, double *height, GError **error)
                      LOWEST, LARGEST, LARGEST);
 }
 
-const LookColumn look_columns[] = {
-    { "expected", "publications for a node", "deliveries", 1, true },
-    { "delivered", "publications that a node received", "deliveries", 1, true },
-    { "latency_mean_ms", "mean latency of a node", "latency_mean_ms", 1, false },
-    { "messages", "messages that a node sent", "messages", 1, true },
-    { "bytes", "bytes that a node sent", "bytes", 1, false },
-    { "down_s", "time that a node was down", "latency_mean_ms", 1000, false },
-    { 0 },
-};
-
-const LookColumn *look_column(const char *name)
+static bool read_mark(const char *text, LookMark *mark)
 {
-    for (const LookColumn *column = look_columns; column->name; column++)
-        if (g_strcmp0(column->name, name) == 0) return column;
-    return NULL;
+    const char *number = text;
+    while (*number && !((number == text || number[-1] == ' ') && look_value(number, &mark->value, &mark->unit))) number++;
+    g_autofree char *name = g_strstrip(g_strndup(text, (gsize)(number - text)));
+    mark->on_x = strcmp(name, "at") == 0 || g_str_has_suffix(name, " at");
+    if (mark->on_x) name[strlen(name) - 2] = '\0';
+    g_strchomp(name);
+    if (g_str_has_suffix(name, ":")) name[strlen(name) - 1] = '\0';
+    mark->floor = g_str_has_suffix(name, "physical limit");
+    mark->name = g_intern_string(name);
+    mark->written = g_intern_string(number);
+    return *number;
 }
+
+GArray *look_marks(const char *text, bool *automatic, GError **error)
+{
+    enum { MOST = 6 };
+    g_autoptr(GArray) marks = g_array_new(FALSE, FALSE, sizeof(LookMark));
+    g_auto(GStrv) items = parse_list(strcmp(text, "no") == 0 ? "" : text);
+    *automatic = false;
+    for (char **item = items; *item; item++) {
+        LookMark mark;
+        if (strcmp(*item, "auto") == 0) *automatic = true;
+        else if (read_mark(*item, &mark)) g_array_append_val(marks, mark);
+        else return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a mark; write auto, no, or a name and a value, such "
+                              "as goal 400 ms", *item), NULL;
+    }
+    if (marks->len <= MOST) return g_steal_pointer(&marks);
+    return error_set(error, SIM_ERROR_RANGE, "%u marks are too many; use at most %d", marks->len, MOST), NULL;
+}
+
+char **look_metrics(const char *text, bool *bars)
+{
+    g_autoptr(GStrvBuilder) names = g_strv_builder_new();
+    g_auto(GStrv) items = parse_list(text);
+    *bars = false;
+    for (char **item = items; *item; item++) {
+        g_autofree char *inner = NULL, *function = parse_call(*item, &inner);
+        bool of_bars = g_strcmp0(function, "bars") == 0;
+        g_auto(GStrv) listed = parse_list(of_bars ? inner : *item);
+        g_strv_builder_addv(names, (const char **)listed);
+        *bars |= of_bars;
+    }
+    return g_strv_builder_end(names);
+}
+
+const char *const look_forms[] = { "cdf", "ccdf", "histogram", "box", "rank", NULL };

@@ -17,15 +17,24 @@ bool look_range(const char *text, LookRange *range, GError **error);
 /* Reads a size such as "120 x 60 mm", "12 cm x 6 cm", "3.3 in" or "2 columns", in mm.  Without a height, *height is 0. */
 bool look_size(const char *text, double *width, double *height, GError **error);
 
-/* A column of the table node_result, whose distribution over the nodes a figure can show. */
+/* Reads a number with any unit or none, such as "400 ms".  *value is in the base unit of *unit. */
+bool look_value(const char *text, double *value, Unit *unit);
+
+/* A line of the key `marks`, such as "goal 400 ms" or "restart at 20 s". */
 typedef struct {
-    const char *name;
-    const char *label;
-    const char *like;           /* a metric with the unit that the values have after they are multiplied by `factor` */
-    double factor;
-    bool whole;
-} LookColumn;
+    const char *name, *written; /* "goal" and "400 ms"; never freed */
+    double value;               /* in the base unit of `unit` */
+    Unit unit;
+    bool on_x;                  /* the name ends with "at" */
+    bool floor;                 /* the name ends with "physical limit" */
+} LookMark;
 
-extern const LookColumn look_columns[];         /* the last element has the name NULL */
+/* Reads the key `marks`.  Returns its lines (an array of LookMark), and sets *automatic if it has the word "auto". */
+GArray *look_marks(const char *text, bool *automatic, GError **error);
 
-const LookColumn *look_column(const char *name);        /* NULL: there is no such column */
+/* Reads the key `y`: metrics, or bars(METRIC, …).  Returns the metrics, and sets *bars.  Free with g_strfreev(). */
+char **look_metrics(const char *text, bool *bars);
+
+/* The functions of the key `x` that show many values of a run; look_forms has their names and ends with NULL. */
+typedef enum { LOOK_CDF, LOOK_CCDF, LOOK_HISTOGRAM, LOOK_BOX, LOOK_RANK } LookForm;
+extern const char *const look_forms[];

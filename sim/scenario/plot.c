@@ -4,10 +4,11 @@
 #include "scenario/look.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
+#include "scenario/quantity.h"
 
 typedef struct {
     char *y, *x, *at, *title, *format, *of;     /* NULL: not set */
-    char *curves, *panels, *variants, *size;
+    char *curves, *panels, *variants, *size, *marks;
     char *x_label, *y_label, *x_range, *y_range;
     int x_scale, y_scale;
     SimTime from, until;                        /* -1: not set */
@@ -16,19 +17,23 @@ typedef struct {
 } Config;
 
 const Param plot_params[] = {
-    { "y", PARAM_TEXT, FIELD(y), "", 0, 0, "metric on the y axis", NULL },
+    { "y", PARAM_TEXT, FIELD(y), "", 0, 0,
+      "metric on the y axis, or several with commas; bars(METRIC) draws bars, stacked if the metric has parts", NULL },
     { "x", PARAM_TEXT, FIELD(x), "", 0, 0,
-      "x axis: one or two keys of [sweep]; the name of a metric; a distribution such as cdf(latency); or one of the "
-      "words 'time', 'variant', 'section', 'difference', 'overlay', 'sequence'", NULL },
+      "x axis: one or two keys of [sweep]; the name of a metric; cdf, ccdf, histogram, box or rank of a quantity, such "
+      "as cdf(latency); or one of the words 'time', 'variant', 'section', 'difference', 'overlay', 'sequence'", NULL },
     { "curves", PARAM_TEXT, FIELD(curves), "", 0, 0,
       "what distinguishes the curves: 'variant', a key of [sweep], or 'sets' of nodes; default: the variants", NULL },
     { "panels", PARAM_TEXT, FIELD(panels), "", 0, 0,
-      "what distinguishes the panels, which share their axes: 'variant' or a key of [sweep]; default: all that varies "
-      "and has no other role", NULL },
+      "what distinguishes the panels, which share their axes: 'variant', a key of [sweep], or 'sets' of nodes; "
+      "default: all that varies and has no other role", NULL },
     { "at", PARAM_TEXT, FIELD(at), "", 0, 0,
       "values of the swept keys that have no role, such as 20 % or overlay.nodes = 50; default: all values if `x` is a "
       "key, else the point at which the variants differ most", NULL },
     { "variants", PARAM_TEXT, FIELD(variants), "", 0, 0, "variants to draw, in this order; default: all", NULL },
+    { "marks", PARAM_TEXT, FIELD(marks), "auto", 0, 0,
+      "lines in the figure: auto (failures, the deadline, goals of [expect], limits), no, or names with values, such as "
+      "auto, goal 400 ms; a name that ends with 'at' marks the x axis", NULL },
     { "x-label", PARAM_TEXT, FIELD(x_label), "", 0, 0, "text below the x axis", NULL },
     { "y-label", PARAM_TEXT, FIELD(y_label), "", 0, 0, "text above the y axis", NULL },
     { "x-range", PARAM_TEXT, FIELD(x_range), "", 0, 0, "ends of the x axis, such as 0 ms .. 500 ms", NULL },
@@ -65,24 +70,38 @@ static void check_choice(const Keys *keys, const char *key, const char *text, co
     keys_fault(keys, key, "unknown value '%s'%s", text, hint);
 }
 
-/* Checks the key `y`, which names a metric.  If x = time, `y` can also be `available`.  If x = overlay, `y`
- * can also be the value that colours the nodes: state, latency or degree. */
-static void check_y(const Keys *keys, const Config *plot)
+/* True if `x` is a distribution such as cdf(latency). */
+static bool is_distribution(const Config *plot)
 {
-    bool in_time = g_strcmp0(plot->x, "time") == 0 && g_strcmp0(plot->y, "available") == 0;
-    static const char *const colours[] = { "state", "latency", "degree", NULL };
-    bool of_overlay = g_strcmp0(plot->x, "overlay") == 0 && plot->y && g_strv_contains(colours, plot->y);
-    if (plot->y && !in_time && !of_overlay) metric_check(keys, "y", plot->y);
+    g_autofree char *inner = NULL, *function = plot->x ? parse_call(plot->x, &inner) : NULL;
+    return function != NULL;
 }
 
-/* Checks the name in a distribution such as cdf(latency). */
-static void check_distributed(const Keys *keys, const char *name)
+/* Checks the key `y`, which names metrics.  If x = time, it can also name other series, such as `available`.  If
+ * x = overlay, it can also be the value that colours the nodes: state, latency or degree. */
+static void check_y(const Keys *keys, const Config *plot)
 {
-    g_autoptr(GStrvBuilder) all = g_strv_builder_new();
-    g_strv_builder_add_many(all, "latency", "hops", "degree", "load", NULL);
-    for (const LookColumn *column = look_columns; column->name; column++) g_strv_builder_add(all, column->name);
-    g_auto(GStrv) names = g_strv_builder_end(all);
-    check_choice(keys, "x", name, (const char *const *)names);
+    enum { MOST = 8 };
+    static const char *const colours[] = { "state", "latency", "degree", NULL };
+    if (!plot->y || (g_strcmp0(plot->x, "overlay") == 0 && g_strv_contains(colours, plot->y))) return;
+    bool bars, in_time = g_strcmp0(plot->x, "time") == 0;
+    g_auto(GStrv) names = look_metrics(plot->y, &bars);
+    guint count = g_strv_length(names);
+    for (guint i = 0; i < count; i++) {
+        if (!in_time || !quantity_is_only_course(names[i])) metric_check(keys, "y", names[i]);
+        if (g_strv_contains((const char *const *)names + i + 1, names[i]))
+            keys_fault(keys, "y", "'%s' is listed twice; remove one", names[i]);
+    }
+    bool drawing = g_strcmp0(plot->x, "overlay") == 0 || g_strcmp0(plot->x, "sequence") == 0 || is_distribution(plot);
+    bool no_rows = drawing || in_time || (plot->x && (strchr(plot->x, ',') || metric_find(plot->x))) ||
+                   g_strcmp0(plot->x, "difference") == 0;
+    if (!count || count > MOST) keys_fault(keys, "y", "%u metrics are listed; use 1 to %d", count, MOST);
+    else if (bars && no_rows)
+        keys_conflict(keys, "x", keys, "y", "bars need variant, section or one key of [sweep] as 'x'; remove 'x'");
+    else if (count > 1 && drawing) keys_fault(keys, "y", "a list has no effect with x = %s; remove it", plot->x);
+    else if (bars && (g_strcmp0(keys_value(keys, "x-scale"), "log") == 0 ||
+                      g_strcmp0(keys_value(keys, "y-scale"), "log") == 0))
+        keys_fault(keys, "y", "bars begin at 0, which a logarithmic axis cannot show; remove bars() or the scale");
 }
 
 static void check_x(const Keys *keys, const Config *plot, const Plan *plan)
@@ -90,12 +109,12 @@ static void check_x(const Keys *keys, const Config *plot, const Plan *plan)
     static const char *const others[] = {
         "time", "variant", "section", "difference", "overlay", "sequence", "cdf(latency)"
     };
-    static const char *const functions[] = { "cdf", "ccdf", "histogram", "box", NULL };
     if (!plot->x) return;
     g_autofree char *inner = NULL, *function = parse_call(plot->x, &inner);
     if (function) {                     /* a distribution such as cdf(latency) */
-        check_choice(keys, "x", function, functions);
-        check_distributed(keys, inner);
+        g_auto(GStrv) quantities = quantity_names();
+        check_choice(keys, "x", function, look_forms);
+        check_choice(keys, "x", inner, (const char *const *)quantities);
         return;
     }
     g_autoptr(GPtrArray) names = g_ptr_array_new();
@@ -135,17 +154,15 @@ static void check_roles(const Keys *keys, const Config *plot, const Plan *plan)
 {
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     g_ptr_array_add(names, "variant");
+    g_ptr_array_add(names, "sets");
     for (uint32_t i = 0; i < plan->axis_count; i++) g_ptr_array_add(names, plan->axes[i].key);
     g_ptr_array_add(names, NULL);
     const char *const roles[][2] = { { "curves", plot->curves }, { "panels", plot->panels } };
     for (size_t i = 0; i < G_N_ELEMENTS(roles); i++) {
         if (!roles[i][1]) continue;
-        if (!i && strcmp(plot->curves, "sets") == 0) {
-            if (!plan->axis_count || (plot->x && !g_strv_contains((const char *const *)names->pdata + 1, plot->x)))
-                keys_fault(keys, "curves", "'sets' needs a key of [sweep] as 'x'; without one, use x = section");
-            continue;
-        }
         check_choice(keys, roles[i][0], roles[i][1], (const char *const *)names->pdata);
+        if (strcmp(roles[i][1], "sets") == 0 && g_strcmp0(plot->x, "overlay") == 0)
+            keys_fault(keys, roles[i][0], "x = overlay shows all nodes together; remove it");
         bool twice = i && g_strcmp0(plot->curves, plot->panels) == 0;
         if (twice || (strcmp(roles[i][1], "variant") != 0 && lists(plot->x, roles[i][1])))
             keys_fault(keys, roles[i][0], "'%s' already has the role '%s'; remove one of them", roles[i][1],
@@ -163,15 +180,18 @@ static void check_roles(const Keys *keys, const Config *plot, const Plan *plan)
 static void check_useless(const Keys *keys, const Config *plot)
 {
     static const struct { const char *x, *keys; } useless[] = {
-        { "sequence", "curves, panels, variants, x-label, y-label, x-range, y-range, x-scale, y-scale" },
-        { "overlay", "curves, x-label, y-label, x-range, y-range, x-scale, y-scale" },
-        { "section", "curves" }, { "difference", "curves" }, { ",", "curves, x-range, x-scale, y-scale" },
+        { "sequence", "curves, panels, variants, x-label, y-label, x-range, y-range, x-scale, y-scale, marks" },
+        { "overlay", "curves, x-label, y-label, x-range, y-range, x-scale, y-scale, marks" },
+        { "section", "curves" }, { "difference", "curves" }, { ",", "curves, x-range, x-scale, y-scale, marks" },
     };
     const char *x = !plot->x ? "" : strchr(plot->x, ',') ? "," : plot->x;
     for (size_t i = 0; i < G_N_ELEMENTS(useless); i++) {
         g_auto(GStrv) names = parse_list(strcmp(useless[i].x, x) == 0 ? useless[i].keys : "");
-        for (char **name = names; *name; name++)
-            if (keys_given(keys, *name)) keys_fault(keys, *name, "has no effect with x = %s; remove it", plot->x);
+        for (char **name = names; *name; name++) {
+            bool of_sets = g_strcmp0(keys_value(keys, *name), "sets") == 0 && strcmp(x, "sequence") != 0;
+            if (keys_given(keys, *name) && !of_sets)
+                keys_fault(keys, *name, "has no effect with x = %s; remove it", plot->x);
+        }
     }
 }
 
@@ -192,6 +212,10 @@ static void check_look(const Keys *keys, const Config *plot)
     check_range(keys, "x-range", "x-scale");
     check_range(keys, "y-range", "y-scale");
     if (plot->size && !look_size(plot->size, &width, &height, &error)) keys_fault(keys, "size", "%s", error->message);
+    g_clear_error(&error);
+    bool automatic;
+    g_autoptr(GArray) marks = look_marks(plot->marks ? plot->marks : "", &automatic, &error);
+    if (!marks) keys_fault(keys, "marks", "%s", error->message);
 }
 
 void plot_check(const Section *section, const Plan *plan, Faults *faults)

@@ -39,14 +39,15 @@ static char *directory_of(const PlotOrder *order, GError **error)
 
 static PlotSheet *sheet_of(Samples *samples, const PlotAsk *ask, GError **error)
 {
-    g_autoptr(PlotSheet) sheet = ask->make(samples, ask);
+    g_autoptr(PlotSheet) sheet = plot_parts(samples, ask);
     if (samples->error) {
         g_propagate_prefixed_error(error, g_steal_pointer(&samples->error), "%s: ", ask->name);
         return NULL;
     }
     if (sheet->svg) return g_steal_pointer(&sheet);     /* this drawing already contains title and caption */
     g_auto(GStrv) title = font_wrap(ask->title ? ask->title : "", sheet->width - 3, PLOT_FONT, false);
-    g_auto(GStrv) caption = plot_caption_lines(samples, ask, sheet->key->str, sheet->width - 3, 2.469);
+    g_auto(GStrv) caption = plot_caption_lines(samples, ask, sheet->key->str, sheet->statistics->str, sheet->width - 3,
+                                               2.469);
     for (guint i = 0; title[i]; i++) plot_sheet_text(sheet, "title", title[i]);
     for (guint i = 0; caption[i]; i++) plot_sheet_text(sheet, "caption", caption[i]);
     return g_steal_pointer(&sheet);
@@ -73,7 +74,7 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     ask->brief = order->captions && order->captions->len;
     g_autoptr(PlotSheet) sheet = sheet_of(samples, ask, error);
     if (!sheet) return false;
-    g_auto(GStrv) paragraphs = plot_caption(samples, ask, sheet->key->str);
+    g_auto(GStrv) paragraphs = plot_caption(samples, ask, sheet->key->str, sheet->statistics->str);
     g_autofree char *caption = g_strjoinv(" ", paragraphs);
     for (guint i = 0; formats[i]; i++) {
         if (!plot_gnuplot_draw(sheet, directory, order->style, ask->name, formats[i], drawn, error)) return false;

@@ -5,7 +5,7 @@
 
 #include "core/suggest.h"
 #include "report/comment.h"
-#include "scenario/metrics.h"
+#include "report/view/spread.h"
 
 static bool taken(const GPtrArray *requests, const char *name)
 {
@@ -64,9 +64,6 @@ static const struct { const char *x; PlotMaker *make; const char *table; } kinds
     { "overlay", plot_overlay, NULL }, { "sequence", plot_sequence, NULL },
 };
 
-static const char *const forms[] = { [PLOT_CDF] = "cdf", [PLOT_CCDF] = "ccdf", [PLOT_HISTOGRAM] = "histogram",
-                                    [PLOT_BOX] = "box" };
-
 /* True if `x` is two keys of the sweep with a comma between them. */
 static bool is_grid(Samples *samples, const char *x)
 {
@@ -88,17 +85,32 @@ static char **possible(const Samples *samples, char **names)
 static bool choose_distribution(PlotAsk *ask, Samples *samples, const char *section, const char *function,
                                 const char *inner)
 {
-    g_auto(GStrv) names = plot_names(samples, "histogram");
-    for (guint i = 0; i < G_N_ELEMENTS(forms); i++) {
-        if (strcmp(function, forms[i]) != 0) continue;
-        if (!plot_has(names, inner) && !look_column(inner)) return unknown(samples, section, "x", inner, names);
-        ask->make = i == PLOT_BOX ? plot_box : plot_distribution;
+    for (LookForm form = 0; look_forms[form]; form++) {
+        if (strcmp(function, look_forms[form]) != 0) continue;
+        g_auto(GStrv) names = quantity_names();
+        if (!spread_quantity(samples, inner).name) return unknown(samples, section, "x", inner, names);
+        ask->make = form == LOOK_BOX ? plot_box : form == LOOK_RANK ? plot_rank : plot_distribution;
         ask->x = g_intern_string(inner);
-        ask->form = i;
+        ask->form = form;
         return true;
     }
     char *known[] = { "cdf(latency)", "ccdf(latency)", "histogram(hops)", "box(latency)", NULL };
     return unknown(samples, section, "x", ask->x, known);
+}
+
+/* Says why the results do not have the metric among the `known` ones.  `measured`: they have it, but not over time. */
+static bool lacks(Samples *samples, const char *section, const char *metric, char **known, bool measured)
+{
+    g_autofree char *base = measure_base(metric), *hint = suggest(metric, (const char *const *)known);
+    const Quantity *quantity = quantity_of_metric(base);
+    if (!measured && quantity && quantity->needs)
+        return query_fail(samples, SIM_ERROR_RESULT, "[%s] y: no run has a value of '%s'; it needs %s", section, metric,
+                          quantity->needs);
+    if (!measured) return unknown(samples, section, "y", metric, known);
+    CourseKind kind = quantity_course(base).kind;
+    return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] y: the results have no values of '%s' over time%s", section, metric,
+                      kind == COURSE_COUNTED ? "; if it is a counter, run the scenario again with this section"
+                      : kind == COURSE_BY_SENDING ? "; run the scenario again with this section and --fresh" : hint);
 }
 
 /* Chooses the function that draws the figure, and checks x and y. */
@@ -117,13 +129,10 @@ static bool choose_maker(PlotAsk *ask, Samples *samples, const char *section)
         g_auto(GStrv) all = possible(samples, measured);
         return unknown(samples, section, "x", ask->x, all);
     }
-    g_auto(GStrv) known = table ? plot_names(samples, table) : NULL;
-    if (ask->make == plot_time && !plot_has(known, ask->y) && plot_has(measured, ask->y)) {
-        g_autofree char *hint = suggest(ask->y, (const char *const *)known), *by = metric_protocols(ask->y);
-        return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] y: the results have no values of '%s' over time%s", section,
-                          ask->y, by ? "; if it is a counter, run the scenario again with this section" : hint);
-    }
-    return !known || plot_has(known, ask->y) || unknown(samples, section, "y", ask->y, known);
+    g_auto(GStrv) known = table ? plot_names(samples, table) : NULL, metrics = parse_list(ask->y);
+    for (char **metric = metrics; known && *metric; metric++)
+        if (!plot_has(known, *metric)) return lacks(samples, section, *metric, known, plot_has(measured, *metric));
+    return true;
 }
 
 /* Reads the keys that only sequence charts have: `of`, `from`, `until` and `transport`. */
@@ -157,6 +166,7 @@ static void read_look(PlotAsk *ask, Samples *samples, const char *section)
     ask->panels = value_of(samples, section, "panels", NULL);
     ask->variants = value_of(samples, section, "variants", NULL);
     ask->at = value_of(samples, section, "at", NULL);
+    ask->marks = value_of(samples, section, "marks", NULL);
     ask->format = value_of(samples, section, "format", NULL);
     (void)parse_bool(value_of(samples, section, "caption", "no"), &ask->caption, NULL);
     if (size) (void)look_size(size, &ask->width, &ask->height, &samples->error);
@@ -171,7 +181,11 @@ static void add_asked(GPtrArray *requests, Samples *samples, const char *section
     bool of_metric = g_strcmp0(x, "time") != 0 && g_strcmp0(x, "section") != 0 && g_strcmp0(x, *answer) != 0;
     const char *y = value_of(samples, section, "y", *answer && of_metric ? *answer : "delivery_ratio");
     g_autofree char *name = g_strchug(g_strdup(section + strlen("plot")));
-    PlotAsk *ask = plot_choice_add(requests, name, NULL, y, x);
+    bool bars;
+    g_auto(GStrv) metrics = look_metrics(y, &bars);
+    g_autofree char *list = *metrics ? g_strjoinv(", ", metrics) : g_strdup(y);
+    PlotAsk *ask = plot_choice_add(requests, name, NULL, list, x);
+    ask->bars = bars;
     read_look(ask, samples, section);
     int key = x || samples->error ? -1 : plot_default_x(samples, ask);
     if (!x) ask->x = g_intern_string(key < 0 ? "variant" : sweep_key(samples, (guint)key)->key);

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+enum { MOST_WIDTHS = 3 };       /* a reader tells so many widths of lines apart */
+
 /* ROLE_FOLLOWS: the key changes together with keys that have a role, as with `zip`. */
 typedef enum { ROLE_FREE, ROLE_X, ROLE_CURVES, ROLE_PANELS, ROLE_FIXED, ROLE_FOLLOWS } Role;
 
@@ -13,6 +15,9 @@ typedef struct {
     GArray *variants, *points;  /* the indices of those that are shown (guint) */
     Role of_variants, *of_keys;
     PlotRoles *roles;
+    Role of_sets, of_metrics;
+    GPtrArray *sets;            /* suffixes of the sets that are shown; only "" if sets have no role */
+    char **metric_names;        /* NULL unless there are several metrics */
 } Casting;
 
 static guint index_at(const GArray *indices, guint i) { return g_array_index(indices, guint, i); }
@@ -30,7 +35,8 @@ static bool has_key_with(const Casting *casting, Role role)
 
 static bool has_curves(const Casting *casting)
 {
-    return casting->of_variants == ROLE_CURVES || has_key_with(casting, ROLE_CURVES);
+    return casting->of_variants == ROLE_CURVES || casting->of_sets == ROLE_CURVES ||
+           casting->of_metrics == ROLE_CURVES || has_key_with(casting, ROLE_CURVES);
 }
 
 /* ---- the roles ---- */
@@ -46,8 +52,23 @@ static void fix(Casting *casting, guint key, guint place)
     casting->of_keys[key] = ROLE_FIXED;
 }
 
+static bool take_sets(Casting *casting, Role role)
+{
+    g_autoptr(GPtrArray) sets = plot_sets_of(casting->samples);
+    if (!sets->len) return query_fail(casting->samples, SIM_ERROR_UNKNOWN, "the results have no sets of nodes");
+    for (char **metric = casting->roles->metrics; *metric; metric++)
+        if (!plot_has_sets(casting->samples, *metric))
+            return query_fail(casting->samples, SIM_ERROR_RESULT, "the results do not have '%s' for each set of nodes; "
+                              "use another metric, or remove 'sets'", *metric);
+    g_ptr_array_set_size(casting->sets, casting->rules->all_nodes);
+    g_ptr_array_extend(casting->sets, sets, NULL, NULL);
+    casting->of_sets = role;
+    return true;
+}
+
 static bool take_named(Casting *casting, const char *name, Role role)
 {
+    if (g_strcmp0(name, "sets") == 0) return take_sets(casting, casting->rules->no_curves ? ROLE_PANELS : role);
     if (!name || (role == ROLE_CURVES && casting->rules->no_curves)) return true;
     int key = sweep_find(casting->samples, name);
     if (strcmp(name, "variant") == 0) casting->of_variants = role;
@@ -98,10 +119,12 @@ static bool is_determined(const Casting *casting)
     return true;
 }
 
-/* Fixes the keys without a role at the point where the variants differ most. */
+/* Fixes the keys without a role at the point of the answer, or else where the variants differ most. */
 static void fix_free_keys(Casting *casting)
 {
     guint point = plot_telling_point(casting->samples, casting->points, casting->variants);
+    for (guint i = 0; i < casting->points->len; i++)
+        if (index_at(casting->points, i) + 1 == casting->ask->point) point = index_at(casting->points, i);
     for (guint k = 0; k < casting->samples->keys->len; k++)
         if (casting->of_keys[k] == ROLE_FREE) fix(casting, k, sweep_key(casting->samples, k)->places[point]);
 }
@@ -122,6 +145,7 @@ static void vary_one_key(Casting *casting)
 static void take_defaults(Casting *casting)
 {
     const RoleRules *rules = casting->rules;
+    if (casting->metric_names) casting->of_metrics = rules->no_curves || has_curves(casting) ? ROLE_PANELS : ROLE_CURVES;
     if (casting->of_variants == ROLE_FREE && casting->variants->len > 1)
         casting->of_variants = rules->no_curves || has_curves(casting) ? ROLE_PANELS : ROLE_CURVES;
     bool open = !rules->no_curves && !has_curves(casting);
@@ -173,19 +197,38 @@ static const char *heading_of(const SweepKey *key)
     return !plot_key_is_nodes(key) ? key->heading : g_str_has_suffix(key->key, "nodes") ? "failed node" : "failed link";
 }
 
-/* Describes the variant and the keys that have this role, such as "tree, nodes: 100".  Free the text. */
-static char *words_of(const Casting *casting, Role role, guint variant, guint point)
+/* Describes all that has this role in a cell, such as "tree, nodes: 100".  Free the text. */
+static char *words_of(const Casting *casting, Role role, const PlotCell *cell)
 {
     const Samples *samples = casting->samples;
     GString *text = g_string_new("");
-    if (casting->of_variants == role) g_string_append(text, samples_label(samples, variant));
+    if (casting->of_variants == role) g_string_append(text, samples_label(samples, cell->variant));
     for (guint k = 0; k < samples->keys->len; k++) {
         if (casting->of_keys[k] != role) continue;
-        const char *value = sweep_value(samples, point, k)->mark;
+        const char *value = sweep_value(samples, cell->point, k)->mark;
         if (role != ROLE_CURVES) add_part(text, ", ", heading_of(sweep_key(samples, k)), ": ");
         g_string_append_printf(text, "%s%s", role == ROLE_CURVES && text->len ? ", " : "", value);
     }
+    if (casting->of_sets == role) {
+        g_autofree char *name = *cell->set ? g_strdup(strchr(cell->set, '.') + 1) : g_strdup("all nodes]");
+        name[strlen(name) - 1] = '\0';
+        add_part(text, ", ", name, "");
+    }
+    if (casting->of_metrics == role) add_part(text, ", ", casting->metric_names[cell->y], "");
     return g_string_free(text, FALSE);
+}
+
+/* Adds the values of a key that changes together with others, such as "neighbors: 4, 6, 8". */
+static void add_follower(const Casting *casting, guint key, GString *text)
+{
+    enum { MOST = 6 };
+    guint count = casting->points->len;
+    g_string_append_printf(text, "%s%s ", text->len ? "; " : "", heading_of(sweep_key(casting->samples, key)));
+    for (guint i = 0; i < count; i++) {
+        const char *value = sweep_value(casting->samples, index_at(casting->points, i), key)->mark;
+        if (count <= MOST || !i || i + 1 == count)
+            g_string_append_printf(text, "%s%s", !i ? "" : count <= MOST ? ", " : " to ", value);
+    }
 }
 
 static void describe(Casting *casting)
@@ -193,31 +236,35 @@ static void describe(Casting *casting)
     const Samples *samples = casting->samples;
     PlotRoles *roles = casting->roles;
     roles->curves_are_keys = has_key_with(casting, ROLE_CURVES);
+    roles->has_sets = casting->of_sets != ROLE_FREE;
     roles->panels_are_variants = casting->of_variants == ROLE_PANELS;
     if (casting->of_variants == ROLE_FREE) {            /* a single variant: name it where there is room */
         bool named = strcmp(samples_label(samples, index_at(casting->variants, 0)), "default") != 0;
-        if (named && !roles->curves_are_keys && !casting->rules->no_curves) casting->of_variants = ROLE_CURVES;
+        if (named && !has_curves(casting) && !casting->rules->no_curves) casting->of_variants = ROLE_CURVES;
         else if (named && !casting->rules->without_first) casting->of_variants = ROLE_FIXED;
     }
-    g_autofree char *fixed = words_of(casting, ROLE_FIXED, index_at(casting->variants, 0),
-                                      index_at(casting->points, 0));
+    PlotCell first = { .variant = index_at(casting->variants, 0), .point = index_at(casting->points, 0), .set = "" };
+    g_autofree char *fixed = words_of(casting, ROLE_FIXED, &first);
+    g_autoptr(GString) followers = g_string_new("");
     GString *where = g_string_new(fixed), *by = g_string_new("");
     for (guint k = 0; k < samples->keys->len; k++) {
         const char *heading = heading_of(sweep_key(samples, k));
         if (casting->of_keys[k] == ROLE_CURVES) add_part(by, ", ", heading, "");
-        if (casting->of_keys[k] == ROLE_FOLLOWS) add_part(where, "; ", "also varied: ", heading);
+        if (casting->of_keys[k] == ROLE_FOLLOWS) add_follower(casting, k, followers);
     }
+    if (followers->len) add_part(where, "; ", "also varied: ", followers->str);
     roles->where = g_string_free(where, FALSE);
     roles->by = g_string_free(by, FALSE);
 }
 
-/* Returns the number of the curve or panel that shows the variant at the point; adds its name if it is new. */
-static guint number_of(const Casting *casting, Role role, GHashTable *known, guint variant, guint point)
+/* Returns the number of the curve or panel that shows the cell; adds its name if it is new. */
+static guint number_of(const Casting *casting, Role role, GHashTable *known, const PlotCell *cell)
 {
     GPtrArray *names = role == ROLE_CURVES ? casting->roles->names : casting->roles->titles;
-    char *words = words_of(casting, role, variant, point);
-    /* Two variants may have the same label. */
-    char *identity = g_strdup_printf("%u %s", casting->of_variants == role ? variant : 0, words);
+    char *words = words_of(casting, role, cell);
+    /* Two variants or metrics may have the same label. */
+    char *identity = g_strdup_printf("%u %u %s", casting->of_variants == role ? cell->variant : 0,
+                                     casting->of_metrics == role ? cell->y : 0, words);
     const guint *found = g_hash_table_lookup(known, identity);
     if (found) return g_free(words), g_free(identity), *found;
     g_hash_table_insert(known, identity, g_memdup2(&names->len, sizeof names->len));
@@ -229,13 +276,16 @@ static void make_cells(const Casting *casting)
 {
     g_autoptr(GHashTable) curves = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     g_autoptr(GHashTable) panels = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    guint metrics = MAX(g_strv_length(casting->roles->metrics), 1);
     for (guint v = 0; v < casting->variants->len; v++)
-        for (guint p = 0; p < casting->points->len; p++) {
-            PlotCell cell = { .variant = index_at(casting->variants, v), .point = index_at(casting->points, p) };
-            cell.curve = number_of(casting, ROLE_CURVES, curves, cell.variant, cell.point);
-            cell.panel = number_of(casting, ROLE_PANELS, panels, cell.variant, cell.point);
-            g_array_append_val(casting->roles->cells, cell);
-        }
+        for (guint p = 0; p < casting->points->len; p++)
+            for (guint i = 0; i < casting->sets->len * metrics; i++) {
+                PlotCell cell = { .variant = index_at(casting->variants, v), .point = index_at(casting->points, p),
+                                  .y = i % metrics, .set = casting->sets->pdata[i / metrics] };
+                cell.curve = number_of(casting, ROLE_CURVES, curves, &cell);
+                cell.panel = number_of(casting, ROLE_PANELS, panels, &cell);
+                g_array_append_val(casting->roles->cells, cell);
+            }
 }
 
 /* ---- limits ---- */
@@ -303,13 +353,19 @@ PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rul
     g_autoptr(PlotRoles) roles = g_new(PlotRoles, 1);
     *roles = (PlotRoles){ .cells = g_array_new(FALSE, FALSE, sizeof(PlotCell)), .first = index_at(variants, 0),
                           .names = g_ptr_array_new_with_free_func(g_free), .omitted = g_string_new(""),
-                          .titles = g_ptr_array_new_with_free_func(g_free) };
+                          .titles = g_ptr_array_new_with_free_func(g_free),
+                          .metrics = parse_list(rules->of_metrics ? ask->y : "") };
     if (rules->without_first && variants->len < 2)
         return query_fail(samples, SIM_ERROR_RESULT, "a difference needs two variants; this figure has one"), NULL;
     if (rules->without_first) g_array_remove_index(variants, 0);
     g_array_append_vals(points, samples->order, samples->points->len);
     g_autofree Role *of_keys = g_new0(Role, samples->keys->len + 1);
-    Casting casting = { samples, ask, rules, variants, points, ROLE_FREE, of_keys, roles };
+    g_autoptr(GPtrArray) sets = g_ptr_array_new();
+    g_ptr_array_add(sets, "");
+    g_auto(GStrv) names = g_strv_length(roles->metrics) > 1 ? plot_metric_names(roles->metrics, &roles->subject) : NULL;
+    if (names && !g_str_has_prefix(roles->subject, names[0])) roles->listed = g_strjoinv(", ", names);
+    Casting casting = { samples, ask, rules, variants, points, ROLE_FREE, of_keys, roles, ROLE_FREE, ROLE_FREE, sets,
+                        names };
     if (!take_asked(&casting)) return NULL;
     take_defaults(&casting);
     if (rules->worst_first) sort_worst_first(&casting, rules->worst_first);
@@ -319,6 +375,9 @@ PlotRoles *plot_roles(Samples *samples, const PlotAsk *ask, const RoleRules *rul
                                                                                 : rules->most_curves);
     limit(&casting, ROLE_PANELS, MAX(MIN(rules->most_panels, rules->most_parts / roles->names->len), 1));
     g_array_sort_with_data(roles->cells, by_place, rules->x_count ? samples->keys->pdata[rules->x[0]] : NULL);
+    roles->curves_are_metrics = casting.of_metrics == ROLE_CURVES && roles->names->len <= MOST_WIDTHS;
+    roles->curves_are_keys |= casting.of_sets == ROLE_CURVES ||
+                              (casting.of_metrics == ROLE_CURVES && !roles->curves_are_metrics);
     return g_steal_pointer(&roles);
 }
 
@@ -328,29 +387,12 @@ void plot_roles_free(PlotRoles *roles)
     g_ptr_array_unref(roles->names);
     g_ptr_array_unref(roles->titles);
     g_string_free(roles->omitted, TRUE);
+    g_strfreev(roles->metrics);
+    g_free(roles->subject);
+    g_free(roles->listed);
     g_free(roles->by);
     g_free(roles->where);
     g_free(roles->thinned);
     g_free(roles->ignored);
     g_free(roles);
-}
-
-Paint plot_cell_paint(const Samples *samples, const PlotRoles *roles, const PlotCell *cell)
-{
-    return roles->curves_are_keys ? paint_of(cell->curve) : paint_of_variant(samples, cell->variant);
-}
-
-char *plot_roles_heading(const PlotRoles *roles)
-{
-    return g_strconcat(*roles->by ? "by " : "", roles->by, *roles->by && *roles->where ? "; " : "", roles->where, NULL);
-}
-
-void plot_roles_tell(const PlotRoles *roles, PlotSheet *sheet)
-{
-    if (roles->thinned) plot_sheet_explain(sheet, "%s", roles->thinned);
-    if (roles->ignored) plot_sheet_advise(sheet, "at: %s has no effect, because its key is on an axis", roles->ignored);
-    if (!roles->omitted->len) return;
-    plot_sheet_explain(sheet, "%s", roles->omitted->str);
-    plot_sheet_advise(sheet, "%s Choose others with 'variants' or 'at' in [plot].", roles->omitted->str);
-    g_string_append_printf(sheet->omitted, "%s%s", sheet->omitted->len ? " " : "", roles->omitted->str);
 }

@@ -12,7 +12,7 @@
 
 PlotSheet *plot_sheet_new(const char *script, double width, double height, const char *header)
 {
-    PlotSheet *sheet = g_new0(PlotSheet, 1);
+    PlotSheet *sheet = g_rc_box_new0(PlotSheet);
     sheet->script = script;
     sheet->width = width;
     sheet->height = height;
@@ -22,12 +22,15 @@ PlotSheet *plot_sheet_new(const char *script, double width, double height, const
     sheet->data = g_string_new(header);
     sheet->labels = g_string_new(NULL);
     sheet->key = g_string_new(NULL);
+    sheet->statistics = g_string_new(NULL);
     g_string_append_c(sheet->data, '\n');
     return sheet;
 }
 
-void plot_sheet_free(PlotSheet *sheet)
+static void sheet_clear(gpointer data)
 {
+    PlotSheet *sheet = data;
+    g_string_free(sheet->statistics, TRUE);
     g_string_free(sheet->data, TRUE);
     g_string_free(sheet->labels, TRUE);
     g_string_free(sheet->key, TRUE);
@@ -35,7 +38,17 @@ void plot_sheet_free(PlotSheet *sheet)
     g_string_free(sheet->omitted, TRUE);
     g_ptr_array_unref(sheet->advice);
     g_free(sheet->svg);
-    g_free(sheet);
+}
+
+void plot_sheet_free(PlotSheet *sheet) { g_rc_box_release_full(sheet, sheet_clear); }
+
+PlotSheet *plot_sheet_continue(PlotSheet *sheet)
+{
+    g_string_truncate(sheet->labels, sheet->size_start);
+    g_string_truncate(sheet->omitted, 0);
+    sheet->key_start = sheet->key->len;
+    plot_sheet_number(sheet, "parts", 1);
+    return g_rc_box_acquire(sheet);
 }
 
 /* Appends `text` to `out`.  Quotes and backslashes have a special meaning for gnuplot, so this function writes them as
@@ -65,6 +78,7 @@ void plot_sheet_block(PlotSheet *sheet)
     if (sheet->block_empty) g_string_append(sheet->data, "NaN\n");      /* gnuplot does not count an empty block */
     g_string_append(sheet->data, "\n\n");
     sheet->block_empty = true;
+    sheet->blocks++;
 }
 
 void plot_sheet_row(PlotSheet *sheet, const char *kinds, ...)
@@ -85,9 +99,10 @@ void plot_sheet_explain(PlotSheet *sheet, const char *format, ...)
 {
     va_list values;
     va_start(values, format);
-    if (sheet->key->len) g_string_append_c(sheet->key, ' ');
-    g_string_append_vprintf(sheet->key, format, values);
+    g_autofree char *sentence = g_strdup_vprintf(format, values);
     va_end(values);
+    if (!strstr(sheet->key->str, sentence))
+        g_string_append_printf(sheet->key, "%s%s", sheet->key->len ? " " : "", sentence);
 }
 
 void plot_sheet_advise(PlotSheet *sheet, const char *format, ...)

@@ -21,10 +21,16 @@ typedef struct {
     GString *layout;            /* positions of texts and panels; plots/frame.gp describes the format */
     double width, height;       /* size on paper, mm; height 0: as high as the content needs */
     GString *key;               /* what the figure shows and how to read it, in sentences; a part of its caption */
+    GString *statistics;        /* the last part of the caption, such as "Means of 5 runs." */
     GString *omitted;           /* what the figure leaves out, in sentences that the figure itself shows */
     GPtrArray *advice;          /* lines for the user who draws the figure (char *) */
     char *svg;                  /* the complete figure, if it was drawn without gnuplot; else NULL */
     int looks;                  /* number of calls of frame_look() */
+    guint blocks;               /* number of calls of plot_sheet_block() */
+    /* A figure can have several parts below each other, each with its own axes. */
+    double top;                 /* where the present part begins, mm */
+    gsize key_start;            /* where its sentences begin in `key` */
+    gsize size_start;           /* where the labels with the size of the paper begin in `labels` */
     bool block_empty;           /* true if no row was added since the last call of plot_sheet_block() */
 } PlotSheet;
 
@@ -33,13 +39,16 @@ PlotSheet *plot_sheet_new(const char *script, double width, double height, const
 void plot_sheet_free(PlotSheet *sheet);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(PlotSheet, plot_sheet_free)
 
+/* Begins a further part below the finished figure, and returns a second reference to the sheet.  Free both. */
+PlotSheet *plot_sheet_continue(PlotSheet *sheet);
+
 /* Starts the next block of data, such as the next curve. */
 void plot_sheet_block(PlotSheet *sheet);
 
 /* Adds a row.  Each letter of `kinds` gives the type of one value: s (const char *) or n (double). */
 void plot_sheet_row(PlotSheet *sheet, const char *kinds, ...);
 
-/* Adds a sentence on how to read the figure. */
+/* Adds a sentence on how to read the figure, unless the caption has it already. */
 void plot_sheet_explain(PlotSheet *sheet, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
 /* Adds a line for the user who draws the figure. */

@@ -49,31 +49,25 @@ static void take_label(PlotAxis *axis, const char *label)
     }
 }
 
-PlotAxis axis_new(const char *title, Scale scale, const AxisWish *wish)
+void axis_rename(PlotAxis *axis, const char *noun)
 {
-    PlotAxis axis = { .title = g_intern_string(title), .scale = scale, .is_share = strcmp(scale.unit, "%") == 0,
-                      .wish = *wish };
+    g_autofree char *title = *axis->scale.unit ? g_strdup_printf("%s (%s)", noun, axis->scale.unit) : g_strdup(noun);
+    axis->noun = g_intern_string(noun);
+    if (!axis->wish.label) axis->title = g_intern_string(title);
+}
+
+PlotAxis axis_new(const char *noun, Scale scale, const AxisWish *wish)
+{
+    PlotAxis axis = { .scale = scale, .is_share = strcmp(scale.unit, "%") == 0, .wish = *wish };
+    axis_rename(&axis, noun);
     if (wish->label) take_label(&axis, wish->label);
     return axis;
 }
 
-/* Labels of histograms and time series.  The axis gets the unit of the metric `unit_from`. */
-static const struct { const char *name, *unit_from, *label; } others[] = {
-    { "latency", "latency_mean_ms", "time since a message was sent" }, { "hops", "hops_mean", "hops" },
-    { "degree", "load_mean", "neighbors per node" }, { "load", "load_mean", "messages sent per node" },
-    { "available", "available_mean", "nodes up" },
-    { "connected", "connected_mean", "nodes in the largest connected part" },
-};
-
 PlotAxis axis_of_metric(const char *name, double most, const AxisWish *wish)
 {
-    size_t i = 0;
-    while (i < G_N_ELEMENTS(others) && strcmp(others[i].name, name) != 0) i++;
-    const char *label = i < G_N_ELEMENTS(others) ? others[i].label : NULL;
-    Scale scale = measure_scale(label ? others[i].unit_from : name, most);
-    g_autofree char *title = !label ? measure_heading(name, scale)
-                             : *scale.unit ? g_strdup_printf("%s (%s)", label, scale.unit) : g_strdup(label);
-    return axis_new(title, scale, wish);
+    g_autofree char *noun = measure_noun(name);
+    return axis_new(noun, measure_scale(name, most), wish);
 }
 
 PlotAxis axis_of_key(const SweepKey *key, const AxisWish *wish)
@@ -81,7 +75,8 @@ PlotAxis axis_of_key(const SweepKey *key, const AxisWish *wish)
     g_autofree char *unit = g_strstrip(g_strdelimit(g_strdup(key->label + strlen(key->heading)), "()", ' '));
     bool whole = true;
     for (guint i = 0; i < key->count; i++) whole = whole && key->values[i].at == round(key->values[i].at);
-    PlotAxis axis = axis_new(key->label, (Scale){ .factor = 1, .unit = g_intern_string(unit), .whole = whole }, wish);
+    Scale scale = { .factor = 1, .unit = g_intern_string(unit), .whole = whole };
+    PlotAxis axis = axis_new(key->heading, scale, wish);
     axis.key = key;
     return axis;
 }
@@ -92,6 +87,14 @@ double axis_step(double range)
 {
     double power = pow(10, floor(log10(range / 5))), factor = range / 5 / power;
     return power * (factor < 1.5 ? 1 : factor < 3.5 ? 2 : factor < 7.5 ? 5 : 10);
+}
+
+double axis_value(const PlotAxis *axis, double value, Unit unit)
+{
+    Unit kind;
+    double size = unit_size(axis->scale.unit, &kind);
+    if (unit != UNIT_NONE) return unit == kind ? value / size : NAN;
+    return value * (!axis->is_share ? axis->scale.factor : fabs(value) <= 1 ? 100 : 1);
 }
 
 /* Numbers without a unit have the unit in the name of the metric.  Shares may be written as 0.9 or as 90. */

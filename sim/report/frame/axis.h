@@ -14,6 +14,7 @@ typedef struct {
 
 typedef struct {
     const char *title;          /* such as "nodes reached (%)" */
+    const char *noun;           /* the same without its unit, for captions */
     Scale scale;                /* unit of the axis, and the factor that converts values to it */
     bool is_share;              /* by default, the axis goes from 0 to 100 % */
     bool unit_at_tick;          /* the title does not name the unit, so the last tick does */
@@ -31,10 +32,17 @@ typedef struct { double least, most, least_positive; } Extent;
 #define EXTENT_EMPTY ((Extent){ NAN, NAN, NAN })
 void extent_add(Extent *extent, double value);
 
-/* The axis of a metric, series or histogram.  `most` is the greatest value; it determines the unit, such as ms or s. */
+/* The axis of a metric.  `most` is the greatest value; it determines the unit, such as ms or s. */
 PlotAxis axis_of_metric(const char *name, double most, const AxisWish *wish);
 PlotAxis axis_of_key(const SweepKey *key, const AxisWish *wish);
-PlotAxis axis_new(const char *title, Scale scale, const AxisWish *wish);
+PlotAxis axis_new(const char *noun, Scale scale, const AxisWish *wish);
+
+/* Gives the axis another noun, and the title that follows from it unless the scenario has a label. */
+void axis_rename(PlotAxis *axis, const char *noun);
+
+/* Converts a value in the base unit of `unit` to that of the axis; NaN if the units do not suit each other.  A number
+ * without a unit has the unit in the name of the metric; a share may be written as 0.9 or as 90. */
+double axis_value(const PlotAxis *axis, double value, Unit unit);
 
 /* Sets round ends that include 0 and all `values`, which have the unit of the axis.  If `prefers_log` is true and the
  * values are positive, the ends are powers of ten.  What the scenario says about the axis comes first.  If a value is

@@ -14,7 +14,7 @@ static void put(PlotSheet *sheet, const char *kind, const double numbers[6], con
     g_string_append(sheet->layout, kind);
     for (int i = 0; i < 6; i++) {
         char digits[G_ASCII_DTOSTR_BUF_SIZE];
-        const char *format = strstr(kind, "tick") ? "%.10g" : "%.6g";
+        const char *format = strstr(kind, "tick") || strstr(kind, "axis") ? "%.10g" : "%.6g";
         g_string_append_printf(sheet->layout, "\t%s", g_ascii_formatd(digits, sizeof digits, format, numbers[i]));
     }
     g_autofree char *tex = table_escape(text, TABLE_LATEX);
@@ -50,6 +50,16 @@ void frame_word(PlotSheet *sheet, double x, double y, FrameAnchor anchor, int co
     if (*text) put(sheet, "text", (double[6]){ x, y, anchor, colour }, text);
 }
 
+void frame_small(PlotSheet *sheet, double x, double y, FrameAnchor anchor, int colour, const char *text)
+{
+    if (*text) put(sheet, "text", (double[6]){ x, y, anchor, colour, 1 }, text);
+}
+
+void frame_upright(PlotSheet *sheet, double x, double y, const char *text)
+{
+    if (*text) put(sheet, "text", (double[6]){ x, y, FRAME_CENTER, FRAME_INK, 0, 90 }, text);
+}
+
 double frame_text(PlotSheet *sheet, double x, double top, double room, FrameAnchor anchor, int colour,
                   const char *text)
 {
@@ -63,7 +73,7 @@ static double text_room(const PlotSheet *sheet) { return sheet->width - 2 * FRAM
 
 double frame_head(PlotSheet *sheet, const char *left, const char *right)
 {
-    double top = FRAME_EDGE, room = text_room(sheet);
+    double top = sheet->top + FRAME_EDGE, room = text_room(sheet);
     double height = frame_text(sheet, FRAME_EDGE, top, room, FRAME_LEFT, FRAME_INK, left);
     if (frame_width(left) + 4 + frame_width(right) <= room)
         return top + fmax(height, frame_text(sheet, room + FRAME_EDGE, top, room, FRAME_RIGHT, FRAME_SOFT, right));
@@ -83,12 +93,15 @@ void frame_foot(PlotSheet *sheet, const char *title, double center, double top)
     top += frame_text(sheet, center, top, room, FRAME_CENTER, FRAME_INK, title);
     if (sheet->omitted->len)
         top += 1 + frame_text(sheet, FRAME_EDGE, top + 1, room, FRAME_LEFT, FRAME_SOFT, sheet->omitted->str);
+    sheet->top = top + 2 * FRAME_EDGE;
+    sheet->size_start = sheet->labels->len;
     plot_sheet_number(sheet, "width", sheet->width);
     plot_sheet_number(sheet, "height", round(100 * (top + FRAME_EDGE)) / 100);
 }
 
 double frame_share_height(PlotSheet *sheet, double rest, guint count, double usual, double least)
 {
+    if (sheet->width <= PLOT_ONE_COLUMN) usual = fmin(usual, (FRAME_HIGHEST - rest) / count);
     double each = sheet->height > 0 ? (sheet->height - rest) / count : fmax(usual, least);
     if (each >= least) return each;
     plot_sheet_advise(sheet, "size: the texts need a height of %.0f mm, so the figure is higher than %.0f mm",
@@ -98,11 +111,11 @@ double frame_share_height(PlotSheet *sheet, double rest, guint count, double usu
 
 /* ---- lines, marks and panels ---- */
 
-int frame_look(PlotSheet *sheet, const Paint *paint)
+int frame_look(PlotSheet *sheet, const Paint *paint, double width)
 {
     bool styled = !paint->own && paint->number < STYLE_COLOURS;         /* then --style may change the colour */
     g_autofree char *colours = g_strdup_printf("0x%s 0x%s", paint->line + 1, paint->name + 1);
-    put(sheet, "look", (double[6]){ paint->number }, styled ? "" : colours);
+    put(sheet, "look", (double[6]){ paint->number, width }, styled ? "" : colours);
     return ++sheet->looks;
 }
 
@@ -114,6 +127,29 @@ void frame_line(PlotSheet *sheet, double x0, double y0, double x1, double y1, in
 void frame_mark(PlotSheet *sheet, double x, double y, int look)
 {
     put(sheet, "mark", (double[6]){ x, y, look }, "");
+}
+
+void frame_ring(PlotSheet *sheet, double x, double y)
+{
+    put(sheet, "ring", (double[6]){ x, y }, "");
+}
+
+void frame_fill(PlotSheet *sheet, const FrameBox *box, uint32_t rgb)
+{
+    g_autofree char *colour = g_strdup_printf("0x%06x", rgb);
+    put(sheet, "fill", (double[6]){ box->left, box->top, box->width, box->height, rgb == 0xffffff }, colour);
+}
+
+void frame_guide(PlotSheet *sheet, const FrameBox *box, const PlotAxis *axis, const FrameGuide *guide)
+{
+    double share = axis_share(axis, guide->at), right = box->left + box->width, bottom = box->top + box->height;
+    double x = box->left + share * box->width, y = bottom - share * box->height;
+    FrameBox below = guide->vertical ? (FrameBox){ box->left, box->top, x - box->left, box->height }
+                                     : (FrameBox){ box->left, y, box->width, bottom - y };
+    int colour = guide->floor ? FRAME_SOFT : FRAME_DASHED;
+    if (guide->floor) frame_fill(sheet, &below, 0xe9ebef);
+    if (guide->vertical) frame_line(sheet, x, box->top, x, bottom, colour);
+    else frame_line(sheet, box->left, y, right, y, colour);
 }
 
 void frame_block(PlotSheet *sheet, int look, bool hollow)
@@ -134,6 +170,7 @@ void frame_axis(PlotSheet *sheet, char name, const PlotAxis *axis, const GArray 
     plot_sheet_number(sheet, most, axis->high);
     if (axis->log) plot_sheet_number(sheet, name == 'x' ? "xlog" : "ylog", 1);
     if (axis->zero) plot_sheet_number(sheet, "zero", axis->low);
+    put(sheet, name == 'x' ? "xaxis" : "yaxis", (double[6]){ axis->low, axis->high, axis->log, axis->zero }, "");
     for (guint i = 0; ticks && i < ticks->len; i++)
         put(sheet, name == 'x' ? "xtick" : "ytick", (double[6]){ g_array_index(ticks, AxisTick, i).at }, "");
 }

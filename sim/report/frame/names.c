@@ -27,11 +27,27 @@ double frame_legend(PlotSheet *sheet, const GArray *names, double top, bool line
         double left = FRAME_EDGE + x, middle = top + y + FRAME_LINE / 2;
         high = fmax(high, frame_height(name->text, text) + 0.4);
         x += width + 3;
-        if (lines) frame_line(sheet, left, middle, left + sample, middle, name->look);
-        if (marks) frame_mark(sheet, left + sample / 2, middle, name->look);
+        if (lines || name->look <= 0) frame_line(sheet, left, middle, left + sample, middle, name->look);
+        if (marks && name->look > 0) frame_mark(sheet, left + sample / 2, middle, name->look);
         frame_text(sheet, left + around, top + y, text, FRAME_LEFT, name->look, name->text);
     }
     return y + high;
+}
+
+double frame_swatches(PlotSheet *sheet, const FrameSwatch *swatches, guint count, double left, double right, double top)
+{
+    const double side = 2.2, gap = 2.0;
+    double all = -gap, y = top + FRAME_LINE / 2;
+    for (guint i = 0; i < count; i++) all += side + 0.7 + FRAME_SMALL * frame_width(swatches[i].text) + gap;
+    double x = fmax(fmin(left, right - all), FRAME_EDGE);
+    for (guint i = 0; i < count; i++) {
+        double width = side + 0.7 + FRAME_SMALL * frame_width(swatches[i].text);
+        if (i && x + width > right + 1e-6) x = FRAME_EDGE, y += FRAME_LINE;
+        frame_fill(sheet, &(FrameBox){ x, y - side / 2, side, side }, swatches[i].rgb);
+        frame_small(sheet, x + side + 0.7, y, FRAME_LEFT, FRAME_INK, swatches[i].text);
+        x += width + gap;
+    }
+    return y + FRAME_LINE / 2 - top;
 }
 
 static double ends_room(const PlotSheet *sheet, const GArray *names)
@@ -78,6 +94,6 @@ void frame_ends(PlotSheet *sheet, GArray *names, const FrameBox *box, bool marks
         frame_text(sheet, right + (moved ? LEADER : 2.2), tops[i], room, FRAME_LEFT, name->look, name->text);
         if (!moved) continue;
         frame_line(sheet, right + 1.2, name->end, right + LEADER - (marks ? 2.6 : 0.6), middle, FRAME_FAINT);
-        if (marks) frame_mark(sheet, right + LEADER - 1.5, middle, name->look);
+        if (marks && name->look > 0) frame_mark(sheet, right + LEADER - 1.5, middle, name->look);
     }
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "report/frame/axis.h"
+#include "scenario/quantity.h"
 
 #define NEAR 40.0               /* shares within this distance of 0 or 100 % get an axis of their own, % */
 #define MOST_STEPS 6            /* between the ends of an axis near 100 % */
@@ -27,9 +28,11 @@ bool axis_show_missed(PlotAxis *axis, const char *metric, const GArray *shares)
     }
     double ratio = missed.most / missed.least;
     if (none > some || !((missed.most <= 2 && ratio >= 20) || (missed.most <= 11 && ratio >= 300))) return false;
-    g_autoptr(GString) title = g_string_new(axis->title);
-    if (!g_string_replace(title, "nodes reached", "nodes missed", 1)) g_string_prepend(title, "100 minus ");
-    axis->title = g_intern_string(title->str);
+    const char *rest = metric_rest(known);
+    g_autofree char *object = measure_object(metric);
+    g_autofree char *noun = rest ? g_strconcat(rest, object ? ", " : NULL, object, NULL)
+                                 : g_strconcat("100 minus ", axis->noun, NULL);
+    axis_rename(axis, noun);
     return axis->missed = true;
 }
 

@@ -3,215 +3,229 @@
 #include <math.h>
 #include <string.h>
 
-#include "report/figure/plot_parts.h"
+#include "report/view/curves.h"
+#include "report/view/spread.h"
 
-enum { MOST_SETTINGS = 8, MOST_BINS = 40 };
+enum { MOST_SETTINGS = 8, MOST_BINS = 40, MOST_IN_TABLE = 4 };
 
 #define VISIBLE 0.25            /* smallest change of a curve that a reader can see, % */
 #define MUCH 30                 /* the axis is logarithmic if its end is more than MUCH times the smallest median */
 #define TAIL 0.998              /* the x axis ends at this quantile if outliers would make it twice as long */
+#define ZERO_ROOM 3.0           /* on a logarithmic axis, 0 stands this factor below the lowest power of ten */
 
-/* ---- histograms ---- */
-
-/* Returns rows with a value and its count, in ascending order.  A bin ends before `high`. */
-static sqlite3_stmt *counts_query(Samples *samples, const PlotCell *cell, const char *name)
+static PlotCurvePoint *add_point(PlotCurve *curve, double x, double share)
 {
-    const LookColumn *column = look_column(name);
-    g_autofree char *of_nodes = !column ? NULL : g_strdup_printf(
-        "SELECT n.%s AS value, count(*) FROM node_result n JOIN run r ON r.id = n.run WHERE r.variant = ? AND "
-        "r.point = ? AND ? IS NOT NULL AND value IS NOT NULL GROUP BY value ORDER BY value", column->name);
-    return plot_cell_query(samples, cell->variant, cell->point, column ? of_nodes :
-                           "SELECT h.high - 1, sum(h.count) FROM histogram h JOIN run r ON r.id = h.run "
-                           "WHERE r.variant = ? AND r.point = ? AND h.name = ? GROUP BY h.high ORDER BY h.high", name);
+    return curve_point(curve, x, &(Estimate){ .value = share, .low = NAN, .high = NAN });
 }
 
-PlotAxis plot_histogram_axis(const char *name, double most, const AxisWish *wish)
+/* Adds a cumulative curve, which rises in steps, from `start` to `end`.  `marked`: its median gets a mark. */
+static void add_cumulative(PlotCurve *curve, const SpreadValues *values, double start, double end, bool marked)
 {
-    const LookColumn *column = look_column(name);
-    if (!column) return axis_of_metric(name, most, wish);
-    Scale scale = measure_scale(column->like, most);
-    g_autofree char *title = *scale.unit ? g_strdup_printf("%s (%s)", column->label, scale.unit) : NULL;
-    return axis_new(title ? title : column->label, scale, wish);
-}
-
-PlotHistogram *plot_histogram_read(Samples *samples, const PlotCell *cell, const char *name)
-{
-    g_autoptr(sqlite3_stmt) rows = counts_query(samples, cell, name);
-    PlotHistogram *histogram = g_new0(PlotHistogram, 1);
-    histogram->steps = g_array_new(FALSE, FALSE, sizeof(PlotStep));
-    double factor = strcmp(name, "latency") == 0 ? 1e-6 : look_column(name) ? look_column(name)->factor : 1;
-    while (query_next(samples, rows)) {
-        PlotStep step = { factor * sqlite3_column_double(rows, 0), sqlite3_column_double(rows, 1) };
-        if (!(step.value >= 0 && isfinite(step.value) && step.count > 0 && isfinite(step.count))) continue;
-        g_array_append_val(histogram->steps, step);
-        histogram->total += step.count;
-    }
-    histogram->expected = histogram->total;
-    if (strcmp(name, "latency") != 0 && strcmp(name, "hops") != 0) return histogram;
-    /* The number of expected deliveries is the denominator of the metric delivery_ratio. */
-    g_autoptr(sqlite3_stmt) expected = plot_cell_query(
-        samples, cell->variant, cell->point,
-        "SELECT sum(m.denominator) FROM metric m JOIN run r ON r.id = m.run "
-        "WHERE r.variant = ? AND r.point = ? AND m.name = ?", "delivery_ratio");
-    if (query_next(samples, expected))
-        histogram->expected = fmax(histogram->total, sqlite3_column_double(expected, 0));
-    return histogram;
-}
-
-void plot_histogram_free(PlotHistogram *histogram)
-{
-    g_array_unref(histogram->steps);
-    g_free(histogram);
-}
-
-double plot_histogram_quantile(const PlotHistogram *histogram, double share)
-{
-    double below = 0;
-    for (guint i = 0; i < histogram->steps->len; i++) {
-        const PlotStep *step = &g_array_index(histogram->steps, PlotStep, i);
-        below += step->count;
-        if (below >= share * histogram->total) return step->value;
-    }
-    return NAN;
-}
-
-/* ---- curves ---- */
-
-static void add_point(PlotCurve *curve, double x, double share)
-{
-    plot_curve_point(curve, x, &(Estimate){ .value = share, .low = NAN, .high = NAN });
-}
-
-/* Adds a cumulative curve, which rises in steps, from `start` to `end`. */
-static void add_cumulative(PlotCurve *curve, const PlotHistogram *histogram, double start, double end)
-{
-    double below = 0, shown = 0;
+    double below = 0, shown = 0, median = marked ? spread_quantile(values, 0.5) : NAN;
     add_point(curve, start, 0);
-    for (guint i = 0; i < histogram->steps->len; i++) {
-        const PlotStep *step = &g_array_index(histogram->steps, PlotStep, i);
+    for (guint i = 0; i < values->steps->len; i++) {
+        const SpreadStep *step = &g_array_index(values->steps, SpreadStep, i);
         if (step->value > end) break;
-        below += 100 * step->count / histogram->expected;
-        if (below - shown >= VISIBLE) add_point(curve, fmax(step->value, start), shown = below);
+        below += 100 * step->count / values->expected;
+        if (below - shown >= VISIBLE || step->value == median)
+            add_point(curve, fmax(step->value, start), shown = below)->mark = step->value == median;
     }
     add_point(curve, end, fmin(below, 100));
 }
 
-static void add_tail(PlotCurve *curve, const PlotHistogram *histogram, double start)
+/* Gives each point of a cumulative curve the confidence interval that the differences between the runs give. */
+static void add_band(PlotCurve *curve, const GArray *runs)
 {
-    double above = histogram->total, shown = 100;
+    g_autofree guint *next = g_new0(guint, runs->len + 1);
+    g_autofree double *shares = g_new0(double, runs->len + 1);
+    for (guint i = 1; i < curve->points->len && runs->len > 1; i++) {
+        PlotCurvePoint *point = &g_array_index(curve->points, PlotCurvePoint, i);
+        for (guint r = 0; r < runs->len; r++) {
+            const SpreadValues *run = &g_array_index(runs, SpreadValues, r);
+            const SpreadStep *steps = (const SpreadStep *)(void *)run->steps->data;
+            for (; next[r] < run->steps->len && steps[next[r]].value <= point->x; next[r]++)
+                shares[r] += 100 * steps[next[r]].count / run->expected;
+        }
+        Estimate mean = statistics_mean(shares, runs->len, SAMPLES_CONFIDENCE);
+        point->low = fmax(point->value - estimate_half_width(&mean), 0);
+        point->high = fmin(point->value + estimate_half_width(&mean), 100);
+    }
+}
+
+static void add_tail(PlotCurve *curve, const SpreadValues *values, double start)
+{
+    double above = values->total, shown = 100;
     add_point(curve, start, 100);
-    for (guint i = 0; i < histogram->steps->len; i++) {
-        const PlotStep *step = &g_array_index(histogram->steps, PlotStep, i);
+    for (guint i = 0; i < values->steps->len; i++) {
+        const SpreadStep *step = &g_array_index(values->steps, SpreadStep, i);
         above -= step->count;
-        double share = 100 * above / histogram->total;
-        if (share < 1e-9) add_point(curve, step->value, shown);
+        double share = 100 * above / values->total;
+        if (share < 1e-9) add_point(curve, fmax(step->value, start), shown);
         else if (share <= 0.99 * shown) add_point(curve, fmax(step->value, start), shown = share);
     }
 }
 
 /* Adds the share of the values in each bin.  The bins are the same for all curves. */
-static void add_bins(PlotCurve *curve, const PlotHistogram *histogram, double end, bool whole)
+static void add_bins(PlotCurve *curve, const SpreadValues *values, double start, double end, bool whole)
 {
-    double width = whole || end >= MOST_BINS ? ceil(end / MOST_BINS) : end / MOST_BINS, bins[MOST_BINS + 2] = { 0 };
-    for (guint i = 0; i < histogram->steps->len; i++) {
-        const PlotStep *step = &g_array_index(histogram->steps, PlotStep, i);
-        if (step->value <= end)
-            bins[(guint)fmin(step->value / width, MOST_BINS)] += 100 * step->count / histogram->total;
+    double range = end - start, bins[MOST_BINS + 2] = { 0 };
+    double width = whole || range >= MOST_BINS ? ceil(range / MOST_BINS) : range / MOST_BINS;
+    for (guint i = 0; i < values->steps->len; i++) {
+        const SpreadStep *step = &g_array_index(values->steps, SpreadStep, i);
+        if (step->value >= start && step->value <= end)
+            bins[(guint)fmin((step->value - start) / width, MOST_BINS)] += 100 * step->count / values->total;
     }
-    for (guint i = 0; i <= MOST_BINS + 1 && i * width <= end + width; i++)
-        add_point(curve, i * width - (whole ? 0.5 : 0), bins[i]);
+    for (guint i = 0; i <= MOST_BINS + 1 && i * width <= range + width; i++)
+        add_point(curve, start + i * width - (whole ? 0.5 : 0), bins[i]);
 }
 
-/* The label of the y axis, such as "nodes reached (%)". */
-static const char *share_words(const PlotAsk *ask)
+/* The axis of the shares, such as "nodes reached (%)". */
+static PlotAxis share_axis(const PlotAsk *ask, const Quantity *quantity)
 {
-    bool of_nodes = strcmp(ask->x, "load") == 0 || strcmp(ask->x, "degree") == 0 || look_column(ask->x);
-    if (ask->form == PLOT_CCDF) return of_nodes ? "nodes above this value (%)" : "deliveries that took longer (%)";
-    if (ask->form == PLOT_HISTOGRAM) return of_nodes ? "nodes (%)" : "deliveries (%)";
-    return of_nodes ? "nodes up to this value (%)" : "nodes reached (%)";
+    const char *things = quantity_things(quantity);
+    const char *rest = ask->form == LOOK_HISTOGRAM ? "" : ask->form == LOOK_CDF ? " up to this value"
+                       : quantity->along ? " that took longer" : " above this value";
+    g_autofree char *noun = g_strconcat(things, rest, NULL);
+    return axis_new(ask->form == LOOK_CDF && quantity->of_expected ? "nodes reached" : noun,
+                    (Scale){ .factor = 1, .unit = "%" }, &ask->y_axis);
 }
 
-/* Sets the x axis, and says if it leaves out the greatest values.  The axis is logarithmic if one variant is much
- * faster than another, because a linear axis would show the fast one as a vertical line. */
-static void set_x(PlotCurves *chart, PlotSheet *sheet, const GPtrArray *histograms)
+/* Sets the x axis, and says if it leaves out the greatest values.  The axis is logarithmic if some values are much
+ * greater than most, because a linear axis would show the others as a vertical line. */
+static void set_x(PlotCurves *chart, PlotSheet *sheet, const Quantity *quantity, const GPtrArray *spreads)
 {
     const PlotAsk *ask = chart->ask;
-    double median = INFINITY, tail = 0;
+    double median = INFINITY, tail = -INFINITY;
     Extent all = EXTENT_EMPTY;
-    for (guint i = 0; i < histograms->len; i++) {
-        median = fmin(median, plot_histogram_quantile(histograms->pdata[i], 0.5));
-        tail = fmax(tail, plot_histogram_quantile(histograms->pdata[i], TAIL));
-        extent_add(&all, plot_histogram_quantile(histograms->pdata[i], 0));
-        extent_add(&all, plot_histogram_quantile(histograms->pdata[i], 1));
+    bool whole = quantity->whole || quantity->per == PER_VALUE, bins = ask->form == LOOK_HISTOGRAM;
+    for (guint i = 0; i < spreads->len; i++) {
+        const SpreadValues *values = &((Spread *)spreads->pdata[i])->all;
+        median = fmin(median, spread_quantile(values, 0.5));
+        tail = fmax(tail, spread_quantile(values, TAIL));
+        for (guint k = 0; k < values->steps->len; k++) {
+            extent_add(&all, g_array_index(values->steps, SpreadStep, k).value);
+            whole = whole && fmod(g_array_index(values->steps, SpreadStep, k).value, 1) == 0;
+        }
     }
-    bool cut = ask->form != PLOT_CCDF && all.most > 2 * tail && tail > 0 && !ask->x_axis.range_key;
-    double last = cut ? tail : all.most;
-    chart->x = plot_histogram_axis(ask->x, last, &ask->x_axis);
-    double f = chart->x.scale.factor, end = last > 0 ? last * f * 1.05 : 1;
-    bool whole = look_column(ask->x) ? look_column(ask->x)->whole : strcmp(ask->x, "latency") != 0;
-    bool log = ask->x_axis.scale == AXIS_LOG ||
-               (ask->form == PLOT_CDF && !whole && all.least > 0 && last > MUCH * median);
-    chart->x.scale.whole = whole;
-    all = (Extent){ all.least * f, all.most * f, all.least_positive * f };
-    double start = log ? pow(10, floor(log10(all.least_positive))) : ask->form == PLOT_HISTOGRAM && whole ? -0.5 : 0;
-    if (ask->x_axis.scale == AXIS_LINEAR) start = fmin(start, 0);
-    axis_span(&chart->x, start, ask->form == PLOT_HISTOGRAM && whole ? end + 0.5 : end, log, &all, sheet,
-              chart->samples);
+    bool cut = ask->form != LOOK_CCDF && all.most > 2 * tail && tail > 0 && !ask->x_axis.range_key;
+    double last = cut ? tail : all.most, most = all.most;
+    PlotAxis *x = &chart->x;
+    *x = spread_axis(quantity, quantity->along ? quantity->along : quantity->label, last, &ask->x_axis);
+    x->scale.whole = whole;
+    double f = x->scale.factor, typical = fmax(median, all.least_positive);
+    bool log = ask->x_axis.scale == AXIS_AUTO ? !bins && all.least >= 0 && last > MUCH * typical && !x->is_share
+                                              : ask->x_axis.scale == AXIS_LOG;
+    x->zero = log && !bins && all.least == 0 && all.most > 0 && !ask->x_axis.range_key;
+    all = (Extent){ (x->zero ? all.least_positive : all.least) * f, all.most * f, all.least_positive * f };
+    Extent shown = { all.least, last * f, all.least_positive };
+    marks_add(chart->guides, chart->samples, ask, quantity->like, x, true);
+    marks_extend(chart->guides, x, true, &shown);
+    double start = log ? pow(10, floor(log10(all.least_positive))) / (x->zero ? ZERO_ROOM : 1) : fmin(all.least, 0);
+    double end = shown.most > 0 ? shown.most * 1.05 : all.least < 0 ? 0 : 1, half = bins && whole ? 0.5 : 0;
+    axis_span(x, log ? start : start - half, end + half, log, &all, sheet, chart->samples);
     if (!cut) return;
-    g_autofree char *most = measure_number(all.most / f, chart->x.scale);
-    plot_sheet_explain(sheet, "At most 0.2\u00a0%% of the values lie beyond the axis; the greatest is %s %s.", most,
-                       chart->x.scale.unit);
+    g_autofree char *greatest = measure_value(quantity->like, most);
+    plot_sheet_explain(sheet, "At most 0.2\u00a0%% of the values lie beyond the axis; the greatest is %s.", greatest);
 }
 
-static void explain_degree(PlotSheet *sheet, const Samples *samples)
+/* Sets the numbers of the curves that the answer prints, and makes a table of them if there are few curves. */
+static void add_numbers(PlotCurves *chart, const Quantity *quantity, const GPtrArray *spreads)
 {
-    g_autofree char *version = database_meta(samples->db, "version");
-    plot_sheet_explain(sheet, version && strverscmp(version, "0.4") < 0
-                       ? "These results of an earlier version also count the nodes that are down."
-                       : "In a live overlay, only the nodes that are up at the end of a run count.");
+    const PlotRoles *roles = chart->roles;
+    bool all_reached = true;
+    for (guint i = 0; i < chart->curves->len; i++) {
+        PlotCurve *curve = chart->curves->pdata[i];
+        const PlotCell *cell = curve->cell;
+        for (int k = 0; k < 2; k++)
+            curve->numbers[k] = chart->x.scale.factor *
+                                spread_mean_quantile(chart->samples, cell, quantity, spreads->pdata[i], k ? 0.99 : 0.5);
+        const char *reach = plot_cell_name(cell, "delivery_ratio");
+        curve->numbers[2] = quantity->of_expected
+                            ? 100 * samples_named(chart->samples, cell->variant, cell->point, reach).value : NAN;
+        all_reached &= !(curve->numbers[2] < 100);
+    }
+    if (roles->titles->len > 1 || chart->split || chart->curves->len > (roles->has_sets ? MOST_IN_TABLE : 1)) return;
+    chart->table = g_array_new(FALSE, FALSE, sizeof(GridRow));
+    g_array_append_vals(chart->table, &(GridRow){ .cells = { "", "median", "p99", all_reached ? NULL : "reached" } }, 1);
+    for (guint i = 0; i < chart->curves->len; i++) {
+        const PlotCurve *curve = chart->curves->pdata[i];
+        GridRow row = { .cells = { roles->names->pdata[curve->cell->curve] } };
+        for (int k = 0; k < (all_reached ? 2 : 3); k++) {
+            g_autofree char *text = k < 2 ? measure_number(curve->numbers[k] / chart->x.scale.factor, chart->x.scale)
+                                          : measure_value("delivery_ratio", curve->numbers[k] / 100);
+            row.cells[k + 1] = g_intern_string(text);
+        }
+        g_array_append_val(chart->table, row);
+    }
+}
+
+/* Puts the numbers of the table into the caption. */
+static void tell_table(const PlotCurves *chart, PlotSheet *sheet)
+{
+    const char *unit = chart->x.scale.unit, *space = *unit ? "\u00a0" : "";
+    for (guint i = 1; i < chart->table->len; i++) {
+        const char *const *cells = g_array_index(chart->table, GridRow, i).cells;
+        plot_sheet_explain(sheet, "Median%s%s: %s%s%s; p99: %s%s%s%s%s.", *cells[0] ? " of " : "", cells[0], cells[1],
+                           space, unit, cells[2], space, unit, cells[3] ? "; reached: " : "", cells[3] ? cells[3] : "");
+    }
+}
+
+static void describe(const PlotCurves *chart, PlotSheet *sheet, const Quantity *quantity)
+{
+    guint runs = chart->samples->replications;
+    bool reach = chart->ask->form == LOOK_CDF && quantity->of_expected;
+    g_autofree char *what = reach ? g_strdup("nodes reached")
+                                  : g_strdup_printf("distribution of the %s", quantity->label);
+    view_describe(sheet, what, reach ? chart->x.noun : NULL, chart->roles, reach ? "delivery_ratio" : NULL);
+    spread_explain(sheet, chart->samples, quantity);
+    if (!reach && quantity->per == PER_DELIVERY) view_caveat(sheet, chart->samples, quantity->like, false);
+    if (chart->bands) plot_sheet_explain(sheet, "Marks: the medians.");
+    if (runs < 2) g_string_assign(sheet->statistics, "One run.");
+    else g_string_printf(sheet->statistics, "%s all %u runs together%s%s.", chart->table ? "Curves:" : "The values of",
+                         runs, chart->table ? "; numbers: means of the runs" : "",
+                         chart->bands ? "; bands: 95\u00a0% confidence intervals" : "");
+}
+
+static void fit_shares(PlotCurves *chart, PlotSheet *sheet)
+{
+    Extent shares = curves_extent(chart, EXTENT_MEANS, 1);
+    PlotAxis *y = &chart->y;
+    if (y->wish.scale == AXIS_LOG) shares.least = shares.least_positive;
+    y->is_share = chart->kind != CURVES_HISTOGRAM;
+    if (chart->ask->form != LOOK_CCDF || y->wish.scale == AXIS_LINEAR) axis_fit(y, &shares, false, sheet, chart->samples);
+    else axis_span(y, pow(10, floor(log10(fmin(shares.least, 10)))), 100, true, &shares, sheet, chart->samples);
+    y->is_share = true;
+    marks_add(chart->guides, chart->samples, chart->ask, "", y, false);
 }
 
 PlotSheet *plot_distribution(Samples *samples, const PlotAsk *ask)
 {
-    bool bins = ask->form == PLOT_HISTOGRAM, found = false;
-    g_autoptr(PlotRoles) roles = plot_roles(samples, ask, &(RoleRules){ .most_curves = PLOT_MOST_CURVES,
-        .most_panels = PLOT_MOST_PANELS, .most_parts = bins ? 2 * PLOT_MOST_PANELS : PLOT_MOST_PARTS,
-        .most_settings = MOST_SETTINGS });
-    if (!roles) return NULL;
-    g_autoptr(GPtrArray) histograms = g_ptr_array_new_with_free_func((GDestroyNotify)plot_histogram_free);
-    g_autoptr(GPtrArray) curves = plot_curves_new();
-    for (guint i = 0; i < roles->cells->len; i++) {
-        PlotHistogram *histogram = plot_histogram_read(samples, plot_cell(roles, i), ask->x);
-        g_ptr_array_add(histograms, histogram);
-        plot_curves_of(curves, plot_cell(roles, i));
-        found = found || histogram->steps->len;
-    }
-    if (!found) return query_fail(samples, SIM_ERROR_RESULT, "no run recorded the histogram '%s'", ask->x), NULL;
-    PlotCurves chart = { .samples = samples, .ask = ask, .roles = roles, .curves = curves,
-                         .kind = bins ? CURVES_HISTOGRAM : CURVES_SPREAD,
-                         .y = axis_new(share_words(ask), (Scale){ .factor = 1, .unit = "%" }, &ask->y_axis) };
-    PlotSheet *sheet = plot_curves_sheet(&chart);
-    if (ask->form == PLOT_CDF && strcmp(ask->x, "latency") == 0)
-        plot_sheet_explain(
-            sheet, "Each curve shows which share of the nodes that are up has received the message by a given time.");
-    if (strcmp(ask->x, "degree") == 0) explain_degree(sheet, samples);
-    if (look_column(ask->x)) plot_sheet_explain(sheet, "Each node that has a value counts once in each run.");
-    if (samples->replications > 1) plot_sheet_explain(sheet, "All %u runs together.", samples->replications);
-    set_x(&chart, sheet, histograms);
+    bool bins = ask->form == LOOK_HISTOGRAM, cumulative = ask->form == LOOK_CDF;
+    Quantity quantity = spread_quantity(samples, ask->x);
+    g_auto(PlotCurves) chart = { .kind = bins ? CURVES_HISTOGRAM : CURVES_SPREAD, .y = share_axis(ask, &quantity),
+                                 .numbers = cumulative ? "\tmedian\tp99\treached" : NULL };
+    RoleRules rules = { .most_parts = bins ? 2 * PLOT_MOST_PANELS : 0, .most_settings = MOST_SETTINGS };
+    g_autoptr(GPtrArray) spreads = curves_begin(&chart, samples, ask, rules)
+                                   ? spreads_read(samples, chart.roles, &quantity) : NULL;
+    if (!spreads) return NULL;
+    for (guint i = 0; i < spreads->len; i++) curves_of(&chart, plot_cell(chart.roles, i));
+    chart.bands = cumulative && chart.roles->has_sets && chart.roles->names->len <= MOST_IN_TABLE;
+    PlotSheet *sheet = curves_sheet(&chart);
+    set_x(&chart, sheet, &quantity, spreads);
     double start = chart.x.low / chart.x.scale.factor, end = chart.x.high / chart.x.scale.factor;
-    for (guint i = 0; i < curves->len && end > 0; i++) {
-        const PlotHistogram *histogram = histograms->pdata[i];
-        if (!(histogram->expected > 0)) add_point(curves->pdata[i], end, NAN);
-        else if (bins) add_bins(curves->pdata[i], histogram, end, chart.x.scale.whole);
-        else if (ask->form == PLOT_CCDF) add_tail(curves->pdata[i], histogram, start);
-        else add_cumulative(curves->pdata[i], histogram, start, end);
+    double first_bin = fmin(chart.x.scale.whole ? ceil(start) : start, 0);
+    for (guint i = 0; i < chart.curves->len && end > start; i++) {
+        const Spread *spread = spreads->pdata[i];
+        PlotCurve *curve = chart.curves->pdata[i];
+        if (!(spread->all.expected > 0)) add_point(curve, end, NAN);
+        else if (bins) add_bins(curve, &spread->all, first_bin, end, chart.x.scale.whole);
+        else if (!cumulative) add_tail(curve, &spread->all, start);
+        else add_cumulative(curve, &spread->all, start, end, chart.bands);
+        if (chart.bands) add_band(curve, spread->runs);
     }
-    Extent shares = plot_curves_extent(curves, EXTENT_MEANS, 1);
-    if (chart.y.wish.scale == AXIS_LOG) shares.least = shares.least_positive;
-    chart.y.is_share = !bins;
-    if (ask->form != PLOT_CCDF || chart.y.wish.scale == AXIS_LINEAR) axis_fit(&chart.y, &shares, false, sheet, samples);
-    else axis_span(&chart.y, pow(10, floor(log10(fmin(shares.least, 10)))), 100, true, &shares, sheet, samples);
-    chart.y.is_share = true;
-    plot_curves_finish(&chart, sheet);
+    if (cumulative) add_numbers(&chart, &quantity, spreads);
+    fit_shares(&chart, sheet);
+    describe(&chart, sheet, &quantity);
+    if (!curves_finish(&chart, sheet) && chart.table) tell_table(&chart, sheet);
     return sheet;
 }

@@ -1,67 +1,24 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Draws a metric as curves: against a swept key, or against another metric. */
+/* Draws metrics as curves: against a swept key, or against another metric. */
 #include <math.h>
 #include <string.h>
 
-#include "report/figure/plot_parts.h"
+#include "report/view/curves.h"
+#include "report/view/front.h"
+#include "report/view/rows.h"
 
-static bool asks_for_sets(const PlotAsk *ask) { return g_strcmp0(ask->curves, "sets") == 0; }
-
-static PlotRoles *roles_along(Samples *samples, const PlotAsk *ask, int key)
+static RoleRules rules_along(int key)
 {
-    RoleRules rules = { .x = { (guint)MAX(key, 0) }, .x_count = key >= 0, .all = true, .most_curves = PLOT_MOST_CURVES,
-                        .most_panels = PLOT_MOST_PANELS, .most_parts = PLOT_MOST_PARTS,
-                        .no_curves = asks_for_sets(ask) };
-    return plot_roles(samples, ask, &rules);
-}
-
-/* Returns the indices of a metric and of this metric for each set of nodes, in the order of the results. */
-static GArray *metrics_of_sets(const Samples *samples, const char *metric)
-{
-    GArray *found = g_array_new(FALSE, FALSE, sizeof(guint));
-    g_autofree char *start = g_strconcat(metric, "[nodes.", NULL);
-    for (guint m = 0; m < samples->metrics->len; m++) {
-        if (strcmp(samples_metric(samples, m), metric) == 0) g_array_prepend_val(found, m);
-        else if (g_str_has_prefix(samples_metric(samples, m), start)) g_array_append_val(found, m);
-    }
-    return found;
-}
-
-bool plot_has_sets(const Samples *samples, const char *metric)
-{
-    g_autoptr(GArray) found = metrics_of_sets(samples, metric);
-    return found->len > 1;
-}
-
-/* Replaces the only curve of each panel by one for each of the metrics `shown`. */
-static void roles_split(PlotRoles *roles, const Samples *samples, GArray *shown)
-{
-    g_autoptr(GArray) cells = roles->cells;
-    if (shown->len > PLOT_MOST_CURVES) {
-        g_string_append_printf(roles->omitted, "%sOnly %d sets are shown.", roles->omitted->len ? " " : "",
-                               PLOT_MOST_CURVES - 1);
-        g_array_set_size(shown, PLOT_MOST_CURVES);
-    }
-    roles->cells = g_array_new(FALSE, FALSE, sizeof(PlotCell));
-    roles->curves_are_keys = true;
-    g_ptr_array_set_size(roles->names, 0);
-    for (guint curve = 0; curve < shown->len; curve++) {
-        g_autofree char *set = measure_object(samples_metric(samples, g_array_index(shown, guint, curve)));
-        g_ptr_array_add(roles->names, g_strdup(set ? set + strlen("set ") : "all nodes"));
-    }
-    for (guint part = 0; part < roles->titles->len * shown->len; part++)
-        for (guint i = 0; i < cells->len; i++) {
-            PlotCell cell = g_array_index(cells, PlotCell, i);
-            cell.curve = part % shown->len;
-            if (cell.panel == part / shown->len) g_array_append_val(roles->cells, cell);
-        }
+    return (RoleRules){ .x = { (guint)MAX(key, 0) }, .x_count = key >= 0, .all = true, .of_metrics = true,
+                        .all_nodes = true };
 }
 
 /* Sets the x axis, with a little room so that the first marks do not touch the numbers of the y axis. */
 static void set_x(PlotCurves *chart, PlotSheet *sheet, const SweepKey *key)
 {
     chart->x = axis_of_key(key, &chart->ask->x_axis);
-    Extent x = plot_curves_extent(chart->curves, EXTENT_X, chart->x.scale.factor);
+    Extent x = curves_extent(chart, EXTENT_X, chart->x.scale.factor);
+    marks_add(chart->guides, chart->samples, chart->ask, key->key, &chart->x, true);
     AxisWish *wish = &chart->x.wish;
     bool log = wish->scale == AXIS_LOG || (wish->scale == AXIS_AUTO && key->logarithmic);
     double first = log ? x.least_positive : x.least, last = x.most;
@@ -73,30 +30,28 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const SweepKey *key)
 
 PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
 {
-    int key = sweep_find(samples, ask->x), metric = plot_metric(samples, ask->y);
-    if (metric < 0) return NULL;
+    int key = sweep_find(samples, ask->x);
+    if (!view_has_metrics(samples, ask)) return NULL;
     const SweepKey *axis = sweep_key(samples, (guint)key);
-    g_autoptr(GArray) shown = metrics_of_sets(samples, ask->y);
-    if (asks_for_sets(ask) && (shown->len < 2 || plot_key_is_names(axis)))
-        return query_fail(samples, SIM_ERROR_RESULT, "curves = sets needs a metric that exists for sets of nodes, "
-                          "and a swept key with numbers; use other keys for 'y' or 'x'"), NULL;
-    if (plot_key_is_names(axis)) return plot_names_of_key(samples, ask, (guint)key);
-    g_autoptr(PlotRoles) roles = roles_along(samples, ask, key);
-    if (!roles) return NULL;
-    bool by_sets = asks_for_sets(ask) || (!ask->curves && roles->names->len == 1 && shown->len > 1);
-    if (by_sets) roles_split(roles, samples, shown);
-    g_autoptr(GPtrArray) curves = plot_curves_new();
-    for (guint i = 0; i < roles->cells->len; i++) {
-        const PlotCell *cell = plot_cell(roles, i);
-        guint drawn = by_sets ? g_array_index(shown, guint, cell->curve) : (guint)metric;
-        Estimate mean = samples_mean(samples, cell->variant, cell->point, drawn);
-        plot_curve_point(plot_curves_of(curves, cell), sweep_value(samples, cell->point, (guint)key)->at, &mean);
+    if (plot_key_is_names(axis) || ask->bars) return plot_names_of_key(samples, ask, (guint)key);
+    g_auto(PlotCurves) chart = { .kind = CURVES_SWEEP };
+    PlotAsk of_sets = *ask;
+    of_sets.curves = "sets";
+    if (!curves_begin(&chart, samples, ask, rules_along(key))) return NULL;
+    if (!ask->curves && !chart.roles->has_sets && chart.roles->names->len == 1 && plot_has_sets(samples, ask->y)) {
+        curves_clear(&chart);
+        if (!curves_begin(&chart, samples, &of_sets, rules_along(key))) return NULL;
     }
-    PlotCurves chart = { .samples = samples, .ask = ask, .roles = roles, .kind = CURVES_SWEEP, .curves = curves };
-    PlotSheet *sheet = plot_curves_of_metric(&chart, ask->y, NULL);
+    for (guint i = 0; i < chart.roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(chart.roles, i);
+        Estimate mean = plot_cell_mean(samples, chart.roles, cell);
+        curve_point(curves_of(&chart, cell), sweep_value(samples, cell->point, (guint)key)->at, &mean);
+    }
+    chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
+    PlotSheet *sheet = curves_of_metrics(&chart);
     set_x(&chart, sheet, axis);
-    plot_sheet_explain(sheet, "Straight lines join the points.");
-    plot_curves_finish(&chart, sheet);
+    view_describe(sheet, chart.y.noun, chart.x.noun, chart.roles, chart.y.missed ? NULL : view_only_metric(chart.roles));
+    curves_finish(&chart, sheet);
     return sheet;
 }
 
@@ -106,31 +61,73 @@ const char *plot_value_name(const SweepKey *key, const SweepValue *value)
     return g_intern_string(function ? inner : value->mark);
 }
 
-PlotSheet *plot_tradeoff(Samples *samples, const PlotAsk *ask)
+/* ---- one metric against another ---- */
+
+/* The swept key along which lines join the points; -1 if there is none. */
+static int key_along(Samples *samples, const PlotAsk *ask)
 {
-    int x = plot_metric(samples, ask->x), y = plot_metric(samples, ask->y), along = plot_default_x(samples, ask);
-    if (samples->error) return NULL;
+    int along = plot_default_x(samples, ask);
     g_autofree int *place = g_new0(int, samples->keys->len + 1);
     g_autofree bool *busy = g_new0(bool, samples->keys->len + 1);
-    if (along >= 0 && plot_at_read(samples, ask->at, busy, place) && place[along] >= 0) along = -1;
-    g_autoptr(PlotRoles) roles = roles_along(samples, ask, along);
-    if (!roles) return NULL;
-    g_autoptr(GPtrArray) curves = plot_curves_new();
-    for (guint i = 0; i < roles->cells->len; i++) {
-        const PlotCell *cell = plot_cell(roles, i);
-        Estimate mean = samples_mean(samples, cell->variant, cell->point, (guint)y);
-        PlotCurvePoint *point = plot_curve_point(
-            plot_curves_of(curves, cell), samples_mean(samples, cell->variant, cell->point, (guint)x).value, &mean);
-        if (along >= 0) point->name = plot_value_name(sweep_key(samples, (guint)along),
-                                                      sweep_value(samples, cell->point, (guint)along));
+    return along >= 0 && plot_at_read(samples, ask->at, busy, place) && place[along] >= 0 ? -1 : along;
+}
+
+/* Puts the key in front of the names of the curves, as in "neighbors 6", so that the heading needs not explain them. */
+static void name_curves(PlotRoles *roles)
+{
+    if (!*roles->by || roles->has_sets) return;
+    for (guint i = 0; i < roles->names->len; i++) {
+        g_autofree char *value = roles->names->pdata[i];
+        roles->names->pdata[i] = g_strconcat(roles->by, " ", value, NULL);
     }
-    PlotCurves chart = { .samples = samples, .ask = ask, .roles = roles, .kind = CURVES_TRADEOFF, .curves = curves,
-                         .points_by = along >= 0 ? sweep_key(samples, (guint)along)->heading : NULL };
-    PlotSheet *sheet = plot_curves_of_metric(&chart, ask->y, NULL);
-    chart.x = axis_of_metric(ask->x, plot_curves_extent(curves, EXTENT_X, 1).most, &ask->x_axis);
-    Extent extent = plot_curves_extent(curves, EXTENT_X, chart.x.scale.factor);
-    axis_fit_marks(&chart.x, &extent, &extent, extent.most > 20 * extent.least, sheet, samples);
-    if (along >= 0) plot_sheet_explain(sheet, "Lines join the points in the order of %s.", chart.points_by);
-    plot_curves_finish(&chart, sheet);
+    *roles->by = '\0';
+}
+
+static void add_points(PlotCurves *chart, int along, const PlotCell *best, bool with_keys)
+{
+    const Samples *samples = chart->samples;
+    const SweepKey *key = along >= 0 ? sweep_key(samples, (guint)along) : NULL;
+    for (guint i = 0; i < chart->roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(chart->roles, i);
+        Estimate mean = plot_cell_mean(samples, chart->roles, cell);
+        double x = samples_named(samples, cell->variant, cell->point, plot_cell_name(cell, chart->ask->x)).value;
+        PlotCurvePoint *point = curve_point(curves_of(chart, cell), x, &mean);
+        const char *value = key ? plot_value_name(key, sweep_value(samples, cell->point, (guint)along)) : NULL;
+        g_autofree char *name = key && with_keys ? g_strconcat(key->heading, " ", value, NULL) : g_strdup(value);
+        point->name = g_intern_string(name);
+        point->ring = best && best->variant == cell->variant && best->point == cell->point;
+    }
+}
+
+static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const PlotCell *best, bool with_keys)
+{
+    int along = key_along(samples, ask);
+    g_auto(PlotCurves) chart = { .kind = CURVES_TRADEOFF };
+    if (plot_metric(samples, ask->x) < 0 || !view_has_metrics(samples, ask) ||
+        !curves_begin(&chart, samples, ask, rules_along(along))) return NULL;
+    if (along < 0 && chart.roles->titles->len == 1 && !with_keys && !ask->stacked && plot_front_suits(ask, chart.roles))
+        return plot_front_of_roles(samples, ask, chart.roles);
+    add_points(&chart, along, best, with_keys);
+    chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
+    PlotSheet *sheet = curves_of_metrics(&chart);
+    chart.x = view_metric_axis(samples, ask, ask->x, curves_extent(&chart, EXTENT_X, 1).most, &ask->x_axis);
+    Extent extent = curves_extent(&chart, EXTENT_X, chart.x.scale.factor), marked = extent;
+    marks_add(chart.guides, samples, ask, ask->x, &chart.x, true);
+    if (!chart.x.wish.range_key) marks_extend(chart.guides, &chart.x, true, &marked);
+    axis_fit_marks(&chart.x, &extent, &marked, extent.most > 20 * extent.least, sheet, samples);
+    g_autofree char *what = g_strdup_printf("%s against %s", chart.y.noun, chart.x.noun);
+    const char *key = along >= 0 ? sweep_key(samples, (guint)along)->heading : NULL;
+    g_autofree char *heading = key && !with_keys ? g_strconcat("at the points: ", key, NULL) : NULL;
+    view_describe(sheet, what, key, chart.roles, NULL);
+    if (with_keys) name_curves(chart.roles);
+    chart.heading = heading;
+    curves_finish(&chart, sheet);
     return sheet;
+}
+
+PlotSheet *plot_tradeoff(Samples *samples, const PlotAsk *ask) { return draw_tradeoff(samples, ask, NULL, false); }
+
+PlotSheet *plot_tuned(Samples *samples, const PlotAsk *ask, const PlotCell *best)
+{
+    return draw_tradeoff(samples, ask, best, true);
 }

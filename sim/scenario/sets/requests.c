@@ -2,7 +2,7 @@
 /* Checks that the runs will have the sets and the results per node that answers, expectations and figures name. */
 #include <string.h>
 
-#include "scenario/look.h"
+#include "scenario/quantity.h"
 #include "scenario/sets/sets_private.h"
 
 #define SUFFIX "[nodes."
@@ -28,11 +28,23 @@ static void check_metrics(const Plan *plan, const Section *section, const Entry 
 static void check_distribution(const Plan *plan, const Section *section, const Entry *entry, Faults *faults)
 {
     g_autofree char *inner = NULL, *function = parse_call(entry->value, &inner);
-    if (!function || !look_column(inner)) return;
+    const Quantity *quantity = function ? quantity_find(inner) : NULL;
+    if (!quantity || quantity->table != IN_NODE_RESULT) return;
     for (uint32_t i = 0; plan->scenarios[i]; i++)
         if (plan->scenarios[i]->record.nodes) return;
     faults_add(faults, entry->line, section->title, entry->key,
                "'%s' is a result per node; add nodes = yes to [record]", inner);
+}
+
+/* Checks `sets` as the role of a figure.  Along a sweep, only `plot` says that there are no sets, as in release 0.4.0. */
+static void check_role(const Plan *plan, const Section *section, const Entry *entry, Faults *faults)
+{
+    bool is_role = strcmp(entry->key, "panels") == 0 || (strcmp(entry->key, "curves") == 0 && !plan->axis_count);
+    if (!is_role || strcmp(entry->value, "sets") != 0) return;
+    for (uint32_t i = 0; plan->scenarios[i]; i++)
+        if (plan->scenarios[i]->sets) return;
+    faults_add(faults, entry->line, section->title, entry->key,
+               "this scenario has no sets of nodes; add a section [nodes NAME], or remove it");
 }
 
 void sets_check_requests(const Plan *plan, Faults *faults)
@@ -44,8 +56,9 @@ void sets_check_requests(const Plan *plan, Faults *faults)
         for (guint i = 0; !section->type->kind && i < section->entries->len; i++) {
             const Entry *entry = &g_array_index(section->entries, Entry, i);
             if (g_strv_contains(keys, entry->key)) check_metrics(plan, section, entry, faults);
-            if (section->type->params == plot_params && strcmp(entry->key, "x") == 0)
-                check_distribution(plan, section, entry, faults);
+            if (section->type->params != plot_params) continue;
+            if (strcmp(entry->key, "x") == 0) check_distribution(plan, section, entry, faults);
+            check_role(plan, section, entry, faults);
         }
     }
 }

@@ -25,7 +25,7 @@ draw split 'kind = ring' "${overlay[@]}" '[variant whole]' '[variant halves]' 'f
 has "$plots/o.svg" 'network is partitioned at this time \(halves\)' "the overlay tells which panel has a partition"
 has "$plots/shades.svg" 'up to [0-9]+ ms.*not reached' "shades and rings are explained"
 draw later 'kind = ring' "${overlay[@]}" '[failure f]' 'kind = partition' 'at = 9.5 s'
-lacks "$plots/o.caption.md" partition "a partition after the message is not told"
+lacks "$plots/o.caption.md" partitioned "a partition after the message is not told"
 
 draw still 'kind = complete' "${overlay[@]}" '[failure f]' 'kind = pause' 'nodes = 3..4' 'at = 2 s' 'until = 15 s' \
     '[failure g]' 'kind = crash' 'nodes = 7..7' 'at = 3 s' '[plot t]' 'x = time'

@@ -84,20 +84,22 @@ static void a_title_is_drawn_on_request(Made *made, gconstpointer unused)
     assert_text(svg, "Storms");
 }
 
-/* The comment at the top of the scenario and those above its variants explain a figure, next to it. */
+/* The caption says what is shown, with the comments above the variants; then the set-up and the statistics. */
 static void the_caption_stands_next_to_the_figure(Made *made, gconstpointer unused)
 {
     (void)unused;
     made_scenario(made, "# Who survives?\n#\n# More.\n\n# Not about the tree.\n\n# One path & 1 %.\n[variant tree]\n"
-                        STORM "[plot p]\n");
+                        STORM "[overlay]\nnodes = 1000\n[plot p]\n");
     made_runs(made, two, swept);
     g_autofree char *svg = drawn_file(made, "p.svg"), *md = made_text(made, "p.caption.md");
     g_autofree char *tex = made_text(made, "p.caption.tex");
-    g_assert_null(strstr(svg, "Who survives?"));
-    g_assert_true(g_str_has_prefix(md, "Who survives? Nodes reached (%) against nodes crashed (%)."));
-    g_assert_nonnull(strstr(md, "mean of 4 runs; band: 95 % confidence interval"));
-    g_assert_true(g_str_has_prefix(tex, "\\caption{Who survives?"));
-    g_assert_true(g_str_has_suffix(tex, "tree: One path \\& 1 \\%.}\\label{fig:p}\n"));
+    g_assert_null(strstr(svg, "Set-up"));
+    g_assert_null(strstr(md, "Who survives?"));
+    g_assert_true(g_str_has_prefix(md, "Nodes reached by nodes crashed: "));
+    g_assert_nonnull(strstr(md, "Set-up: 1,000 nodes, crash. Means of 4 runs; bands: 95 % confidence intervals."));
+    g_assert_true(g_str_has_prefix(tex, "\\caption{Nodes reached"));
+    g_assert_nonnull(strstr(tex, "tree: One path \\& 1 \\%. Set-up: "));
+    g_assert_true(g_str_has_suffix(tex, "intervals.}\\label{fig:p}\n"));
     made_scenario(made, "# Who survives?\n\n# One path.\n[variant tree]\n" STORM "# Only this figure.\n[plot p]\n"
                         "caption = yes\n");
     g_autofree char *own = drawn_file(made, "p.svg");
@@ -174,7 +176,7 @@ static void other_forms_of_a_distribution(Made *made, gconstpointer unused)
     g_assert_cmpstr(names, ==, "t.svg h.svg b.svg");
     assert_row(tail, "tree\t50\t", (double[]){ 25 }, 1, 1e-9);
     assert_row(bins, "tree\t2.5\t", (double[]){ 100 }, 1, 1e-9);
-    assert_row(boxes, "\ntree\t2\t", (double[]){ 50, 50, 90, 50, 50 }, 5, 1e-9);   /* median, 5 %, 95 %, quartiles */
+    assert_row(boxes, "\ntree\t2\t", (double[]){ 50, 50, 101.5, 50, 50 }, 5, 1e-9);  /* median, p1, p99, quartiles */
 }
 
 /* The variants differ by 0.2 everywhere, but by 0.3 at 20 %. */

@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "scenario/quantity.h"
+
+#include <string.h>
+
+#include "core/declared.h"
+#include "scenario/metrics.h"
+#include "scenario/own/own.h"
+
+static const Quantity quantities[] = {
+    { "latency", "latency", PER_DELIVERY, IN_HISTOGRAM, "latency_mean_ms", 1e-6, .of_expected = true,
+      .along = "time since a message was sent", .median = "latency_p50_ms", .p99 = "latency_p99_ms",
+      .most = "latency_max_ms" },
+    { "hops", "hops", PER_DELIVERY, IN_HISTOGRAM, "hops_mean", 1, .whole = true, .of_expected = true },
+    { "stretch", "stretch", PER_DELIVERY, IN_HISTOGRAM, "stretch_mean", 1e-9, .yields = true, .most = "stretch_max",
+      .about = "The stretch of a delivery is its latency divided by the direct latency from the source.",
+      .needs = "latencies above 0, and stretch = yes in [record] for more than 10,000 nodes" },
+    { "stress", "copies on a physical link", PER_LINK, IN_HISTOGRAM, "stress_mean", 1, .whole = true, .yields = true,
+      .most = "stress_max", .about = "A link counts once for each message of which it carries a copy.",
+      .needs = "a network that keeps the paths between its routers, such as latency = waxman(…); transit-stub keeps "
+               "only their latencies" },
+    { "degree", "neighbors per node", PER_NODE, IN_HISTOGRAM, "load_mean", 1, .whole = true,
+      .about = "In a live overlay, only the nodes that are up at the end of a run count." },
+    { "load", "messages sent per node", PER_NODE, IN_HISTOGRAM, "load_mean", 1, .whole = true, .most = "load_max" },
+    { "expected", "publications for a node", PER_NODE, IN_NODE_RESULT, "deliveries", 1, .whole = true },
+    { "delivered", "publications that a node received", PER_NODE, IN_NODE_RESULT, "deliveries", 1, .whole = true },
+    { "latency_mean_ms", "mean latency of a node", PER_NODE, IN_NODE_RESULT, "latency_mean_ms", 1,
+      .about = "A node that received nothing does not count." },
+    { "messages", "messages that a node sent", PER_NODE, IN_NODE_RESULT, "messages", 1, .whole = true },
+    { "bytes", "bytes that a node sent", PER_NODE, IN_NODE_RESULT, "bytes", 1, .whole = false },
+    { "down_s", "time that a node was down", PER_NODE, IN_NODE_RESULT, "latency_mean_ms", 1000, .whole = false },
+};
+
+const Quantity *quantity_find(const char *name)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(quantities); i++)
+        if (g_strcmp0(quantities[i].name, name) == 0) return &quantities[i];
+    return NULL;
+}
+
+const Quantity *quantity_of_metric(const char *metric)
+{
+    for (const Quantity *quantity = quantities; quantity < quantities + G_N_ELEMENTS(quantities); quantity++) {
+        const char *const sums[] = { quantity->like, quantity->median, quantity->p99, quantity->most };
+        for (size_t i = 0; i < G_N_ELEMENTS(sums); i++)
+            if (g_strcmp0(sums[i], metric) == 0) return quantity;
+    }
+    return NULL;
+}
+
+/* Returns the measures (const MetricName *) of all protocols and overlays. */
+static GPtrArray *known_measures(void)
+{
+    GPtrArray *all = g_ptr_array_new();
+    for (guint i = 0; protocols[i]; i++)
+        for (const MetricName *m = protocols[i]->measures; m && m->name; m++) g_ptr_array_add(all, (gpointer)m);
+    for (guint i = 0; overlays[i]; i++)
+        for (const MetricName *m = overlays[i]->live ? overlays[i]->live->measures : NULL; m && m->name; m++)
+            g_ptr_array_add(all, (gpointer)m);
+    return all;
+}
+
+Quantity quantity_of_measure(const char *name)
+{
+    g_autoptr(GPtrArray) known = known_measures();
+    g_autofree char *words = g_strdelimit(g_strdup(name), "_", ' ');
+    const char *label = words;
+    for (guint i = 0; i < known->len; i++) {
+        const MetricName *measure = known->pdata[i];
+        if (strcmp(measure->name, name) == 0 && measure->label) label = measure->label;
+    }
+    return (Quantity){ g_intern_string(name), g_intern_string(label), PER_VALUE, IN_DISTRIBUTION,
+                       measure_metric(name, MEASURE_MEAN), 1, .median = measure_metric(name, MEASURE_P50),
+                       .p99 = measure_metric(name, MEASURE_P99), .most = measure_metric(name, MEASURE_MAX) };
+}
+
+char **quantity_names(void)
+{
+    g_autoptr(GStrvBuilder) names = g_strv_builder_new();
+    g_autoptr(GPtrArray) measures = known_measures();
+    for (size_t i = 0; i < G_N_ELEMENTS(quantities); i++) g_strv_builder_add(names, quantities[i].name);
+    for (guint i = 0; i < measures->len; i++) g_strv_builder_add(names, ((MetricName *)measures->pdata[i])->name);
+    return g_strv_builder_end(names);
+}
+
+const char *quantity_things(const Quantity *quantity)
+{
+    static const char *const things[] = { "deliveries", "nodes", "links", "values" };
+    return things[quantity->per];
+}
+
+/* ---- over time ---- */
+
+/* The series that a run samples from its counters. */
+static const struct { const char *name; Course course; } courses[] = {
+    { "available", { COURSE_SAMPLED, "available_mean", "nodes up", NULL } },
+    { "connected", { COURSE_SAMPLED, "connected_mean", "nodes in the largest connected part", NULL } },
+    { "messages", { COURSE_COUNTED, "messages", NULL, NULL } },
+    { "control_messages", { COURSE_COUNTED, "control_messages", NULL, NULL } },
+    { "deliveries", { COURSE_COUNTED, "deliveries", NULL, NULL } },
+    { "detections", { COURSE_COUNTED, "detections", NULL, NULL } },
+    { "redundancy", { COURSE_SAMPLED, "redundancy", NULL, NULL } },
+};
+
+static bool is_of_deliveries(const MetricName *declared)
+{
+    for (int i = 0; metrics[i]; i++)
+        for (const MetricName *name = metrics[i]->names; metrics[i]->deliveries && name && name->name; name++)
+            if (name == declared) return true;
+    return false;
+}
+
+static bool is_overlay_counter(const char *name)
+{
+    for (guint i = 0; overlays[i]; i++)
+        for (const MetricName *m = overlays[i]->live ? overlays[i]->live->counters : NULL; m && m->name; m++)
+            if (strcmp(m->name, name) == 0) return true;
+    return false;
+}
+
+Course quantity_course(const char *name)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(courses); i++)
+        if (strcmp(courses[i].name, name) == 0) return courses[i].course;
+    g_autofree char *counted_by = metric_protocols(name);
+    Course course = { COURSE_SAMPLED, g_intern_string(name), NULL, NULL };
+    if (metric_of_communication(name)) {
+        course.label = strcmp(metric_of_communication(name)->unit, "B") == 0 ? "bytes waiting" : "messages waiting";
+        course.about = "They have entered a queue or a socket, and no receiver has taken them yet.";
+    } else if (is_of_deliveries(metric_find(name))) {
+        course.kind = COURSE_BY_SENDING;
+    } else if (counted_by || is_overlay_counter(name)) {
+        course.kind = COURSE_COUNTED;
+    }
+    return course;
+}
+
+bool quantity_is_only_course(const char *name) { return strcmp(quantity_course(name).like, name) != 0; }
+
+/* ---- metrics ---- */
+
+#define COPIES(first, payload, all) { { "first copy", first }, { "duplicates", payload }, { "control", all } }, \
+    "The parts are the first copy for each node, further copies (also lost ones), and control messages."
+
+static const MetricParts totals[] = {
+    { "bytes", "deliveries", "bytes per node reached", COPIES("useful_ratio", "payload_bytes", "bytes") },
+    { "messages", NULL, NULL, COPIES("deliveries", "payload_messages", "messages") },
+    { "all_messages_per_delivery", NULL, NULL, COPIES("deliveries", "payload_messages", "messages") },
+};
+
+const MetricParts *metric_parts(const char *metric)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(totals); i++)
+        if (strcmp(totals[i].metric, metric) == 0) return &totals[i];
+    return NULL;
+}
+
+bool metric_is_reach(const MetricName *metric)
+{
+    return metric && strcmp(metric->label, metric_find("delivery_ratio")->label) == 0;
+}
+
+const char *metric_rest(const MetricName *metric) { return metric_is_reach(metric) ? "nodes missed" : NULL; }
+
+bool metric_is_time_to_deliver(const MetricName *metric)
+{
+    const MetricCases *cases = metric ? metric_cases(metric) : NULL;
+    return cases && strcmp(metric->unit, "ms") == 0 && metric_is_reach(metric_find(cases->share));
+}

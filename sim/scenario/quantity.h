@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What figures know about a quantity besides the declaration of its metric.  The check of [plot] and all views ask here,
+ * and keep no names of their own. */
+#pragma once
+#include <glib.h>
+#include <stdbool.h>
+
+#include "core/metric_name.h"
+
+/* ---- quantities with many values in a run, which cdf(), ccdf(), histogram(), box() and rank() show ---- */
+
+typedef enum { PER_DELIVERY, PER_NODE, PER_LINK, PER_VALUE } QuantityPer;
+typedef enum { IN_HISTOGRAM, IN_NODE_RESULT, IN_DISTRIBUTION } QuantityTable;       /* tables of results.db */
+
+typedef struct {
+    const char *name;           /* in [plot] and in the table; of node_result, the column */
+    const char *label;
+    QuantityPer per;
+    QuantityTable table;
+    const char *like;           /* a metric with the unit that the values have after they are multiplied by `factor` */
+    double factor;
+    bool whole;
+    bool of_expected;           /* a cdf also counts the deliveries that did not happen, so it ends at the share reached */
+    bool yields;                /* a measure of the user with this name comes first */
+    const char *along;          /* the label on the axis of a cdf; NULL: `label` */
+    const char *median, *p99, *most;    /* the metrics that give these values of a run; NULL: there is none */
+    double limit;               /* nothing can keep up with a greater value; 0: there is no such limit */
+    const char *about;          /* a sentence for the caption, or NULL */
+    const char *needs;          /* what a scenario needs to have values, or NULL */
+} Quantity;
+
+/* Finds a built-in quantity; NULL if there is none. */
+const Quantity *quantity_find(const char *name);
+
+/* Finds the built-in quantity whose values a metric sums up, such as stress for stress_max; NULL if there is none. */
+const Quantity *quantity_of_metric(const char *metric);
+
+/* Describes the measure `name` of a protocol or an overlay, also if its plug-in is not loaded. */
+Quantity quantity_of_measure(const char *name);
+
+/* Returns the names of the built-in quantities and of all known measures.  Free with g_strfreev(). */
+char **quantity_names(void);
+
+/* "deliveries", "nodes", "links" or "values". */
+const char *quantity_things(const Quantity *quantity);
+
+/* ---- quantities over time ---- */
+
+typedef enum {
+    COURSE_SAMPLED,             /* the value at the end of each step, or the mean in it */
+    COURSE_COUNTED,             /* how much was added in each step */
+    COURSE_BY_SENDING,          /* the value for the publications that were made in each step */
+} CourseKind;
+
+typedef struct {
+    CourseKind kind;
+    const char *like;           /* a metric with its unit */
+    const char *label;          /* NULL: that of the metric */
+    const char *about;          /* a sentence for the caption in place of the definition of the metric, or NULL */
+} Course;
+
+/* Describes the series `name`, which has no brackets. */
+Course quantity_course(const char *name);
+
+/* True for a series that no metric has, such as `available`. */
+bool quantity_is_only_course(const char *name);
+
+/* ---- metrics ---- */
+
+enum { METRIC_PARTS = 3 };
+
+/* The parts of a total, for stacked bars.  Each part ends at the numerator, or else the value, of the metric `upto`. */
+typedef struct {
+    const char *metric;
+    const char *per;            /* the bars show the total divided by this metric; NULL: the total itself */
+    const char *label;          /* of the bars; NULL: that of the metric */
+    struct { const char *name, *upto; } parts[METRIC_PARTS];
+    const char *about;
+} MetricParts;
+
+const MetricParts *metric_parts(const char *metric);        /* NULL: the metric has no parts */
+
+/* The label for 100 % minus a share, such as "nodes missed"; NULL if there is none. */
+const char *metric_rest(const MetricName *metric);
+
+/* True for the share of the nodes reached, and for the times of their deliveries: a deadline limits them. */
+bool metric_is_reach(const MetricName *metric);
+bool metric_is_time_to_deliver(const MetricName *metric);
