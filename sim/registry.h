@@ -51,6 +51,7 @@
     X(shortest_path_tree) \
     X(star) \
     X(torus) \
+    X(upload_tree) \
     X(watts_strogatz)
 
 #define PROTOCOLS(X) \

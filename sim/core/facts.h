@@ -77,6 +77,7 @@ typedef enum {
     TRAIT_LEARNS_NOTHING,       /* earlier publications do not change how it forwards a later one */
     TRAIT_TAKES_NO_WORKLOAD,    /* it cannot spread publications */
     TRAIT_OWN_VERDICTS,         /* with `detects`: its verdicts count in place of the overlay's broken connections */
+    TRAIT_DEGREE_BY_UPLOAD,     /* its key `max-degree` follows from a node's upload and the rate of the workloads */
 } Trait;
 
 typedef struct {

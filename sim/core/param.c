@@ -17,6 +17,13 @@ static bool is_absent(const Param *param, const char *text)
     return param->fallback && strcmp(text, param->fallback) == 0 && g_strv_contains(words, text);
 }
 
+/* Returns the word that a key takes in place of a number, or NULL.  The key then has no value. */
+static const char *word_for_number(const Param *param)
+{
+    if (param->type == PARAM_COUNT && param->choices && *param->choices == '|') return param->choices + 1;
+    return param->type == PARAM_SIZE ? param->choices : NULL;
+}
+
 static void set_absent(const Param *param, void *field)
 {
     switch (param->type) {
@@ -159,8 +166,10 @@ bool param_read(const Param *param, const char *text, const char *directory, voi
     void *field = (char *)config + param->offset;
     if (is_absent(param, text)) return set_absent(param, field), true;
     if (!*text) return error_set(error, SIM_ERROR_SYNTAX, "value missing");
-    if (param->type == PARAM_SIZE && param->choices && g_ascii_strcasecmp(text, param->choices) == 0)
-        return set_absent(param, field), true;          /* a word such as "auto" */
+    const char *word = word_for_number(param);
+    if (word && g_ascii_strcasecmp(text, word) == 0) return set_absent(param, field), true;
+    if (word && param->type == PARAM_COUNT && g_ascii_isalpha(*text))
+        return error_set(error, SIM_ERROR_UNKNOWN, "unknown value '%s'; use a whole number or %s", text, word);
     switch (param->type) {
     case PARAM_COUNT: case PARAM_WHOLE: return read_count(param, text, field, error);
     case PARAM_NUMBER: case PARAM_SHARE: case PARAM_RATE: return read_double(param, text, field, error);
@@ -278,7 +287,8 @@ const Param *params_find(const Param *params, const char *name)
 
 char *param_type_text(const Param *param)
 {
-    if (param->type == PARAM_SIZE && param->choices) return g_strconcat("size or ", param->choices, NULL);
+    const char *word = word_for_number(param);
+    if (word) return g_strconcat(param->type == PARAM_SIZE ? "size or " : "whole number or ", word, NULL);
     if (param->type == PARAM_COUNT && param->choices) return g_strdup("whole number or duration");
     static const char *const words[] = {
         [PARAM_COUNT] = "whole number", [PARAM_WHOLE] = "whole number", [PARAM_NUMBER] = "number",

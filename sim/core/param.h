@@ -46,7 +46,8 @@ typedef struct {
     double min, max;        /* allowed range; durations in ns, sizes in bytes; both 0: no limits */
     const char *help;       /* one line: what the key does */
     const char *choices;    /* the allowed values of a PARAM_CHOICE, such as "push|pull".  A value can name another key,
-                             * as in "after(wait)".  Then after(5 s) sets the key `wait` to 5 s. */
+                             * as in "after(wait)".  Then after(5 s) sets the key `wait` to 5 s.
+                             * For a PARAM_COUNT, "|word" allows this word, which is stored as PARAM_NO_COUNT. */
 } Param;
 
 #define PARAM_END { .type = PARAM_END_TYPE }

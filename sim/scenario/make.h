@@ -60,6 +60,7 @@ void fits_places(Making *making);
 void fits_live(Making *making);
 void fits_times(Making *making);
 void fits_network(Making *making);
+void fits_uploads(Making *making);
 void fits_models(Making *making);
 void fits_rate(const Keys *keys, const char *key, const Distribution *rate);
 void fits_protocol_nodes(const Making *making, const Part *protocol, const Keys *keys);

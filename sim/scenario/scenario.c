@@ -281,6 +281,7 @@ Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const 
     fits_live(&making);
     fits_times(&making);
     fits_network(&making);
+    fits_uploads(&making);
     fits_models(&making);
     fits_measures(&making);
     fits_guarantees(&making);

@@ -104,6 +104,7 @@ typedef struct {
 
     uint32_t nodes;
     SimTime end;                /* end of the run; -1 if it depends on random times */
+    double upload_per_child;    /* bit/s of a node's upload that one child needs; 0: no degree depends on the upload */
 } Scenario;
 
 /* Frees the scenario, but not the names and configurations of its sections, which belong to the plan. */

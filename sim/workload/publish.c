@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Nodes publish messages to a group or to all nodes. */
+#include <math.h>
+
 #include "core/bursts.h"
 #include "core/condition.h"
 #include "core/facts.h"
@@ -79,6 +81,16 @@ static SimTime last(const void *data)
     return end < (double)LATEST ? (SimTime)end : LATEST;
 }
 
+static double stream_rate(const void *data)
+{
+    const Config *config = data;
+    double gap = distribution_mean(&config->interval);
+    if (config->bursts.length < config->publications) gap = (double)config->bursts.every / config->bursts.length;
+    double bits = 8 * distribution_mean(&config->size) * config->packets / MIN(config->needed, config->packets);
+    double rate = bits * SIM_S / gap;
+    return config->publications > 1 && isfinite(rate) ? rate : 0;
+}
+
 static void plan(const void *data, WorkloadScope *scope)
 {
     const Config *config = data;
@@ -108,5 +120,5 @@ const Workload workload_publish = {
         .source = "a simple traffic model with constant or random intervals; no paper",
         .params = params, .config_size = sizeof(Config), .check = check,
     },
-    .last = last, .plan = plan,
+    .last = last, .plan = plan, .rate = stream_rate,
 };

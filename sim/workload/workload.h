@@ -16,6 +16,9 @@ typedef struct {
 
     /* Plans all publications of one run. */
     void (*plan)(const void *config, WorkloadScope *scope);
+
+    /* (optional) Returns the mean bit/s of the publications while the workload lasts; 0 if they are no stream. */
+    double (*rate)(const void *config);
 } Workload;
 
 Random  *workload_random(WorkloadScope *scope);     /* random number generator of this [workload] section */

@@ -80,18 +80,26 @@ static bool mesh_links(Topology *mesh, GError **error)
     return true;
 }
 
-static Topology *overlay_build(World *world, uint32_t count, GError **error)
+static Topology *part_build(const World *world, const Part *part, const OverlayScope *scope, const double *uploads,
+                            GError **error)
+{
+    const Overlay *overlay = (const Overlay *)part->variant;
+    if (!overlay->build_by_upload || !uploads) return reuse_overlay(part, scope, error);
+    return overlay->build_by_upload(part->config, scope, uploads, world->scenario->upload_per_child);
+}
+
+static Topology *overlay_build(World *world, const double *uploads, GError **error)
 {
     const Scenario *scenario = world->scenario;
-    OverlayScope scope = { .nodes = count, .seed = seed_of(world, scenario->overlay_settings.seed) };
+    OverlayScope scope = { .nodes = world->nodes, .seed = seed_of(world, scenario->overlay_settings.seed) };
     g_autoptr(Topology) mesh = NULL;
     if (scenario->mesh.variant) {
-        mesh = reuse_overlay(&scenario->mesh, &scope, error);
+        mesh = part_build(world, &scenario->mesh, &scope, uploads, error);
         if (!mesh || !mesh_links(mesh, error)) return NULL;
         reuse_latencies(world, mesh->graph);
         scope.mesh = mesh->graph;
     }
-    return reuse_overlay(&scenario->overlay, &scope, error);
+    return part_build(world, &scenario->overlay, &scope, uploads, error);
 }
 
 /* Returns a copy of the overlay `small`, which contains only the members of a group.  In the copy, node i becomes node
@@ -153,6 +161,7 @@ static bool components_check(World *world, GError **error)
 static bool overlay_make(World *world, const Members *members_only, GError **error)
 {
     uint32_t nodes = world->nodes;
+    g_autofree double *uploads = uploads_new(world, members_only, members_only ? members_only->count : nodes);
     if (world->live) {
         world->topology = topology_new(nodes, NULL);
         world->topology->complete = false;
@@ -160,7 +169,7 @@ static bool overlay_make(World *world, const Members *members_only, GError **err
         return components_check(world, error);
     }
     if (members_only) world->nodes = members_only->count;
-    world->topology = overlay_build(world, world->nodes, error);
+    world->topology = overlay_build(world, uploads, error);
     if (!world->topology) return false;
     world->graph = world->topology->graph;
     if (!components_check(world, error)) return false;

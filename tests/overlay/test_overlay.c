@@ -9,7 +9,7 @@ static const struct { const char *kind, *keys; } kinds[] = {
     { "grid", "width=8 height=8" }, { "hypercube", "dimension=6" }, { "kary-tree", "arity=2" },
     { "minimum-spanning-tree", "" }, { "multi-tree", "trees=2 arity=3" }, { "random-regular", "degree=3" },
     { "random-tree", "" }, { "ring", "" }, { "shortest-path-tree", "" }, { "star", "" },
-    { "torus", "width=8 height=8" }, { "watts-strogatz", "degree=4 rewiring=0.2" },
+    { "torus", "width=8 height=8" }, { "upload-tree", "" }, { "watts-strogatz", "degree=4 rewiring=0.2" },
 };
 
 static Topology *made_any(size_t i, uint64_t seed)

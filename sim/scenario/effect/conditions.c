@@ -62,6 +62,13 @@ static double number_of(Setting setting)
     }
 }
 
+/* Returns the word that a key has in place of a whole number, or NULL. */
+static const char *count_word(Setting setting)
+{
+    const char *choices = setting.param->type == PARAM_COUNT ? setting.param->choices : NULL;
+    return choices && *choices == '|' && isnan(number_of(setting)) ? choices + 1 : NULL;
+}
+
 static bool is_set(Setting setting)
 {
     switch (setting.param->type) {
@@ -70,7 +77,7 @@ static bool is_set(Setting setting)
     case PARAM_TEXT: case PARAM_FILE: return *(char *const *)setting.field != NULL;
     case PARAM_NODES: case PARAM_MEMBERS: return ((const Nodes *)setting.field)->kind != NODES_ABSENT;
     case PARAM_LOSS: return loss_any(setting.field);
-    default: return is_random(setting) || fabs(number_of(setting)) > 0;
+    default: return is_random(setting) || count_word(setting) || fabs(number_of(setting)) > 0;
     }
 }
 
@@ -80,7 +87,7 @@ static char *word_of(Setting setting)
     if (setting.param->type == PARAM_BOOL) return g_strdup(*(const bool *)setting.field ? "yes" : "no");
     if (setting.param->type == PARAM_TEXT) return g_strdup(*(char *const *)setting.field);
     if (setting.param->type != PARAM_CHOICE)
-        return isnan(number_of(setting)) ? NULL : format_number(number_of(setting));
+        return isnan(number_of(setting)) ? g_strdup(count_word(setting)) : format_number(number_of(setting));
     g_auto(GStrv) choices = g_strsplit(setting.param->choices, "|", -1);
     const char *choice = choices[*(const int *)setting.field];
     return g_strndup(choice, strcspn(choice, "("));

@@ -19,3 +19,7 @@ void latencies_compute(const World *world, Graph *graph);
 /* order.c: sorts an array of Change by time.  Changes that are equal in the order keep their places.  Returns the
  * sorted array, and takes ownership of `list`. */
 GArray *changes_sorted(GArray *list);
+
+/* uploads.c: returns the uploads of the `count` nodes of the overlay in bit/s; NULL if no degree depends on them.
+ * `members_only` may be NULL.  Free the result. */
+double *uploads_new(World *world, const Members *members_only, uint32_t count);

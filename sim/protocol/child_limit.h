@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The key `max-degree` of the protocols that build trees. */
+#pragma once
+#include "core/children.h"
+#include "core/node.h"
+#include "core/param.h"
+
+#define MAX_DEGREE_UPLOAD PARAM_NO_COUNT        /* the value of max-degree = upload */
+
+#define MAX_DEGREE_PARAM(offset, help) { "max-degree", PARAM_COUNT, offset, "0", 0, 1e9, help, "|upload" }
+
+/* Returns how many children the upload of a node can serve, or CHILDREN_UNLIMITED.  If the overlay is built by upload
+ * and had to give the node more, returns that number.  The protocol needs TRAIT_DEGREE_BY_UPLOAD.  The call is slow. */
+uint32_t node_upload_children(const Node *self, NodeId node);
+
+/* Returns the most children that a node with this value of the key may have, or CHILDREN_UNLIMITED. */
+static inline uint32_t child_limit(const Node *self, NodeId node, uint32_t max_degree)
+{
+    if (max_degree == MAX_DEGREE_UPLOAD) return node_upload_children(self, node);
+    return max_degree ? max_degree : CHILDREN_UNLIMITED;
+}

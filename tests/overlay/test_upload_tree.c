@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The overlay upload-tree, against trees worked out by hand. */
+#include "run_text.h"
+
+#define ADD(name) g_test_add_func("/upload_tree/" #name, name)
+
+/* 1 Mbit/s */
+#define STREAM "[workload w]\nkind = publish\nsize = 12.5 kB\ninterval = 100 ms\n"
+
+/* `uploads` has the Mbit/s of each node, separated by blanks. */
+static char *text_of(const char *uploads, const char *keys, const char *rest)
+{
+    g_auto(GStrv) rates = g_strsplit(uploads, " ", -1);
+    GString *text = g_string_new("[network]\nlatency = 10 ms\n[protocol]\nkind = tree\n");
+    for (guint v = 0; rates[v]; v++)
+        g_string_append_printf(text, "[nodes n%u]\nmembers = %u..%u\nnetwork.upload = %s Mbit/s\n", v, v, v, rates[v]);
+    g_string_append_printf(text, "[overlay]\nkind = upload-tree\nnodes = %u\n%s\n%s", g_strv_length(rates), keys, rest);
+    return g_string_free(text, FALSE);
+}
+
+/* Returns the parents of the nodes from 1 on, separated by blanks. */
+static char *parents_of(const char *text)
+{
+    g_autoptr(Plan) plan = plan_text(text);
+    g_autoptr(Topology) tree = world_overlay(plan->scenarios[0], 1, NULL);
+    GString *parents = g_string_new(NULL);
+    for (NodeId v = 1; v < tree->nodes; v++) g_string_append_printf(parents, "%d ", (int)tree->parents[0][v]);
+    return g_strchomp(g_string_free(parents, FALSE));
+}
+
+static void the_fastest_nodes_are_at_the_top(void)
+{
+    static const struct { const char *uploads, *keys, *rest, *parents; } rows[] = {
+        /* 2, 0, 1, 3, 0, 0 and 0 children; 2.5 and 3.75 Mbit/s give whole numbers */
+        { "2.5 1 1.25 3.75 1 1 1", "", STREAM, "3 0 0 3 3 2" },
+        { "2.5 1 1.25 3.75 1 1 1", "rate = 1 Mbit/s", "[workload w]\nkind = publish\npublications = 1\n", "3 0 0 3 3 2" },
+        { "2.5 1 1.25 3.75 1 1 1", "rate = 500 kbit/s", STREAM, "0 0 0 0 3 3" },
+        { "3 2 2 1 1 1", "use = 100 %", STREAM, "0 0 0 1 1" },
+        /* Each of these workloads has 2 Mbit/s in all. */
+        { "5 5 5 5 5", "", STREAM "[workload v]\nkind = publish\nsize = 125 kB\n", "0 0 1 1" },
+        { "5 5 5 5 5", "", STREAM "packets = 20\nneeded = 10\n", "0 0 1 1" },
+        { "5 5 5 5 5", "", STREAM "group = g\n[group g]\nmembers = all\ntopics = 2\n", "0 0 1 1" },
+        { "5 5 5 5 5", "", "[workload w]\nkind = publish\nsize = 50 kB\ninterval = 0 s\nburst = 5\nburst-every = 1 s\n",
+          "0 0 1 1" },
+        /* Nobody has room.  The uses with one more child decide: 1/1.2, 1/1.1, 1/0.7, 2/1.2, 2/1.1. */
+        { "1.2 1.1 0.7 0.1 0.1 0.1", "", STREAM, "0 1 2 0 1" },
+        /* The root has no room, but its child has. */
+        { "0.5 1 5 1", "", STREAM, "2 0 2" },
+        /* Only the members are in the tree, with their own uploads. */
+        { "1.25 9 1 9 2.5 1", "", STREAM "group = g\n[group g]\nmembers = 0, 2, 4, 5\noverlay = members\n",
+          "-1 4 -1 0 4" },
+        { "1", "", STREAM, "" },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *text = text_of(rows[i].uploads, rows[i].keys, rows[i].rest), *parents = parents_of(text);
+        g_test_message("row %zu", i);
+        g_assert_cmpstr(parents, ==, rows[i].parents);
+    }
+}
+
+/* The overlay must know the same uploads as the queues.  With any other, some node would get too many children, and
+ * its queue would grow.  Without a queue, a hop takes at most 80 ms and the latency. */
+static void random_uploads_are_those_of_the_run(void)
+{
+    g_autofree char *classes = NULL;
+    close(g_file_open_tmp("banyan-XXXXXX.txt", &classes, NULL));
+    g_assert_true(g_file_set_contents(classes, "nodes 0..0, 5 Mbit/s, unlimited\n70 %, 0.2 Mbit/s, unlimited\n"
+                                               "30 %, 8 Mbit/s, unlimited\n", -1, NULL));
+    g_autofree char *from_file = g_strconcat("classes = ", classes, NULL);
+    const char *links[] = { "upload = exponential(3 Mbit/s)\n[nodes root]\nmembers = 0..0\n"
+                            "network.upload = uniform(4 Mbit/s, 9 Mbit/s)", from_file };
+    for (size_t i = 0; i < G_N_ELEMENTS(links); i++) {
+        g_autofree char *text = g_strdup_printf("[network]\nlatency = 10 ms\n%s\n[overlay]\nkind = upload-tree\n"
+                                                "nodes = 200\n[protocol]\nkind = tree\n" STREAM "publications = 50\n",
+                                                links[i]);
+        g_autoptr(RunResult) result = run_text(text, 0);
+        g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
+        g_assert_cmpfloat(metric_value(result, "latency_max_ms"), <=, 90.001 * metric_value(result, "hops_max"));
+    }
+    g_assert_cmpint(unlink(classes), ==, 0);
+}
+
+int main(int argc, char **argv)
+{
+    g_test_init(&argc, &argv, NULL);
+    ADD(the_fastest_nodes_are_at_the_top);
+    ADD(random_uploads_are_those_of_the_run);
+    return g_test_run();
+}
