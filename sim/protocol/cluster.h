@@ -7,5 +7,8 @@
 bool     node_is_founder(const Node *self, NodeId node);
 uint32_t node_founder_count(const Node *self);
 
+/* Only for notes: true if a node is up now. */
+bool     node_is_up(const Node *self, NodeId node);
+
 /* Returns the other node that has been up for longest, as the address to join; NODE_NONE if no other node is up. */
 NodeId   node_longest_up(const Node *self);

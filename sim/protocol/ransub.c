@@ -2,6 +2,7 @@
 #include "protocol/ransub.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "core/compare.h"
 #include "core/memory.h"
@@ -130,8 +131,9 @@ static void epoch_begin(Node *self, Ransub *ransub, uint32_t epoch, Part rest)
 static void receive_collect(Node *self, Ransub *ransub, NodeId from, const Message *message)
 {
     uint32_t epoch = (uint32_t)message->word;
-    if (!ransub->below) return;                 /* this node has restarted, so it does not expect the message */
+    if (!ransub->below || !ransub->child_count) return;         /* this node has restarted, or has lost its children */
     const NodeId *child = bsearch(&from, ransub->children, ransub->child_count, sizeof from, compare_u32);
+    if (!child) return;                         /* the tree has changed */
     RansubBelow *below = &ransub->below[child - ransub->children];
     bool awaited = ransub->waiting && epoch == ransub->epoch && below->epoch < epoch && !below->silent;
     g_free(below->samples);
@@ -163,23 +165,65 @@ void ransub_timer(Node *self, Ransub *ransub, uint32_t tag)
         collect_end(self, ransub);
         return;
     }
+    ransub->timed = ransub->is_root;
+    if (!ransub->is_root) return;
     node_after(self, ransub->rules->epoch, RANSUB_TAG_EPOCH);
     epoch_begin(self, ransub, ransub->epoch + 1, (Part){ 0 });
+}
+
+/* Makes this node begin the epochs.  Their numbers continue after a restart or a change of the root. */
+static void lead(Node *self, Ransub *ransub)
+{
+    ransub->is_root = true;
+    if (ransub->timed) return;
+    ransub->timed = true;
+    ransub->epoch = MAX(ransub->epoch, (uint32_t)(node_now(self) / ransub->rules->epoch));
+    node_after(self, 0, RANSUB_TAG_EPOCH);
 }
 
 void ransub_start(Node *self, Ransub *ransub, const RansubRules *rules)
 {
     const RansubTree *tree = rules->tree;
     NodeId me = node_id(self);
-    *ransub = (Ransub){ .rules = rules, .parent = tree->parents[me], .children = &tree->children[tree->first[me]],
-                        .child_count = tree->first[me + 1] - tree->first[me] };
-    if (ransub->parent != NODE_NONE || !ransub->child_count) return;
-    ransub->epoch = (uint32_t)(node_now(self) / rules->epoch);      /* epochs continue after a restart of the root */
-    node_after(self, 0, RANSUB_TAG_EPOCH);
+    *ransub = (Ransub){ .rules = rules, .parent = NODE_NONE };
+    if (!tree) return;
+    ransub->parent = tree->parents[me];
+    ransub->children = &tree->children[tree->first[me]];
+    ransub->child_count = tree->first[me + 1] - tree->first[me];
+    if (ransub->parent == NODE_NONE && ransub->child_count) lead(self, ransub);
+}
+
+/* Keeps the answers of the children that stay.  A new child was not asked in the running epoch, so it counts as if it
+ * had answered with nothing. */
+static void below_relink(Ransub *ransub, const NodeId *children, uint32_t count)
+{
+    RansubBelow *below = g_new(RansubBelow, count + 1);
+    for (uint32_t i = 0; i < count; i++) below[i] = (RansubBelow){ .epoch = ransub->epoch };
+    for (uint32_t i = 0; i < ransub->child_count; i++) {
+        const NodeId *stays = count ? bsearch(&ransub->children[i], children, count, sizeof *stays, compare_u32) : NULL;
+        if (stays) below[stays - children] = ransub->below[i];
+        else g_free(ransub->below[i].samples);
+    }
+    g_free(ransub->below);
+    ransub->below = below;
+}
+
+void ransub_relink(Node *self, Ransub *ransub, bool is_root, NodeId parent, const NodeId *children, uint32_t count)
+{
+    ransub->parent = parent;
+    ransub->is_root = false;
+    if (is_root) lead(self, ransub);
+    if (count == ransub->child_count && (!count || memcmp(children, ransub->children, count * sizeof parent) == 0))
+        return;
+    if (ransub->below) below_relink(ransub, children, count);
+    g_free(ransub->own_children);
+    ransub->children = ransub->own_children = g_memdup2(children, count * sizeof *children);
+    ransub->child_count = count;
 }
 
 void ransub_stop(Ransub *ransub)
 {
     for (uint32_t i = 0; ransub->below && i < ransub->child_count; i++) g_free(ransub->below[i].samples);
     g_free(ransub->below);
+    g_free(ransub->own_children);
 }

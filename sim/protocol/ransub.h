@@ -31,7 +31,7 @@ typedef struct {
 typedef struct {
     SimTime epoch;
     uint32_t most;              /* nodes per subset, at most RANSUB_MOST */
-    const RansubTree *tree;
+    const RansubTree *tree;     /* NULL: the tree changes, and ransub_relink() tells the links */
     void (*sketch)(Node *self, uint32_t *ticket);               /* adds this node's publications to `ticket` */
     /* Called once per epoch with the random nodes that this node has received. */
     void (*told)(Node *self, const RansubSample *samples, uint32_t count);
@@ -56,9 +56,13 @@ typedef struct {
     uint64_t deadline;          /* timer that ends the collect phase */
     uint32_t epoch;             /* current epoch, from 1 */
     uint32_t waiting;           /* number of children whose COLLECT message this node still expects */
+    NodeId *own_children;       /* the memory of `children` after ransub_relink(); owned */
+    bool is_root, timed;        /* `timed`: the timer for the next epoch is running */
 } Ransub;
 
 void ransub_start(Node *self, Ransub *ransub, const RansubRules *rules);   /* `rules` must stay valid */
+/* Sets the present links of this node in a tree that changes.  `children` is ascending, and is copied. */
+void ransub_relink(Node *self, Ransub *ransub, bool is_root, NodeId parent, const NodeId *children, uint32_t count);
 void ransub_receive(Node *self, Ransub *ransub, NodeId from, const Message *message);
 void ransub_timer(Node *self, Ransub *ransub, uint32_t tag);
 void ransub_stop(Ransub *ransub);

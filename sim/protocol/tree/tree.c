@@ -20,25 +20,7 @@ static const Param params[] = {
       "which of several trees a publication uses; turn: one tree, taken in turn; all: every tree", "turn|all" },
     { "via-root", PARAM_BOOL, offsetof(TreeConfig, via_root), "no", 0, 0,
       "a source sends each publication to the root first; the root then sends it down the tree", NULL },
-    { "repair", PARAM_CHOICE, offsetof(TreeConfig, repair), "none", 0, 0,
-      "first candidate for a new parent: none (no repair), grandparent, root, or sibling of the parent",
-      "none|grandparent|root|backup" },
-    { "heartbeat", PARAM_DURATION, offsetof(TreeConfig, heartbeat), "1 s", 1, 9e18,
-      "with repair: parents and children send each other a message at this interval", NULL },
-    { "timeout", PARAM_DURATION, offsetof(TreeConfig, timeout), "", 1, 9e18,
-      "time without a heartbeat until a neighbor is declared failed; default: 3.5 heartbeats", NULL },
-    { "clock", PARAM_CHOICE, offsetof(TreeConfig, clock), "periodic", 0, 0,
-      "timing of heartbeats; periodic: each node starts at a random time; synchronous: all nodes send at the same "
-      "times", "periodic|synchronous" },
-    { "retry", PARAM_DURATION, offsetof(TreeConfig, retry), "1 s", 1, 9e18,
-      "how long a node waits for an answer when it requests a new parent or a missing publication", NULL },
-    { "max-degree", PARAM_COUNT, offsetof(TreeConfig, max_degree), "0", 0, 1e9,
-      "maximum number of children per node; a full node redirects new nodes to its children; 0: no limit", NULL },
-    { "join", PARAM_CHOICE, offsetof(TreeConfig, join), "given", 0, 0,
-      "how the tree is built; given: use the tree of the overlay; latency: each node searches for a nearby parent, "
-      "starting at the root", "given|latency" },
-    { "improve", PARAM_DURATION, offsetof(TreeConfig, improve), "30 s", 1, 9e18,
-      "if `join` is latency: time between two searches of a node for a nearer parent", NULL },
+    TREE_REPAIR_PARAMS,
     { "recover", PARAM_BOOL, offsetof(TreeConfig, recover), "no", 0, 0,
       "nodes store publications, and request missing ones from their neighbors in the tree", NULL },
     { "buffer", PARAM_COUNT, offsetof(TreeConfig, buffer), "64", 1, 65536,
@@ -49,7 +31,7 @@ static const Param params[] = {
 KEY_CONDITIONS(params,
     { "spanning", "the overlay has several spanning trees" },
     { "use", "the overlay has several trees" },
-    { "heartbeat timeout clock max-degree", "repair != none" },
+    { "heartbeat timeout clock max-degree new-root", "repair != none" },
     { "retry", "repair != none or recover = yes" },
     { "improve", "join = latency" },
     { "buffer", "recover = yes" })
@@ -60,7 +42,7 @@ KEY_FACTS(params, { "heartbeat timeout clock retry max-degree improve buffer", K
 
 KEY_FACTS(params, { "heartbeat improve", KEY_PERIOD, NULL }, { "buffer", KEY_CAPACITY, "65536" })
 
-static void check(void *data, const Keys *keys)
+void tree_check(void *data, const Keys *keys)
 {
     TreeConfig *config = data;
     if (config->timeout < 0) config->timeout = config->heartbeat / 2 * 7 + config->heartbeat % 2 * 7 / 2;
@@ -154,6 +136,7 @@ void tree_release(void *data)
         if (shared->siblings) g_free(shared->siblings[t]);
     }
     g_free(shared->siblings);
+    g_free(shared->heirs);
     g_free(shared->parents);
     g_free(shared->links);
     g_free(shared->roots);
@@ -246,11 +229,15 @@ const Protocol protocol_tree = {
         .name = "tree",
         .summary = "forward down a tree, with optional repair; on a mesh, down a spanning tree per source",
         .source = "baseline; repair as in S. Banerjee et al., SIGCOMM 2002 and M. Yang and Z. Fei, INFOCOM 2004",
-        .params = params, .config_size = sizeof(TreeConfig), .check = check,
+        .omits = "congestion control; a node that takes over the publishing of a failed source",
+        .note = "with repair, a failed root is replaced only with new-root = yes",
+        .params = params, .config_size = sizeof(TreeConfig), .check = tree_check,
     },
     .shared_size = sizeof(TreeShared), .fixed_overlay = true, .work = work, .copies = tree_copies,
     .counters = tree_counters,
     .prepare = tree_prepare, .release = tree_release, .publish = publish, .receive = receive,
 };
 
-KIND_TRAITS(protocol_tree, { TRAIT_LEARNS_NOTHING, NULL })
+KIND_TRAITS(protocol_tree,
+    { TRAIT_LEARNS_NOTHING, NULL },
+    { TRAIT_DEGREE_BY_UPLOAD, "max-degree = upload and repair != none" })

@@ -7,8 +7,7 @@
 enum { SINCE_MASK = (1 << TREE_NUMBER_BITS) - 1 };
 #define ANCESTORS_MOST 2.5e8        /* limit for the total length of the paths of all nodes to the root: 1 GB */
 
-/* Stores a publication for later requests, and sends it to the parent and the children, but not to `except`. */
-static void push(Node *self, NodeId except, Message message)
+void tree_push(Node *self, NodeId except, Message message)
 {
     TreeView *view = tree_view(self, tree_of(&message));
     NodeId parent = view->parent;
@@ -38,6 +37,7 @@ static void begin(Node *self, Message message)
     const TreeConfig *config = node_config(self);
     uint32_t tree = tree_of(&message);
     bool climbs = config->via_root && !tree_is_root(self, tree);
+    tree_note_root(self, tree);
     message.word = tree_number(self, tree);
     message.kind = climbs ? TREE_CLIMBING : TREE_DOWN;
     if (climbs) {
@@ -45,7 +45,7 @@ static void begin(Node *self, Message message)
         return;
     }
     (void)tree_take(self, NODE_NONE, &message);
-    push(self, NODE_NONE, message);
+    tree_push(self, NODE_NONE, message);
 }
 
 static void publish(Node *self, const Message *publication) { tree_each(self, publication, begin); }
@@ -58,7 +58,7 @@ static void receive(Node *self, NodeId from, const Message *message)
         climb(self, message);
     } else {
         bool delivered = node_deliver(self, message), fresh = tree_take(self, from, message);
-        if (delivered || fresh) push(self, message->kind == TREE_CLIMBING ? NODE_NONE : from, *message);
+        if (delivered || fresh) tree_push(self, message->kind == TREE_CLIMBING ? NODE_NONE : from, *message);
     }
 }
 
@@ -73,8 +73,9 @@ static void children_laid_out(Node *self, uint32_t tree)
         NodeId other = node_neighbor(self, i);
         if (shared->parents[tree][other] != node_id(self)) continue;
         /* The child exists from the start, so it may request any stored publication. */
-        *tree_child_add(view, other) = (TreeChild){ other, .heard = node_now(self), .kept = UINT64_MAX };
+        tree_child_take(self, view, other)->kept = UINT64_MAX;
     }
+    tree_note_many(self, tree);
 }
 
 static void view_begin(Node *self, uint32_t tree)
@@ -86,6 +87,10 @@ static void view_begin(Node *self, uint32_t tree)
     view->parent = view->lost = view->asked = view->backup = view->sibling = view->moving = NODE_NONE;
     view->asked_rest = view->distance = view->probed = -1;
     view->heard = node_now(self);
+    view->root = shared->roots[tree];
+    view->is_root = view->root == node_id(self);
+    view->root_since = -1;
+    view->heir = shared->heirs ? shared->heirs[tree] : NODE_NONE;
     if (config->join == TREE_JOIN_LATENCY) {
         if (tree_is_root(self, tree)) return;
         SimTime phase = (SimTime)random_below(node_random(self), (uint64_t)config->improve);
@@ -120,6 +125,8 @@ static void start(Node *self)
     TreeState *state = node_state(self);
     SimTime now = node_now(self), period = config->heartbeat;
     state->since = (uint32_t)(now / SIM_MS) & SINCE_MASK;
+    state->limit = config->repair == REPAIR_NONE ? CHILDREN_UNLIMITED
+                                                 : child_limit(self, node_id(self), config->max_degree);
     if (shared->trees > 1) state->more = g_new0(TreeView, shared->trees - 1);
     for (uint32_t t = 0; t < shared->trees; t++) view_begin(self, t);
     if (config->repair == REPAIR_NONE) return;
@@ -173,6 +180,17 @@ static NodeId *siblings_of(const NodeId *parents, uint32_t nodes)
     return next;
 }
 
+/* Returns the heir of each root before its first heartbeat.  If the nodes build the tree, there is none yet. */
+static NodeId *heirs_of(const TreeConfig *config, const TreeShared *shared, uint32_t nodes)
+{
+    NodeId *heirs = g_new(NodeId, shared->trees + 1);
+    for (uint32_t t = 0; t < shared->trees; t++) {
+        NodeId first = node_find(shared->parents[t], nodes, shared->roots[t]);
+        heirs[t] = first < nodes && config->join == TREE_JOIN_GIVEN ? first : NODE_NONE;
+    }
+    return heirs;
+}
+
 /* Returns the sum of the depths of all nodes in a tree. */
 static double ancestors_of(const NodeId *parents, uint32_t nodes)
 {
@@ -203,6 +221,7 @@ static bool prepare(const void *data, const ProtocolScope *scope, void *data_sha
                          "(limit %d), and the depths of all nodes add up to %.3g (limit %.3g); "
                          "use fewer or flatter trees",
                          shared->trees, TREES_MOST, ancestors, ANCESTORS_MOST);
+    if (config->new_root) shared->heirs = heirs_of(config, shared, nodes);
     if (config->repair != REPAIR_BACKUP) return true;
     shared->siblings = g_new0(NodeId *, shared->trees + 1);
     for (uint32_t t = 0; t < shared->trees; t++) shared->siblings[t] = siblings_of(shared->parents[t], nodes);

@@ -63,12 +63,11 @@ static bool is_refused(const TreeSearch *search, NodeId node)
  * because no node had room for a child (`full` is true), it asks the root instead. */
 static void seek_fail(Node *self, uint32_t tree, bool full)
 {
-    const TreeShared *shared = node_shared(self);
     TreeView *view = tree_view(self, tree);
     bool improving = view->search->improving;
     tree_seek_end(self, view);
     if (improving) return;
-    if (full) tree_ask(self, tree, shared->roots[tree]);
+    if (full) tree_ask(self, tree, view->root);
     else tree_ask_next(self, tree, false);
 }
 
@@ -116,7 +115,7 @@ static void settle(Node *self, uint32_t tree)
         tree_seek_end(self, view);
     } else {
         view->moving = search->at;
-        tree_tell(self, search->at, TREE_ATTACH, tree);
+        tree_tell_room(self, search->at, TREE_ATTACH, tree);
         timer_set(self, tree, search);
     }
 }

@@ -12,6 +12,7 @@
  *
  * Source: the negative acknowledgements of S. Floyd et al., "A reliable multicast framework for light-weight sessions",
  * ToN 5(6), 1997, sent up the tree as in S. Paul et al., "Reliable Multicast Transport Protocol", JSAC 15(3), 1997. */
+#include "protocol/copies.h"
 #include "protocol/tree/tree.h"
 
 enum { TRIES_MOST = 5, STREAM_BYTES = 12, NUMBER_BYTES = 4, STREAM_WORDS = 4 };
@@ -205,12 +206,25 @@ static bool has_come_down(Node *self, const TreeView *view, const HeldOne *kept)
     return number < stream->end && node_find(stream->missing, stream->missing_count, number) == stream->missing_count;
 }
 
+/* Sends a publication down the tree that was on its way to the root when this node became the root. */
+static void turn_down(Node *self, const HeldOne *kept)
+{
+    Message message = node_message(self, kept->publication, kept->hops, TREE_CLIMBING);
+    message.word = (uint64_t)kept->mark;
+    NodeId source = node_publication(self, kept->publication)->source;
+    if (source != node_id(self) && !node_has(self, kept->publication)) (void)node_deliver_from(self, source, &message);
+    (void)tree_take(self, NODE_NONE, &message);
+    tree_push(self, NODE_NONE, message);
+}
+
 void tree_climb_again(Node *self, uint32_t tree)
 {
     const TreeView *view = tree_view(self, tree);
     for (uint32_t i = 0; i < view->climbing.count; i++) {
         const HeldOne *kept = held_at(&view->climbing, i);
-        if (!has_come_down(self, view, kept)) kept_send(self, view->parent, kept, TREE_CLIMBING);
+        if (has_come_down(self, view, kept)) continue;
+        if (view->is_root) turn_down(self, kept);
+        else kept_send(self, view->parent, kept, TREE_CLIMBING);
     }
 }
 

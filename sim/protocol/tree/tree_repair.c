@@ -5,8 +5,7 @@
  * every node knows its ancestors; changes are sent immediately.  A node without a message from its parent for
  * `timeout` is an orphan.  The key `repair` selects the node that an orphan asks first to be its new parent.  Then the
  * orphan asks its other ancestors upwards, unless `repair` is root.  The last candidate is always the root.
- * Children of an orphan stay with it.  A node that already has `max-degree` children redirects orphans to these
- * children in turn.
+ * Children of an orphan stay with it.  A node that already has `max-degree` children redirects them (tree_room.c).
  *
  * Loops: only a node connected to the root accepts a child, and never one from its own path to the root.  If two nodes
  * move at the same time and close a loop, they see themselves in their path: they leave their parent and ask the root.
@@ -18,13 +17,7 @@
  * proactive approach to reconstructing overlay multicast trees", INFOCOM 2004 (parents chosen in advance). */
 #include "protocol/tree/tree.h"
 
-enum { REDIRECTS_MOST = 64, ROOTED_BIT = TREE_BITS, SIBLING_SHIFT = 32 };
-
-bool tree_is_root(Node *self, uint32_t tree)
-{
-    const TreeShared *shared = node_shared(self);
-    return shared->roots[tree] == node_id(self);
-}
+enum { REDIRECTS_MOST = 64, ROOTED_BIT = TREE_BITS };
 
 bool tree_is_tied(Node *self, uint32_t tree)
 {
@@ -46,7 +39,7 @@ TreeChild *tree_child_add(TreeView *view, NodeId node)
     return &view->children[at];
 }
 
-static void child_drop(TreeView *view, NodeId node)
+void tree_child_drop(TreeView *view, NodeId node)
 {
     const TreeChild *child = tree_child(view, node);
     if (child) list_remove(view->children, view->count, child - view->children);
@@ -64,7 +57,7 @@ void tree_tell(Node *self, NodeId to, uint8_t kind, uint32_t tree)
 }
 
 /* Sends the list of the ancestors of this node to children[number].  With `repair = backup`, the message also names one
- * sibling of this node and one sibling of the child. */
+ * sibling of this node and one sibling of the child.  With `new-root`, it ends with the heir of the root. */
 static void tell_path(Node *self, uint32_t tree, uint32_t number, uint8_t kind)
 {
     enum { FEW = 64 };
@@ -72,34 +65,38 @@ static void tell_path(Node *self, uint32_t tree, uint32_t number, uint8_t kind)
     const TreeView *view = tree_view(self, tree);
     bool backup = config->repair == REPAIR_BACKUP, attached = view->parent != NODE_NONE;
     uint32_t count = attached ? view->path_count : 0;
-    NodeId few[FEW], *ids = count < FEW ? few : g_new(NodeId, count + 1);
+    NodeId few[FEW], *ids = count + 2 <= FEW ? few : g_new(NodeId, count + 2);
     ids[0] = backup ? view->sibling : NODE_NONE;
     if (count) memcpy(&ids[1], view->path, count * sizeof *ids);
+    if (config->new_root) ids[++count] = view->heir;
     uint64_t sibling = backup && view->count > 1 ? view->children[(number + 1) % view->count].node : NODE_NONE;
     bool rooted = tree_is_tied(self, tree);
-    Message message = message_list(kind, tree | (uint64_t)rooted << ROOTED_BIT | sibling << SIBLING_SHIFT,
+    Message message = message_list(kind, tree | (uint64_t)rooted << ROOTED_BIT | sibling << TREE_VALUE_SHIFT,
                                    TREE_CONTROL_BYTES + TREE_ID_BYTES * (count + (backup ? 2 : 0)), ids,
                                    (count + 1) * sizeof *ids);
     node_send(self, view->children[number].node, &message);
     if (ids != few) g_free(ids);
 }
 
-static void beat(Node *self, uint32_t tree)
+void tree_beat(Node *self, uint32_t tree)
 {
-    const TreeView *view = tree_view(self, tree);
+    TreeView *view = tree_view(self, tree);
+    if (view->is_root) view->heir = tree_heir(view);
     for (uint32_t i = 0; i < view->count; i++) tell_path(self, tree, i, TREE_HEARTBEAT);
 }
 
 /* Stores the path to the root that the parent `from` sent.  Returns true if the path has changed. */
-static bool path_learn(TreeView *view, NodeId from, const Message *message)
+static bool path_learn(Node *self, TreeView *view, NodeId from, const Message *message)
 {
+    bool has_heir = ((const TreeConfig *)node_config(self))->new_root;
     const NodeId *ids = message->data;
-    uint32_t count = message->data_size / (uint32_t)sizeof *ids;
+    uint32_t count = message->data_size / (uint32_t)sizeof *ids - has_heir;
     bool rooted = message->word >> ROOTED_BIT & 1;
-    NodeId sibling = (NodeId)(message->word >> SIBLING_SHIFT);
+    NodeId sibling = (NodeId)(message->word >> TREE_VALUE_SHIFT);
     bool same = rooted == view->rooted && count == view->path_count && view->path[0] == from &&
                 view->sibling == sibling && memcmp(&view->path[1], &ids[1], (count - 1) * sizeof *ids) == 0;
     view->backup = ids[0];
+    if (has_heir && rooted && view->heir != ids[count]) view->heir = ids[count], same = false;
     if (same) return false;
     if (count > view->path_capacity) {
         view->path_capacity = count;
@@ -108,16 +105,16 @@ static bool path_learn(TreeView *view, NodeId from, const Message *message)
     view->path[0] = from;
     memcpy(&view->path[1], &ids[1], (count - 1) * sizeof *ids);
     view->path_count = count, view->rooted = rooted, view->sibling = sibling;
+    if (rooted && view->path[count - 1] != node_id(self)) view->root = view->path[count - 1];
     return true;
 }
 
 /* Sets *node to the candidate number i for a new parent, or to NODE_NONE if this number must be skipped.  The order is:
- * the former parent if it is up, a sibling of the parent, the ancestors upwards, the root.  Returns false after the
- * last candidate. */
+ * the former parent if it is up, a sibling of the parent, the ancestors upwards, the root, its heir.  Returns false
+ * after the last candidate. */
 static bool candidate_at(Node *self, uint32_t tree, uint32_t i, NodeId *node)
 {
     const TreeConfig *config = node_config(self);
-    const TreeShared *shared = node_shared(self);
     const TreeView *view = tree_view(self, tree);
     bool ancestors = config->repair != REPAIR_ROOT;
     uint32_t known = ancestors ? view->path_count : 0;
@@ -125,7 +122,8 @@ static bool candidate_at(Node *self, uint32_t tree, uint32_t i, NodeId *node)
     if (i == 0) *node = view->parent_answers && known ? view->path[0] : NODE_NONE;
     else if (i == 1) *node = config->repair == REPAIR_BACKUP ? view->backup : NODE_NONE;
     else if (i - 1 < known) *node = view->path[i - 1];
-    else if (i - 1 == MAX(known, 1)) *node = shared->roots[tree];
+    else if (i - 1 == MAX(known, 1)) *node = view->root;
+    else if (i - 2 == MAX(known, 1) && config->new_root) *node = view->heir;
     else return false;
     if (*node == node_id(self) || (i > 2 && *node == view->asked)) *node = NODE_NONE;
     return true;
@@ -138,7 +136,7 @@ void tree_ask(Node *self, uint32_t tree, NodeId node)
     view->asked = node;
     if (view->retry) (void)node_cancel(self, view->retry);
     view->retry = node_after(self, config->retry, tree * TREE_TAGS + TREE_RETRY);
-    if (node != NODE_NONE) tree_tell(self, node, TREE_ATTACH, tree);
+    if (node != NODE_NONE) tree_tell_room(self, node, TREE_ATTACH, tree);
 }
 
 /* With `join = latency`, the candidate is not asked directly; a search for a nearby parent starts there. */
@@ -157,21 +155,28 @@ void tree_ask_next(Node *self, uint32_t tree, bool waited)
             return;
         }
         view->candidate = 0;
+        if (config->new_root && tree_round_failed(self, tree)) return;
         if (!waited) break;
     }
     tree_ask(self, tree, NODE_NONE);
 }
 
-void tree_orphan(Node *self, uint32_t tree, bool parent_answers)
+void tree_move(Node *self, uint32_t tree, NodeId first, bool parent_answers)
 {
     TreeView *view = tree_view(self, tree);
     tree_seek_end(self, view);
     view->parent = NODE_NONE;
     view->parent_answers = parent_answers;
-    view->candidate = 0, view->asked = NODE_NONE;
-    beat(self, tree);       /* tell the children at once, so that no descendant accepts this node as a child */
-    tree_ask_next(self, tree, false);
+    view->candidate = view->redirects = view->silent_rounds = 0;
+    view->asked = NODE_NONE;
+    view->answered = false;
+    view->refused_since = -1;
+    tree_beat(self, tree);      /* tell the children at once, so that no descendant accepts this node as a child */
+    if (first == NODE_NONE) tree_ask_next(self, tree, false);
+    else tree_ask(self, tree, first);
 }
+
+void tree_orphan(Node *self, uint32_t tree, bool parent_answers) { tree_move(self, tree, NODE_NONE, parent_answers); }
 
 /* Leaves the parent, because this node is in its own path to the root.  Then asks the root for a new parent,
  * because only the root is certainly outside the loop. */
@@ -232,6 +237,7 @@ static void watch_children_ends(Node *self, uint32_t tree)
         else node_found_down(self, view->children[i].node);
     }
     view->count = left;
+    tree_room_changed(self, tree);
     tree_watch_children(self, tree);
 }
 
@@ -244,28 +250,23 @@ static void receive_heartbeat(Node *self, NodeId from, const Message *message)
         return;
     }
     view->heard = node_now(self);
-    if (!path_learn(view, from, message)) return;
+    if (!path_learn(self, view, from, message)) return;
     if (on_path(view, node_id(self))) break_loop(self, tree);
-    else beat(self, tree);
+    else tree_beat(self, tree);
 }
 
-static void receive_attach(Node *self, NodeId from, uint32_t tree)
+static void receive_attach(Node *self, NodeId from, const Message *message)
 {
-    const TreeConfig *config = node_config(self);
+    uint32_t tree = tree_of(message);
     TreeView *view = tree_view(self, tree);
     TreeChild *child = tree_child(view, from);
     if (!tree_is_tied(self, tree) || on_path(view, from)) {
         tree_tell(self, from, TREE_REJECT, tree);
         return;
     }
-    if (!child && config->max_degree && view->count >= config->max_degree) {
-        uint64_t other = view->children[view->turn++ % view->count].node;
-        Message redirect =
-            message_list(TREE_REDIRECT, tree | other << SIBLING_SHIFT, TREE_CONTROL_BYTES + TREE_ID_BYTES, NULL, 0);
-        node_send(self, from, &redirect);
-        return;
-    }
-    if (!child) child = tree_child_add(view, from);
+    if (!child && !tree_make_room(self, tree, from)) return;
+    if (!child) child = tree_child_take(self, view, from);
+    child->room = (uint16_t)(message->word >> TREE_VALUE_SHIFT);
     child->heard = node_now(self);
     child->kept = view->kept.total;
     tree_watch_children(self, tree);
@@ -286,10 +287,10 @@ static void receive_accept(Node *self, NodeId from, const Message *message)
     tree_seek_end(self, view);
     if (view->retry) (void)node_cancel(self, view->retry);
     view->retry = 0, view->asked = NODE_NONE;
-    child_drop(view, from);
+    tree_child_drop(view, from);
     view->parent = from;
     view->heard = node_now(self);
-    (void)path_learn(view, from, message);
+    (void)path_learn(self, view, from, message);
     if (on_path(view, node_id(self))) {
         break_loop(self, tree);
         return;
@@ -297,7 +298,7 @@ static void receive_accept(Node *self, NodeId from, const Message *message)
     if (view->lost != NODE_NONE) node_replaced(self, view->lost);
     view->lost = NODE_NONE;
     tree_watch(self, tree);
-    beat(self, tree);
+    tree_beat(self, tree);
     tree_climb_again(self, tree);
     tree_ask_rest(self, tree);
 }
@@ -307,18 +308,30 @@ static void receive_refusal(Node *self, NodeId from, const Message *message)
 {
     uint32_t tree = tree_of(message);
     TreeView *view = tree_view(self, tree);
+    view->answered |= message->kind != TREE_REJECT;
     if (tree_seek_refused(self, tree, from) || view->parent != NODE_NONE || view->asked != from) return;
-    NodeId named = (NodeId)(message->word >> SIBLING_SHIFT);
-    bool follow = message->kind == TREE_REDIRECT && named != node_id(self) && view->redirects++ < REDIRECTS_MOST;
+    if (message->kind == TREE_FULL) tree_note_full(self, tree);
+    bool by_upload = ((const TreeConfig *)node_config(self))->max_degree == MAX_DEGREE_UPLOAD;
+    uint32_t most = REDIRECTS_MOST + (by_upload ? node_count(self) : 0);        /* the only room can be deep down */
+    NodeId named = (NodeId)(message->word >> TREE_VALUE_SHIFT);
+    bool follow = message->kind == TREE_REDIRECT && named != node_id(self) && view->redirects++ < most;
     if (follow) tree_ask(self, tree, named);
     else tree_ask_next(self, tree, false);
 }
 
-static void receive_alive(Node *self, NodeId from, uint32_t tree)
+static void receive_alive(Node *self, NodeId from, const Message *message)
 {
+    uint32_t tree = tree_of(message);
     TreeChild *child = tree_child(tree_view(self, tree), from);
-    if (child) child->heard = node_now(self);
-    else tree_tell(self, from, TREE_GONE, tree);
+    if (!child) {
+        tree_tell(self, from, TREE_GONE, tree);
+        return;
+    }
+    uint16_t room = (uint16_t)(message->word >> TREE_VALUE_SHIFT);
+    child->heard = node_now(self);
+    if (child->room == room) return;
+    child->room = room;
+    tree_room_changed(self, tree);
 }
 
 /* Sends heartbeats to the children and to the parent. */
@@ -328,8 +341,8 @@ static void tick(Node *self)
     const TreeShared *shared = node_shared(self);
     for (uint32_t t = 0; t < shared->trees; t++) {
         const TreeView *view = tree_view(self, t);
-        beat(self, t);
-        if (view->parent != NODE_NONE) tree_tell(self, view->parent, TREE_ALIVE, t);
+        tree_beat(self, t);
+        if (view->parent != NODE_NONE) tree_tell_room(self, view->parent, TREE_ALIVE, t);
     }
     node_after(self, config->heartbeat, TREE_TICK);
 }
@@ -339,18 +352,20 @@ void tree_receive_control(Node *self, NodeId from, const Message *message)
     uint32_t tree = tree_of(message);
     TreeView *view = tree_view(self, tree);
     switch (message->kind) {
-    case TREE_HEARTBEAT: receive_heartbeat(self, from, message); break;
-    case TREE_ALIVE: receive_alive(self, from, tree); break;
-    case TREE_ATTACH: receive_attach(self, from, tree); break;
+    case TREE_HEARTBEAT: receive_heartbeat(self, from, message); return;
+    case TREE_ALIVE: receive_alive(self, from, message); return;
+    case TREE_ATTACH: receive_attach(self, from, message); break;
     case TREE_ACCEPT: receive_accept(self, from, message); break;
-    case TREE_REJECT: case TREE_REDIRECT: receive_refusal(self, from, message); break;
-    case TREE_LEAVE: child_drop(view, from); break;
-    case TREE_GONE:
-        if (view->parent == from) tree_orphan(self, tree, true);
+    case TREE_REJECT: case TREE_REDIRECT: case TREE_FULL: receive_refusal(self, from, message); break;
+    case TREE_LEAVE: tree_child_drop(view, from); break;
+    case TREE_GONE:             /* its value is the node that has got this place, plus 1 */
+        if (view->parent == from) tree_move(self, tree, (NodeId)(message->word >> TREE_VALUE_SHIFT) - 1, true);
         break;
+    case TREE_CLAIM: tree_receive_claim(self, from, message); break;
     case TREE_ASK: case TREE_ASK_REST: tree_answer(self, from, message); break;
     default: tree_join_receive(self, from, message); break;
     }
+    tree_room_changed(self, tree);
 }
 
 void tree_timer(Node *self, uint32_t tag)
@@ -363,6 +378,7 @@ void tree_timer(Node *self, uint32_t tag)
     case TREE_SEEKING: tree_seek_on(self, tree); break;
     case TREE_IMPROVE: tree_improve(self, tree); break;
     case TREE_WATCH_CHILDREN: watch_children_ends(self, tree); break;
+    case TREE_CLAIMING: tree_claim(self, tree); break;
     case TREE_ASKING: tree_ask_again(self, tree); break;
     default:
         view->retry = 0;

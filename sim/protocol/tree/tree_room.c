@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The limit on the children of a node: where a node that seeks a parent finds room.
+ *
+ * With a number as `max-degree`, every leaf has room, so a full node redirects seekers to its children in turn.
+ *
+ * With `max-degree = upload`, many nodes have no room at all.  So each node tells its parent how far below it there is
+ * room, and a full node redirects the seeker to the nearest room.  If there is none below, it sends the seeker on to
+ * its parent.  A full node also gives the place of its weakest child to a seeker that can serve more than twice as many
+ * children; this child then asks the seeker.  Without this rule, weak nodes would in time fill the top of the tree. */
+#include "protocol/configs.h"
+#include "protocol/note.h"
+#include "protocol/tree/tree.h"
+
+enum { ROOM_NONE = UINT16_MAX };                /* TreeChild.room if there is no room below a child */
+enum { TIMEOUTS_UNTIL_NOTE = 3 };               /* by then, the places of failed children have long been freed */
+
+static bool is_by_upload(Node *self)
+{
+    const TreeConfig *config = node_config(self);
+    return config->max_degree == MAX_DEGREE_UPLOAD && config->repair != REPAIR_NONE;
+}
+
+static uint16_t limit_of(Node *self, NodeId node)
+{
+    uint32_t limit = child_limit(self, node, ((const TreeConfig *)node_config_of(self, node))->max_degree);
+    return (uint16_t)MIN(limit, UINT16_MAX);
+}
+
+TreeChild *tree_child_take(Node *self, TreeView *view, NodeId node)
+{
+    TreeChild *child = tree_child_add(view, node);
+    child->heard = node_now(self);
+    if (!is_by_upload(self)) return child;
+    child->limit = limit_of(self, node);
+    child->room = child->limit ? 0 : ROOM_NONE;
+    return child;
+}
+
+/* If each publication uses all trees, the children of all trees share the upload.  A root takes at least one. */
+static bool has_room(Node *self, uint32_t tree)
+{
+    const TreeConfig *config = node_config(self);
+    const TreeShared *shared = node_shared(self);
+    const TreeView *view = tree_view(self, tree);
+    bool together = is_by_upload(self) && config->use == USE_ALL && !shared->by_source;
+    uint64_t children = together ? 0 : view->count;
+    for (uint32_t t = 0; together && t < shared->trees; t++) children += tree_view(self, t)->count;
+    return children < ((const TreeState *)node_state(self))->limit || (view->is_root && !view->count);
+}
+
+/* Returns the child with the nearest room; of several, the next in turn.  NULL if no child has room below it. */
+static const TreeChild *nearest_room(const TreeView *view)
+{
+    const TreeChild *best = NULL;
+    for (uint32_t i = 0; i < view->count; i++) {
+        const TreeChild *child = &view->children[(view->turn + i) % view->count];
+        if (child->room < (best ? best->room : ROOM_NONE)) best = child;
+    }
+    return best;
+}
+
+static uint16_t hops_to_room(Node *self, uint32_t tree)
+{
+    if (!is_by_upload(self) || has_room(self, tree)) return 0;
+    const TreeChild *child = nearest_room(tree_view(self, tree));
+    return child ? child->room + 1 : ROOM_NONE;
+}
+
+static void tell_value(Node *self, NodeId to, uint8_t kind, uint32_t tree, uint64_t value, uint32_t bytes)
+{
+    Message message = message_list(kind, tree | value << TREE_VALUE_SHIFT, TREE_CONTROL_BYTES + bytes, NULL, 0);
+    node_send(self, to, &message);
+}
+
+void tree_tell_room(Node *self, NodeId to, uint8_t kind, uint32_t tree)
+{
+    TreeView *view = tree_view(self, tree);
+    uint16_t room = hops_to_room(self, tree);
+    if (is_by_upload(self)) view->room_told = room;
+    tell_value(self, to, kind, tree, room, 0);
+}
+
+void tree_room_changed(Node *self, uint32_t tree)
+{
+    const TreeView *view = tree_view(self, tree);
+    if (is_by_upload(self) && view->parent != NODE_NONE && hops_to_room(self, tree) != view->room_told)
+        tree_tell_room(self, view->parent, TREE_ALIVE, tree);
+}
+
+/* Sends the weakest child to the seeker, if the seeker is much stronger.  Returns true if it has done so. */
+static bool displace(Node *self, uint32_t tree, NodeId seeker, uint32_t limit)
+{
+    TreeView *view = tree_view(self, tree);
+    const TreeChild *weakest = NULL;
+    for (uint32_t i = 0; i < view->count; i++)
+        if (!weakest || view->children[i].limit < weakest->limit) weakest = &view->children[i];
+    if (!weakest || limit <= 2u * weakest->limit) return false;
+    tell_value(self, weakest->node, TREE_GONE, tree, seeker + 1, TREE_ID_BYTES);
+    tree_child_drop(view, weakest->node);
+    return true;
+}
+
+/* Returns the node that a seeker should ask instead of this full node; NODE_NONE if the whole tree is full. */
+static NodeId next_to_ask(TreeView *view, bool can_displace)
+{
+    const TreeChild *child = nearest_room(view);
+    if (!child && can_displace && view->count) child = &view->children[view->turn % view->count];
+    if (!child) return view->parent;
+    view->turn = (uint32_t)(child - view->children) + 1;
+    return child->node;
+}
+
+bool tree_make_room(Node *self, uint32_t tree, NodeId seeker)
+{
+    TreeView *view = tree_view(self, tree);
+    if (has_room(self, tree)) return true;
+    NodeId next;
+    if (is_by_upload(self)) {
+        uint32_t limit = limit_of(self, seeker);
+        if (displace(self, tree, seeker, limit)) return true;
+        next = next_to_ask(view, limit > 0);
+    } else {
+        next = view->children[view->turn++ % view->count].node;
+    }
+    if (next == NODE_NONE) tree_tell(self, seeker, TREE_FULL, tree);
+    else tell_value(self, seeker, TREE_REDIRECT, tree, next, TREE_ID_BYTES);
+    return false;
+}
+
+void tree_note_full(Node *self, uint32_t tree)
+{
+    const TreeConfig *config = node_config(self);
+    TreeState *state = node_state(self);
+    TreeView *view = tree_view(self, tree);
+    if (view->refused_since < 0) view->refused_since = node_now(self);
+    if (state->noted_full || (node_now(self) - view->refused_since) / TIMEOUTS_UNTIL_NOTE < config->timeout) return;
+    state->noted_full = true;
+    node_note(self, "full", "some nodes found no parent, because the uploads of the nodes in the tree had no room for "
+              "another child.  Use more upload, or a stream with a lower rate.");
+}
+
+void tree_note_many(Node *self, uint32_t tree)
+{
+    TreeState *state = node_state(self);
+    if (state->noted_many || tree_view(self, tree)->count <= MAX(state->limit, tree_is_root(self, tree))) return;
+    if (!is_by_upload(self)) return;
+    state->noted_many = true;
+    node_note(self, "max-degree", "the overlay gives some nodes more children than max-degree = upload allows; the "
+              "limit applies only to joins and repairs.  Use the overlay upload-tree, or join = latency.");
+}
