@@ -11,7 +11,8 @@
  * The following rules are not in the paper.  Without them, small overlays can split permanently.  A node with a free
  * slot also contacts its passive view once per shuffle-period.  A node without neighbors joins again.  A node that must
  * refuse a neighbor because its view is full probes its neighbors, once per shuffle-period.  The random walks of a
- * joining node also start at the neighbor that the joining node replaces.
+ * joining node also start at the neighbor that the joining node replaces.  A request for a neighbor is given up if it
+ * has had no answer for a whole shuffle-period; iroh-gossip has such a timeout too.
  *
  * `rejoin` is not in the paper either.  The contact floods a beacon in every period.  A node that misses two beacons is
  * cut off from the contact, and asks it for a new join.  The contact answers with a beacon, which stops the requests of
@@ -68,8 +69,9 @@ KEY_FACTS(params, { "shuffle-period keep-alive rejoin", KEY_PERIOD, NULL })
 typedef struct {
     NodeId *passive;            /* passive view; this list and the next two are directly after this struct in memory */
     NodeId *sent;               /* passive nodes that this node sent in its last shuffle */
-    NodeId *asked;              /* nodes that were asked to be neighbors and have not answered */
+    NodeId *asked;              /* nodes that were asked to be neighbors and have not answered, oldest first */
     uint32_t passive_count, sent_count, asked_count;
+    uint32_t overdue;           /* the first `overdue` nodes of `asked` were asked before the last shuffle */
     uint32_t untried;           /* the first `untried` nodes of `passive` can still be asked to be neighbors */
     Message *unsent;            /* publications that did not reach a failed neighbor, kept for its replacement; owned */
     uint32_t unsent_count;
@@ -102,6 +104,14 @@ static bool node_remove(NodeId *list, uint32_t *count, NodeId node)
     if (at == *count) return false;
     list[at] = list[--*count];
     return true;
+}
+
+static void asked_remove(State *state, NodeId node)
+{
+    uint32_t at = node_find(state->asked, state->asked_count, node);
+    if (at == state->asked_count) return;
+    list_remove(state->asked, state->asked_count, at);
+    state->overdue -= at < state->overdue;
 }
 
 static bool is_neighbor(const Node *self, NodeId node)
@@ -325,7 +335,7 @@ static void receive_reply(Node *self, NodeId from, bool accepted)
 {
     const Config *config = overlay_config(self);
     State *state = overlay_state(self);
-    node_remove(state->asked, &state->asked_count, from);
+    asked_remove(state, from);
     if (accepted && !is_neighbor(self, from)) {
         if (overlay_degree(self) < config->active) active_add(self, from);
         else send(self, from, DISCONNECT, 0);           /* the active view is full again */
@@ -409,7 +419,7 @@ static void unreachable(Node *self, NodeId to, const Message *message)
     State *state = overlay_state(self);
     if (config->resend && overlay_carried(message) && message->flags & MESSAGE_PAYLOAD) unsent_add(self, message);
     node_remove(state->passive, &state->passive_count, to);
-    node_remove(state->asked, &state->asked_count, to);
+    asked_remove(state, to);
     if (overlay_neighbor_remove(self, to)) refill_all(self);
     else refill(self);
 }
@@ -428,9 +438,11 @@ static void timer(Node *self, uint32_t tag)
     }
     State *state = overlay_state(self);
     state->probed = false;
+    while (state->overdue) asked_remove(state, state->asked[0]);
     if (overlay_degree(self)) shuffle(self);
     else join(self);
     refill_all(self);
+    state->overdue = state->asked_count;
     overlay_after(self, config->shuffle_period, TICK_SHUFFLE);
 }
 

@@ -147,6 +147,21 @@ static void prwl_is_at_most_arwl(void)
                     "test.ini:3: [overlay] arwl: a random walk has only 6 hops ('arwl'), but 'prwl' is 7; use prwl <= arwl");
 }
 
+/* A partition begins while the 41 nodes that are left replace their neighbors, and cuts off the answers.  In the end,
+ * all slots but one are full again, so a flood sends 41 * 5 - 1 - 40 messages. */
+static void a_lost_answer_does_not_block_a_slot(void)
+{
+    for (uint32_t r = 0; r < 4; r++) {
+        g_autoptr(RunResult) result = run_text(
+            "[scenario]\nduration = 200 s\n[network]\nlatency = 500 ms\nconnection-timeout = 2 s\n[overlay]\n"
+            "kind = hyparview\nnodes = 100\nkeep-alive = 1 s\n[protocol]\nkind = flood\n[workload w]\nkind = publish\n"
+            "start = 191 s\npublications = 1\n[failure f]\nkind = crash\nat = 40 s\nfraction = 60 %\nspare = source\n"
+            "[failure p]\nkind = partition\ngroups = 40\nat = 42.5 s\nuntil = 48 s\n", r);
+        g_assert_cmpfloat(metric_value(result, "deliveries"), ==, 40);
+        g_assert_cmpfloat(metric_value(result, "payload_messages"), ==, 41 * 5 - 1 - 40);
+    }
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -158,5 +173,6 @@ int main(int argc, char **argv)
     ADD(keep_alives_detect_failures_without_other_traffic);
     ADD(restarted_nodes_join_again);
     ADD(prwl_is_at_most_arwl);
+    ADD(a_lost_answer_does_not_block_a_slot);
     return g_test_run();
 }
