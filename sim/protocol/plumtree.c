@@ -6,24 +6,37 @@
  * not arrive in time, the node requests it from the neighbors that announced it, one after the other.  The request
  * makes the link eager again (GRAFT).
  *
- * All sources share one tree.  If publications of many sources are in transit at the same time, the tree does not
- * recover from a failure, nor from a start under load: links change between eager and lazy all the time.
+ * In the paper and in iroh-gossip, all sources share one tree.  If publications of many sources are in transit at the
+ * same time, this tree does not recover from a failure, nor from a start under load: links change between eager and
+ * lazy all the time.  Partisan has the eager and lazy links for each source (`trees`).
  *
- * Source: J. Leitao, J. Pereira, L. Rodrigues, "Epidemic broadcast trees", SRDS 2007. */
+ * Partisan also repeats each announcement at a regular tick, until the neighbor answers that it has the publication
+ * (`repeat`).  A request does not end the repetition, because its answer may be lost.  Here it also ends after `keep`.
+ *
+ * Sources: J. Leitao, J. Pereira, L. Rodrigues, "Epidemic broadcast trees", SRDS 2007; lasp-lang/partisan,
+ * src/partisan_plumtree_broadcast.erl; n0-computer/iroh-gossip, src/proto/plumtree.rs. */
 #include "core/facts.h"
 #include "core/memory.h"
 #include "protocol/held.h"
+#include "protocol/lazy_links.h"
 #include "protocol/measured.h"
+#include "protocol/note.h"
+#include "protocol/unconfirmed.h"
 
 typedef struct {
-    SimTime timeout1, timeout2, batch, keep;
+    SimTime timeout1, timeout2, batch, keep, repeat;
     uint32_t threshold;
+    int trees;
 } Config;
 
-enum { GOSSIP, IHAVE, IHAVE_LIST, GRAFT, PRUNE };       /* kinds of message */
+enum { TREES_SHARED, TREES_PER_SOURCE };
+
+/* Kinds of message.  The `word` of GRAFT and PRUNE is the source whose tree they change.  CONFIRM_THESE is a list of
+ * announcements; its receiver lists those that it has in CONFIRMED. */
+enum { GOSSIP, IHAVE, IHAVE_LIST, GRAFT, PRUNE, CONFIRM_THESE, CONFIRMED };
 enum { GRAFTS, PRUNES, REQUESTS };                      /* indices in counters[] */
-enum { TAG_BATCH = (1 << 30) - 1 };                     /* timer tag; other tags are numbers of missing publications */
-enum { CONTROL_BYTES = 20, ENTRY_BYTES = 6, WORD_BITS = 64 };
+enum { TAG_REPEAT = (1 << 30) - 2, TAG_BATCH };         /* timer tags; others are numbers of missing publications */
+enum { CONTROL_BYTES = 20, ENTRY_BYTES = 6 };
 
 static const Param params[] = {
     { "timeout1", PARAM_DURATION, FIELD(timeout1), "1 s", 0, 0,
@@ -37,10 +50,19 @@ static const Param params[] = {
       "never", NULL },
     { "keep", PARAM_DURATION, FIELD(keep), "10 s", 0, 0,
       "time for which a node stores a publication for others", NULL },
+    { "trees", PARAM_CHOICE, FIELD(trees), "shared", 0, 0,
+      "shared: all sources use one tree, as in the paper and in iroh-gossip; per-source: each source has its own, as "
+      "in Partisan", "shared|per-source" },
+    { "repeat", PARAM_DURATION, FIELD(repeat), "off", 1, 9e17,
+      "interval at which a node repeats its announcements until the neighbor confirms that it has the publication, as "
+      "in Partisan, but at most for `keep`; off: each is sent once, as in the paper and in iroh-gossip", NULL },
     PARAM_END
 };
 
-KEY_FACTS(params, { "keep", KEY_CAPACITY, "1 h" })
+KEY_FACTS(params,
+    { "keep", KEY_CAPACITY, "1 h" },
+    { "repeat", KEY_PERIOD, NULL },
+    { "timeout1 timeout2 batch threshold keep trees repeat", KEY_MAY_DIFFER, NULL })
 
 static const MetricName counters[] = { METRIC_GRAFTS, METRIC_PRUNES, METRIC_REQUESTS, METRIC_END };
 
@@ -51,39 +73,28 @@ typedef struct { uint64_t timer; uint32_t publication; NodeId from; uint16_t hop
 /* An announcement for the next batch.  It is not sent to `except`. */
 typedef struct { uint32_t publication; NodeId except; uint16_t hops; } Waiting;
 
-/* One announcement in a batch. */
-typedef struct { uint32_t publication, hops; } Entry;
+typedef struct { uint32_t sources; } Shared;
 
 typedef struct {
     Held held;                  /* stored publications */
-    uint64_t *lazy;             /* one bit per neighbor: 1 if it gets only announcements; NULL: `few` is used */
-    uint64_t few;               /* holds the bits of `lazy` if there are at most 64 neighbors */
     Missing *missing;           /* announcements of missing publications, oldest first */
-    uint32_t degree;            /* number of neighbors for which `lazy` has space */
-    uint32_t missing_count, missing_capacity, waiting_count, waiting_capacity;
+    uint32_t missing_count, missing_capacity;
+    LazyLinks lazy;
+    uint32_t waiting_count, waiting_capacity;
     Waiting *waiting;
+    Unconfirmed unconfirmed;
+    bool repeats;               /* true if the timer TAG_REPEAT is running */
+    bool noted;
 } State;
 
-static uint64_t *lazy_bits(State *state) { return state->lazy ? state->lazy : &state->few; }
+static NodeId source_of(const Node *self, uint32_t publication) { return node_publication(self, publication)->source; }
 
-static bool is_lazy(State *state, uint32_t i) { return lazy_bits(state)[i / WORD_BITS] >> (i % WORD_BITS) & 1; }
-
-static void set_lazy(State *state, uint32_t i, bool lazy)
+/* Returns the bits of the lazy neighbors in the tree that a source uses. */
+static uint64_t *lazy_bits(Node *self, NodeId source)
 {
-    uint64_t bit = 1ull << (i % WORD_BITS), *word = &lazy_bits(state)[i / WORD_BITS];
-    *word = lazy ? *word | bit : *word & ~bit;
-}
-
-/* Makes space for the `lazy` bits of `degree` neighbors. */
-static void lazy_grow(State *state, uint32_t degree)
-{
-    uint32_t words = (degree + WORD_BITS - 1) / WORD_BITS, had = (state->degree + WORD_BITS - 1) / WORD_BITS;
-    state->degree = degree;
-    if (degree <= WORD_BITS || (state->lazy && words <= had)) return;
-    uint64_t *more = g_new0(uint64_t, words);
-    memcpy(more, lazy_bits(state), MAX(had, 1) * sizeof *more);
-    g_free(state->lazy);
-    state->lazy = more;
+    const Config *config = node_config(self);
+    LazyLinks *lazy = &((State *)node_state(self))->lazy;
+    return config->trees == TREES_SHARED ? lazy_words(&lazy->shared) : lazy_of_source(lazy, source);
 }
 
 /* Returns true if `node` is a neighbor, and sets *index to its index.  If it is not a neighbor, sets *index to the
@@ -102,39 +113,64 @@ static bool neighbor_find(const Node *self, NodeId node, uint32_t *index)
     return false;
 }
 
-static void turn(Node *self, NodeId node, bool lazy)
+static void turn(Node *self, NodeId source, NodeId node, bool lazy)
 {
     uint32_t i;
-    if (neighbor_find(self, node, &i)) set_lazy(node_state(self), i, lazy);
+    if (neighbor_find(self, node, &i)) lazy_set(lazy_bits(self, source), i, lazy);
 }
 
-/* Makes a link eager (GRAFT) or lazy (PRUNE), and tells the neighbor to do the same.  A GRAFT also requests
- * `publication`, if this is not PUBLICATION_NONE. */
-static void control(Node *self, NodeId to, uint8_t kind, uint32_t publication)
+/* Makes a link eager (GRAFT) or lazy (PRUNE) in the tree of `publication`, and tells the neighbor to do the same.  A
+ * GRAFT can also request the publication. */
+static void control(Node *self, NodeId to, uint8_t kind, uint32_t publication, bool requests)
 {
-    Message message = { .publication = publication, .size = CONTROL_BYTES, .kind = kind };
-    turn(self, to, kind == PRUNE);
+    const Config *config = node_config(self);
+    Message message = { .word = source_of(self, publication), .publication = requests ? publication : PUBLICATION_NONE,
+                        .size = CONTROL_BYTES + (config->trees == TREES_SHARED ? 0 : ENTRY_BYTES), .kind = kind };
+    turn(self, (NodeId)message.word, to, kind == PRUNE);
     node_counter_add(self, kind == GRAFT ? GRAFTS : PRUNES, 1);
-    if (publication != PUBLICATION_NONE) node_counter_add(self, REQUESTS, 1);
+    if (requests) node_counter_add(self, REQUESTS, 1);
     node_send(self, to, &message);
+}
+
+static void send_list(Node *self, NodeId to, uint8_t kind, const Announcement *list, uint32_t count)
+{
+    Message message = message_list(kind, 0, CONTROL_BYTES + ENTRY_BYTES * count, list, count * sizeof *list);
+    if (count) node_send(self, to, &message);
+}
+
+static void send_again(Node *self, NodeId to, const Announcement *list, uint32_t count)
+{
+    send_list(self, to, CONFIRM_THESE, list, count);
+}
+
+static void repeat_later(Node *self)
+{
+    const Config *config = node_config(self);
+    State *state = node_state(self);
+    if (state->repeats || !state->unconfirmed.count) return;
+    state->repeats = true;
+    node_after(self, config->repeat, TAG_REPEAT);
 }
 
 /* Sends the collected announcements to every lazy neighbor. */
 static void send_batch(Node *self)
 {
+    const Config *config = node_config(self);
     State *state = node_state(self);
-    g_autofree Entry *list = g_new(Entry, state->waiting_count);
+    g_autofree Announcement *list = g_new(Announcement, state->waiting_count);
+    SimTime until = node_now(self) + MIN(config->keep, SIM_NEVER - node_now(self));
     for (uint32_t i = 0; i < node_degree(self); i++) {
-        if (!is_lazy(state, i)) continue;
         NodeId to = node_neighbor(self, i);
         uint32_t count = 0;
-        for (uint32_t w = 0; w < state->waiting_count; w++)
-            if (state->waiting[w].except != to)
-                list[count++] = (Entry){ state->waiting[w].publication, state->waiting[w].hops };
-        Message message = message_list(IHAVE_LIST, 0, CONTROL_BYTES + ENTRY_BYTES * count, list, count * sizeof *list);
-        if (count) node_send_neighbor(self, i, &message);
+        for (const Waiting *one = state->waiting; one < state->waiting + state->waiting_count; one++)
+            if (one->except != to && lazy_get(lazy_bits(self, source_of(self, one->publication)), i))
+                list[count++] = (Announcement){ one->publication, one->hops };
+        send_list(self, to, config->repeat > 0 ? CONFIRM_THESE : IHAVE_LIST, list, count);
+        for (uint32_t a = 0; config->repeat > 0 && a < count; a++)
+            unconfirmed_add(&state->unconfirmed, to, list[a], until);
     }
     state->waiting_count = 0;
+    repeat_later(self);
 }
 
 /* Stores a new publication.  Sends it to eager neighbors and an announcement to lazy ones, but nothing to `except`. */
@@ -142,25 +178,27 @@ static void push(Node *self, NodeId except, const Message *message)
 {
     const Config *config = node_config(self);
     State *state = node_state(self);
+    const uint64_t *bits = lazy_bits(self, source_of(self, message->publication));
     Message messages[2] = {             /* for eager and for lazy neighbors */
         *message, { .publication = message->publication, .size = CONTROL_BYTES, .hops = message->hops, .kind = IHAVE },
     };
     messages[0].kind = GOSSIP;
     held_keep(self, &state->held, message, config->keep);
-    if (!config->batch) {
-        node_send_either(self, except, lazy_bits(state), messages);
+    if (!config->batch && config->repeat < 0) {
+        node_send_either(self, except, bits, messages);
         return;
     }
     bool lazy = false;
     for (uint32_t i = 0; i < node_degree(self); i++) {
         if (node_neighbor(self, i) == except) continue;
-        if (is_lazy(state, i)) lazy = true;
+        if (lazy_get(bits, i)) lazy = true;
         else node_send_neighbor(self, i, &messages[0]);
     }
     if (!lazy) return;
-    if (!state->waiting_count) node_after(self, config->batch, TAG_BATCH);
+    if (!state->waiting_count && config->batch) node_after(self, config->batch, TAG_BATCH);
     list_grow(state->waiting, state->waiting_count, state->waiting_capacity);
     state->waiting[state->waiting_count++] = (Waiting){ message->publication, except, message->hops };
+    if (!config->batch) send_batch(self);
 }
 
 static Missing *missing_find(const State *state, uint32_t publication)
@@ -195,8 +233,8 @@ static void optimise(Node *self, const Message *message, NodeId sender)
         const Missing *missing = &state->missing[i];
         if (missing->publication != message->publication || missing->from == sender) continue;
         if (missing->hops + config->threshold > message->hops) continue;
-        control(self, missing->from, GRAFT, PUBLICATION_NONE);
-        control(self, sender, PRUNE, PUBLICATION_NONE);
+        control(self, missing->from, GRAFT, message->publication, false);
+        control(self, sender, PRUNE, message->publication, false);
         return;
     }
 }
@@ -216,11 +254,11 @@ static void receive_gossip(Node *self, NodeId from, const Message *message)
 {
     const Config *config = node_config(self);
     if (!node_deliver(self, message)) {
-        control(self, from, PRUNE, PUBLICATION_NONE);
+        control(self, from, PRUNE, message->publication, false);
         return;
     }
     push(self, from, message);
-    turn(self, from, false);
+    turn(self, source_of(self, message->publication), from, false);
     if (config->threshold != PARAM_NO_COUNT) optimise(self, message, from);
     missing_end(self, message->publication);
 }
@@ -239,9 +277,39 @@ static void receive_news(Node *self, NodeId from, uint32_t publication, uint16_t
 
 static void receive_list(Node *self, NodeId from, const Message *message)
 {
-    const Entry *list = message->data;
+    const Announcement *list = message->data;
     for (uint32_t i = 0; i < message->data_size / sizeof *list; i++)
         receive_news(self, from, list[i].publication, (uint16_t)(list[i].hops + 1));
+}
+
+static bool is_announced(const State *state, NodeId from, uint32_t publication)
+{
+    for (uint32_t i = 0; i < state->missing_count; i++)
+        if (state->missing[i].publication == publication && state->missing[i].from == from) return true;
+    return false;
+}
+
+/* Confirms the announced publications that this node has.  The others count as announced again, if the earlier
+ * announcement has already led to a request. */
+static void receive_to_confirm(Node *self, NodeId from, const Message *message)
+{
+    const Announcement *list = message->data;
+    uint32_t count = message->data_size / (uint32_t)sizeof *list, confirmed = 0;
+    g_autofree Announcement *had = g_new(Announcement, count);
+    for (uint32_t i = 0; i < count; i++) {
+        if (node_has(self, list[i].publication)) had[confirmed++] = list[i];
+        else if (!is_announced(node_state(self), from, list[i].publication))
+            receive_news(self, from, list[i].publication, (uint16_t)(list[i].hops + 1));
+    }
+    send_list(self, from, CONFIRMED, had, confirmed);
+}
+
+static void receive_confirmed(Node *self, NodeId from, const Message *message)
+{
+    State *state = node_state(self);
+    const Announcement *list = message->data;
+    for (uint32_t i = 0; i < message->data_size / sizeof *list; i++)
+        unconfirmed_remove(&state->unconfirmed, from, list[i].publication);
 }
 
 static void receive(Node *self, NodeId from, const Message *message)
@@ -250,16 +318,18 @@ static void receive(Node *self, NodeId from, const Message *message)
     case GOSSIP: receive_gossip(self, from, message); break;
     case IHAVE: receive_news(self, from, message->publication, message->hops); break;
     case IHAVE_LIST: receive_list(self, from, message); break;
+    case CONFIRM_THESE: receive_to_confirm(self, from, message); break;
+    case CONFIRMED: receive_confirmed(self, from, message); break;
     case GRAFT:
-        turn(self, from, false);
+        turn(self, (NodeId)message->word, from, false);
         held_send(self, &((const State *)node_state(self))->held, message->publication, from, GOSSIP);
         break;
-    default: turn(self, from, true); break;
+    default: turn(self, (NodeId)message->word, from, true); break;
     }
 }
 
-/* If the tag is TAG_BATCH, sends a batch of announcements.  Any other tag is the number of a publication that did not
- * arrive in time: requests this publication from the first neighbor that announced it. */
+/* TAG_BATCH and TAG_REPEAT send announcements.  Any other tag is the number of a publication that did not arrive in
+ * time: requests this publication from the first neighbor that announced it. */
 static void timer(Node *self, uint32_t tag)
 {
     const Config *config = node_config(self);
@@ -268,11 +338,17 @@ static void timer(Node *self, uint32_t tag)
         send_batch(self);
         return;
     }
+    if (tag == TAG_REPEAT) {
+        state->repeats = false;
+        unconfirmed_repeat(self, &state->unconfirmed, send_again);
+        repeat_later(self);
+        return;
+    }
     Missing *missing = missing_find(state, tag);
     if (!missing) return;
     NodeId from = missing->from;
     list_remove(state->missing, state->missing_count, missing - state->missing);
-    control(self, from, GRAFT, tag);
+    control(self, from, GRAFT, tag, true);
     Missing *next = missing_find(state, tag);
     if (!next) return;
     next->timed = true;
@@ -290,43 +366,56 @@ static unsigned fetch(const Upcoming *event)
     return FETCH_SENDS | FETCH_NEIGHBORS;
 }
 
-static void publish(Node *self, const Message *publication) { push(self, NODE_NONE, publication); }
+static void publish(Node *self, const Message *publication)
+{
+    const Config *config = node_config(self);
+    const Shared *shared = node_shared(self);
+    State *state = node_state(self);
+    if (shared->sources > 1 && config->trees == TREES_SHARED && !state->noted)
+        node_note(self, "trees", "several sources share one tree of plumtree, as in the paper.  If their publications "
+                  "overlap, the tree keeps changing and is slow.  For a tree per source, set trees = per-source in "
+                  "[protocol].");
+    state->noted = true;
+    push(self, NODE_NONE, publication);
+}
 
-static void start(Node *self) { lazy_grow(node_state(self), node_degree(self)); }
+static bool prepare(const void *config, const ProtocolScope *scope, void *shared, GError **error)
+{
+    ((Shared *)shared)->sources = scope->source_count;
+    return true;
+}
 
-/* Inserts the `lazy` bit of a new neighbor.  The bit is 0, because new neighbors are eager. */
+static void start(Node *self) { lazy_grow(&((State *)node_state(self))->lazy, node_degree(self)); }
+
+/* New neighbors are eager. */
 static void neighbor_up(Node *self, NodeId other)
 {
     State *state = node_state(self);
-    uint32_t at, degree = node_degree(self);
-    bool added = degree != state->degree;       /* false on a static overlay, whose connection has come back */
+    uint32_t at;
     neighbor_find(self, other, &at);
-    lazy_grow(state, degree);
-    for (uint32_t i = degree - 1; added && i > at; i--) set_lazy(state, i, is_lazy(state, i - 1));
-    set_lazy(state, at, false);
+    if (node_degree(self) != state->lazy.degree) lazy_insert(&state->lazy, at);
+    else lazy_set_all(&state->lazy, at, false);                 /* a static overlay, whose connection has come back */
 }
 
 static void neighbor_down(Node *self, NodeId other)
 {
     State *state = node_state(self);
-    uint32_t at, degree = node_degree(self);
-    if (neighbor_find(self, other, &at)) {      /* a static overlay keeps the neighbor, whose connection has broken */
-        set_lazy(state, at, true);
-    } else {
-        for (uint32_t i = at; i < degree; i++) set_lazy(state, i, is_lazy(state, i + 1));
-        set_lazy(state, degree, false);
-        state->degree = degree;
-    }
+    uint32_t at;
+    bool stays = neighbor_find(self, other, &at);               /* a static overlay, whose connection has broken */
+    if (stays) lazy_set_all(&state->lazy, at, true);
+    else lazy_remove(&state->lazy, at);
     missing_from(self, other);
+    unconfirmed_remove(&state->unconfirmed, other, PUBLICATION_NONE);
 }
 
 static void stop(Node *self)
 {
     State *state = node_state(self);
     held_clear(self, &state->held);
-    g_free(state->lazy);
+    lazy_clear(&state->lazy);
     g_free(state->missing);
     g_free(state->waiting);
+    g_free(state->unconfirmed.list);
     memset(state, 0, sizeof *state);
 }
 
@@ -334,13 +423,16 @@ const Protocol protocol_plumtree = {
     .variant = {
         .name = "plumtree",
         .summary = "eager push over a spanning tree, lazy push over the other links; GRAFT repairs the tree",
-        .source = "J. Leitao et al., SRDS 2007",
-        .omits = "a limit on the number of neighbors to which a node sends (fanout)",
-        .note = "all sources share one tree; with many sources at a high rate it does not recover from failures: links "
-                "change all the time and cause about one duplicate per delivery",
+        .source = "J. Leitao et al., SRDS 2007; trees = per-source and repeat follow the library Partisan",
+        .omits = "a limit on the number of neighbors to which a node sends (fanout); Partisan's regular exchange of "
+                 "missed publications, and its request at the first announcement (for that, set timeout1 = 0 s)",
+        .note = "by default all sources share one tree and each announcement is sent once, as in the paper and in "
+                "iroh-gossip; with many sources at a high rate, that tree keeps changing and is slow, so set trees = "
+                "per-source; if messages are lost, set repeat",
         .params = params, .config_size = sizeof(Config),
     },
     .state_size = sizeof(State), .announcements = 1 << IHAVE, .counters = counters,
+    .shared_size = sizeof(Shared), .prepare = prepare,
     .start = start, .publish = publish, .receive = receive, .timer = timer,
     .neighbor_up = neighbor_up, .neighbor_down = neighbor_down, .stop = stop, .fetch = fetch,
 };

@@ -152,6 +152,63 @@ static void it_works_on_a_changing_overlay(void)
     g_assert_cmpfloat(metric_value(result, "redundancy"), <, 0.5);
 }
 
+/* The first publication of a source is flooded, and leaves the tree of the fastest paths. */
+static void a_tree_per_source_is_as_fast_as_a_flood(void)
+{
+    static const char *const kinds[] = { "flood", "plumtree\ntrees = per-source", "plumtree" };
+    static const char *const meshes[] = { "random-regular\ndegree = 5\nnodes = 100", "complete\nnodes = 70" };
+    for (size_t m = 0; m < G_N_ELEMENTS(meshes); m++) {
+        RunResult *results[3];
+        for (size_t k = 0; k < 3; k++) {
+            g_autofree char *text = g_strdup_printf(
+                "[scenario]\nwarmup = 2 s\n[network]\nlatency = uniform(10 ms, 100 ms)\n[overlay]\nkind = %s\n"
+                "[protocol]\nkind = %s\n[workload w]\nkind = publish\nsource = 0..49\npublications = 200\n"
+                "interval = 20 ms\n", meshes[m], kinds[k]);
+            results[k] = run_text(text, 0);
+        }
+        double flood = metric_value(results[0], "latency_p99_ms");
+        g_assert_cmpfloat(metric_value(results[1], "latency_p99_ms"), ==, flood);
+        g_assert_cmpfloat(metric_value(results[1], "delivery_ratio"), ==, 1);
+        g_assert_cmpfloat(metric_value(results[1], "duplicates"), ==, 0);
+        g_assert_cmpuint(results[1]->remarks->len, ==, 0);
+        g_assert_cmpfloat(metric_value(results[2], "latency_p99_ms"), >, 2 * flood);
+        g_assert_cmpuint(results[2]->remarks->len, ==, 1);
+        g_assert_nonnull(strstr(g_array_index(results[2]->remarks, RemarkRow, 0).text, "trees = per-source"));
+        for (size_t k = 0; k < 3; k++) result_free(results[k]);
+    }
+}
+
+static void repeated_announcements_make_up_for_losses(void)
+{
+    static const struct { const char *keys; double least, most; } rows[] = {
+        { "", 0.85, 0.98 }, { "repeat = 1 s", 0.995, 1 }, { "repeat = 1 s\nbatch = 300 ms", 0.995, 1 },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *text = text_of("drain = 30 s", "latency = uniform(10 ms, 100 ms)\nloss = 20 %",
+                                        "kind = random-regular\ndegree = 4\nnodes = 200", rows[i].keys,
+                                        "[workload w]\nkind = publish\npublications = 100\ninterval = 200 ms\n");
+        g_autoptr(RunResult) result = run_text(text, 0);
+        g_assert_cmpfloat(metric_value(result, "delivery_ratio"), >=, rows[i].least);
+        g_assert_cmpfloat(metric_value(result, "delivery_ratio"), <=, rows[i].most);
+    }
+}
+
+/* In a triangle, the nodes 1 and 2 announce to each other.  Each announcement is confirmed once.  If node 2 is down,
+ * node 1 repeats its announcement in each second of `keep`. */
+static void announcements_end_with_a_confirmation_or_after_keep(void)
+{
+    static const struct { const char *failure; double messages; } rows[] = {
+        { "", 4 }, { "[failure f]\nkind = crash\nnodes = 2\nat = 0.5 s\n", 1 + 5 },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *rest = g_strconcat("[workload w]\nkind = publish\npublications = 2\n", rows[i].failure, NULL);
+        g_autofree char *text = text_of("warmup = 0.9 s\ndrain = 20 s", "latency = 10 ms", "kind = complete\nnodes = 3",
+                                        "repeat = 1 s\nkeep = 5.5 s", rest);
+        g_autoptr(RunResult) result = run_text(text, 0);
+        g_assert_cmpfloat(metric_value(result, "control_messages"), ==, rows[i].messages);
+    }
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -164,5 +221,8 @@ int main(int argc, char **argv)
     ADD(a_threshold_shortens_the_tree);
     ADD(with_many_sources_at_a_high_rate_the_tree_does_not_recover);
     ADD(it_works_on_a_changing_overlay);
+    ADD(a_tree_per_source_is_as_fast_as_a_flood);
+    ADD(repeated_announcements_make_up_for_losses);
+    ADD(announcements_end_with_a_confirmation_or_after_keep);
     return g_test_run();
 }
