@@ -77,12 +77,15 @@ void group_leave_parent(Node *self, GroupTree *tree)
 void group_ask(Node *self, GroupTree *tree, uint8_t kind)
 {
     Message message = group_control(kind, tree);
+    GroupRequest request = group_limit_request(self, tree, kind);
     message.size += KEY_BYTES;
+    if (group_is_limited(self)) message.data = &request, message.data_size = sizeof request;
     tree->asked = node_now(self);
     tree->on_route = false;
     tree->root = !node_route(self, group_key(self, tree->topic), &message);
     if (tree->root) group_leave_parent(self, tree);
-    else if (kind == JOIN) node_counter_add(self, JOINS, 1);
+    else if (kind != IMPROVE) node_counter_add(self, JOINS, 1);
+    if (group_is_limited(self)) group_limit_keep(self, tree);
 }
 
 /* Returns the tree of a topic.  If this node is not in the tree yet, it starts to join. */
@@ -105,7 +108,7 @@ void group_child_drop(GroupTrees *trees, GroupTree *tree, uint32_t at)
     trees->children--;
 }
 
-static void child_add(Node *self, GroupTree *tree, NodeId node)
+void group_child_add(Node *self, GroupTree *tree, NodeId node)
 {
     GroupTrees *trees = node_state(self);
     uint32_t at = list_find(tree->children, tree->count, node, node);
@@ -167,7 +170,7 @@ static void adopt(Node *self, GroupTree *tree, NodeId child)
         tree->parent = NODE_NONE;
         group_ask(self, tree, JOIN);
     }
-    child_add(self, tree, child);
+    group_child_add(self, tree, child);
     uint32_t at;
     GroupTree *full = trees->children > config->out_degree ? least_fitting(self, &at) : NULL;
     NodeId gone = full ? full->children[at].node : NODE_NONE;
@@ -185,6 +188,7 @@ static void adopt(Node *self, GroupTree *tree, NodeId child)
 bool group_forward(Node *self, NodeId from, const Message *message)
 {
     uint32_t topic = (uint32_t)message->word;
+    if (group_is_limited(self) && message->kind != PUBLISH) return group_limit_forward(self, message);
     if (message->kind == JOIN) {
         /* A node gets its own JOIN if it has become responsible for the key.  The next heartbeat makes it the root. */
         if (from != node_id(self)) adopt(self, group_join(self, topic), from);

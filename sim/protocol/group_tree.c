@@ -5,7 +5,7 @@
 
 #include "protocol/measured.h"
 
-enum { TICK, TAG_LEAVE };                           /* timer tags; TAG_LEAVE + t belongs to the tree of topic t */
+enum { TICK, TAG_ROOTS, TAG_LEAVE };                /* timer tags; TAG_LEAVE + t belongs to the tree of topic t */
 enum { STALE_TIMEOUTS = 4 };
 
 static const SimTime overlap = SIM_S;               /* time for which a node has both its old and its new parent */
@@ -124,13 +124,25 @@ static void receive_from_child(Node *self, GroupTree *tree, NodeId from, const M
     else if (message->kind == REFRESH) group_tell(self, from, GONE, (uint32_t)message->word);
 }
 
+/* Handles a request for a parent, for whose key this node is responsible.  A node that was not the root yet leaves its
+ * parent, which may now be below it. */
+static void receive_at_root(Node *self, NodeId from, const Message *message)
+{
+    uint32_t topic = (uint32_t)message->word;
+    bool joins = message->kind != IMPROVE && from != node_id(self);
+    GroupTree *tree = joins ? group_join(self, topic) : group_find(node_state(self), topic);
+    if (tree && !tree->root) group_ask(self, tree, JOIN);
+    group_forward(self, from, message);
+}
+
 void group_receive(Node *self, NodeId from, const Message *message)
 {
     GroupTrees *trees = node_state(self);
     uint32_t topic = (uint32_t)message->word;
     GroupTree *tree = group_find(trees, topic);
+    if (group_is_limited(self) && group_limit_receive(self, tree, from, message)) return;
     switch (message->kind) {
-    case JOIN: case IMPROVE: group_forward(self, from, message); break;
+    case JOIN: case JOIN_ROOT: case IMPROVE: receive_at_root(self, from, message); break;
     case ATTACH: group_receive_attach(self, tree, from, topic); break;
     case ACCEPT: case ACCEPT_ON_ROUTE: receive_accept(self, tree, from, message); break;
     case REJECT: group_receive_reject(self, tree, from, message); break;
@@ -192,15 +204,34 @@ void group_stop(Node *self)
     memset(trees, 0, sizeof *trees);
 }
 
+/* The overlay is in the middle of a change, so the check waits for a timer. */
+void group_neighbor_up(Node *self, NodeId other)
+{
+    GroupTrees *trees = node_state(self);
+    if (trees->checks_roots || list_find(trees->trees, trees->count, root, true) == trees->count) return;
+    trees->checks_roots = true;
+    node_after(self, 0, TAG_ROOTS);
+}
+
+static void roots_check(Node *self)
+{
+    GroupTrees *trees = node_state(self);
+    trees->checks_roots = false;
+    for (uint32_t t = 0; t < trees->count; t++)
+        if (trees->trees[t].root) group_ask(self, &trees->trees[t], JOIN);
+}
+
 void group_timer(Node *self, uint32_t tag)
 {
     const GroupConfig *config = node_config(self);
     if (tag >= TAG_LEAVE) {
         leave_now(self, group_find(node_state(self), tag - TAG_LEAVE));
-        return;
+    } else if (tag == TAG_ROOTS) {
+        roots_check(self);
+    } else {
+        tick(self);
+        node_after(self, config->heartbeat, TICK);
     }
-    tick(self);
-    node_after(self, config->heartbeat, TICK);
 }
 
 /* Allocates the trees of all groups of a node.  Each tree fills one cache line. */

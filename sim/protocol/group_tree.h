@@ -12,6 +12,9 @@
  * overlay, not those at the time of joining.  The new parent accepts only if its own path to
  * the root follows the routes; otherwise a loop could result.
  *
+ * A root that gets a new neighbor checks whether it is still responsible for the key.  If not, it joins the new root at
+ * once, as in FreePastry.  A node at which a join ends is the root, and leaves its parent.
+ *
  * Heartbeats carry the root's clock.  If this clock stops, a node knows that it has lost the
  * connection to the root.
  */
@@ -24,6 +27,7 @@ typedef struct {
     SimTime improve;            /* time between two searches for a better parent; 0: never search */
     uint32_t stripes;           /* trees per group, a power of two */
     uint32_t out_degree;        /* maximum number of children of a node, sum over all trees; PARAM_NO_COUNT: no limit */
+    uint32_t max_degree;        /* limit for each tree, as in child_limit.h; only Scribe has it */
 } GroupConfig;
 
 typedef struct {
@@ -36,11 +40,12 @@ typedef struct {
     uint32_t topic;
     NodeId parent;              /* NODE_NONE: this node is the root, or still joining */
     NodeId former;              /* previous parent, until this node leaves it; NODE_NONE: none */
-    bool wanted;                /* true if this node is a member of the group, and does not only forward */
-    bool root;
+    bool wanted : 1;            /* true if this node is a member of the group, and does not only forward */
+    bool root : 1;
     /* true if the path from this node to the root in the tree is also the route in the overlay, as far as known */
-    bool on_route;
+    bool on_route : 1;
     uint8_t tries;              /* number of attempts to find a parent in the current heartbeat interval */
+    uint16_t serial;            /* with `max-degree`: changes when the earlier requests for a parent become invalid */
     SimTime asked;              /* time of the last JOIN or IMPROVE */
     SimTime heard;              /* time of the last message from the parent */
     SimTime fresh;              /* last time at which the path to the root is known to have worked */
@@ -58,11 +63,32 @@ typedef struct {
     uint32_t children;          /* number of children in all trees together */
     /* Recent publications of this node that have come back down the tree.  Each is stored as its number + 1. */
     uint32_t own[GROUP_OWN], own_next;
+    bool checks_roots;          /* true if a timer is running that checks whether this node is still a root */
 } GroupTrees;
 
-/* Kinds of message.  JOIN, IMPROVE and PUBLISH are routed by key.  ACCEPT_ON_ROUTE is an ACCEPT from the root, or from
- * a node whose flag `on_route` is set. */
-enum { JOIN, ATTACH, ACCEPT, REJECT, GONE, LEAVE, HEARTBEAT, REFRESH, PUBLISH, DATA, IMPROVE, ACCEPT_ON_ROUTE };
+/* Kinds of message.  JOIN, JOIN_ROOT, IMPROVE and PUBLISH are routed by key.  ACCEPT_ON_ROUTE is an ACCEPT from the
+ * root, or from a node whose flag `on_route` is set.  The last four exist only with `max-degree`. */
+enum {
+    JOIN, ATTACH, ACCEPT, REJECT, GONE, LEAVE, HEARTBEAT, REFRESH, PUBLISH, DATA, IMPROVE, ACCEPT_ON_ROUTE,
+    JOIN_ROOT, CHECK, CHECKED, NOT_YET
+};
+
+/* With `max-degree`, the data of a request for a parent, and of the messages that follow from it. */
+typedef struct {
+    NodeId seeker, asked;
+    uint16_t serial;            /* GroupTree.serial of the seeker */
+    uint8_t kind;               /* of the seeker's message */
+    bool checked;               /* true if it is accepted only after a CHECK, or by the root */
+} GroupRequest;
+
+/* Functions in group_limit.c.  All but the first need group_is_limited(). */
+GroupRequest group_limit_request(const Node *self, const GroupTree *tree, uint8_t kind);
+bool group_limit_forward(Node *self, const Message *message);   /* like group_forward(), for a request for a parent */
+/* Returns false if the message is handled as without a limit.  `tree` may be NULL. */
+bool group_limit_receive(Node *self, GroupTree *tree, NodeId from, const Message *message);
+void group_limit_keep(Node *self, GroupTree *tree);     /* call it when GroupTree.root has been set or cleared */
+
+static inline bool group_is_limited(const Node *self) { return ((const GroupConfig *)node_config(self))->max_degree; }
 
 /* functions in group_parent.c */
 uint64_t group_key(const Node *self, uint32_t topic);
@@ -73,6 +99,7 @@ void group_tell(Node *self, NodeId to, uint8_t kind, uint32_t topic);       /* s
 void group_leave_parent(Node *self, GroupTree *tree);
 void group_ask(Node *self, GroupTree *tree, uint8_t kind);
 GroupTree *group_join(Node *self, uint32_t topic);
+void group_child_add(Node *self, GroupTree *tree, NodeId node);
 void group_child_drop(GroupTrees *trees, GroupTree *tree, uint32_t at);
 void group_receive_attach(Node *self, GroupTree *tree, NodeId from, uint32_t topic);
 void group_receive_reject(Node *self, GroupTree *tree, NodeId from, const Message *message);
@@ -87,6 +114,7 @@ void group_receive(Node *self, NodeId from, const Message *message);
 bool group_forward(Node *self, NodeId from, const Message *message);
 unsigned group_fetch(const Upcoming *event);
 void group_timer(Node *self, uint32_t tag);
+void group_neighbor_up(Node *self, NodeId other);
 void group_stop(Node *self);
 double group_value(Node *self, uint32_t i);
 double group_idle(const void *config, const RunSize *run);
@@ -95,7 +123,8 @@ extern const MetricName group_counters[], group_values[];
 #define GROUP_PROTOCOL \
     .state_size = sizeof(GroupTrees), .routed = true, .start = group_start, .publish = group_publish, \
     .receive = group_receive, .forward = group_forward, .fetch = group_fetch, .timer = group_timer, \
-    .stop = group_stop, .counters = group_counters, .values = group_values, .value = group_value, .idle = group_idle
+    .neighbor_up = group_neighbor_up, .stop = group_stop, .counters = group_counters, .values = group_values, \
+    .value = group_value, .idle = group_idle
 
 /* The parameters that Scribe and SplitStream both have. */
 #define GROUP_PARAMS \

@@ -12,16 +12,20 @@
  * decentralized application-level multicast infrastructure", IEEE JSAC 20(8), 2002.
  */
 #include "core/facts.h"
+#include "protocol/child_limit.h"
 #include "protocol/group_tree.h"
 
 static const Param params[] = {
     GROUP_PARAMS,
     { "improve", PARAM_DURATION, offsetof(GroupConfig, improve), "1 min", 0, 0,
       "interval at which a node replaces its parent by the next node on the route to the root; 0 s: never", NULL },
+    MAX_DEGREE_PARAM(offsetof(GroupConfig, max_degree),
+      "maximum number of children of a node in the tree of a group; a full node hands a child down to its other "
+      "children; 0: no limit; upload: as many as " CHILDREN_USE_TEXT " of its upload can serve"),
     PARAM_END
 };
 
-KEY_FACTS(params, { "heartbeat improve", KEY_PERIOD, NULL })
+KEY_FACTS(params, { "heartbeat improve", KEY_PERIOD, NULL }, { "max-degree", KEY_MAY_NOT_DIFFER, NULL })
 
 static void check(void *data, const Keys *keys)
 {
@@ -36,8 +40,12 @@ const Protocol protocol_scribe = {
         .name = "scribe",
         .summary = "multicast over a tree that consists of the routes from the members to the root",
         .source = "M. Castro et al., IEEE JSAC 20(8), 2002",
-        .omits = "access rights; moving children away from overloaded nodes",
+        .omits = "access rights; measuring delays to choose which child a full node hands down, and to which node",
+        .note = "the nodes near the root get many children, and with churn this role moves; a mean use of the uplinks "
+                "then hides that one after the other is overloaded, so set max-degree for a stream",
         .params = params, .config_size = sizeof(GroupConfig), .check = check,
     },
     GROUP_PROTOCOL,
 };
+
+KIND_TRAITS(protocol_scribe, { TRAIT_DEGREE_BY_UPLOAD, "max-degree = upload" })

@@ -16,7 +16,8 @@ void unconfirmed_remove(Unconfirmed *open, NodeId to, uint32_t publication)
 {
     for (uint32_t i = open->count; i--; ) {
         const UnconfirmedOne *one = &open->list[i];
-        if (one->to != to || (publication != PUBLICATION_NONE && one->announcement.publication != publication)) continue;
+        bool is_meant = publication == PUBLICATION_NONE || one->announcement.publication == publication;
+        if (one->to != to || !is_meant) continue;
         list_remove(open->list, open->count, i);
         if (publication != PUBLICATION_NONE) return;
     }

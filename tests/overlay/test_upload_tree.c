@@ -33,7 +33,8 @@ static void the_fastest_nodes_are_at_the_top(void)
     static const struct { const char *uploads, *keys, *rest, *parents; } rows[] = {
         /* 2, 0, 1, 3, 0, 0 and 0 children; 2.5 and 3.75 Mbit/s give whole numbers */
         { "2.5 1 1.25 3.75 1 1 1", "", STREAM, "3 0 0 3 3 2" },
-        { "2.5 1 1.25 3.75 1 1 1", "rate = 1 Mbit/s", "[workload w]\nkind = publish\npublications = 1\n", "3 0 0 3 3 2" },
+        { "2.5 1 1.25 3.75 1 1 1", "rate = 1 Mbit/s", "[workload w]\nkind = publish\npublications = 1\n",
+          "3 0 0 3 3 2" },
         { "2.5 1 1.25 3.75 1 1 1", "rate = 500 kbit/s", STREAM, "0 0 0 0 3 3" },
         { "3 2 2 1 1 1", "use = 100 %", STREAM, "0 0 0 1 1" },
         /* Each of these workloads has 2 Mbit/s in all. */

@@ -128,6 +128,38 @@ static void it_needs_an_overlay_that_routes_by_key(void)
     unlink(path);
 }
 
+/* Node 28 starts at 60 s, and is then responsible for the key.  At most one publication falls into the change. */
+static void the_tree_follows_a_new_root_at_once(void)
+{
+    static const char *const keys[] = { "", "max-degree = 3" };
+    for (uint32_t i = 0; i < 8; i++) {
+        g_autofree char *text = g_strdup_printf(
+            "[scenario]\nduration = 100 s\nwarmup = 50 s\n[network]\nlatency = 20 ms\n[overlay]\nkind = pastry\n"
+            "nodes = 32\nids = even\n[workload w]\nkind = publish\nsource = 7\npublications = 500\ninterval = 100 ms\n"
+            "start = 40 s\n[failure late]\nkind = crash\nnodes = 28\nat = 0 s\nrecover-after = 60 s\n[protocol]\n"
+            "kind = scribe\n%s\n", keys[i % 2]);
+        g_autoptr(RunResult) result = run_text(text, i / 2);
+        g_assert_cmpfloat(metric_value(result, "delivery_ratio"), >=, 0.995);
+    }
+}
+
+/* The uploads serve 10 copies of the stream.  Without a limit, the root has more children, and falls behind. */
+static void a_limit_by_upload_prevents_overload(void)
+{
+    static const struct { const char *keys; double least, most; } rows[] = {
+        { "", 0, 0.6 }, { "max-degree = upload", 1, 1 }, { "max-degree = 2", 1, 1 },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *text = g_strdup_printf(
+            "[scenario]\ndeadline = 2 s\n[network]\nlatency = uniform(10 ms, 50 ms)\nupload = 5 Mbit/s\n[overlay]\n"
+            "kind = pastry\nnodes = 100\n[protocol]\nkind = scribe\n%s\n[workload w]\nkind = publish\nsize = 12.5 kB\n"
+            "interval = 200 ms\npublications = 100\nstart = 5 s\n", rows[i].keys);
+        g_autoptr(RunResult) result = run_text(text, 0);
+        g_assert_cmpfloat(metric_value(result, "delivery_ratio"), >=, rows[i].least);
+        g_assert_cmpfloat(metric_value(result, "delivery_ratio"), <=, rows[i].most);
+    }
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -139,5 +171,7 @@ int main(int argc, char **argv)
     ADD(joins_and_parents_are_counted);
     ADD(the_tree_follows_the_present_routes);
     ADD(it_needs_an_overlay_that_routes_by_key);
+    ADD(the_tree_follows_a_new_root_at_once);
+    ADD(a_limit_by_upload_prevents_overload);
     return g_test_run();
 }

@@ -58,7 +58,8 @@ static void all_are_reached_15_s_after_the_crash_of_the_root(void)
 {
     static const char *const keys[] = {
         "kind = tree\nrepair = grandparent", "kind = tree\nrepair = root\nvia-root = yes",
-        "kind = tree\nrepair = backup\nmax-degree = 4", "kind = tree\nrepair = grandparent\njoin = latency\nmax-degree = 4",
+        "kind = tree\nrepair = backup\nmax-degree = 4",
+        "kind = tree\nrepair = grandparent\njoin = latency\nmax-degree = 4",
         "kind = tree-mesh\nmesh-degree = 0\nrepair = backup",
     };
     static const char *const cases[] = {
@@ -79,8 +80,10 @@ static void all_are_reached_15_s_after_the_crash_of_the_root(void)
 /* Publications that wait on their way to the root are sent down by the new one. */
 static void with_recovery_a_new_root_loses_nothing(void)
 {
-    static const char *const keys[] = { "kind = tree\nrepair = grandparent\nnew-root = yes\nrecover = yes",
-                                        "kind = tree\nrepair = grandparent\nnew-root = yes\nrecover = yes\nvia-root = yes" };
+    static const char *const keys[] = {
+        "kind = tree\nrepair = grandparent\nnew-root = yes\nrecover = yes",
+        "kind = tree\nrepair = grandparent\nnew-root = yes\nrecover = yes\nvia-root = yes",
+    };
     static const char *const cases[] = { CRASH("0"), CRASH("0..3") };
     for (size_t i = 0; i < 4; i++) {
         g_autoptr(RunResult) result = run_leaf("0 s", keys[i / 2], cases[i % 2], 0);
@@ -103,7 +106,8 @@ static void tree_mesh_repairs_like_tree(void)
 /* The root is down from the start, so only the repaired tree can bring the subsets from which nodes choose peers. */
 static void peers_come_over_the_repaired_tree(void)
 {
-    static const char lossy[] = "[failure f]\nkind = crash\nnodes = 0\n[failure g]\nkind = loss\nloss = 5 %\nat = 30 s\n";
+    static const char lossy[] = "[failure f]\nkind = crash\nnodes = 0\n"
+                                "[failure g]\nkind = loss\nloss = 5 %\nat = 30 s\n";
     g_autoptr(RunResult) alone = run_leaf("30 s", "kind = tree\nrepair = backup\nnew-root = yes", lossy, 0);
     g_autoptr(RunResult) mesh = run_leaf("30 s", "kind = tree-mesh\nrepair = backup\nnew-root = yes", lossy, 0);
     g_assert_cmpfloat(metric_value(alone, "delivery_ratio"), <, 0.9);
@@ -122,8 +126,8 @@ static RunResult *run_unequal(const char *sets, const char *overlay, const char 
 
 #define ROOM(name, members, mbit) "[nodes " name "]\nmembers = " members "\nnetwork.upload = " mbit " Mbit/s\n"
 
-/* The root has 1 and 2; node 1 has 3 to 6, and node 2 has 7.  When 1 fails, one of its children takes its place, and the
- * other three find the room at node 2. */
+/* The root has 1 and 2; node 1 has 3 to 6, and node 2 has 7.  When 1 fails, one of its children takes its place, and
+ * the other three find the room at node 2. */
 static void seekers_find_the_only_room(void)
 {
     g_autoptr(RunResult) result = run_unequal(ROOM("root", "0..0", "2.5") ROOM("fast", "1, 2", "5"),

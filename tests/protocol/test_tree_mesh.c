@@ -173,6 +173,17 @@ static void joining_nodes_want_new_publications_or_a_backlog(void)
     g_assert_cmpfloat(all[1], ==, 1);
 }
 
+/* The 84 nodes below node 1 know only their ancestors, and ask the root for the whole stream.  The root can send ten
+ * copies of it, and must still serve the other 255 nodes in time. */
+static void peers_do_not_delay_the_children_of_a_node(void)
+{
+    g_autoptr(RunResult) result = result_of("deadline = 1 s", "latency = 20 ms\nupload = 10 Mbit/s",
+        "kind = kary-tree\narity = 4\nnodes = 341", "",
+        "[workload w]\nkind = publish\nsize = 12.5 kB\ninterval = 100 ms\npublications = 100\nstart = 2 s\n"
+        "[failure f]\nkind = crash\nnodes = 1\nat = 1 s\n");
+    g_assert_cmpfloat(metric_value(result, "delivery_ratio"), >=, 255.0 / 339);
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -185,5 +196,6 @@ int main(int argc, char **argv)
     ADD(peers_send_only_what_is_in_their_window);
     ADD(crashed_peers_are_replaced);
     ADD(joining_nodes_want_new_publications_or_a_backlog);
+    ADD(peers_do_not_delay_the_children_of_a_node);
     return g_test_run();
 }

@@ -151,7 +151,7 @@ static char *fingerprint_of_other_process(const char *text, uint32_t threads, ui
 /* A protocol with its `kind` and further keys. */
 typedef struct { const Protocol *protocol; const char *name, *keys; } Configuration;
 
-extern const Protocol protocol_nice, protocol_tree, protocol_tree_mesh;
+extern const Protocol protocol_nice, protocol_plumtree, protocol_scribe, protocol_tree, protocol_tree_mesh;
 
 static const Configuration configurations[] = {
     { &protocol_nice, "nice_prm", "nice\nprobability = 10 %\nnack = yes\ndiscover = 2 s" },
@@ -162,6 +162,8 @@ static const Configuration configurations[] = {
     { &protocol_tree, "tree_recover", "tree\nrecover = yes\nbuffer = 4" },
     { &protocol_tree, "tree_new_root", "tree\nrepair = backup\nnew-root = yes\nrecover = yes\nvia-root = yes" },
     { &protocol_tree_mesh, "tree_mesh_repair", "tree-mesh\nrepair = grandparent\nnew-root = yes\nmax-degree = 4" },
+    { &protocol_plumtree, "plumtree_deployed", "plumtree\ntrees = per-source\nrepeat = 1 s" },
+    { &protocol_scribe, "scribe_limited", "scribe\nmax-degree = 3" },
 };
 
 /* Under the sanitizers, a protocol that runs on all overlays tries a quarter of the live ones; each protocol others. */
