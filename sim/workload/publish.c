@@ -14,7 +14,7 @@
 typedef struct {
     Nodes source;
     uint32_t publications;
-    Distribution interval, size;
+    Distribution interval, size, rate;
     SimTime start;
     char *group;
     uint32_t packets, needed, packet_groups;
@@ -28,6 +28,8 @@ static const Param params[] = {
       "random-up: a random node that is up", NULL },
     { "publications", PARAM_COUNT, FIELD(publications), "10", 0, 4e9, "total number of publications", NULL },
     { "interval", PARAM_DURATION_LAW, FIELD(interval), "1 s", 0, 0, "time between two publications", NULL },
+    { "rate", PARAM_BANDWIDTH_LAW, FIELD(rate), "", 0, 0,
+      "bandwidth of the stream, in place of `interval`, which is then the mean size divided by this rate", NULL },
     BURSTS_PARAMS(Config, bursts),
     { "start", PARAM_DURATION, FIELD(start), "0 s", 0, 0, "time of the first publication", NULL },
     { "size", PARAM_SIZE_LAW, FIELD(size), "1 kB", 0, 0,
@@ -49,16 +51,32 @@ static const Param params[] = {
     PARAM_END
 };
 
-KEY_CONDITIONS(params, { "to-topics", "the group has topics" })
+KEY_CONDITIONS(params, { "to-topics", "the group has topics" }, { "interval", "rate is not set" })
 
 KEY_FACTS(params,
     { "publications", KEY_NEVER_VARIED, NULL },
-    { "packets packet-groups needed to-topics", KEY_VARIED_IF_WRITTEN, NULL },
+    { "packets packet-groups needed to-topics rate", KEY_VARIED_IF_WRITTEN, NULL },
     { "source size interval", KEY_ASSUMPTION, NULL })
+
+static void interval_from_rate(Config *config, const Keys *keys)
+{
+    double interval = round(distribution_mean(&config->size) * 8e9 / config->rate.a);
+    if (keys_given(keys, "interval"))
+        keys_conflict(keys, "rate", keys, "interval",
+                      "'rate' and 'interval' both set the time between publications; remove one of them");
+    else if (config->rate.kind != LAW_CONSTANT)
+        keys_fault(keys, "rate", "must be one bandwidth, such as 2 Mbit/s; for random times, use 'interval' instead");
+    else if (!(interval >= 1 && interval < (double)LATEST))
+        keys_fault(keys, "rate", "with this size, the time between publications is not between 1 ns and 146 years; "
+                   "change 'rate' or 'size'");
+    else
+        config->interval = (Distribution){ .kind = LAW_CONSTANT, .a = interval };
+}
 
 static void check(void *data, const Keys *keys)
 {
-    const Config *config = data;
+    Config *config = data;
+    if (config->rate.kind != LAW_ABSENT) interval_from_rate(config, keys);
     bursts_check(&config->bursts, &config->interval, "interval", keys);
     message_size_check(keys, &config->size, (double)MIN(config->needed, config->packets) * config->packet_groups,
                        "use a smaller size, or split the publication with 'packets'");
