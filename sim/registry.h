@@ -143,7 +143,9 @@
     X(recovery) \
     X(detection) \
     X(warmup) \
-    X(measurement)
+    X(measurement) \
+    X(costs) \
+    X(use)
 
 #define COMMANDS(X) \
     X(agent) \

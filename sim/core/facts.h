@@ -29,6 +29,9 @@ typedef enum {
     KEY_AMOUNT,                 /* the count or share that a failure hits; in a model: how often its period repeats */
     KEY_ROUGH_AMOUNT,           /* decides how much a failure hits, but the number differs from run to run */
     KEY_HEADING,                /* reports call the swept key `value`, a plural such as "nodes crashed" */
+    KEY_WAIT,                   /* a timer for which deliveries can wait; `banyan why` tries a quarter of it */
+    KEY_NO_CURE_FOR_OVERLOAD,   /* a note with this key as its topic (protocol/note.h) is left out if a link or
+                                 * processor is full */
 } KeyFactKind;
 
 typedef struct {
@@ -48,7 +51,8 @@ typedef struct {
 typedef enum {
     METRIC_OF_TRIALS = 1,       /* a share of trials, from report_ratio(); without a miss, it still has a bound */
     METRIC_OF_SETS,             /* also exists for each set of nodes.  Metric.report() is then called with `nodes`,
-                                 * `start`, `end`, `all`, `load`, `false_victims` and the sent messages of the set */
+                                 * `start`, `end`, `all`, `load`, `uses`, `false_victims` and the sent messages of
+                                 * the set */
 } MetricFactKind;
 
 typedef struct {

@@ -15,7 +15,7 @@ static const MetricName names[] = {
     { "dropped_withheld", "messages", "messages not forwarded", BETTER_LOWER, 0,
       "messages not forwarded by misbehaving nodes; they do not count as sent" },
     { "dropped_queue_full", "messages", "messages dropped at full queues", BETTER_LOWER, 0,
-      "messages dropped because the queue of an access link or of a connection was full" },
+      "messages dropped because the queue of an access link, a connection or a processor was full" },
     { "dropped_carrier", "messages", "messages lost by the communication model", BETTER_LOWER, 0,
       "messages lost by the communication model that carries them (set with [protocol] over)" },
     { "arrived", "messages", "messages that arrived", BETTER_NEITHER, 0,

@@ -19,7 +19,7 @@ static const MetricName names[] = {
       "bytes of control messages sent per node per second" },
     { "all_messages_per_delivery", "messages", "messages per node reached", BETTER_LOWER, 3,
       "all messages sent, payload and control, divided by the deliveries" },
-    { "messages_per_delivery", "messages", "copies per node reached", BETTER_LOWER, 3,
+    { "messages_per_delivery", "messages", "payload messages per node reached", BETTER_LOWER, 3,
       "messages that carry a publication, divided by the deliveries; control messages do not count" },
     { "link_messages", "messages", "messages over the link", BETTER_LOWER, 0,
       "messages and packets in both directions of a link that has its own section, such as [link 3-7]" },

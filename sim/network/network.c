@@ -46,6 +46,11 @@ const Param network_params[] = {
     { "header", PARAM_SIZE, KEY(header), "0 B", 0, 65536, "bytes added to each message", NULL },
     { "processing", PARAM_DURATION_LAW, KEY(processing), "0 s", 0, 0,
       "processing time per received message; a node processes one message at a time", NULL },
+    { "send-processing", PARAM_DURATION_LAW, KEY(send_processing), "0 s", 0, 0,
+      "processing time per message that a node sends; sent and received messages share the processor, in the order "
+      "of their arrival", NULL },
+    { "processing-queue", PARAM_COUNT, KEY(processing_queue), "unlimited", 0, 4e9,
+      "most received messages that wait for the processor; further ones are dropped, also over connections", NULL },
     { "rate", PARAM_BANDWIDTH_LAW, KEY(rate), "unlimited", 0, 0,
       "rate of a token bucket that limits the messages a node sends; needs `burst`", NULL },
     { "burst", PARAM_SIZE, KEY(burst), "", 0, 0, "capacity of the token bucket in bytes; full at the start", NULL },
@@ -70,6 +75,7 @@ KEY_CONDITIONS(network_params,
     { "sharing", "the network limits bandwidth and protocol.over != connection" },
     { "connection-timeout", "the overlay is live or protocol.over = connection" },
     { "queue", "the network limits bandwidth or rate is set or protocol.over = connection" },
+    { "processing-queue", "processing is set or send-processing is set" },
     { "routing heal convergence",
       "a section has route = overlay and the overlay is static and overlay.kind != complete" },
     { "convergence", "heal = yes" },
@@ -78,12 +84,13 @@ KEY_CONDITIONS(network_params,
 KEY_FACTS(network_params,
     { "seed", KEY_NEVER_VARIED, NULL },
     { "placement asymmetric connection-timeout reorder sharing", KEY_ASSUMPTION, NULL },
-    { "queue", KEY_CAPACITY, "unlimited" },
+    { "queue processing-queue", KEY_CAPACITY, "unlimited" },
+    { "send-processing processing-queue", KEY_VARIED_IF_WRITTEN, NULL },
     { "loss", KEY_TRY, "1 %" },
     { "jitter", KEY_TRY, "uniform(0 ms, 10 ms)" },
     { "upload download", KEY_TRY, "100 Mbit/s" },
     { "processing", KEY_TRY, "100 us" },
-    { "access upload download processing", KEY_MAY_DIFFER, NULL })
+    { "access upload download processing send-processing processing-queue", KEY_MAY_DIFFER, NULL })
 
 /* Places each node at random.  Each node has its own random numbers, so additional nodes do not move the others. */
 static void place_random(const Network *network, const void *config, const NetworkScope *scope, uint32_t *out)

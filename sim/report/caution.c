@@ -72,8 +72,9 @@ static void add_remarks(const Samples *samples, bool notes, GPtrArray *cautions)
         }
         g_autofree char *setting = setting_text(samples, (guint)variant, (guint)point);
         g_autofree char *where = g_strdup_printf(" (%s%s)", sqlite3_column_int64(row, 4) > 1 ? "first: " : "", setting);
-        g_ptr_array_add(cautions,
-                        g_strdup_printf("in %lld of %lld runs%s, %s", runs, all, *setting ? where : "", text));
+        const char *lead = g_str_has_prefix(text, REMARK_OVERLOAD) ? REMARK_OVERLOAD : "";
+        g_ptr_array_add(cautions, g_strdup_printf("%sin %lld of %lld runs%s, %s", lead, runs, all,
+                                                  *setting ? where : "", text + strlen(lead)));
     }
 }
 

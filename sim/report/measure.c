@@ -202,7 +202,7 @@ char *measure_count(double count) { return measure_number(count, (Scale){ 1, "",
 static char *interval_text(const Estimate *estimate, Scale scale, int places)
 {
     double low = estimate->low * scale.factor, high = estimate->high * scale.factor;
-    double most = strcmp(scale.unit, "%") == 0 ? 100 : INFINITY;
+    double most = strcmp(scale.unit, "%") == 0 && estimate->value <= 1 ? 100 : INFINITY;    /* a use can exceed it */
     g_autofree char *half = fixed(estimate_half_width(estimate) * scale.factor, places);
     if (estimate->value < 0 || estimate->least < 0 || (!estimate->lopsided && low >= 0 && high <= most))
         return g_strconcat("±" NO_BREAK, half, NULL);

@@ -38,6 +38,8 @@ void fits_sockets(const Making *making)
     refuse_key(making, network, "rate", "unlimited", "bandwidth");
     refuse_key(making, network, "classes", NULL, "bandwidth");
     refuse_key(making, network, "processing", "0 s", "processing times");
+    refuse_key(making, network, "send-processing", "0 s", "processing times");
+    refuse_key(making, network, "processing-queue", "unlimited", "processing times");
     bool connections = scenario->protocol_settings.over == OVER_CONNECTION;
     refuse_key(making, protocol, "over", "datagram",
                connections ? "simulated connections with their queues and windows" : "communication models");

@@ -202,7 +202,8 @@ static const SectionKind own_kinds[] = {
     { "overlay", "which nodes are neighbors", false, true, overlay_params, &overlay_kind, NULL },
     { "protocol", "how publications are forwarded to all members", false, true, protocol_params, &protocol_kind, NULL },
     { "nodes", "a set of nodes with its own metrics and keys: protocol.KEY, network.upload, network.download, "
-      "network.access, network.processing", true, true, nodes_params, NULL, NULL },
+      "network.access, network.processing, network.send-processing, network.processing-queue",
+      true, true, nodes_params, NULL, NULL },
     { "group", "a set of nodes that receives publications", true, true, group_params, NULL, NULL },
     { "workload", "which nodes publish, and when", true, true, NULL, &workload_kind, NULL },
     { "failure", "faults to inject, and when", true, true, NULL, &failure_kind, NULL },

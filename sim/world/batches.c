@@ -2,6 +2,7 @@
 #include "world/batches.h"
 
 #include "world/deliveries.h"
+#include "world/load/costs.h"
 
 /* The data of a batch: the sender's data, the BatchItems, and this.  They may have any alignment. */
 typedef struct {
@@ -97,6 +98,7 @@ void batch_count_sent(World *world, NodeId from, const Message *message, int cop
     }
     if (!first) return;
     first->traffic.sent[1] += copies;
+    copies_count_batch(world, message, copies);
     if (world->tallies) tally_batch_sent(world, from, copies);
 }
 

@@ -72,6 +72,8 @@ static void count_late(World *world, PublicationState *publication, NodeId node)
     SimTime published = publication->public.published;
     if (!up_during(world, node, published, published + world->scenario->settings.deadline)) return;
     publication->late_stayed++;
+    if (up_during(world, node, published, world->now))
+        publication->slowest = MAX(publication->slowest, world->now - published);
     if (world->tallies && publication->counted) tally_late(world, publication, node);
 }
 

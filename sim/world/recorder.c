@@ -11,6 +11,8 @@
 #include "world/breakdown.h"
 #include "world/deliveries.h"
 #include "world/host/models.h"
+#include "world/load/costs.h"
+#include "world/load/overload.h"
 #include "world/measure/courses.h"
 #include "world/measure/distributions.h"
 #include "world/measure/measures.h"
@@ -68,6 +70,7 @@ static void recorder_free(World *world)
 {
     if (!world->recorder) return;
     g_array_unref(world->recorder->notes);
+    g_free((void *)world->seen.uses);
     g_free(world->recorder);
 }
 
@@ -238,6 +241,7 @@ void recorder_end(World *world)
     Observation *seen = &world->seen;
     world->now = world->end;
     world->counters.up_time = availability_total(world);
+    overload_judge(world);
     remarks_of_publications(world);
     publications_evaluate(world);
     recovery_measure(world);
@@ -247,6 +251,7 @@ void recorder_end(World *world)
     ledger_fill(world);
     seen->counters = world->counters;
     counters_add(&seen->counters, &world->recorder->before, -1);
+    seen->copies = copies_sent(world);
     deliveries_end(world);
     remarks_of_failures(world);
     remark_idle_connections(world);
@@ -288,6 +293,8 @@ static void recorder_add(World *whole, World *shard)
     counters_add(&whole->counters, &shard->counters, 1);
     shard->counters = (Counters){ 0 };
     whole->recorder->deliveries += shard->recorder->deliveries;
+    whole->recorder->more_copies += shard->recorder->more_copies;
+    shard->recorder->more_copies = 0;
     whole->link_changes += shard->link_changes;
     shard->recorder->deliveries = shard->link_changes = 0;
 }

@@ -15,6 +15,7 @@ typedef struct Recorder {
     Counters before;            /* counters at the end of the warm-up */
     GArray *notes;              /* array of MetricRow: the metrics from recorder_note() */
     uint64_t deliveries;        /* number of first deliveries since the start of the run */
+    int64_t more_copies;        /* what Traffic does not tell about the copies that were sent (load/costs.c) */
     uint32_t samples;           /* number of samples of the time series so far */
     double connected;           /* last result of connected_share(); 0: not computed yet */
     uint64_t connected_changes; /* `connected` is valid while World.link_changes has this value */

@@ -122,7 +122,10 @@
     X(Row, REAL, latency_mean_ms)       /* NaN: it has received none without a restart in between */ \
     X(Row, WHOLE, messages) \
     X(Row, WHOLE, bytes) \
-    X(Row, TIME, down)                  /* how long it was down */
+    X(Row, TIME, down)                  /* how long it was down */ \
+    X(Row, REAL, upload_use)            /* as in upload_use_max; NaN: it has no such limit */ \
+    X(Row, REAL, download_use) \
+    X(Row, REAL, processor_use)
 
 #define VERDICT_COLUMNS(X, Row)         /* `observer` has declared `node` failed, after the warm-up */ \
     X(Row, TIME, time) \

@@ -139,6 +139,7 @@ static void publication_collect(World *world, uint32_t index)
         PublicationState *own = &world->division->shards[s]->publications[index];
         whole->delivered += own->delivered;
         whole->late_stayed += own->late_stayed;
+        whole->slowest = MAX(whole->slowest, own->slowest);
         own->delivered = own->late_stayed = 0;
         traffic_add(&whole->traffic, &own->traffic);
         own->traffic = (Traffic){ 0 };

@@ -22,6 +22,8 @@ static double value_of(const Expected *table, const char *name)
     g_autofree char *total = g_strndup(name, strcspn(name, "["));
     if (!own && (strstr(name, "[workload.") || strstr(name, "[protocol."))) own = find(table, total);
     if (!own && strcmp(total, "all_messages_per_delivery") == 0) return cost_of(table, name + strlen(total));
+    if (!own && strcmp(name, "bytes_per_byte") == 0) return 1 / value_of(table, "useful_ratio");
+    if (!own && strcmp(name, "copies_per_delivery") == 0) return value_of(table, "messages_per_delivery");
     if (!own && g_str_has_prefix(name, "reach_all_")) return reach_all_of(table, name);
     return own ? own->value : 0;
 }
@@ -193,6 +195,7 @@ static void packets_and_a_warmup(void)
         { "hops_mean", 1.5 }, { "hops_max", 2 }, { "stretch_mean", 1.5 }, { "stretch_p90", 2 }, { "stretch_max", 2 },
         { "messages", 6 }, { "payload_messages", 6 }, { "bytes", 3000 }, { "payload_bytes", 3000 },
         { "duplicates", 2 }, { "redundancy", 0.5 }, { "messages_per_delivery", 3 }, { "useful_ratio", 2. / 3 },
+        { "copies_per_delivery", 1.5 },         /* a packet is half a copy */
         { "messages_per_node_s", 6. / 9 }, { "events", 6 + 1 }, { "arrived", 12 },          /* since time 0 */
         { "load_mean", 2 }, { "load_max", 3 }, { "load_bytes_mean", 1000 }, { "load_bytes_max", 1500 },     /* 3 3 0 */
         { "load_gini", 1. / 3 }, { "load_jain", 2. / 3 }, { "out_degree_mean", 3 }, { "out_degree_max", 3 },

@@ -103,8 +103,8 @@ static void layers_and_spellings(void)
     g_assert_cmpfloat(fanout_of(scenario, 0), ==, 4);
     g_assert_cmpfloat(fanout_of(scenario, 1), ==, 2);
     g_assert_cmpfloat(fanout_of(scenario, 3), ==, 7);
-    g_assert_cmpfloat(sets_link_law(scenario->sets, 3, LINK_FIELD(upload))->a, ==, 1e6);
-    g_assert_cmpfloat(sets_link_law(scenario->sets, 1, LINK_FIELD(access))->a, ==, 3e6);
+    g_assert_cmpfloat(distribution_mean(sets_link_value(scenario->sets, 3, LINK_FIELD(upload))), ==, 1e6);
+    g_assert_cmpfloat(distribution_mean(sets_link_value(scenario->sets, 1, LINK_FIELD(access))), ==, 3e6);
     g_assert_cmpuint(plan->scenarios[2]->sets->profile_count, ==, 1);           /* flood has no fanout */
 }
 

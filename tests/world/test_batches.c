@@ -55,6 +55,7 @@ static void a_batch_is_one_message_with_several_copies(void)
         { "messages", 6 }, { "payload_messages", 6 }, { "arrived", 6 }, { "bytes", 6 * SIZE },
         { "messages[workload.w]", 6 }, { "bytes[workload.w]", 6 * SIZE }, { "deliveries", 12 }, { "duplicates", 6 },
         { "redundancy", 0.5 }, { "messages_per_delivery", 0.5 }, { "hops_max", 12 }, { "latency_max_ms", 2020 },
+        { "copies_per_delivery", 1.5 },
     };
     g_autoptr(RunResult) result = run_text(RING(5), 0);
     for (size_t i = 0; i < G_N_ELEMENTS(expected); i++) {

@@ -28,6 +28,10 @@ static const Case cases[] = {
       "burst = 10 kB\n" FLOOD PUBLICATIONS },
     { "queues", "[network]\nlatency = uniform(10 ms, 100 ms)\nupload = 2 Mbit/s\ndownload = 5 Mbit/s\n"
       "processing = exponential(1 ms)\nqueue = 20 kB\n" FLOOD PUBLICATIONS "size = 2 kB\n" },
+    /* Overloaded, with an account of load. */
+    { "processors", "[scenario]\ndeadline = 1 s\n[record]\nnodes = yes\n[network]\nlatency = 20 ms\nupload = 1 Mbit/s\n"
+      "processing = exponential(2 ms)\nsend-processing = uniform(1 ms, 9 ms)\nprocessing-queue = 8\n" FLOOD
+      "[workload w]\nkind = publish\nrate = 200 kbit/s\npublications = 60\n" CHURN },
     { "sharing", "[network]\nlatency = 20 ms\naccess = uniform(1 ms, 5 ms)\nsharing = equal\nupload = 1 Mbit/s\n" FLOOD
       PUBLICATIONS
       "size = 2 kB\n" },

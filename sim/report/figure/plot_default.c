@@ -62,7 +62,9 @@ static void add(GPtrArray *requests, const Samples *samples, const char *metric,
     /* Results of earlier versions have only the copies; their figure keeps the name of its file. */
     bool as_cost = strcmp(metric, "messages_per_delivery") == 0 &&
                    samples_find(samples->metrics, "all_messages_per_delivery") < 0;
-    g_autofree char *base = measure_base(as_cost ? "all_messages_per_delivery" : metric), *label = measure_label(base);
+    g_autofree char *base = measure_base(as_cost ? "all_messages_per_delivery" : metric);
+    /* This figure keeps the name that it had before its label went to copies_per_delivery. */
+    g_autofree char *label = measure_label(strcmp(base, "messages_per_delivery") == 0 ? "copies_per_delivery" : base);
     g_autofree char *words = g_strconcat(label, metric + strcspn(metric, "["), suffix, NULL);
     g_strcanon(words, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_", ' ');
     g_autoptr(GString) name = g_string_new(g_strstrip(words));

@@ -111,7 +111,7 @@ static bool key_meets(const Subject *subject, const char *key, const char *test)
     Setting setting = subject_setting(subject, key);
     if (subject->params != network_params || !setting.param || !key_is(setting.param, KEY_MAY_DIFFER))
         return setting_meets(subject, setting, key, test);
-    for (guint i = 0; (setting.field = scenario_link_law(subject->scenario, setting.param->offset, i)); i++)
+    for (guint i = 0; (setting.field = scenario_link_value(subject->scenario, setting.param->offset, i)); i++)
         if (setting_meets(subject, setting, key, test)) return true;
     return false;
 }

@@ -98,7 +98,7 @@ static char *protocol_key_doubt(const Scenario *scenario, const Param *param, in
 static char *link_key_doubt(const Scenario *scenario, const Param *param, const NetworkSettings *giver)
 {
     const void *own = (const char *)giver + param->offset, *law;
-    for (guint i = 0; (law = scenario_link_law(scenario, param->offset, i)); i++)
+    for (guint i = 0; (law = scenario_link_value(scenario, param->offset, i)); i++)
         if (law == own) return NULL;
     bool base = giver == &scenario->network;
     return g_strdup_printf(REPLACED, base ? "nodes" : "nodes of the set", base ? "" : "later ");

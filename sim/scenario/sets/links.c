@@ -30,38 +30,38 @@ void set_link_fill(NodeSet *set, const Keys *keys)
     }
 }
 
-static const Distribution *own_law(const NodeSet *set, size_t field)
+static const void *own_value(const NodeSet *set, size_t field)
 {
     for (guint i = 0; i < set->network_keys->len; i++)
         if (g_array_index(set->network_keys, Param, i).offset == field)
-            return (const void *)((const char *)&set->network + field);
+            return (const char *)&set->network + field;
     return NULL;
 }
 
-const Distribution *sets_link_law(const NodeSets *sets, uint64_t in, size_t field)
+const void *sets_link_value(const NodeSets *sets, uint64_t in, size_t field)
 {
-    const Distribution *law = NULL;
-    for (uint32_t s = sets->count; !law && s-- > 0;)
-        if (in >> s & 1) law = own_law(&sets->list[s], field);
-    return law;
+    const void *value = NULL;
+    for (uint32_t s = sets->count; !value && s-- > 0;)
+        if (in >> s & 1) value = own_value(&sets->list[s], field);
+    return value;
 }
 
-const Distribution *scenario_link_law(const Scenario *scenario, size_t field, guint i)
+const void *scenario_link_value(const Scenario *scenario, size_t field, guint i)
 {
     for (uint32_t s = scenario->sets ? scenario->sets->count : 0; s-- > 0;) {
         const NodeSet *set = &scenario->sets->list[s];
-        const Distribution *law = own_law(set, field);
-        uint32_t size = law ? set->size : 0;
-        if (size && !i--) return law;
+        const void *value = own_value(set, field);
+        uint32_t size = value ? set->size : 0;
+        if (size && !i--) return value;
         if (size && size == scenario->nodes) return NULL;
     }
-    return i ? NULL : (const void *)((const char *)&scenario->network + field);
+    return i ? NULL : (const char *)&scenario->network + field;
 }
 
 bool scenario_link_is_set(const Scenario *scenario, size_t field)
 {
     const Distribution *law;
-    for (guint i = 0; (law = scenario_link_law(scenario, field, i)); i++)
+    for (guint i = 0; (law = scenario_link_value(scenario, field, i)); i++)
         if (law->kind != LAW_ABSENT && (law->kind != LAW_CONSTANT || law->a != 0)) return true;
     return false;
 }

@@ -70,10 +70,10 @@ double scenario_protocol_share(const Scenario *scenario, guint i);
 #define LINK_FIELD(name) offsetof(NetworkSettings, name)
 
 /* Returns the value that the last of these sets with this key gives; NULL if none has the key. */
-const Distribution *sets_link_law(const NodeSets *sets, uint64_t in, size_t field);
+const void *sets_link_value(const NodeSets *sets, uint64_t in, size_t field);
 
 /* Returns number i of the values that the nodes of a scenario can have, also without sets; NULL after the last. */
-const Distribution *scenario_link_law(const Scenario *scenario, size_t field, guint i);
+const void *scenario_link_value(const Scenario *scenario, size_t field, guint i);
 
 /* True if some node can have a value other than 0 or unlimited. */
 bool scenario_link_is_set(const Scenario *scenario, size_t field);

@@ -144,6 +144,7 @@ static bool report(World *world)
     uint32_t counters = protocol_metrics_count(protocol->counters), values = protocol_values_length(world);
     real->tally.counters = world->counters;
     real->tally.detections = world->seen.detections;
+    real->tally.more_copies = world->recorder->more_copies;
     real->tally.notes = real->notes->len;
     real->tally.samples = real->samples->len;
     engine_pending(world->engine, count_in_flight, &real->tally.in_flight);

@@ -112,6 +112,7 @@ static void tally_add(Tally *sum, const Tally *more)
 {
     counters_add(&sum->counters, &more->counters, 1);
     detections_add(&sum->detections, &more->detections);
+    sum->more_copies += more->more_copies;
     sum->in_flight += more->in_flight;
     sum->datagrams += more->datagrams;
     sum->read += more->read;
@@ -283,6 +284,7 @@ static void measure(World *world, uint32_t agents)
     uint64_t lost = tally->datagrams - tally->read - tally->unread;
     counters_set(world, &tally->counters);
     detections_add(&world->seen.detections, &tally->detections);
+    world->recorder->more_copies += tally->more_copies;
     world->counters.dropped[DROP_QUEUE_FULL] += lost;
     world->parked += tally->in_flight;
     world->seen.measured = true;

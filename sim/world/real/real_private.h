@@ -20,6 +20,7 @@ typedef struct {
 typedef struct {
     Counters counters;
     Detections detections;      /* only the counts of detector messages and of repairs are used */
+    int64_t more_copies;        /* as in Recorder */
     uint64_t in_flight;         /* number of messages in flight at the end of the run */
     uint64_t datagrams;         /* number of messages that the kernel accepted for sending */
     uint64_t read;              /* number of messages that nodes have read */

@@ -5,5 +5,8 @@
  * --strict ignores it. */
 #define REMARK_NOTE "note: "
 
+/* The text of a note about an overload begins like this, also if it then says in which runs. */
+#define REMARK_OVERLOAD "overload: "
+
 /* The topic of the remark that the first publication comes before the overlay has formed, or before any repair. */
 #define REMARK_START "start"

@@ -62,13 +62,15 @@ static void load_report(World *world, uint32_t set, Report *report)
 {
     const uint64_t *is_member = world->sets->list[set].is_member;
     g_autofree NodeLoad *load = g_new(NodeLoad, world->sets->list[set].size + 1);
+    g_autofree NodeUse *uses = world->seen.uses ? g_new(NodeUse, world->sets->list[set].size + 1) : NULL;
     Observation seen = { .start = world->seen.start, .end = world->seen.end, .all = world->tallies->parts[set],
-                         .load = load, .detections.by = world->seen.detections.by };
+                         .load = load, .uses = uses, .detections.by = world->seen.detections.by };
     memcpy(seen.counters.sent, seen.all.sent, sizeof seen.all.sent);
     memcpy(seen.counters.bytes, seen.all.bytes, sizeof seen.all.bytes);
     for (uint32_t w = 0; w < world->words; w++)
         for (uint64_t bits = is_member[w]; bits; bits &= bits - 1) {
             NodeId node = 64 * w + (uint32_t)__builtin_ctzll(bits);
+            if (uses) uses[seen.nodes] = world->seen.uses[node];
             load[seen.nodes++] = world->load[node];
             seen.false_victims += detection_has_wronged(world, node);
         }
@@ -109,10 +111,12 @@ static void nodes_report(const World *world)
 {
     for (NodeId v = 0; v < world->nodes; v++) {
         const NodeTally *tally = &world->tallies->nodes[v];
+        NodeUse use = world->seen.uses ? world->seen.uses[v] : (NodeUse){ NAN, NAN, NAN, false, false };
         NodeResultRow row = {
             .node = v, .expected = tally->expected, .delivered = tally->delivered,
             .latency_mean_ms = tally->timed ? (double)tally->latency / tally->timed / 1e6 : NAN,
             .messages = world->load[v].messages, .bytes = world->load[v].bytes, .down = down_time(world, v),
+            .upload_use = use.upload, .download_use = use.download, .processor_use = use.processor,
         };
         g_array_append_val(world->result->node_results, row);
     }

@@ -80,6 +80,13 @@ static void cohorts_split(Sets *sets, GArray *cohorts, uint32_t set)
         }
 }
 
+/* Returns the value that the nodes of a cohort have for a key of [network]. */
+static const void *link_value(const Scenario *scenario, const Cohort *cohort, size_t field)
+{
+    const void *own = sets_link_value(scenario->sets, cohort->sets, field);
+    return own ? own : (const char *)&scenario->network + field;
+}
+
 /* Gives each cohort that has nodes its keys. */
 static void cohorts_fill(const World *world)
 {
@@ -88,9 +95,10 @@ static void cohorts_fill(const World *world)
     for (NodeId v = 0; v < sets->nodes; v++) {
         Cohort *cohort = &sets->cohorts[sets->cohort_of[v]];
         if (cohort->config) continue;
-        const Distribution *processing = sets_link_law(scenario->sets, cohort->sets, LINK_FIELD(processing));
         cohort->config = scenario_protocol_part(scenario, profile_index(scenario->sets, cohort->sets))->config;
-        cohort->processing = processing ? processing : &scenario->network.processing;
+        const uint32_t *queue = link_value(scenario, cohort, LINK_FIELD(processing_queue));
+        cohort->processor = processor_new(link_value(scenario, cohort, LINK_FIELD(processing)),
+                                          link_value(scenario, cohort, LINK_FIELD(send_processing)), *queue);
     }
 }
 

@@ -4,6 +4,7 @@
  * The sets are numbered in the order of the file.  The last one is `others`, with the nodes that are in no section. */
 #pragma once
 #include "scenario/sets/sets.h"
+#include "world/transport/processor.h"
 #include "world/world_private.h"
 
 /* The nodes that are in the same sets. */
@@ -11,7 +12,7 @@ typedef struct {
     uint64_t sets;              /* one bit per set */
     uint64_t cells;             /* one bit for each cell in which its deliveries are counted */
     const void *config;         /* configuration of the protocol */
-    const Distribution *processing;
+    Processor processor;
 } Cohort;
 
 typedef struct Sets {
@@ -49,7 +50,7 @@ static inline const char *sets_part(const World *world, uint32_t set) { return w
 /* Returns the value that a set gives to a key of the node's access link; NULL if [network] decides. */
 static inline const Distribution *node_own_law(const World *world, NodeId node, size_t field)
 {
-    return world->sets ? sets_link_law(world->scenario->sets, sets_of(world, node), field) : NULL;
+    return world->sets ? sets_link_value(world->scenario->sets, sets_of(world, node), field) : NULL;
 }
 
 /* Draws the members, unless this is done for the present number of nodes.  The nodes must have their places.  Fails if

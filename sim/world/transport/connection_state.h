@@ -8,7 +8,6 @@
 #include "world/transport/signal.h"
 
 enum {
-    SEGMENT_OVERHEAD = 80,      /* bytes of headers and acknowledgements for each segment */
     WINDOW_FIRST = 10 * SEGMENT,
     WINDOW_MOST = 4 << 20,      /* the send buffer of Linux */
     PRIORITIES = PRIORITY_URGENT + 1,
@@ -149,10 +148,16 @@ static inline void flow_waiting_remove(World *world, Flow *flow, uint64_t bytes)
     world->connections->hosts[flow->hop.from].waiting -= bytes;
 }
 
+/* What `bytes` of a connection need on a link, with the overhead of their segments. */
+static inline int64_t wire_bytes(uint64_t bytes)
+{
+    return (int64_t)(bytes + (uint64_t)segments_of(bytes) * SEGMENT_OVERHEAD);
+}
+
 /* The time that `bytes` of a connection need on a link with `rate` bit/s. */
 static inline SimTime link_time(uint64_t bytes, double rate)
 {
-    return (SimTime)((double)(bytes + (uint64_t)segments_of(bytes) * SEGMENT_OVERHEAD) * 8e9 / rate + 0.5);
+    return (SimTime)((double)wire_bytes(bytes) * 8e9 / rate + 0.5);
 }
 
 /* connection_window.c */

@@ -5,6 +5,7 @@
 #include "world/transport/connection.h"
 
 enum { SEGMENT = 1448 };        /* bytes of data in one packet of a connection */
+enum { SEGMENT_OVERHEAD = 80 }; /* bytes of headers and acknowledgements for each segment */
 
 typedef enum {
     SIGNAL_PIECE,               /* a piece of a message, but not the last one */

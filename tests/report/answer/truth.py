@@ -17,7 +17,8 @@ import tempfile
 BANYAN = os.path.abspath(os.environ.get("BANYAN", "./banyan"))
 LABELS = {
     "nodes reached": "delivery_ratio", "messages per node reached": "all_messages_per_delivery",
-    "copies per node reached": "messages_per_delivery", "latency p99": "latency_p99_ms",
+    "payload messages per node reached": "messages_per_delivery", "copies per node reached": "copies_per_delivery",
+    "latency p99": "latency_p99_ms",
     "latency p50": "latency_p50_ms", "messages": "messages", "hops": "hops_mean", "time to recover": "recovery_ms",
     "publications that reached every node": "atomic_ratio", "longest time to reach all nodes": "reach_all_max_ms",
     "control messages per node per second": "control_per_node_s",

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What one delivery costs, whatever the protocol packs into one message. */
+#include "metric/metric.h"
+
+static const MetricName names[] = {
+    { "bytes_per_byte", "1", "bytes sent per byte delivered", BETTER_LOWER, 0,
+      "bytes of all messages sent, with 80 B for each segment of a connection, divided by the bytes of the "
+      "deliveries" },
+    { "copies_per_delivery", "copies", "copies per node reached", BETTER_LOWER, 0,
+      "copies of publications that were sent, also several in one message, divided by the deliveries; a packet or a "
+      "repeated segment counts as a part of a copy" },
+    METRIC_END
+};
+
+static void report(const Observation *seen, Report *out)
+{
+    const Deliveries *all = &seen->all;
+    report_ratio(out, "bytes_per_byte", (double)(all->bytes[0] + all->bytes[1] + seen->segment_bytes),
+                 (double)all->useful);
+    report_ratio(out, "copies_per_delivery", seen->copies, (double)all->delivered);
+}
+
+const Metric metric_costs = {
+    .variant = { .name = "costs", .summary = "bytes and copies that are sent for each one that is delivered",
+                 .source = "a tree without loss has the value 1 in both; no paper" },
+    .names = names, .report = report,
+};

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The use of links and processors, and the nodes that cannot keep up. */
+#include <math.h>
+
+#include "core/facts.h"
+#include "metric/metric.h"
+
+#define USE_HELP(what, which) \
+    "what is asked of " what " from the first to the last publication, divided by what it can do; " which \
+    " of the nodes that have this limit; it can exceed 100 %"
+
+static const MetricName names[] = {
+    { "overloaded_nodes", "nodes", "overloaded nodes", BETTER_LOWER, 0,
+      "nodes with a link or processor that is full while deliveries fall behind, so that the result depends on the "
+      "length of the run" },
+    { "overflowing_nodes", "nodes", "overflowing nodes", BETTER_LOWER, 0,
+      "nodes with a link or processor that is full, and whose queue drops at least 1 % at the end" },
+    { "upload_use_max", "%", "use of the busiest uplink", BETTER_LOWER, 0, USE_HELP("an uplink", "the largest") },
+    { "upload_use_mean", "%", "mean use of the uplinks", BETTER_LOWER, 0, USE_HELP("an uplink", "the mean") },
+    { "download_use_max", "%", "use of the busiest downlink", BETTER_LOWER, 0, USE_HELP("a downlink", "the largest") },
+    { "download_use_mean", "%", "mean use of the downlinks", BETTER_LOWER, 0, USE_HELP("a downlink", "the mean") },
+    { "processor_use_max", "%", "use of the busiest processor", BETTER_LOWER, 0,
+      USE_HELP("a processor", "the largest") },
+    { "processor_use_mean", "%", "mean use of the processors", BETTER_LOWER, 0, USE_HELP("a processor", "the mean") },
+    METRIC_END
+};
+
+METRIC_FACTS(names, { "overloaded_nodes overflowing_nodes upload_use_max upload_use_mean download_use_max "
+                      "download_use_mean processor_use_max processor_use_mean", METRIC_OF_SETS })
+
+/* The uses of the nodes that have one limit. */
+typedef struct { double most, sum, nodes; } Uses;
+
+static void uses_add(Uses *uses, double use)
+{
+    if (isnan(use)) return;
+    uses->most = fmax(uses->most, use);
+    uses->sum += use;
+    uses->nodes++;
+}
+
+static void uses_report(Report *out, const Uses *uses, const char *most, const char *mean)
+{
+    if (uses->nodes == 0) return;
+    report_value(out, most, uses->most);
+    report_value(out, mean, uses->sum / uses->nodes);
+}
+
+static void report(const Observation *seen, Report *out)
+{
+    if (!seen->uses) return;
+    Uses upload = { 0 }, download = { 0 }, processor = { 0 };
+    uint32_t overloaded = 0, overflowing = 0;
+    for (const NodeUse *node = seen->uses; node < seen->uses + seen->nodes; node++) {
+        uses_add(&upload, node->upload);
+        uses_add(&download, node->download);
+        uses_add(&processor, node->processor);
+        overloaded += node->overloaded;
+        overflowing += node->overflowing;
+    }
+    report_value(out, "overloaded_nodes", overloaded);
+    report_value(out, "overflowing_nodes", overflowing);
+    uses_report(out, &upload, "upload_use_max", "upload_use_mean");
+    uses_report(out, &download, "download_use_max", "download_use_mean");
+    uses_report(out, &processor, "processor_use_max", "processor_use_mean");
+}
+
+const Metric metric_use = {
+    .variant = { .name = "use", .summary = "use of uplinks, downlinks and processors; overload",
+                 .source = "L. Kleinrock, \"Queueing systems\", vol. 1, 1975 (utilization)" },
+    .names = names, .report = report,
+};

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Counts the copies of publications that are sent.  Most messages carry one.  A batch carries several, a packet is the
+ * part of one that its size says, and so are the segments that a connection sends again. */
+#pragma once
+#include "world/world_private.h"
+
+/* Call them in addition to count_sent(): for `count` copies of a batch, and for `bytes` of a message that are sent
+ * again.  `count` may be negative. */
+void copies_count_batch(World *world, const Message *batch, int count);
+void copies_count_resent(World *world, const Message *message, uint64_t bytes);
+
+/* Returns the number of copies of the publications that count.  Call it before deliveries_end(). */
+double copies_sent(const World *world);
