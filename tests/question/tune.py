@@ -110,6 +110,22 @@ for file, notes in (reach, 1), (lenient, 0):
     equal((done.returncode, done.stderr.count("is met, but reach_99_ms counts only")), (0, notes),
           f"`run` keeps its verdict, with {notes} notes")
 
+# A node with k children must send k * 2 Mbit/s over 20.  The short stream meets the deadline also with 12 children.
+STREAM = ("[scenario]\ndeadline = 3 s\n[network]\nlatency = 30 ms\nupload = 20 Mbit/s\n[overlay]\nnodes = 30\n"
+          "kind = kary-tree\n[protocol]\nkind = tree\n[workload stream]\nkind = publish\nsize = 12.5 kB\n"
+          "rate = 2 Mbit/s\npublications = 100\n[record]\nseries = no\n[sweep]\noverlay.arity = 4, 8, 12\n" + GOAL)
+answer = ask("tune", write("stream.ini", STREAM), "--minimize", "hops_mean")
+equal({s["point"]["overlay.arity"]: s["verdict"] for s in answer["settings"]},
+      {4: "meets", 8: "meets", 12: "overloaded"}, "an overloaded setting cannot win")
+says(0, "1 cheaper setting is overloaded", "and the answer says so", "tune", "stream.ini", "--minimize", "hops_mean")
+allowed = write("allowed.ini", STREAM + "[expect load]\nmetric = overloaded_nodes\nop = le\nvalue = 5\n")
+equal(ask("tune", allowed, "--minimize", "hops_mean")["best"]["point"], {"overlay.arity": 12},
+      "unless a goal allows it")
+says(0, "note: overload: in 2 of 6 runs (arity = 12), node 0 must send 24 Mbit/s over 20", "`run` names the node",
+     "run", "stream.ini", "--set", "scenario.replications=2", "--fresh")
+says(2, "'rate' and 'interval' both set", "a stream has one speed", "check", "stream.ini", "--set",
+     "workload.stream.interval=1 s")
+
 # The mean of 0.998 ** (depth - 1) is 98.99 % for the arity 2, and 99.49 % for 4.  A run has half a crash.
 RARE = (NETWORK + "[overlay]\nkind = kary-tree\nnodes = 255\n[protocol]\nkind = tree\n[workload news]\n"
         "kind = publish\npublications = 1\n[record]\nseries = no\n[failure crashes]\nkind = crash\n"

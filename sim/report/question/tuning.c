@@ -183,6 +183,26 @@ static Estimate cost_of(const Tuning *tuning, const Candidate *setting)
     return (Estimate){ .value = value, .low = value, .high = value, .count = setting->runs };
 }
 
+static bool is_overloaded(const Tuning *tuning, const Candidate *setting)
+{
+    static const char metric[] = "overloaded_nodes";
+    const Plan *plan = tuning->plan;
+    const Samples *samples = tuning->samples;
+    for (guint i = 0; i < plan->expects->len; i++) {
+        const Expect *goal = plan->expects->pdata[i];
+        if (!strcmp(goal->metric, metric) && expectation_applies(goal, plan, setting->variant, setting->point))
+            return false;
+    }
+    int v = samples_find(samples->variants, plan->variants[setting->variant]);
+    int p = samples_find(samples->points, plan->points[setting->point].json);
+    int m = metric_is_added(metric) ? -1 : samples_find(samples->metrics, metric);
+    guint count = 0, overloaded = 0;
+    const Sample *list = v < 0 || p < 0 || m < 0 ? NULL : samples_of(samples, (guint)v, (guint)p, (guint)m, &count);
+    for (guint i = 0; i < count; i++)
+        overloaded += list[i].replication - plan->first_replication < setting->runs && list[i].value > 0;
+    return 2 * overloaded > setting->runs;
+}
+
 static void judge(const Tuner *tuner, Candidate *setting)
 {
     const Plan *plan = tuner->tuning->plan;
@@ -200,6 +220,7 @@ static void judge(const Tuner *tuner, Candidate *setting)
     if (setting->few_crashes || (meets && awaits_crashes(tuner, setting))) setting->state = CANDIDATE_OPEN;
     if (setting->state == CANDIDATE_OPEN && setting->runs - setting->unseen >= tuner->most)
         setting->state = CANDIDATE_CLOSE;
+    if (is_overloaded(tuner->tuning, setting)) setting->state = CANDIDATE_OVERLOADED;
     if (setting->goal)
         setting->value = estimate_of(tuner->tuning, setting, setting->goal->metric, setting->goal, 0,
                                      SAMPLES_CONFIDENCE);

@@ -16,6 +16,7 @@ typedef enum {
     CANDIDATE_MISSES,
     CANDIDATE_CLOSE,              /* too close to a goal to decide within replications-max */
     CANDIDATE_WITHOUT_GOAL,       /* no [expect] section applies to it */
+    CANDIDATE_OVERLOADED,         /* more than half of its runs have an overloaded node, and no goal allows this */
 } CandidateState;
 
 typedef struct {

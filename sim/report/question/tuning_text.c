@@ -85,7 +85,8 @@ static void add_headline(GString *text, const Tuning *tuning)
         g_string_append_printf(text, "%s is the cheapest setting that %s %s.  Its cost (%s) is %s.", name,
                                close ? "is known to meet" : "meets", goals, cost, value);
     } else {
-        g_string_append_printf(text, "No setting %s %s.", close ? "is known to meet" : "meets", goals);
+        g_string_append_printf(text, "No setting %s %s%s.", close ? "is known to meet" : "meets", goals,
+                               count_in(tuning, CANDIDATE_OVERLOADED, NULL) ? " without overload" : "");
     }
     if (second) {
         g_autofree char *name = name_of(tuning, second), *value = cost_text(tuning, second);
@@ -99,11 +100,15 @@ static void add_headline(GString *text, const Tuning *tuning)
     if (close)
         g_string_append_printf(text, "  %u %ssetting%s too close to a goal to decide; a larger replications-max may "
                                "decide it.", close, best ? "cheaper " : "", close > 1 ? "s are" : " is");
+    uint32_t overloaded = count_in(tuning, CANDIDATE_OVERLOADED, best);
+    if (overloaded)
+        g_string_append_printf(text, "  %u %ssetting%s overloaded, and would get worse in a longer run.", overloaded,
+                               best ? "cheaper " : "", overloaded > 1 ? "s are" : " is");
 }
 
 static const char *verdict_of(const Tuning *tuning, const Candidate *setting)
 {
-    static const char *const words[] = { "not needed", "meets", "misses", "too close", "has no goal" };
+    static const char *const words[] = { "not needed", "meets", "misses", "too close", "has no goal", "overloaded" };
     if (isnan(setting->cost.value)) return "cost unknown";
     if (setting->state == CANDIDATE_CLOSE && setting->few_crashes) return "too few crashes";
     if (setting->state == CANDIDATE_MISSES && setting->cases.count) return "too few cases";
@@ -230,7 +235,7 @@ static void add_estimate(JsonBuilder *json, const Estimate *estimate)
 
 static void add_setting(JsonBuilder *json, const Tuning *tuning, const Candidate *setting, bool details)
 {
-    static const char *const states[] = { "open", "meets", "misses", "close", "without_goal" };
+    static const char *const states[] = { "open", "meets", "misses", "close", "without_goal", "overloaded" };
     if (!setting) {
         json_builder_add_null_value(json);
         return;
