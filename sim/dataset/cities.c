@@ -12,7 +12,7 @@ static const SheetColumn wanted[COLUMNS] = {
     { "name", PLACE_NAME_TITLES, true, NULL },
     { "latitude", "latitude|lat|breite|breitengrad|latitud|y", false, NULL },
     { "longitude", "longitude|lon|lng|long|länge|längengrad|longitud|x", false, NULL },
-    { "weight", WEIGHT_TITLES, true, title_rank_weight },
+    { "weight", WEIGHT_TITLES, true, title_rank_place_weight },
 };
 
 /* Reads degrees, also as 59.9° N and 59°54′36″N.  `sides` has the letters of the positive and the negative side. */
@@ -86,7 +86,8 @@ GArray *cities_load(const char *path, GError **error)
         return sheet_fault(&table, 0, SIM_ERROR_RANGE, error, "no city has a weight above 0; add them, or remove the "
                            "column"), NULL;
     if (towns->len < table.rows) sheet_note(&table, "%u without a weight left out", table.rows - towns->len);
-    if (at[WEIGHT] >= table.width) sheet_note(&table, "no column 'weight', so all cities have the same weight");
+    if (at[WEIGHT] >= table.width && !table_source_value(&table.source, "weight"))
+        sheet_note(&table, "no column 'weight', so all cities have the same weight");
     sheet_tell(&table);
     return g_steal_pointer(&towns);
 }

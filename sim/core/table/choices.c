@@ -20,6 +20,11 @@ const char *sheet_chosen(const Sheet *table, const SheetColumn *wanted)
     return table_source_value(&table->source, key);
 }
 
+bool sheet_declines(const Sheet *table, const SheetColumn *wanted)
+{
+    return wanted->optional && g_strcmp0(sheet_chosen(table, wanted), "none") == 0;
+}
+
 guint sheet_find_title(const Sheet *table, guint row, const char *title)
 {
     g_autofree char *key = title_key(title, false);
@@ -66,11 +71,12 @@ bool sheet_check_choices(const Sheet *table, const SheetColumn *wanted, guint co
     for (guint i = 0; source->keys && i < source->keys->len; i++) {
         const char *key = source->keys->pdata[i], *value = source->values->pdata[i];
         g_autofree char *hint = suggest_from(key, keys);
-        if (!g_ptr_array_find_with_equal_func(keys, key, g_str_equal, NULL))
+        guint role;
+        if (!g_ptr_array_find_with_equal_func(keys, key, g_str_equal, &role))
             return error_set(error, SIM_ERROR_UNKNOWN, "unknown argument '%s'%s", key, hint);
         if (table_source_value(source, key) != value)
             return error_set(error, SIM_ERROR_SYNTAX, "argument '%s' is repeated; remove one", key);
-        if (strcmp(key, "unit") != 0 && !check_title(table, value, error)) return false;
+        if (role < count && !sheet_declines(table, &wanted[role]) && !check_title(table, value, error)) return false;
     }
     return true;
 }
@@ -85,12 +91,15 @@ char *title_typed(const char *title)
     return strpbrk(title, ",;=#()\"'$") ? title_key(title, false) : g_strdup(title);
 }
 
-/* Any column of numbers can be meant as a weight or a value; for other roles, its title must fit. */
-static bool is_rival(const Sheet *table, const SheetColumn *wanted, guint column)
+/* Any column of numbers can be meant as a weight or a value, unless the title of the column `taken` leaves no doubt.
+ * Then, and for other roles, the title must fit. */
+static bool is_rival(const Sheet *table, const SheetColumn *wanted, guint column, guint taken)
 {
     const char *title = table->titles[column];
     if (!wanted->rank) return *title && title_match(title, wanted->names);
-    return *title && !sheet_is_index(table, column) && sheet_has_numbers(table, 0, column);
+    bool sure = taken != SHEET_NONE && wanted->rank(table->titles[taken]) >= TITLE_SURE;
+    return *title && !sheet_is_index(table, column) && sheet_has_numbers(table, 0, column) &&
+           (!sure || wanted->rank(title));
 }
 
 static void note_choice(Sheet *table, const SheetColumn *wanted, guint taken, const bool *used)
@@ -99,20 +108,24 @@ static void note_choice(Sheet *table, const SheetColumn *wanted, guint taken, co
     g_autofree char *key = sheet_key(wanted), *example = NULL;
     guint rivals = 0;
     for (guint c = 0; c < MIN(table->width, COLUMNS_MOST); c++) {
-        if (used[c] || !is_rival(table, wanted, c)) continue;
+        if (used[c] || !is_rival(table, wanted, c, taken)) continue;
         if (!example) example = title_typed(table->titles[c]);
         if (rivals++ < RIVALS_SHOWN) g_string_append_printf(others, "%s'%s'", rivals > 1 ? ", " : "", table->titles[c]);
     }
     if (rivals > RIVALS_SHOWN) g_string_append_printf(others, " and %u more", rivals - RIVALS_SHOWN);
     g_autofree char *hint = sheet_choice_hint(table, key, example ? example : "COLUMN");
+    g_autofree char *none = sheet_choice_hint(table, key, "none");
+    bool optional = wanted->rank && wanted->optional;
     if (rivals && taken == SHEET_NONE)
         sheet_note(table, "%s %s not used; to choose the %s, write %s", others->str, rivals > 1 ? "are" : "is",
                    wanted->what, hint);
     else if (rivals)
-        sheet_note(table, "the column '%s' is used as the %s, not %s; to choose another, write %s",
-                   table->titles[taken], wanted->what, others->str, hint);
-    else if (taken != SHEET_NONE && wanted->rank && wanted->optional && !title_match(table->titles[taken], key))
-        sheet_note(table, "the column '%s' is used as the %s", table->titles[taken], wanted->what);
+        sheet_note(table, "the column '%s' is used as the %s, not %s; to choose another, write %s%s%s",
+                   table->titles[taken], wanted->what, others->str, hint, optional ? ", or " : "",
+                   optional ? none : "");
+    else if (taken != SHEET_NONE && optional && !title_match(table->titles[taken], key))
+        sheet_note(table, "the column '%s' is used as the %s; to use none, write %s", table->titles[taken],
+                   wanted->what, none);
 }
 
 void sheet_note_choices(Sheet *table, const SheetColumn *wanted, guint count, const guint *found)

@@ -79,18 +79,9 @@ static bool is_taken(const guint *found, guint count, guint column)
 
 /* Returns the rank of a column of weights or values after a look at its cells, from the row `first` on.  One without
  * numbers comes last, so that an error can name it.  It does not count if the table makes sense without it. */
-static int rank_by_cells(const Sheet *table, guint first, guint column, const SheetColumn *wanted, guint count,
-                         const char *title, int rank)
+static int rank_by_cells(const Sheet *table, guint first, guint column, guint count, int rank)
 {
-    bool numbers = sheet_has_numbers(table, first, column), negative = false;
-    if (wanted->optional && title_is_vague(title)) {
-        for (guint row = first; row < table->rows && !negative; row++) {
-            const char *cell = sheet_cell(table, row, column);
-            negative = *cell == '-' && cell_is_quantity(cell);
-        }
-        return numbers && !negative ? rank : 0;
-    }
-    if (numbers) return rank;
+    if (sheet_has_numbers(table, first, column)) return rank;
     return count == 2 && table->width == 2 && sheet_has_numbers(table, first, !column) ? 0 : 1;
 }
 
@@ -104,7 +95,7 @@ static guint best_title(const Sheet *table, guint row, const SheetColumn *wanted
         if (!*title || g_ascii_isdigit(*title) || is_taken(found, count, c)) continue;
         int rank = wanted->rank ? wanted->rank(title) : title_match(title, wanted->names);
         guint moved = row + 1 < table->rows && sheet_count(table, row + 1) == sheet_count(table, row) + 1;
-        if (rank > least && wanted->rank) rank = rank_by_cells(table, row + 1, c + moved, wanted, count, title, rank);
+        if (rank > least && wanted->rank) rank = rank_by_cells(table, row + 1, c + moved, count, rank);
         if (rank > least) least = rank, best = c;
     }
     return best;
@@ -118,11 +109,12 @@ static bool match_titles(const Sheet *table, guint row, const SheetColumn *wante
         const char *chosen = sheet_chosen(table, &wanted[i]);
         found[i] = chosen ? sheet_find_title(table, row, chosen) : SHEET_NONE;
         if (chosen && found[i] == SHEET_NONE) found[i] = sheet_numbered_column(table, chosen);
-        all = all && (!chosen || found[i] != SHEET_NONE);
+        all = all && (!chosen || found[i] != SHEET_NONE || sheet_declines(table, &wanted[i]));
     }
     for (int least = TITLE_PART; least >= 0; least -= TITLE_PART)
         for (guint i = 0; i < count; i++) {
-            if (found[i] == SHEET_NONE) found[i] = best_title(table, row, &wanted[i], least, found, count);
+            if (found[i] == SHEET_NONE && !sheet_declines(table, &wanted[i]))
+                found[i] = best_title(table, row, &wanted[i], least, found, count);
             if (!least) all = all && (wanted[i].optional || found[i] != SHEET_NONE);
         }
     return all;
@@ -138,11 +130,20 @@ bool sheet_has_value(const Sheet *table, guint row)
     return false;
 }
 
+/* True if the row has no value, and a title for each of several columns, also for the optional ones. */
+static bool has_all_titles(const Sheet *table, guint row, const SheetColumn *wanted, guint count)
+{
+    g_autofree guint *found = g_new(guint, count);
+    return count > 1 && row < table->rows && !sheet_has_value(table, row) &&
+           match_titles(table, row, wanted, count, found) && !is_taken(found, count, SHEET_NONE);
+}
+
 guint sheet_find_header(const Sheet *table, const SheetColumn *wanted, guint count, guint *found)
 {
     for (guint row = 0, values = 0; row < MIN(table->rows, HEADER_LATEST) && values < 4; row++) {
         if (sheet_has_value(table, row)) values++;
-        else if (match_titles(table, row, wanted, count, found)) return row;
+        else if (match_titles(table, row, wanted, count, found) &&
+                 (!is_taken(found, count, SHEET_NONE) || !has_all_titles(table, row + 1, wanted, count))) return row;
     }
     return SHEET_NONE;
 }
@@ -239,7 +240,7 @@ static bool assign_others(Sheet *table, const SheetColumn *wanted, guint count, 
     }
     guint spare = unused - MIN(unused, required);
     for (guint i = 0; i < count; i++) {
-        if (found[i] != SHEET_NONE || (wanted[i].optional && !spare)) continue;
+        if (found[i] != SHEET_NONE || (wanted[i].optional && !spare) || sheet_declines(table, &wanted[i])) continue;
         if (unused < required || unused > open) {
             if (wanted[i].optional) continue;
             g_autofree char *all = g_strjoinv(", ", table->titles);
@@ -281,7 +282,7 @@ bool sheet_columns(Sheet *table, const SheetColumn *wanted, guint count, guint *
             spare -= wanted[i].optional && spare;
             left -= !wanted[i].optional;
             while (is_taken(found, count, next)) next++;
-            if (found[i] == SHEET_NONE && present) found[i] = next++;
+            if (found[i] == SHEET_NONE && present && !sheet_declines(table, &wanted[i])) found[i] = next++;
         }
     }
     for (guint i = 0; i < count; i++) {

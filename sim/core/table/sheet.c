@@ -197,10 +197,28 @@ char *sheet_name(const Sheet *table, guint row, guint column)
     return tidy ? tidy : g_strdup(cell);
 }
 
+bool sheet_begins_section(const Sheet *table, guint row)
+{
+    if (!row || row + 1 >= table->rows || table->json) return false;
+    Content content = content_of(table, row);
+    bool apart = sheet_row(table, row)->line > sheet_row(table, row - 1)->line + 1;
+    return content.filled == 1 && !content.numbers && extent(table, row + 1) > 1 &&
+           (apart || extent(table, row + 1) != extent(table, row - 1));
+}
+
+bool sheet_check_filled(const Sheet *table, GError **error)
+{
+    return table->rows || sheet_fault(table, SHEET_NONE, SIM_ERROR_SYNTAX, error, SHEET_NO_ROWS);
+}
+
 bool sheet_check_row(const Sheet *table, guint row, guint least, GError **error)
 {
     guint count = sheet_count(table, row);
     if (count >= least && (count <= table->width || extent(table, row) <= table->width)) return true;
+    if (sheet_begins_section(table, row))
+        return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "the file has several sections, and '%s' begins the "
+                           "next; save the section that you need, such as the links alone, as a file of its own",
+                           sheet_cell(table, row, content_of(table, row).first));
     return sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
                        "this line has %u field%s, but the first line has %u; use the same number in all lines", count,
                        count == 1 ? "" : "s", table->width);

@@ -83,6 +83,13 @@ char *sheet_name(const Sheet *table, guint row, guint column);
 /* Checks that the row has at least `least` cells, and nothing to the right of the table. */
 bool sheet_check_row(const Sheet *table, guint row, guint least, GError **error);
 
+/* True if the row has only a text, and another table follows. */
+bool sheet_begins_section(const Sheet *table, guint row);
+
+/* Fails if the table has no rows below its header. */
+bool sheet_check_filled(const Sheet *table, GError **error);
+#define SHEET_NO_ROWS "the table has no rows; add them below the header"
+
 /* Sets *error for the line of a row, and returns false.  With SHEET_NONE, it is the line of the header. */
 bool sheet_fault(const Sheet *table, guint row, SimError code, GError **error, const char *format, ...)
     G_GNUC_PRINTF(5, 6);

@@ -18,6 +18,9 @@ char *sheet_key(const SheetColumn *wanted);
 /* Returns the title or number of the column that the user has chosen for this role, or NULL. */
 const char *sheet_chosen(const Sheet *table, const SheetColumn *wanted);
 
+/* True if the user has chosen `none` for an optional column. */
+bool sheet_declines(const Sheet *table, const SheetColumn *wanted);
+
 /* Returns the column that a number from 1 means; SHEET_NONE if `chosen` is no such number. */
 guint sheet_numbered_column(const Sheet *table, const char *chosen);
 
