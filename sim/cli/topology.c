@@ -9,6 +9,7 @@
 #include "graph/format/load.h"
 #include "graph/format/write.h"
 #include "graph/layout.h"
+#include "graph/numbers.h"
 #include "report/figure/plot_picture.h"
 #include "scenario/plan.h"
 #include "world/world.h"
@@ -131,7 +132,7 @@ static void print_figures(const Topology *topology, const Figures *figures)
 static void print_columns(const Topology *topology)
 {
     uint32_t links = topology->graph ? topology->graph->first[topology->nodes] : 0;
-    for (guint c = 0; c < topology->columns->len; c++) {
+    for (guint c = 0; links && c < topology->columns->len; c++) {
         const LinkColumn *column = topology->columns->pdata[c];
         double least = INFINITY, most = -INFINITY;
         const char *text = NULL;
@@ -142,6 +143,18 @@ static void print_columns(const Topology *topology)
         if (column->values) row("column", "%s: %.6g to %.6g", column->name, least, most);
         else row("column", "%s: text, for example '%s'", column->name, text ? text : "");
     }
+}
+
+/* Says so if a scenario would count the nodes differently from the file. */
+static void print_numbers(const Topology *topology)
+{
+    g_autofree uint64_t *numbers = topology_numbers(topology);
+    NodeId node = 0;
+    while (numbers && node < topology->nodes && numbers[node] == node) node++;
+    if (!numbers || node == topology->nodes) return;
+    row("numbers", "node %u of a scenario is node %" G_GUINT64_FORMAT " of the file, unless you write:", node,
+        numbers[node]);
+    row("in [overlay]", "numbers = file");
 }
 
 /* Prints the lines with which a scenario uses the latencies and weights of the file. */
@@ -180,7 +193,8 @@ static bool run(char **arguments, GError **error)
     Figures figures;
     const char *path = arguments[0];
     bool tables = !arguments[1] && !output && !drawing && !category_find(category_of("overlay"), path, NULL);
-    if (tables && topology_show_table(path, error)) return true;
+    bool also_weights = false;
+    if (tables && topology_show_table(path, &also_weights, error)) return true;
     if (*error) return false;
     g_autoptr(Topology) topology = make(arguments, error);
     if (!topology && tables && topology_show_rest(path, error)) return true;
@@ -189,6 +203,7 @@ static bool run(char **arguments, GError **error)
     if (drawing && !draw(topology, arguments[0], error)) return false;
     print_figures(topology, &figures);
     print_columns(topology);
+    if (topology->found.links && !arguments[1] && figures.components == 1) print_numbers(topology);
     if (topology->found.links) print_advice(topology, path, figures.components == 1);
     g_autofree char *meaning = NULL;
     if (output && g_str_has_suffix(output, ".edges")) g_free(topology_edge_weights(topology, &meaning));
@@ -197,6 +212,7 @@ static bool run(char **arguments, GError **error)
     for (char **note = notes; *note; note++)
         if (**note) row("note", "%s", *note);
     if (tables && is_dense(topology)) topology_show_latencies(path, true);
+    if (also_weights) topology_show_weights(path);
     return true;
 }
 

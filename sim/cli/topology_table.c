@@ -13,6 +13,8 @@
 #include "dataset/pair_ends.h"
 #include "dataset/trace.h"
 #include "dataset/weights.h"
+#include "graph/analyse.h"
+#include "graph/format/load.h"
 #include "network/network.h"
 
 #define row topology_row
@@ -341,10 +343,22 @@ static bool show_places(const char *path)
     return true;
 }
 
-bool topology_show_table(const char *path, GError **error)
+/* True if a table of weights, such as node,parent,weight, also has the links of a connected graph. */
+static bool is_also_graph(const char *path)
+{
+    g_autoptr(Topology) topology = topology_load(path, FORMAT_AUTO, NULL);
+    if (!topology || !topology_column(topology, "weight")) return false;
+    g_autofree uint32_t *labels = g_new(uint32_t, topology->nodes);
+    return graph_components(topology->graph, labels) == 1;
+}
+
+void topology_show_weights(const char *path) { (void)done(show_weights(path, true, true)); }
+
+bool topology_show_table(const char *path, bool *also_weights, GError **error)
 {
     Like like = first_look(path);
-    if (like == LIKE_GRAPH) return false;
+    *also_weights = like == LIKE_WEIGHTS && is_also_graph(path);
+    if (like == LIKE_GRAPH || *also_weights) return false;
     if (done(show_trace(path, true) || show_places(path) || show_coordinates(path, true) || show_classes(path) ||
              (like == LIKE_WEIGHTS && (show_values(path) || show_weights(path, true, false))))) return true;
     if (like < LIKE_POINTS) explain_failure(path, like, error);

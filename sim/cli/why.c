@@ -9,6 +9,7 @@
 #include "experiment/shortage.h"
 #include "report/caution.h"
 #include "report/question/replay.h"
+#include "scenario/node_names.h"
 
 static char *only, *node, *publication, *workload;
 
@@ -25,8 +26,7 @@ static const GOptionEntry options[] = {
 
 static bool read_node(const Scenario *scenario, NodeId *out, GError **error)
 {
-    const Overlay *overlay = scenario_overlay(scenario);
-    const Names *names = overlay->names ? overlay->names(scenario->overlay.config) : NULL;
+    const Names *names = scenario_names(scenario);
     if (!node) return true;
     g_autofree char *quoted = g_strconcat("\"", node, "\"", NULL);
     g_autofree char *number = names ? names_replace(names, quoted, error) : g_strdup(node);

@@ -117,5 +117,6 @@ bool key_fact_suits(KeyFactKind fact, ParamType type)
     if (fact == KEY_PERIOD) return type == PARAM_DURATION || type == PARAM_DURATION_LAW || type == PARAM_RATE;
     if (fact == KEY_WAIT) return type == PARAM_DURATION || type == PARAM_DURATION_LAW;
     if (fact == KEY_AMOUNT || fact == KEY_ROUGH_AMOUNT) return type == PARAM_COUNT || type == PARAM_SHARE;
+    if (fact == KEY_NODE) return type == PARAM_COUNT || type == PARAM_TEXT;
     return fact >= KEY_PERIOD;
 }

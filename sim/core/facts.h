@@ -32,6 +32,7 @@ typedef enum {
     KEY_WAIT,                   /* a timer for which deliveries can wait; `banyan why` tries a quarter of it */
     KEY_NO_CURE_FOR_OVERLOAD,   /* a note with this key as its topic (protocol/note.h) is left out if a link or
                                  * processor is full */
+    KEY_NODE,                   /* a whole number that is a node, or an address such as n3:80 */
 } KeyFactKind;
 
 typedef struct {

@@ -162,3 +162,10 @@ bool text_number(const Text *text, const char *field, const char *what, double *
     if (text_is_number(field, out)) return true;
     return text_fault(text, SIM_ERROR_SYNTAX, error, "%s '%s' is not a finite number", what, field);
 }
+
+void error_append(GError **error, const char *remark)
+{
+    if (!error || !*error || !remark) return;
+    g_autofree char *old = (*error)->message;
+    (*error)->message = g_strconcat(old, "; ", remark, NULL);
+}

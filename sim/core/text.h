@@ -44,6 +44,9 @@ unsigned text_fields(char *line, char **fields, unsigned room);
 /* Sets *error to an error with this code and the text "FILE:LINE: …".  Returns false. */
 bool text_fault(const Text *text, SimError code, GError **error, const char *format, ...) G_GNUC_PRINTF(4, 5);
 
+/* Adds "; REMARK" to the message of *error.  Does nothing if one of them is NULL. */
+void error_append(GError **error, const char *remark);
+
 /* Parses a field as a whole number up to `most`.  On failure, returns false and sets *error.  `what` describes the
  * field in the error message. */
 bool text_count(const Text *text, const char *field, const char *what, uint64_t most, uint64_t *out, GError **error);

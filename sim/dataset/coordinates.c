@@ -54,14 +54,14 @@ static bool read_lines(const char *source, Text *text, GArray *points, GError **
     if (!sheet_read(&table, text, 2, error) || !sheet_columns(&table, wanted, 3, at, error)) return false;
     for (guint c = 0; table.titles && c < table.width; c++) {
         g_autofree char *key = title_key(table.titles[c], true);
-        if ((c == at[1] || c == at[2]) && g_str_has_prefix(key, "lat"))
+        if ((c == at[1] || c == at[2]) && title_match(table.titles[c], "latitude|latitud|lat"))
             return sheet_fault(&table, SHEET_NONE, SIM_ERROR_SYNTAX, error, "'%s' is in degrees, not in ms; use "
                                "latency = cities(FILE)", table.titles[c]);
         if (strcmp(key, "z") == 0 || strcmp(key, "height") == 0)
             sheet_note(&table, "the column '%s' is not used", table.titles[c]);
     }
     for (guint row = 0; row < table.rows; row++) {
-        Coordinates point;
+        Coordinates point = { 0 };
         guint count = sheet_count(&table, row);
         bool more = !table.titles && !table.source.keys->len &&
                     (table.width > 3 || (table.width == 3 && cell_is_quantity(sheet_cell(&table, 0, 0))));
@@ -70,6 +70,7 @@ static bool read_lines(const char *source, Text *text, GArray *points, GError **
                                count == 1 ? "" : "s", more ? ", or add a header with the titles x and y" : "");
         if (!read_coordinate(&table, row, at[1], &point.x, error) ||
             !read_coordinate(&table, row, at[2], &point.y, error)) return false;
+        if (at[0] < table.width) point.name = sheet_name(&table, row, at[0]);
         g_array_append_val(points, point);
     }
     sheet_tell(&table);
@@ -89,7 +90,7 @@ static bool read_xml(Text *text, GArray *points, GError **error)
         return text_fault(text, SIM_ERROR_SYNTAX, error,
                           "wrong number of dimensions; use a list with dimensions=\"2\"");
     for (const XmlElement *node = xml_child(xml.root, "node"); node; node = xml_named(node->next, "node")) {
-        Coordinates point;
+        Coordinates point = { 0 };
         unsigned count = 0;
         for (const XmlElement *e = xml_child(node, "coord"); e; e = xml_named(e->next, "coord"), count++) {
             text->line = e->line;
@@ -102,10 +103,13 @@ static bool read_xml(Text *text, GArray *points, GError **error)
     return true;
 }
 
+static void point_clear(gpointer point) { g_free(((Coordinates *)point)->name); }
+
 GArray *coordinates_load(const char *path, GError **error)
 {
     g_auto(Text) text = { 0 };
     g_autoptr(GArray) points = g_array_new(FALSE, FALSE, sizeof(Coordinates));
+    g_array_set_clear_func(points, point_clear);
     g_auto(TableSource) source = { 0 };
     table_source_parse(&source, path);
     if (!text_open(&text, source.path, error)) return NULL;

@@ -6,7 +6,10 @@
 #pragma once
 #include "core/error.h"
 
-typedef struct { double x, y; } Coordinates;        /* both in ms */
+typedef struct {
+    double x, y;                /* ms */
+    char *name;                 /* NULL if the file has no names; the array of coordinates_load() owns it */
+} Coordinates;
 
 /* Reads a table with the columns x and y, or an XML node list of the simulator OverSim.  Returns an array of
  * Coordinates.  On failure, returns NULL and sets *error (SIM_ERROR_FILE, SYNTAX, RANGE or TOPOLOGY). */

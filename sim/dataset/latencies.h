@@ -18,6 +18,7 @@ typedef struct {
     double *cells;              /* cells[from * rows + to] is a latency in the unit of the file; NaN if missing */
     GArray *pairs;              /* instead of `cells`, if the file is `sparse`: sorted LatencyPair; else NULL */
     char **names;               /* names of the places, NULL-terminated; NULL if the file has no names */
+    uint64_t zeros;             /* values 0 between two different places that were read as missing */
     GString *notes;             /* text for the user: what was read, removed and estimated */
 } Latencies;
 
@@ -45,6 +46,7 @@ typedef struct {
     LatencyLayout form;
     double unit_ns;                 /* the unit of the result, for cells that have their own unit; 0: ms */
     bool sparse;                    /* a list of more than 500 places with less than 5 % of the pairs may give `pairs` */
+    bool keeps_zeros;               /* 0 is a latency, and not a missing value */
 } LatencyFile;
 
 #define LATENCIES_MOST_ROWS 20000       /* maximum rows of a matrix; its cells take 3.2 GB */

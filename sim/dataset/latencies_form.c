@@ -105,7 +105,10 @@ static bool has_labels(const Sheet *table, LatencyLabels at)
     bool last = at.column > 1 && at.column + 1 == table->width;
     guint from = last ? 0 : at.column + corner;
     count -= last && count;
-    if ((!corner && at.column) || count < from + 2) return false;
+    guint cells = count;
+    while (cells && !*sheet_cell(table, at.header, cells - 1)) cells--;     /* a line can end with separators */
+    if (cells < from + 2) return false;
+    if (!corner && at.column) return false;
     g_autoptr(GHashTable) titles = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (guint c = from; c < count; c++)
         if (*sheet_cell(table, at.header, c)) g_hash_table_add(titles, name_folded(sheet_cell(table, at.header, c)));
@@ -215,6 +218,8 @@ static bool has_numbered_titles(const Sheet *table)
 LatencyForm latency_form(Sheet *table, const LatencyFile *file, LatencyLabels *labels, GError **error)
 {
     if (!table->rows) return text_fault(table->text, SIM_ERROR_SYNTAX, error, "no lines with data found"), FORM_WRONG;
+    if (table->rows == 1 && table->width > 1 && !has_values(table, 0, table->width - 1, false))
+        return sheet_fault(table, 0, SIM_ERROR_SYNTAX, error, SHEET_NO_ROWS), FORM_WRONG;
     if (latency_has_choice(file) && !has_values(table, 0, 0, true)) return FORM_TABLE;
     if (latency_has_choice(file))
         return sheet_fault(table, 0, SIM_ERROR_SYNTAX, error,

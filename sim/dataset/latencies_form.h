@@ -32,6 +32,9 @@ bool latency_is_missing(const char *cell);
 /* Reads a value in the unit of the file.  Sets *out to NaN for a missing value, 0 and negative numbers. */
 bool latency_value(Sheet *table, guint row, guint column, const LatencyFile *file, double *out, GError **error);
 
+/* True if latency_value() reads the cell as missing because it is 0. */
+bool latency_is_lost_zero(const char *cell, const LatencyFile *file);
+
 Latencies *latencies_of_matrix(Sheet *table, LatencyForm form, LatencyLabels labels, const LatencyFile *file,
                                GError **error);
 Latencies *latencies_of_pairs(Sheet *table, bool titles, const LatencyFile *file, GError **error);

@@ -133,9 +133,12 @@ static Latencies *read_cells(Matrix *m, bool labelled)
     g_autoptr(Latencies) l = latencies_new((uint32_t)places, g_new(double, places * places));
     for (size_t i = 0; i < places * places; i++) l->cells[i] = NAN;
     for (guint row = 0; row < table->rows; row++)
-        for (guint c = 0; c < m->columns && m->places[row] != SHEET_NONE; c++)
-            if (!latency_value(table, row, m->from + c, m->file, &l->cells[m->places[row] * places + c], m->error))
-                return NULL;
+        for (guint c = 0; c < m->columns && m->places[row] != SHEET_NONE; c++) {
+            double *cell = &l->cells[m->places[row] * places + c];
+            if (!latency_value(table, row, m->from + c, m->file, cell, m->error)) return NULL;
+            if (isnan(*cell) && c != m->places[row])
+                l->zeros += latency_is_lost_zero(sheet_cell(table, row, m->from + c), m->file);
+        }
     return g_steal_pointer(&l);
 }
 

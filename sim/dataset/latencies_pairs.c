@@ -19,6 +19,7 @@ typedef struct {
     GHashTable *ids;            /* maps the name of a place to (its number + 1); the keys are stored in `names` */
     GPtrArray *names;           /* names of the places, in the order of the file */
     GArray *samples;            /* array of Sample, one per line with a value */
+    uint64_t zeros;             /* see Latencies.zeros */
 } Reader;
 
 typedef LatencyPair Sample;
@@ -110,6 +111,7 @@ static Latencies *join_pairs(Reader *reader)
                          reader->table->text->file, rows, rows == 1 ? "" : "s"), NULL;
     sort_rows(reader);
     g_autoptr(Latencies) l = latencies_new(rows, NULL);
+    l->zeros = reader->zeros;
     l->pairs = g_array_new(FALSE, FALSE, sizeof(Sample));
     g_ptr_array_add(reader->names, NULL);
     l->names = (char **)g_ptr_array_steal(reader->names, NULL);
@@ -147,6 +149,8 @@ static bool add_pair(Reader *reader, guint row, const guint *columns)
     sample.from = row_of(reader, from);
     sample.to = row_of(reader, to);
     if (!isnan(sample.value)) g_array_append_val(reader->samples, sample);
+    else if (sample.from != sample.to)
+        reader->zeros += latency_is_lost_zero(sheet_cell(table, row, columns[2]), reader->file);
     return reader->names->len <= LATENCIES_MOST_ROWS ||
            sheet_fault(table, row, SIM_ERROR_RANGE, reader->error, "more than %u places", LATENCIES_MOST_ROWS);
 }
@@ -181,7 +185,8 @@ static bool find_value(Sheet *table, guint first, bool titled, guint *columns)
     int best = -1;
     for (guint c = first; c < table->width; c++) {
         if (c == columns[0] || c == columns[1]) continue;
-        int rank = title_rank_latency(table->titles[c]);
+        int rank = 2 * title_rank_latency(table->titles[c]);
+        if (!rank) rank = sheet_has_numbers(table, 0, c);       /* enough if no other column has numbers */
         others++;
         equals = rank == best ? equals + 1 : rank > best ? 1 : equals;
         if (rank > best) best = rank, columns[2] = c;

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-enum { HEADER_LATEST = 10, COLUMNS_MOST = 200 };
+enum { HEADER_LATEST = 10, COLUMNS_MOST = 200, CERTAIN = 5 };
 
-/* The earlier pair wins.  The titles have the form of title_key(). */
+/* The earlier pair wins, and the first CERTAIN leave no doubt.  The titles have the form of title_key(). */
 static const struct { const char *from, *to; bool weak; } titles[] = {
     { "source", "target", false }, { "from", "to", false }, { "src", "dst", false }, { "source", "destination", false },
     { "src", "dest", false }, { "node1", "node2", false }, { "node1id", "node2id", false }, { "a", "b", true },
@@ -64,7 +64,7 @@ guint pair_ends_find(const Sheet *table, guint ends[2], bool weak)
         }
         for (size_t i = 0; i < G_N_ELEMENTS(titles); i++) {
             /* "node1" and "parent" can also be the names of nodes, so they count only in the first row. */
-            bool sure = i < 5, allowed = titles[i].weak ? weak && !row : sure || !row;
+            bool sure = i < CERTAIN, allowed = titles[i].weak ? weak && !row : sure || !row;
             if (allowed && (!numbers || (sure && !row)) &&
                 g_ptr_array_find_with_equal_func(keys, titles[i].from, g_str_equal, &ends[0]) &&
                 g_ptr_array_find_with_equal_func(keys, titles[i].to, g_str_equal, &ends[1])) return row;
@@ -73,4 +73,12 @@ guint pair_ends_find(const Sheet *table, guint ends[2], bool weak)
         if (!row && !numbers && (find_compounds(keys, ends) || (areas && find_areas(keys, ends)))) return row;
     }
     return SHEET_NONE;
+}
+
+bool pair_ends_are_certain(const char *from, const char *to)
+{
+    g_autofree char *first = title_key(from, false), *second = title_key(to, false);
+    for (size_t i = 0; i < CERTAIN; i++)
+        if (strcmp(first, titles[i].from) == 0 && strcmp(second, titles[i].to) == 0) return true;
+    return false;
 }

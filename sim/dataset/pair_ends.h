@@ -7,3 +7,6 @@
  * SHEET_NONE if there is none.  With `weak`, also accepts titles that can mean something else, such as a and b or
  * start and end, but only in the first row. */
 guint pair_ends_find(const Sheet *table, guint ends[2], bool weak);
+
+/* True for titles such as source and target, which cannot mean anything else. */
+bool pair_ends_are_certain(const char *from, const char *to);

@@ -6,6 +6,7 @@
 
 #include "core/compare.h"
 #include "core/file.h"
+#include "core/spelling.h"
 #include "core/table/from_yaml.h"
 #include "core/table/json.h"
 #include "core/table/source.h"
@@ -101,7 +102,7 @@ static TraceFormat guess(const TraceDraft *draft)
 }
 
 /* Says how long the trace lasts, because a wrong unit shows there. */
-static void tell(const TraceDraft *draft)
+static void tell(const TraceDraft *draft, const char *guess)
 {
     const Trace *trace = draft->trace;
     double seconds = (double)(trace->last - trace->first) / SIM_S;
@@ -115,7 +116,28 @@ static void tell(const TraceDraft *draft)
         g_string_append_printf(note, "; times without a unit are read as %s; to choose another, set 'unit = %s', for "
                                "example", draft->assumed, strcmp(draft->assumed, "ms") == 0 ? "s" : "ms");
     if (draft->notes->len) g_string_append_printf(note, "; %s", draft->notes->str);
+    if (guess) g_string_append_printf(note, "; %s", guess);
     file_note(draft->text->file, note->str, draft->roles->str);
+}
+
+/* Returns the names in the order of the nodes; NULL if there are none. */
+static char **names_of(GHashTable *numbers, uint32_t nodes)
+{
+    if (!nodes || g_hash_table_size(numbers) != nodes) return NULL;
+    char **names = g_new0(char *, nodes + 1);
+    GHashTableIter iter;
+    gpointer name, number;
+    g_hash_table_iter_init(&iter, numbers);
+    while (g_hash_table_iter_next(&iter, &name, &number)) names[GPOINTER_TO_UINT(number) - 1] = g_strdup(name);
+    return names;
+}
+
+/* Says which format was assumed, and how to choose another.  Free the text. */
+static char *guess_text(TraceFormat format)
+{
+    g_auto(GStrv) names = g_strsplit(TRACE_FORMATS, "|", -1);
+    return g_strdup_printf("the format %s is assumed; if that is wrong, set 'format', or write a table with the "
+                           "columns node, start, end", names[format]);
 }
 
 static Trace *load(const char *path, TraceFormat format, double unit, bool told, GError **error)
@@ -137,12 +159,17 @@ static Trace *load(const char *path, TraceFormat format, double unit, bool told,
     trace->changes = g_array_new(FALSE, FALSE, sizeof(TraceChange));
     trace->reaches = g_array_new(FALSE, FALSE, sizeof(TraceReach));
     trace->format = format ? format : guess(&draft);
-    if (!trace_read(&draft, trace->format)) return NULL;
+    g_autofree char *assumed = format || trace->format == TRACE_LIST ? NULL : guess_text(trace->format);
+    if (!trace_read(&draft, trace->format)) return error_append(error, assumed), NULL;
     if (!trace->lines) return trace_fault(&draft, SIM_ERROR_SYNTAX, "no lines with data found"), NULL;
     g_array_sort(trace->reaches, compare_u64);          /* by `time`, the first member */
     trace->up_first = g_array_steal(up_first, NULL);
     sort_changes(trace);
-    if (told) tell(&draft);
+    trace->names = names_of(numbers, trace->nodes);
+    g_autofree char *cases = trace->names ? names_case_note(trace->names, trace->nodes) : NULL;
+    g_autofree char *shown = cases ? error_text(cases) : NULL;
+    if (shown) g_string_append_printf(notes, "%s%s", notes->len ? "; " : "", shown);
+    if (told) tell(&draft, assumed);
     else file_note(text.file, notes->str, roles->str);
     return g_steal_pointer(&trace);
 }
@@ -160,6 +187,7 @@ void trace_free(Trace *trace)
     g_array_unref(trace->changes);
     g_array_unref(trace->reaches);
     g_free(trace->first_change);
+    g_strfreev(trace->names);
     g_free(trace->up_first);
     g_free(trace);
 }

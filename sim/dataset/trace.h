@@ -28,6 +28,7 @@ typedef struct { SimTime time; uint32_t from, to; bool connected; } TraceReach;
 typedef struct {
     TraceFormat format;
     uint32_t nodes;             /* number of nodes; in the format `phone`, each line is one node */
+    char **names;               /* the name of each node, and NULL; NULL if the format has no names */
     GArray *changes;            /* array of TraceChange, ascending by node and time; at most one per node and time */
     GArray *reaches;            /* array of TraceReach, ascending by time */
     uint32_t *first_change;     /* nodes + 1 elements: index in `changes` of each node's first change */

@@ -253,15 +253,14 @@ static bool read_session(List *list, guint row, bool span, bool faults, TraceInt
 /* A node is up during each of its sessions, or down during each of its faults.  One without an end lasts. */
 static bool read_sessions(List *list)
 {
-    g_autofree char *key = title_key(list->table.titles[list->at[END]], true);
+    bool span = title_says(list->table.titles[list->at[END]], "duration|length");
     const char *title = list->table.titles[list->at[START]];
     g_autofree char *start = g_strndup(title, strcspn(title, "(["));
     bool faults = title_match(start, "fault|failure|outage|downtime|down|offline");
     g_autoptr(GArray) sessions = g_array_new(FALSE, FALSE, sizeof(TraceInterval));
     for (guint row = 0; row < list->table.rows; row++) {
         TraceInterval session;
-        if (!read_session(list, row, strstr(key, "duration") || strstr(key, "length"), faults, &session))
-            return false;
+        if (!read_session(list, row, span, faults, &session)) return false;
         trace_line(list->draft, session.start, session.end == SIM_NEVER ? session.start : session.end);
         g_array_append_val(sessions, session);
     }
@@ -289,17 +288,6 @@ static void order_columns(List *list)
     for (guint i = 0; i < COLUMNS; i++) sheet_role(table, of_events[i].what, at[i]);
 }
 
-static void note_cases(List *list)
-{
-    g_autofree char **names = g_new(char *, list->draft->trace->nodes + 1);
-    GHashTableIter iter;
-    gpointer name, number;
-    g_hash_table_iter_init(&iter, list->draft->numbers);
-    while (g_hash_table_iter_next(&iter, &name, &number)) names[GPOINTER_TO_UINT(number) - 1] = name;
-    g_autofree char *note = names_case_note(names, list->draft->trace->nodes);
-    if (note) sheet_note(&list->table, "%s", note);
-}
-
 static bool read_list(List *list)
 {
     Sheet *table = &list->table;
@@ -322,7 +310,6 @@ static bool read_list(List *list)
     if (trace->first < TRACE_UNIX_TIME && list->clock && trace->first >= 3600 * SIM_S)
         sheet_note(table, "the times are read as times of day, and the trace starts with the first of them");
     else if (trace->first < TRACE_UNIX_TIME) trace->first = 0;
-    note_cases(list);
     g_string_assign(list->draft->notes, table->notes->str);
     g_string_assign(list->draft->roles, table->roles->str);
     return true;

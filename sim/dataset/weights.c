@@ -117,6 +117,7 @@ GArray *weights_load(const char *path, GError **error)
     if (!table_open(&table, path, error)) return NULL;
     guint skip = table.width == 1;              /* a single column has the weights */
     if (!sheet_columns(&table, wanted + skip, COLUMNS - skip, at + skip, error)) return NULL;
+    if (table.titles && !sheet_check_filled(&table, error)) return NULL;
     if (skip && table.titles && title_match(table.titles[0], NODE_NAME_TITLES) > TITLE_PART)
         return sheet_fault(&table, SHEET_NONE, SIM_ERROR_SYNTAX, error, "the only column is '%s'; add a column "
                            "'weight'", table.titles[0]), NULL;

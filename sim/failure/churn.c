@@ -5,15 +5,17 @@
  *
  * In steady state, a node is up at the start with probability E[session] / (E[session] + E[downtime]).  Its first
  * session or downtime began before the start, so only the rest of it is planned (core/residual.h). */
+#include "failure/churn.h"
+
+#include <stdlib.h>
+
+#include "core/compare.h"
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/parallel.h"
 #include "core/residual.h"
-#include "dataset/trace.h"
-#include "failure/failure.h"
 
 typedef enum { BEGIN_STATIONARY, BEGIN_UP, BEGIN_DOWN } Begin;
-typedef enum { MAPPING_SAMPLE, MAPPING_IN_ORDER } Mapping;
 
 typedef struct {
     Distribution session, downtime;
@@ -45,8 +47,9 @@ static const Param params[] = {
     { "speed", PARAM_NUMBER, FIELD(speed), "1", 1e-9, 1e12, "seconds of the trace per second of the run", NULL },
     { "mapping", PARAM_CHOICE, FIELD(mapping), "sample", 0, 0,
       "how nodes are assigned to the machines in the trace; sample: at random, and machines are reused only if there "
-      "are too few; in-order: node 0 gets the first machine, and so on; extra nodes stay up",
-      "sample|in-order" },
+      "are too few; in-order: node 0 gets the first machine, and so on; by-name: each machine is the node with its "
+      "name or id; with the last two, the other nodes stay up",
+      "sample|in-order|by-name" },
     { "graceful", PARAM_SHARE, FIELD(graceful), "0", 0, 0,
       "share of departures that are graceful; the others are crashes", NULL },
     { "at", PARAM_DURATION, FIELD(at), "0 s", 0, 0, "start of the churn", NULL },
@@ -65,7 +68,8 @@ KEY_CONDITIONS(params,
 
 KEY_FACTS(params, { "format origin unit", KEY_NEVER_VARIED, NULL }, { "begin mapping", KEY_ASSUMPTION, NULL })
 
-KEY_FACTS(params, { "session downtime", KEY_PERIOD, NULL })
+KEY_FACTS(params, { "session downtime", KEY_PERIOD, NULL },
+    { "mapping", KEY_TRY, "sample" }, { "mapping", KEY_TRY, "in-order" })
 
 static const char *const distribution_keys[] = { "session", "downtime", "begin", NULL };
 static const char *const trace_keys[] = { "format", "origin", "window", "speed", "mapping", "unit", NULL };
@@ -230,12 +234,32 @@ static void follow(Churn *churn, NodeId node, uint32_t machine)
     }
 }
 
+/* These two functions return how many of the ascending `nodes` follow a machine. */
+static uint32_t follow_drawn(Churn *churn, const NodeId *nodes, uint32_t count)
+{
+    uint32_t affected = churn->config->mapping == MAPPING_SAMPLE ? count : MIN(count, churn->config->trace->nodes);
+    g_autofree uint32_t *machine = machines_draw(churn, affected);
+    for (uint32_t i = 0; i < affected; i++) follow(churn, nodes[i], machine[i]);
+    return affected;
+}
+
+static uint32_t follow_named(Churn *churn, const NodeId *nodes, uint32_t count)
+{
+    const Trace *trace = churn->config->trace;
+    uint32_t affected = 0;
+    for (uint32_t machine = 0; count && machine < trace->nodes; machine++) {
+        NodeId node = failure_node_named(churn->scope, trace->names[machine]);
+        if (!bsearch(&node, nodes, count, sizeof node, compare_u32)) continue;
+        follow(churn, node, machine);
+        affected++;
+    }
+    return affected;
+}
+
 static void plan_trace(Churn *churn, const NodeId *nodes, uint32_t count)
 {
     const Trace *trace = churn->config->trace;
-    uint32_t affected = churn->config->mapping == MAPPING_SAMPLE ? count : MIN(count, trace->nodes);
-    g_autofree uint32_t *machine = machines_draw(churn, affected);
-    for (uint32_t i = 0; i < affected; i++) follow(churn, nodes[i], machine[i]);
+    uint32_t affected = (churn->config->mapping == MAPPING_BY_NAME ? follow_named : follow_drawn)(churn, nodes, count);
     failure_note(churn->scope, "trace_nodes", MIN(affected, trace->nodes), trace->nodes);
     failure_note(churn->scope, "trace_departures", churn->downs.count, NAN);
     if (affected) failure_note(churn->scope, "up_at_begin", churn->up_at_begin / affected, NAN);
@@ -281,3 +305,9 @@ const Failure failure_churn = {
 };
 
 KIND_TRAITS(failure_churn, { TRAIT_KEEPS_STRIKING, NULL })
+
+ChurnTrace churn_trace(const Variant *kind, const void *data)
+{
+    const Config *config = kind == &failure_churn.variant ? data : NULL;
+    return config ? (ChurnTrace){ config->trace, config->path, (Mapping)config->mapping } : (ChurnTrace){ NULL };
+}

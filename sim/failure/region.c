@@ -43,7 +43,7 @@ KEY_CONDITIONS(params,
     { "x", "the nodes have coordinates" },
     { "place", "the places of the nodes have names" })
 
-KEY_FACTS(params, { "x y below effect", KEY_NEVER_VARIED, NULL })
+KEY_FACTS(params, { "x y below effect", KEY_NEVER_VARIED, NULL }, { "below", KEY_NODE, NULL })
 
 static void check(void *data, const Keys *keys)
 {

@@ -1,18 +1,22 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "graph/analyse.h"
 #include "graph/edges.h"
+#include "graph/numbers.h"
 
 /* Copies a part of `graph`. number[v] is the new number of node v, or NODE_NONE if v is left out.  The copy has `nodes`
- * nodes.  Appends the old index of each copied link to `places`. */
+ * nodes.  Sets element i of `places` to the old index of its link i. */
 static Graph *graph_part(const Graph *graph, const NodeId *number, uint32_t nodes, GArray *places)
 {
     Edges edges = { 0 };
     for (NodeId v = 0; v < graph->nodes; v++)
-        for (uint32_t i = graph->first[v]; number[v] != NODE_NONE && i < graph->first[v + 1]; i++) {
-            g_array_append_val(places, i);
+        for (uint32_t i = graph->first[v]; number[v] != NODE_NONE && i < graph->first[v + 1]; i++)
             if (graph->links[i].to > v) edges_add(&edges, number[v], number[graph->links[i].to]);
-        }
-    return edges_graph(&edges, nodes);
+    Graph *part = edges_graph(&edges, nodes);
+    g_array_set_size(places, part->first[nodes]);
+    for (NodeId v = 0; v < graph->nodes; v++)
+        for (uint32_t i = graph->first[v]; number[v] != NODE_NONE && i < graph->first[v + 1]; i++)
+            g_array_index(places, uint32_t, graph_find(part, number[v], number[graph->links[i].to])) = i;
+    return part;
 }
 
 static void columns_part(const Topology *from, const GArray *kept, Topology *to)
@@ -33,23 +37,20 @@ static void columns_part(const Topology *from, const GArray *kept, Topology *to)
     }
 }
 
-Topology *topology_largest(const Topology *topology)
+Topology *topology_part(const Topology *topology, const NodeId *number, uint32_t nodes)
 {
-    /* `number` first holds the component of each node.  Later it holds the new number of each node, or NODE_NONE. */
-    g_autofree NodeId *number = g_new(NodeId, topology->nodes);
-    uint32_t components = graph_components(topology->graph, number), size, nodes = 0;
-    uint32_t largest = graph_largest(number, topology->nodes, components, &size);
-    for (NodeId v = 0; v < topology->nodes; v++) number[v] = number[v] == largest ? nodes++ : NODE_NONE;
     g_autoptr(GArray) places = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     Topology *part = topology_new(nodes, graph_part(topology->graph, number, nodes, places));
     columns_part(topology, places, part);
     if (topology->names) part->names = g_new0(char *, nodes);
     if (topology->x) part->x = g_new(double, nodes), part->y = g_new(double, nodes);
+    if (topology->ids) g_ptr_array_set_size(part->ids = g_ptr_array_new_with_free_func(g_free), (gint)nodes);
     part->geographic = topology->geographic;
     for (uint32_t t = 0; t < topology->trees; t++) topology_add_tree(part, g_new(NodeId, nodes));
     for (NodeId v = 0; v < topology->nodes; v++) {
         if (number[v] == NODE_NONE) continue;
         if (part->names) part->names[number[v]] = g_strdup(topology->names[v]);
+        if (part->ids) part->ids->pdata[number[v]] = g_strdup(topology->ids->pdata[v]);
         if (part->x) part->x[number[v]] = topology->x[v], part->y[number[v]] = topology->y[v];
         for (uint32_t t = 0; t < topology->trees; t++) {
             NodeId parent = topology->parents[t][v];
@@ -59,4 +60,14 @@ Topology *topology_largest(const Topology *topology)
     g_string_assign(part->notes, topology->notes->str);
     part->found = topology->found;
     return part;
+}
+
+Topology *topology_largest(const Topology *topology)
+{
+    /* `number` first holds the component of each node.  Later it holds the new number of each node, or NODE_NONE. */
+    g_autofree NodeId *number = g_new(NodeId, topology->nodes);
+    uint32_t components = graph_components(topology->graph, number), size, nodes = 0;
+    uint32_t largest = graph_largest(number, topology->nodes, components, &size);
+    for (NodeId v = 0; v < topology->nodes; v++) number[v] = number[v] == largest ? nodes++ : NODE_NONE;
+    return topology_part(topology, number, nodes);
 }

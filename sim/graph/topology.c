@@ -35,6 +35,7 @@ void topology_free(Topology *topology)
     g_free(topology->y);
     graph_free(topology->graph);
     g_ptr_array_unref(topology->columns);
+    if (topology->ids) g_ptr_array_unref(topology->ids);
     g_string_free(topology->notes, TRUE);
     g_free(topology);
 }
@@ -53,6 +54,7 @@ Topology *topology_copy(const Topology *topology)
     g_ptr_array_unref(copy->columns);
     copy->columns = g_ptr_array_ref(topology->columns);
     g_string_append(copy->notes, topology->notes->str);
+    if (topology->ids) copy->ids = g_ptr_array_ref(topology->ids);
     copy->found = topology->found;
     return copy;
 }

@@ -20,7 +20,7 @@ typedef struct {
     uint64_t opposite;          /* pairs of nodes with a link in each direction; the two links become one */
 } LinksFound;
 
-/* Copies of a topology share `columns`.  Each topology owns everything else. */
+/* Copies of a topology share `columns` and `ids`.  Each topology owns everything else. */
 typedef struct {
     uint32_t nodes;
     bool complete;              /* every two nodes are neighbors; `graph` is NULL, because no list of links is needed */
@@ -34,6 +34,8 @@ typedef struct {
     GPtrArray *columns;         /* array of LinkColumn *; never NULL */
     GString *notes;             /* notes for the user about ignored data and assumptions, one per line; never NULL */
     LinksFound found;           /* all zeroes if the topology is not from a file */
+    GPtrArray *ids;             /* array of char *: the id of each node in the file, if labels give the nodes other
+                                 * names; else NULL.  Copies share it */
 } Topology;
 
 /* Creates a topology that owns `graph`.  If `graph` is NULL, creates a complete topology of `nodes` nodes. */
@@ -41,7 +43,7 @@ Topology *topology_new(uint32_t nodes, Graph *graph);
 void topology_free(Topology *topology);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Topology, topology_free)
 
-/* Returns a copy that a run can change.  Only the columns are shared. */
+/* Returns a copy that a run can change.  Only the columns and ids are shared. */
 Topology *topology_copy(const Topology *topology);
 
 /* Adds a tree with these parents; takes ownership of the array. */

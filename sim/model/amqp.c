@@ -38,7 +38,7 @@ static const Param broker_params[] = {
 
 KEY_CONDITIONS(broker_params, { "port", "socket-client.address is set" })
 
-KEY_FACTS(broker_params, { "node port protocol", KEY_NEVER_VARIED, NULL })
+KEY_FACTS(broker_params, { "node port protocol", KEY_NEVER_VARIED, NULL }, { "node", KEY_NODE, NULL })
 
 KEY_FACTS(broker_params, { "heartbeat", KEY_PERIOD, NULL })
 

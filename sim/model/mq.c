@@ -39,7 +39,7 @@ static const Param manager_params[] = {
     PARAM_END
 };
 
-KEY_FACTS(manager_params, { "node", KEY_NEVER_VARIED, NULL })
+KEY_FACTS(manager_params, { "node", KEY_NEVER_VARIED, NULL }, { "node", KEY_NODE, NULL })
 
 KEY_FACTS(manager_params, { "heartbeat", KEY_PERIOD, NULL })
 

@@ -33,7 +33,7 @@ static const Param params[] = {
     PARAM_END
 };
 
-KEY_FACTS(params, { "node", KEY_NEVER_VARIED, NULL })
+KEY_FACTS(params, { "node", KEY_NEVER_VARIED, NULL }, { "node", KEY_NODE, NULL })
 
 static void check_config(void *data, const Keys *keys)
 {

@@ -41,6 +41,8 @@ static const Param server_params[] = {
     PARAM_END
 };
 
+KEY_FACTS(server_params, { "address", KEY_NODE, NULL })
+
 KEY_CONDITIONS(server_params,
     { "semantics cache", "transport = datagram" },
     { "cache", "semantics = at-most-once" },

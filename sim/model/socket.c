@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* [socket-server NAME]: processes that listen, accept, and serve each connection in a separate worker process.  Also
  * the metrics of this section and of [socket-client NAME]. */
+#include "core/facts.h"
 #include "core/condition.h"
 #include "model/socket_sections.h"
 
@@ -37,6 +38,8 @@ static const Param server_params[] = {
     SOCKET_KEYS(SocketServerConfig),
     PARAM_END
 };
+
+KEY_FACTS(server_params, { "address", KEY_NODE, NULL })
 
 KEY_CONDITIONS(server_params,
     { "backlog on-overflow accept-delay threads", "type = stream" },

@@ -48,6 +48,8 @@ static const Param client_params[] = {
     PARAM_END
 };
 
+KEY_FACTS(client_params, { "address", KEY_NODE, NULL })
+
 KEY_CONDITIONS(client_params,
     { "syn-retries rto congestion linger user-timeout keepalive time-wait", "type = stream" },
     { "wait-for-end", "half-close = no" },

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "core/table/sheet.h"
-#include "network/network.h"
+#include "network/node_files.h"
 
 enum { WHO, UPLOAD, DOWNLOAD, NAME, COLUMNS };
 
@@ -26,7 +26,7 @@ static bool read_rate(Sheet *table, guint row, guint column, double *rate, GErro
 }
 
 /* Reads which nodes belong to the class, such as "20 %", "node 3" or "nodes 3..7". */
-static bool read_who(Sheet *table, guint row, guint column, NetworkClass *class, GError **error)
+static bool read_who(Sheet *table, guint row, guint column, const Names *names, NetworkClass *class, GError **error)
 {
     const char *text = sheet_cell(table, row, column);
     double share;
@@ -38,7 +38,10 @@ static bool read_who(Sheet *table, guint row, guint column, NetworkClass *class,
     }
     Nodes nodes = { 0 };
     const char *blank = strpbrk(text, " \t");
-    bool ok = blank && nodes_parse(blank, &nodes, NULL) && nodes.kind == NODES_LISTED && nodes.count == 1;
+    g_autoptr(GError) unknown = NULL;
+    g_autofree char *numbers = blank && names ? names_replace(names, blank, &unknown) : g_strdup(blank);
+    if (unknown) return sheet_fault(table, row, unknown->code, error, "%s", unknown->message);
+    bool ok = numbers && nodes_parse(numbers, &nodes, NULL) && nodes.kind == NODES_LISTED && nodes.count == 1;
     if (ok) class->first = nodes.ranges[0].first, class->last = nodes.ranges[0].last;
     nodes_clear(&nodes);
     return ok || sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
@@ -68,7 +71,7 @@ static bool read_name(const Sheet *table, guint row, guint column, GHashTable *r
                        class->name, sheet_row(table, other - 1)->line);
 }
 
-NetworkClass *network_classes_read(const char *path, uint32_t *count, GError **error)
+NetworkClass *network_classes_named(const char *path, const Names *names, uint32_t *count, GError **error)
 {
     g_auto(Sheet) table = { .takes_unit = true };
     g_autoptr(GArray) classes = g_array_new(FALSE, FALSE, sizeof(NetworkClass));
@@ -76,12 +79,13 @@ NetworkClass *network_classes_read(const char *path, uint32_t *count, GError **e
     guint at[COLUMNS];
     double sum = 0;
     if (!sheet_open(&table, path, 3, error) || !sheet_columns(&table, wanted, COLUMNS, at, error)) return NULL;
+    if (table.titles && !sheet_check_filled(&table, error)) return NULL;
     for (guint row = 0; row < table.rows; row++) {
         NetworkClass class = { .up_to = sum };
         if (sheet_count(&table, row) < table.needed || (!table.titles && *sheet_cell(&table, row, COLUMNS)))
             return sheet_fault(&table, row, SIM_ERROR_SYNTAX, error, "wrong line; write 'SHARE, UPLOAD, DOWNLOAD' and, "
                                "if you like, ', NAME'"), NULL;
-        if (!read_who(&table, row, at[WHO], &class, error) ||
+        if (!read_who(&table, row, at[WHO], names, &class, error) ||
             !read_rate(&table, row, at[UPLOAD], &class.upload, error) ||
             !read_rate(&table, row, at[DOWNLOAD], &class.download, error) ||
             !read_name(&table, row, at[NAME], rows, &class, error))
@@ -97,4 +101,9 @@ NetworkClass *network_classes_read(const char *path, uint32_t *count, GError **e
     sheet_tell(&table);
     *count = classes->len;
     return (NetworkClass *)g_array_free(g_steal_pointer(&classes), FALSE);
+}
+
+NetworkClass *network_classes_read(const char *path, uint32_t *count, GError **error)
+{
+    return network_classes_named(path, NULL, count, error);
 }

@@ -70,6 +70,11 @@ static SimTime latency(const void *config, uint32_t a, uint32_t b)
     return (SimTime)llround(fmin(ms * 1e6, 0x1p60));
 }
 
+static const char *place_name(const void *config, uint32_t place)
+{
+    return g_array_index(((const Config *)config)->points, Coordinates, place).name;
+}
+
 static uint32_t places(const void *config) { return ((const Config *)config)->points->len; }
 static const char *notes(const void *config) { return ((const Config *)config)->notes; }
 
@@ -80,5 +85,5 @@ const Network network_coordinates = {
         .source = "I. Baumgart, B. Heep, S. Krause, \"OverSim: a flexible overlay network simulation framework\", 2007",
         .params = params, .config_size = sizeof(Config), .check = check, .clear = clear,
     },
-    .places = places, .latency = latency, .position = position, .notes = notes,
+    .places = places, .latency = latency, .position = position, .notes = notes, .place_name = place_name,
 };

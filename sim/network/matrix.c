@@ -16,7 +16,7 @@ typedef struct { double weight, up_to; } Share;     /* `up_to` is the sum of thi
 
 typedef struct {
     char *path, *from, *to, *value, *weights;
-    int unit, direction, missing, diagonal, repeats, form;
+    int unit, direction, missing, diagonal, repeats, form, zero;
     /* The next members are set by check(). */
     uint32_t rows;              /* number of rows of the matrix */
     SimTime *cells;             /* rows * rows one-way latencies in ns; from row a to row b: cells[a * rows + b] */
@@ -54,6 +54,8 @@ static const Param params[] = {
     { "weights", PARAM_FILE, FIELD(weights), "", 0, 0,
       "table with the name and the weight of each place; with random placement, a heavier place gets more nodes; for a "
       "matrix without labels, the rows are in its order and name its places", NULL },
+    { "zero", PARAM_CHOICE, FIELD(zero), "missing", 0, 0,
+      "what a 0 between two places means; missing: it was not measured; keep: there is no delay", "missing|keep" },
     PARAM_END
 };
 
@@ -73,6 +75,7 @@ static bool convert(Config *config, const Latencies *l, double factor)
     }
     g_autofree char *name = g_path_get_basename(config->path);
     config->notes = g_strdup_printf("%s: %s", name, l->notes->str);
+    if (l->zeros) file_note(config->path, "a 0 is read as missing; if it means no delay, add zero = keep", "");
     return true;
 }
 
@@ -166,7 +169,7 @@ static void check(void *data, const Keys *keys)
     if (!columns_make_sense(config, keys)) return;
     LatencyFile file = { config->path, config->from, config->to, config->value, (Repeats)config->repeats,
                          (LatencyLayout)config->form, ns[config->unit],
-                         config->missing == MISSING_REVERSE || config->missing == MISSING_TWO_HOP };
+                         config->missing == MISSING_REVERSE || config->missing == MISSING_TWO_HOP, config->zero };
     g_autoptr(GError) error = NULL;
     g_autoptr(Latencies) l = latencies_load(&file, &error);
     double factor = ns[config->unit] * (config->direction == DIRECTION_RTT ? 0.5 : 1);

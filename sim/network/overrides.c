@@ -7,8 +7,9 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/file.h"
+#include "core/name_list.h"
 #include "core/table/sheet.h"
-#include "network/network.h"
+#include "network/node_files.h"
 
 static void add(GArray *list, uint64_t from, uint64_t to, SimTime ns)
 {
@@ -29,22 +30,35 @@ static bool read_latency(Sheet *table, guint row, guint column, SimTime *out, GE
     return true;
 }
 
+static bool read_node(const Sheet *table, guint row, guint column, const Names *names, uint64_t *out, GError **error)
+{
+    const char *cell = sheet_cell(table, row, column);
+    g_autoptr(GError) unknown = NULL;
+    g_autofree char *word = cell_whole(cell, out) ? g_strdup_printf("%" G_GUINT64_FORMAT, *out)
+                                                  : g_strdup_printf("\"%s\"", cell);
+    g_autofree char *number = names ? names_replace(names, word, &unknown) : g_strdup(cell);
+    if (!number) return sheet_fault(table, row, unknown->code, error, "%s", unknown->message);
+    return cell_whole(number, out) ||
+           sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "'%s' is not a whole number; write the number of a node",
+                       cell);
+}
+
 /* Appends the latencies of one row, for both directions.  Returns false and sets *error if the row is wrong. */
-static bool read_row(Sheet *table, guint row, const guint *at, uint32_t nodes, GArray *list, GError **error)
+static bool read_row(Sheet *table, guint row, const guint *at, uint32_t nodes, const Names *names, GArray *list,
+                     GError **error)
 {
     const char *from = sheet_cell(table, row, at[FROM]), *to = sheet_cell(table, row, at[TO]);
-    uint64_t a, b;
+    uint64_t a = 0, b = 0;
     SimTime there = 0, back = 0;
     if (sheet_count(table, row) < table->needed || (!table->titles && *sheet_cell(table, row, COLUMNS)))
         return sheet_fault(table, row, SIM_ERROR_SYNTAX, error, "wrong line; write 'NODE, NODE, LATENCY'");
-    if (!cell_whole(from, &a) || !cell_whole(to, &b))
-        return sheet_fault(table, row, SIM_ERROR_SYNTAX, error,
-                           "'%s' is not a whole number; write the number of a node", cell_whole(from, &a) ? to : from);
+    if (!read_node(table, row, at[FROM], names, &a, error) || !read_node(table, row, at[TO], names, &b, error))
+        return false;
+    if (a == b && names)
+        return sheet_fault(table, row, SIM_ERROR_RANGE, error, "'%s' and '%s' are one node; use two", from, to);
     if (a >= nodes || b >= nodes || a == b)
-        return sheet_fault(table, row, SIM_ERROR_RANGE, error,
-                           "wrong nodes '%s' and '%s'; use two different nodes from 0 "
-                           "to %u",
-                           from, to, nodes - 1);
+        return sheet_fault(table, row, SIM_ERROR_RANGE, error, "wrong nodes '%s' and '%s'; use two different nodes "
+                           "from 0 to %u", from, to, nodes - 1);
     guint reverse = cell_is_missing(sheet_cell(table, row, at[BACK])) ? at[THERE] : at[BACK];
     if (!read_latency(table, row, at[THERE], &there, error) || !read_latency(table, row, reverse, &back, error))
         return false;
@@ -53,7 +67,8 @@ static bool read_row(Sheet *table, guint row, const guint *at, uint32_t nodes, G
     return true;
 }
 
-LatencyOverride *network_overrides_read(const char *path, uint32_t nodes, uint32_t *count, GError **error)
+LatencyOverride *network_overrides_named(const char *path, uint32_t nodes, const Names *names, uint32_t *count,
+                                         GError **error)
 {
     static const SheetColumn wanted[COLUMNS] = {
         { "first node", "from|source|src|node1|a", false, NULL },
@@ -66,18 +81,24 @@ LatencyOverride *network_overrides_read(const char *path, uint32_t nodes, uint32
     guint at[COLUMNS];
     if (!sheet_open(&table, path, 3, error) || !sheet_columns(&table, wanted, COLUMNS, at, error)) return NULL;
     for (guint row = 0; row < table.rows; row++)
-        if (!read_row(&table, row, at, nodes, list, error)) return NULL;
+        if (!read_row(&table, row, at, nodes, names, list, error)) return NULL;
     sheet_tell(&table);
     if (!list->len) file_note(path, "no pairs of nodes found, so the file has no effect", "");
     g_array_sort(list, compare_u64);
     for (guint i = 1; i < list->len; i++) {
         uint64_t pair = g_array_index(list, LatencyOverride, i).pair;
         if (pair != g_array_index(list, LatencyOverride, i - 1).pair) continue;
-        return error_set(error, SIM_ERROR_RANGE, "%s: repeated pair of nodes %u and %u; remove one line", path,
-                         (NodeId)(pair >> 32), (NodeId)pair), NULL;
+        return error_set(error, SIM_ERROR_RANGE, "%s: repeated pair of nodes %" G_GUINT64_FORMAT " and %"
+                         G_GUINT64_FORMAT "; remove one line", path, names_number(names, (NodeId)(pair >> 32)),
+                         names_number(names, (NodeId)pair)), NULL;
     }
     *count = list->len;
     return (LatencyOverride *)g_array_free(g_steal_pointer(&list), FALSE);
+}
+
+LatencyOverride *network_overrides_read(const char *path, uint32_t nodes, uint32_t *count, GError **error)
+{
+    return network_overrides_named(path, nodes, NULL, count, error);
 }
 
 const Param link_params[] = {

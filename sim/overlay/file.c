@@ -1,28 +1,36 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "overlay/file.h"
+
 #include <string.h>
 
 #include "core/facts.h"
+#include "core/name_list.h"
+#include "core/warning.h"
 #include "graph/analyse.h"
 #include "graph/format/load.h"
-#include "overlay/overlay.h"
+#include "graph/numbers.h"
 
 typedef struct {
-    char *path;
+    OverlayFile file;
     int format;                 /* a value of TopologyFormat */
+    int numbering;              /* a value of Numbering */
     Topology *topology;         /* loaded by check(); each run gets a copy */
     char *notes;                /* notes for the user; NULL: none */
     Topology *largest;          /* largest component of the graph; NULL unless the key `disconnected` is largest */
-    Names *names;               /* names of the used nodes; NULL: they only have numbers */
 } Config;
 
 static const Param params[] = {
-    { "path", PARAM_FILE, FIELD(path), NULL, 0, 0, "path of the file; gzip is supported", NULL },
+    { "path", PARAM_FILE, FIELD(file.path), NULL, 0, 0, "path of the file; gzip is supported", NULL },
     { "format", PARAM_CHOICE, FIELD(format), "auto", 0, 0,
       "format of the file; auto: detect it from the name and the first lines", TOPOLOGY_FORMATS },
+    { "numbers", PARAM_CHOICE, FIELD(numbering), "position", 0, 0,
+      "what the number of a node means in the scenario, in its other files and in answers; position: the nodes are "
+      "counted from 0; file: the number that the file gives the node, and the lowest is the default source",
+      "position|file" },
     PARAM_END
 };
 
-KEY_FACTS(params, { "format", KEY_NEVER_VARIED, NULL })
+KEY_FACTS(params, { "format numbers", KEY_NEVER_VARIED, NULL })
 
 /* Reports an error if the graph has several components, unless the scenario allows this.  Without this check,
  * every run would report the error. */
@@ -37,20 +45,56 @@ static void check_components(const Topology *topology, const Keys *keys)
                    "all of them or 'disconnected = largest' for the largest one", components);
 }
 
+/* Sorts the nodes by the numbers of the file.  Then node 0, the default of many keys, is the file's lowest. */
+static void sort_nodes(Config *c, const Keys *keys)
+{
+    g_autofree uint64_t *numbers = topology_numbers(c->topology);
+    if (!numbers) {
+        keys_warn(keys, "numbers", "has no effect, because the file does not give each node a whole number; write the "
+                  "names of the nodes, and remove this key");
+        return;
+    }
+    g_autoptr(Topology) read = c->topology;
+    c->topology = topology_sorted(read, numbers);
+}
+
+/* Returns the numbers of the used nodes.  A component has those of the whole file, also if that needs no names. */
+static uint64_t *numbers_of_used(const Config *c)
+{
+    uint64_t *numbers = topology_numbers(c->topology);
+    if (!numbers || !c->largest) return numbers;
+    g_autofree uint32_t *labels = g_new(uint32_t, c->topology->nodes);
+    uint32_t components = graph_components(c->topology->graph, labels), size, kept = 0;
+    uint32_t largest = graph_largest(labels, c->topology->nodes, components, &size);
+    for (NodeId v = 0; v < c->topology->nodes; v++)
+        if (labels[v] == largest) numbers[kept++] = numbers[v];
+    return numbers;
+}
+
+static void index_nodes(Config *c)
+{
+    OverlayFile *file = &c->file;
+    const Topology *used = file->used = c->largest ? c->largest : c->topology;
+    file->numbers = numbers_of_used(c);
+    if (used->names) file->names = names_new(used->names, used->nodes);
+    if (used->ids) file->ids = names_new((char *const *)used->ids->pdata, used->nodes);
+    if (file->numbers && c->numbering == NUMBERS_FILE) names_use_numbers(file->names, file->numbers);
+}
+
 static void check(void *config, const Keys *keys)
 {
     Config *c = config;
     g_autoptr(GError) error = NULL;
-    c->topology = topology_load(c->path, (TopologyFormat)c->format, &error);
+    c->topology = topology_load(c->file.path, (TopologyFormat)c->format, &error);
     if (!c->topology) {
         keys_fault(keys, "path", "%s", error->message);
         return;
     }
     check_components(c->topology, keys);
+    if (c->numbering == NUMBERS_FILE) sort_nodes(c, keys);
     if (g_strcmp0(keys_value(keys, "disconnected"), "largest") == 0) c->largest = topology_largest(c->topology);
-    const Topology *used = c->largest ? c->largest : c->topology;
-    if (used->names) c->names = names_new(used->names, used->nodes);
-    g_autofree char *name = g_path_get_basename(c->path);
+    index_nodes(c);
+    g_autofree char *name = g_path_get_basename(c->file.path);
     g_auto(GStrv) lines = g_strsplit(g_strchomp(c->topology->notes->str), "\n", -1);
     g_autofree char *all = g_strjoinv("; ", lines);
     if (*all) c->notes = g_strdup_printf("%s: %s", name, all);
@@ -59,7 +103,9 @@ static void check(void *config, const Keys *keys)
 static void clear(void *config)
 {
     Config *c = config;
-    names_free(c->names);
+    names_free(c->file.names);
+    names_free(c->file.ids);
+    g_free(c->file.numbers);
     topology_free(c->largest);
     topology_free(c->topology);
     g_free(c->notes);
@@ -71,7 +117,7 @@ static uint32_t nodes(const void *config)
     return c->topology ? c->topology->nodes : 0;
 }
 
-static const Names *names(const void *config) { return ((const Config *)config)->names; }
+static const Names *names(const void *config) { return ((const Config *)config)->file.names; }
 
 static Topology *build(const void *config, const OverlayScope *scope, GError **error)
 {
@@ -97,3 +143,8 @@ const Overlay overlay_file = {
 };
 
 KIND_TRAITS(overlay_file, { TRAIT_NOT_RANDOM, NULL })
+
+const OverlayFile *overlay_file_of(const Variant *kind, const void *config)
+{
+    return kind == &overlay_file.variant && config ? &((const Config *)config)->file : NULL;
+}

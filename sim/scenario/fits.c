@@ -227,7 +227,8 @@ void fits_places(Making *making)
                       network->variant.name, overlay->variant.name);
     else if (network->after_overlay && overlay) check_link_column(making, keys);
     uint32_t places = network->places ? network->places(scenario->latency.config) : 0;
-    if (!places || scenario->nodes <= places || scenario->network.placement == PLACEMENT_RANDOM) return;
+    bool shared = scenario->network.placement == PLACEMENT_RANDOM || scenario->network.placement == PLACEMENT_BY_NAME;
+    if (!places || scenario->nodes <= places || shared) return;
     keys_conflict(keys, keys_given(keys, "placement") ? "placement" : "latency", overlay_keys(making), size_key(making),
                   "the overlay has %u nodes, but the network has only %u locations; use fewer nodes or placement = "
                   "random",

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Checks of the sections [network] and [link] that need more than one key. */
+#include "network/node_files.h"
 #include "scenario/make.h"
+#include "scenario/node_names.h"
 
 void fits_rate(const Keys *keys, const char *key, const Distribution *rate)
 {
@@ -8,7 +10,7 @@ void fits_rate(const Keys *keys, const char *key, const Distribution *rate)
         keys_fault(keys, key, "'%s' is out of range; use 1 bit/s or more, or unlimited", keys_value(keys, key));
 }
 
-static void check_classes(const Keys *keys, NetworkSettings *network)
+static void check_classes(const Names *names, const Keys *keys, NetworkSettings *network)
 {
     static const char *const rates[] = { "upload", "download" };
     g_autoptr(GError) error = NULL;
@@ -17,7 +19,7 @@ static void check_classes(const Keys *keys, NetworkSettings *network)
         if (keys_given(keys, rates[i]))
             keys_conflict(keys, "classes", keys, rates[i],
                           "'classes' and '%s' both set the rates of nodes; remove one of them", rates[i]);
-    network->class_list = network_classes_read(network->classes, &network->class_count, &error);
+    network->class_list = network_classes_named(network->classes, names, &network->class_count, &error);
     if (!network->class_list) keys_fault(keys, "classes", "%s", error->message);
 }
 
@@ -26,7 +28,8 @@ static void check_links(Making *making, NetworkSettings *network)
     uint32_t nodes = making->scenario->nodes;
     for (uint32_t i = 0; i < network->link_count; i++) {
         const LinkRule *link = &network->links[i];
-        g_autofree char *title = g_strdup_printf("link %u-%u", link->a, link->b);
+        g_autofree char *title = g_strdup_printf("link %lu-%lu", scenario_node_number(making->scenario, link->a),
+                                                 scenario_node_number(making->scenario, link->b));
         if (nodes && link->b >= nodes)
             faults_add(making->faults, link->line, title, NULL, "unknown node %u; use 0 to %u", link->b, nodes - 1);
         for (uint32_t j = 0; j < i; j++)
@@ -46,11 +49,12 @@ void fits_network(Making *making)
     fits_rate(keys, "upload", &network->upload);
     fits_rate(keys, "download", &network->download);
     fits_rate(keys, "rate", &network->rate);
-    check_classes(keys, network);
+    check_classes(making->names, keys, network);
     uint32_t nodes = making->scenario->nodes;
     g_autoptr(GError) error = NULL;
     if (network->overrides && nodes)
-        network->override_list = network_overrides_read(network->overrides, nodes, &network->override_count, &error);
+        network->override_list = network_overrides_named(network->overrides, nodes, making->names,
+                                                         &network->override_count, &error);
     if (error) keys_fault(keys, "overrides", "%s", error->message);
     check_links(making, network);
     bool rate = network->rate.kind != LAW_ABSENT, burst = network->burst != UINT64_MAX;

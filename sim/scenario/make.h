@@ -57,6 +57,7 @@ void fits_nodes(Making *making);
 void fits_topics(const Making *making, const Group *group);     /* a part of fits_members() */
 void fits_members(Making *making);
 void fits_places(Making *making);
+void fits_files(Making *making);
 void fits_live(Making *making);
 void fits_times(Making *making);
 void fits_network(Making *making);

@@ -5,6 +5,7 @@
 #include "core/suggest.h"
 #include "core/warning.h"
 #include "scenario/make.h"
+#include "scenario/node_names.h"
 
 struct ModelCheck {
     const Making *making;
@@ -100,8 +101,9 @@ void model_check_address(ModelCheck *check, NodeId node, const char *processes)
     g_auto(GStrv) names = parse_list(processes);
     for (char **name = names; node != NODE_NONE && *name; name++) {
         if (runs_on(check, *name, node)) continue;
-        model_warn(check, "address", "the node n%u has no effect, because a server listens on the node of its process; "
-                   "set 'node' in the [process] section of '%s'", node, *name);
+        model_warn(check, "address", "the node n%lu has no effect, because a server listens on the node of its "
+                   "process; set 'node' in the [process] section of '%s'",
+                   scenario_node_number(check->making->scenario, node), *name);
         return;
     }
 }

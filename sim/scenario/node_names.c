@@ -1,38 +1,158 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Replaces node names in the scenario by node numbers.  The names come from the overlay's file. */
+/* Replaces the names and numbers that the overlay's file gives its nodes by their positions. */
+#include "scenario/node_names.h"
+
+#include <stdlib.h>
 #include <string.h>
 
+#include "core/compare.h"
+#include "core/declared.h"
+#include "core/file.h"
+#include "core/name_list.h"
+#include "core/table/sheet.h"
 #include "scenario/make.h"
 
-/* Replaces node names by node numbers in the keys of one section. */
-static void name_keys(const Names *names, const Section *section)
+static const Part *graph_part(const Scenario *scenario)
 {
-    Vocabulary words = section_vocabulary(section);
-    Keys *keys = section->keys;
-    for (unsigned i = 0; keys_name(keys, i); i++) {
-        const char *key = keys_name(keys, i);
-        const Param *param = vocabulary_find(&words, key);
-        bool nodes = param && (param->type == PARAM_NODES || param->type == PARAM_MEMBERS);
-        /* In the keys `links` and `target`, an unknown name is not an error here, because it can name a process. */
-        bool place = param && param->type == PARAM_TEXT && (strcmp(key, "links") == 0 || strcmp(key, "target") == 0);
-        if (!nodes && !place) continue;
-        /* In `members`, the number of a single node would be a count; [nodes NAME] reads such a name as a place. */
-        const char *value = keys_value(keys, key);
-        if (param == nodes_params && !strchr(value, ',') && !strstr(value, "..")) continue;
-        g_autoptr(GError) error = NULL;
-        g_autofree char *numbers = names_replace(names, value, &error);
-        if (!numbers && nodes) keys_fault(keys, key, "%s", error->message);
-        /* After an unknown name, use the valid value "0" to avoid a second error for the same key. */
-        if (numbers || nodes) keys_replace(keys, key, numbers ? numbers : "0");
+    return scenario->mesh.variant ? &scenario->mesh : &scenario->overlay;
+}
+
+const OverlayFile *scenario_file(const Scenario *scenario)
+{
+    return overlay_file_of(graph_part(scenario)->variant, graph_part(scenario)->config);
+}
+
+const Names *scenario_names(const Scenario *scenario)
+{
+    const Part *parts[] = { &scenario->overlay, &scenario->mesh };
+    for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) {
+        const Overlay *overlay = (const Overlay *)parts[i]->variant;
+        if (parts[i]->config && overlay->names) return overlay->names(parts[i]->config);
     }
+    return NULL;
+}
+
+unsigned long scenario_node_number(const Scenario *scenario, NodeId node)
+{
+    return names_number(scenario_names(scenario), node);
+}
+
+NodeId scenario_node_named(const Scenario *scenario, const char *name)
+{
+    const OverlayFile *file = scenario_file(scenario);
+    const Names *names = scenario_names(scenario);
+    uint64_t number;
+    bool whole = cell_whole(name, &number);
+    g_autofree char *plain = whole ? g_strdup_printf("%" G_GUINT64_FORMAT, number) : NULL;
+    NodeId node = names ? names_find(names, name) : NODE_NONE;
+    if (node == NODE_NONE && names && whole) node = names_find(names, plain);
+    if (node == NODE_NONE && file && file->ids) node = names_find(file->ids, whole ? plain : name);
+    if (node != NODE_NONE || !whole) return node;
+    uint32_t nodes = file ? file->used->nodes : scenario->nodes;
+    if (!file || !file->numbers) return number < nodes ? (NodeId)number : NODE_NONE;
+    /* The numbers of a file that needs no names are ascending. */
+    const uint64_t *found = names ? NULL : bsearch(&number, file->numbers, nodes, sizeof number, compare_u64);
+    return found ? (NodeId)(found - file->numbers) : NODE_NONE;
+}
+
+typedef enum { NO_NODES, NODES, MEMBERS, TARGETS, ADDRESS } Content;
+
+static Content content_of(const Param *param)
+{
+    if (!param) return NO_NODES;
+    if (param->type == PARAM_MEMBERS) return MEMBERS;
+    if (key_is(param, KEY_NODE)) return param->type == PARAM_TEXT ? ADDRESS : NODES;
+    if (param->type == PARAM_TEXT && (strcmp(param->name, "links") == 0 || strcmp(param->name, "target") == 0))
+        return TARGETS;
+    return param->type == PARAM_NODES ? NODES : NO_NODES;
+}
+
+static bool is_list(const char *value) { return strchr(value, ',') || strstr(value, ".."); }
+
+/* In `members`, a single number is a count.  So a single name becomes a range. */
+static char *members_replace(const Names *names, const char *value, GError **error)
+{
+    uint64_t count;
+    if (parse_count(value, &count, NULL)) return g_strdup(value);
+    g_autofree char *numbers = names_replace(names, value, error);
+    if (!numbers || !parse_count(numbers, &count, NULL)) return g_steal_pointer(&numbers);
+    return g_strconcat(numbers, "..", numbers, NULL);
+}
+
+static char *address_replace(const Names *names, const char *value, GError **error)
+{
+    const char *port = strchr(value, ':');
+    if (!names_numbers(names) || !port || *value != 'n' || !g_ascii_isdigit(value[1])) return g_strdup(value);
+    g_autofree char *node = g_strndup(value + 1, (gsize)(port - value - 1));
+    g_autofree char *number = names_replace(names, node, error);
+    return number ? g_strconcat("n", number, port, NULL) : NULL;
+}
+
+static void name_key(const Names *names, Keys *keys, const char *key, const Param *param)
+{
+    /* After an error, these valid values avoid a second one for the same key. */
+    static const char *const valid[] = { [NODES] = "0", [MEMBERS] = "1", [TARGETS] = NULL, [ADDRESS] = "n0:1" };
+    const char *value = keys_value(keys, key);
+    Content content = content_of(param);
+    if (content == NO_NODES || (param == nodes_params && !is_list(value))) return;  /* [nodes NAME] reads a place */
+    g_autoptr(GError) error = NULL;
+    g_autofree char *numbers = content == MEMBERS ? members_replace(names, value, &error)
+                             : content == ADDRESS ? address_replace(names, value, &error)
+                                                  : names_replace(names, value, &error);
+    /* An unknown name of a target can be that of a process. */
+    if (!numbers && (content != TARGETS || error->code == SIM_ERROR_RANGE)) keys_fault(keys, key, "%s", error->message);
+    if (numbers || valid[content]) keys_replace(keys, key, numbers ? numbers : valid[content]);
+}
+
+/* Returns the node at the start of a text such as "3, 5" or "n3", if the file has another number for it. */
+static NodeId first_renumbered(const OverlayFile *file, const char *text)
+{
+    text += *text == 'n';
+    uint64_t node = g_ascii_strtoull(text, NULL, 10);
+    return g_ascii_isdigit(*text) && node < file->used->nodes && file->numbers[node] != node ? (NodeId)node : NODE_NONE;
+}
+
+/* Returns a node that has another number in the file: one that the scenario names, else the first, else NODE_NONE. */
+static NodeId find_renumbered(const Making *making, const OverlayFile *file)
+{
+    NodeId node = NODE_NONE;
+    for (guint s = 0; node == NODE_NONE && s < making->setting->sections->len; s++) {
+        const Section *section = making->setting->sections->pdata[s];
+        Vocabulary words = section_vocabulary(section);
+        if (section->type == section_kind("link") && section->name) node = first_renumbered(file, section->name);
+        for (unsigned i = 0; node == NODE_NONE && keys_name(section->keys, i); i++) {
+            const char *key = keys_name(section->keys, i), *value = keys_value(section->keys, key);
+            Content content = content_of(vocabulary_find(&words, key));
+            if (content != NO_NODES && (content != MEMBERS || is_list(value))) node = first_renumbered(file, value);
+        }
+    }
+    for (NodeId v = 0; node == NODE_NONE && v < file->used->nodes; v++)
+        if (file->numbers[v] != v) node = v;
+    return node;
+}
+
+static void note_numbers(const Making *making)
+{
+    const OverlayFile *file = scenario_file(making->scenario);
+    if (!file || !file->numbers || keys_given(making_keys(making, "overlay", NULL), "numbers") ||
+        !parts_first(making->parts, file, NULL)) return;
+    NodeId node = find_renumbered(making, file);
+    if (node == NODE_NONE) return;
+    g_autofree char *note = g_strdup_printf("Banyan counts the nodes from 0, so node %u of the scenario is node %"
+                                            G_GUINT64_FORMAT " of the file; to use the numbers of the file, write "
+                                            "'numbers = file' in [overlay]", node, file->numbers[node]);
+    file_note(file->path, note, "");
 }
 
 void making_name_nodes(Making *making)
 {
-    const Part *part = &making->scenario->overlay;
-    const Overlay *overlay = (const Overlay *)part->variant;
-    if (!overlay || !part->config || !overlay->names) return;
-    making->names = overlay->names(part->config);
-    for (guint i = 0; making->names && i < making->setting->sections->len; i++)
-        name_keys(making->names, making->setting->sections->pdata[i]);
+    note_numbers(making);
+    making->names = scenario_names(making->scenario);
+    for (guint s = 0; making->names && s < making->setting->sections->len; s++) {
+        const Section *section = making->setting->sections->pdata[s];
+        Vocabulary words = section_vocabulary(section);
+        const char *key;
+        for (unsigned i = 0; (key = keys_name(section->keys, i)); i++)
+            name_key(making->names, section->keys, key, vocabulary_find(&words, key));
+    }
 }

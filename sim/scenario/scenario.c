@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/error.h"
 #include "registry/plugins.h"
 #include "scenario/make.h"
 #include "scenario/metrics.h"
@@ -33,6 +34,7 @@ void scenario_free(Scenario *scenario)
     params_clear(overlay_params, &scenario->overlay_settings);
     params_clear(protocol_params, &scenario->protocol_settings);
     g_free(scenario->weights);
+    g_free(scenario->places);
     node_sets_free(scenario->sets);
     g_ptr_array_unref(scenario->groups);
     g_ptr_array_unref(scenario->workloads);
@@ -169,9 +171,11 @@ static void fill_group(Making *making, const Section *section)
 }
 
 /* Reads the two nodes in the name of a section such as [link 0-5]; they must differ. */
-static bool read_ends(const Names *names, const char *name, LinkRule *link)
+static bool read_ends(const Names *names, const char *name, LinkRule *link, GError **error)
 {
-    g_autofree char *numbers = names ? names_replace(names, name, NULL) : NULL;
+    g_autofree char *numbers = names ? names_replace(names, name, error) : NULL;
+    if (g_error_matches(*error, SIM_ERROR, SIM_ERROR_RANGE)) return false;
+    g_clear_error(error);
     g_auto(GStrv) ends = g_strsplit(numbers ? numbers : name, "-", 2);
     uint64_t a, b;
     if (g_strv_length(ends) != 2 || !parse_count(ends[0], &a, NULL) || !parse_count(ends[1], &b, NULL)) return false;
@@ -187,7 +191,10 @@ static void fill_link(Making *making, const Section *section)
     LinkRule link = { .name = g_strdup(section->name), .line = section->line };
     params_fill(link_params, section->keys, &link);
     link.loses = keys_given(section->keys, "loss");
-    if (!read_ends(making->names, section->name, &link))
+    g_autoptr(GError) error = NULL;
+    bool read = read_ends(making->names, section->name, &link, &error);
+    if (error) keys_fault(section->keys, NULL, "%s", error->message);
+    else if (!read)
         keys_fault(section->keys, NULL, "'%s' is not a link; write two different nodes, for example [link 0-5]",
                    section->name);
     network->links = g_renew(LinkRule, network->links, network->link_count + 1);
@@ -278,6 +285,7 @@ Scenario *scenario_make(const Ini *setting, Parts *parts, Faults *faults, const 
     fits_members(&making);
     fits_sets(&making);
     fits_places(&making);
+    fits_files(&making);
     fits_live(&making);
     fits_times(&making);
     fits_network(&making);

@@ -91,6 +91,7 @@ typedef struct {
     /* Some overlays are a spanning tree of another overlay, the mesh. mesh.variant points to an Overlay. */
     Part mesh;
     double *weights;            /* the weight of each node, from a file; owned; may be NULL */
+    uint32_t *places;           /* with placement = by-name: the place of each node; owned; else NULL */
     const Distribution *weight_law;     /* each run draws the weights from this distribution; may be NULL */
     ProtocolSettings protocol_settings;
     Part protocol;              /* protocol.variant points to a Protocol; with sets, one of the configurations */

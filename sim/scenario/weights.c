@@ -3,12 +3,14 @@
 #include "dataset/weights.h"
 
 #include <math.h>
+#include <stdarg.h>
 #include <string.h>
 
 #include "core/file.h"
-#include "core/spelling.h"
+#include "core/name_list.h"
 #include "core/table/sheet.h"
 #include "scenario/make.h"
+#include "scenario/node_names.h"
 
 typedef struct {
     char *text;
@@ -50,7 +52,7 @@ static const Variant weights = { .name = "weights", .params = params, .config_si
 
 typedef enum { BY_NUMBER, BY_NAME, BY_INDEX, BY_ORDER } Way;
 
-/* Returns the node of row `i`; UINT64_MAX if there is none.  BY_NUMBER also accepts names. */
+/* Returns the node of row `i`; UINT64_MAX if there is none.  For BY_NUMBER, a number is a position. */
 static uint64_t node_of(const Making *making, const Weighted *rows, guint i, Way way)
 {
     uint64_t node;
@@ -58,9 +60,8 @@ static uint64_t node_of(const Making *making, const Weighted *rows, guint i, Way
     if (way == BY_INDEX) return rows[i].index == WEIGHTED_NO_INDEX ? UINT64_MAX : rows[i].index;
     if (!rows[i].name) return UINT64_MAX;
     if (way == BY_NUMBER && cell_whole(rows[i].name, &node)) return node;
-    g_autofree char *quoted = g_strdup_printf("\"%s\"", rows[i].name);
-    g_autofree char *number = making->names ? names_replace(making->names, quoted, NULL) : NULL;
-    return number && parse_count(number, &node, NULL) ? node : UINT64_MAX;
+    NodeId named = scenario_node_named(making->scenario, rows[i].name);
+    return named == NODE_NONE ? UINT64_MAX : named;
 }
 
 /* Gives each node the weight of its row.  Returns the first row with a wrong node, else the number of rows. */
@@ -76,36 +77,68 @@ static guint rows_try(const Making *making, const Weighted *rows, Way way)
     return scenario->nodes;
 }
 
+static void note_rows(const char *path, const char *format, ...) G_GNUC_PRINTF(2, 3);
+static void note_rows(const char *path, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    g_autofree char *note = g_strdup_vprintf(format, args);
+    va_end(args);
+    file_note(path, note, "");
+}
+
+/* Gives each node the row that has its name or id, or else its position.  Returns false if neither fits all rows. */
+static bool rows_match(const Making *making, const Weighted *rows, const char *path, const Keys *keys)
+{
+    const guint all = making->scenario->nodes;
+    const OverlayFile *file = scenario_file(making->scenario);
+    bool own = file && strcmp(file->path, path) == 0;
+    bool positions = !names_numbers(making->names) && rows_try(making, rows, BY_NUMBER) == all;
+    if (positions && !own && g_strcmp0(keys_value(keys, "numbers"), "position") == 0) return true;
+    if (rows_try(making, rows, BY_NAME) < all) return positions && rows_try(making, rows, BY_NUMBER) == all;
+    guint same = 0;
+    while (same < all && node_of(making, rows, same, BY_NAME) == node_of(making, rows, same, BY_NUMBER)) same++;
+    if (positions && !own && same < all)
+        note_rows(path, "its numbers are read as the ids in the overlay's file; if they count the nodes from 0, write "
+                  "'numbers = position' in [overlay]");
+    else if (rows->guessed && !own) note_rows(path, "each row belongs to the node that it names");
+    return true;
+}
+
+static void refuse_row(const Making *making, const Weighted *rows, const char *path, const Keys *keys)
+{
+    const guint all = making->scenario->nodes;
+    const Weighted *wrong = &rows[rows_try(making, rows, BY_NAME)];
+    const char *what = node_of(making, wrong, 0, BY_NAME) < all ? "repeated" : "unknown";
+    g_autofree char *which = making->names ? g_strdup("with its name or id in the overlay's file")
+                                           : g_strdup_printf("from 0 to %u", all - 1);
+    keys_fault(keys, "weights", "%s:%u: the node '%s' is %s; write one row for each node, %s", path, wrong->line,
+               wrong->name, what, which);
+}
+
 /* A row belongs to the node that it names, else to that of its index.  If its name cannot mean a node, as a public key,
  * the order decides. */
 static void rows_assign(const Making *making, const Config *config, const Keys *keys)
 {
     Scenario *scenario = making->scenario;
     const Weighted *rows = (const Weighted *)(const void *)config->rows->data;
-    const guint all = scenario->nodes;
+    bool named = making->names && !scenario->mesh.variant;
+    uint64_t number;
     g_auto(TableSource) source = { 0 };
     table_source_parse(&source, config->path);
-    const char *typed = keys_value(keys, "path");
-    g_autofree char *graph = typed ? path_typed(typed, keys_directory(keys)) : NULL;
-    scenario->weights = g_new(double, all);
-    /* In the file of the overlay, a number is the name of a node, and not its position. */
-    if (g_strcmp0(graph, source.path) == 0 && rows_try(making, rows, BY_NAME) == all) return;
-    guint wrong = rows_try(making, rows, BY_NUMBER);
-    if (wrong == all || rows_try(making, rows, BY_NAME) == all) {
-        if (rows->guessed) file_note(source.path, "each row belongs to the node that it names", "");
-    } else if (rows_try(making, rows, BY_INDEX) == all) {
-        g_autofree char *note = g_strdup_printf("the column of indices assigns the rows, so the first row is node %u; "
-                                                "to choose another, write table(FILE, name = COLUMN)", rows->index);
-        file_note(source.path, note, "");
-    } else if (rows->name && !rows->guessed && (making->names || node_of(making, rows, 0, BY_NUMBER) != UINT64_MAX)) {
-        keys_fault(keys, "weights", "%s:%u: the node '%s' is %s; write one row for each node, from 0 to %u",
-                   source.path, rows[wrong].line, rows[wrong].name,
-                   node_of(making, rows, wrong, BY_NUMBER) < all ? "repeated" : "unknown", all - 1);
+    scenario->weights = g_new(double, scenario->nodes);
+    if (rows_match(making, rows, source.path, keys)) return;
+    if (rows_try(making, rows, BY_INDEX) == scenario->nodes) {
+        note_rows(source.path, "the column of indices assigns the rows, so the first row is node %lu; to choose "
+                  "another, write table(FILE, name = COLUMN)", scenario_node_number(scenario, rows->index));
+    } else if (rows->name && !rows->guessed && (named || cell_whole(rows->name, &number))) {
+        refuse_row(making, rows, source.path, keys);
     } else {
         rows_try(making, rows, BY_ORDER);
         if (rows->name)
-            file_note(source.path, making->names ? "no column has the names of the nodes, so the first row is node 0"
-                                                 : "the nodes have no names, so the first row is node 0", "");
+            note_rows(source.path, "%s, so the first row is node %lu",
+                      making->names ? "no column has the names of the nodes" : "the nodes have no names",
+                      scenario_node_number(scenario, 0));
     }
 }
 

@@ -3,7 +3,9 @@
 #include <math.h>
 #include <string.h>
 
+#include "failure/churn.h"
 #include "failure/weights.h"
+#include "scenario/node_names.h"
 #include "world/changes.h"
 #include "world/failure_scope.h"
 #include "world/host/models.h"
@@ -22,6 +24,11 @@
 uint32_t failure_node_count(const FailureScope *scope) { return scope->world->nodes; }
 SimTime failure_end(const FailureScope *scope) { return scope->world->end; }
 Random *failure_random(FailureScope *scope) { return &scope->random; }
+
+NodeId failure_node_named(const FailureScope *scope, const char *name)
+{
+    return scenario_node_named(scope->world->scenario, name);
+}
 
 double failure_weight(const FailureScope *scope, NodeId node)
 {

@@ -5,6 +5,7 @@
 
 #include "core/error.h"
 #include "protocol/fail.h"
+#include "scenario/node_names.h"
 #include "world/modules.h"
 #include "world/publications.h"
 
@@ -59,7 +60,7 @@ void node_fail(Node *self, const char *format, ...)
     g_mutex_lock(&halt->lock);
     if (!halt->text || world->now < halt->time || (world->now == halt->time && self->id < halt->node)) {
         g_free(halt->text);
-        halt->text = g_strdup_printf("node %u at %s: %s", self->id, time, what);
+        halt->text = g_strdup_printf("node %lu at %s: %s", scenario_node_number(world->scenario, self->id), time, what);
         halt->time = world->now;
         halt->node = self->id;
     }

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 
 #include "core/compare.h"
+#include "core/name_list.h"
+#include "scenario/node_names.h"
 #include "world/changes.h"
 #include "world/live/live_overlay.h"
 #include "world/modules.h"
@@ -204,8 +206,11 @@ static void links_write(World *world, NodeId v)
 void recording_overlay(World *world)
 {
     const Topology *topology = world->topology;
+    bool numbered = names_numbers(scenario_names(world->scenario));
     for (NodeId v = 0; v < world->nodes; v++) {
-        NodeRow row = { .node = v, .name = result_text(world->result, topology->names ? topology->names[v] : NULL) };
+        g_autofree char *number = numbered ? g_strdup_printf("%lu", scenario_node_number(world->scenario, v)) : NULL;
+        NodeRow row = { .node = v, .name = result_text(world->result, topology->names ? topology->names[v] : number),
+                        .number = result_text(world->result, number) };
         (void)world_position(world, v, &row.x, &row.y);
         g_array_append_val(world->result->nodes, row);
         links_write(world, v);

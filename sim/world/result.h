@@ -44,7 +44,8 @@
     X(Row, NODE, node) \
     X(Row, TEXT, name) \
     X(Row, REAL, x)                     /* NaN: no position */ \
-    X(Row, REAL, y)
+    X(Row, REAL, y) \
+    X(Row, TEXT, number)                /* with `numbers = file`: the number in the file; else NULL */
 
 #define LINK_COLUMNS(X, Row)            /* links between node a and node b, with a < b */ \
     X(Row, NODE, a) \

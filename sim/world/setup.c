@@ -62,7 +62,9 @@ static bool network_build(World *world, GError **error)
     void *config = world->scenario->latency.config;
     world->network_state = reuse_network(world, &scope, error);
     if (!world->network_state) return false;
-    world->place = network_place(world->network, config, &scope);
+    const uint32_t *named = world->scenario->places;
+    world->place = named ? g_memdup2(named, world->nodes * sizeof *named)
+                         : network_place(world->network, config, &scope);
     return nodes_equip(world, error);
 }
 

@@ -13,12 +13,11 @@ enum { RANK_WEIGHT = 2, RANK_PLACES, RANK_LENGTH, RANK_DISTANCE };     /* all be
 static int rank_name(const char *name)
 {
     int latency = title_rank_latency(name);
-    g_autofree char *lower = g_ascii_strdown(name, -1);
     if (latency >= TITLE_LATENCY) return latency;
-    if (strstr(lower, "distance")) return RANK_DISTANCE;
-    if (strstr(lower, "length") || strstr(lower, "dist")) return RANK_LENGTH;
+    if (title_says(name, "distance")) return RANK_DISTANCE;
+    if (title_says(name, "length|dist")) return RANK_LENGTH;
     if (latency && (title_unit(name, UNIT_TIME) || title_match(name, "median|p50"))) return RANK_DISTANCE + latency / 2;
-    return strstr(lower, "weight") ? RANK_WEIGHT : 0;
+    return title_says(name, "weight") ? RANK_WEIGHT : 0;
 }
 
 /* Returns the unit at the end of a name such as "delay_ms" or "length (km)"; NULL if there is none. */
@@ -36,7 +35,9 @@ static bool try_column(const Topology *topology, const LinkColumn *column, int r
     uint32_t links = topology->graph->first[topology->nodes], large = 0;
     *advice = (LinkAdvice){ .column = column, .unit = unit_in_name(column->name),
                             .round_trip = title_is_round_trip(column->name) };
-    if (topology_latencies(topology, column->name, advice->unit, ns, NULL)) return true;
+    bool has_unit = topology_latencies(topology, column->name, advice->unit, ns, NULL);
+    advice->delays = rank >= TITLE_LATENCY || (has_unit && g_strcmp0(advice->unit, "km") != 0);
+    if (has_unit) return true;
     if (advice->unit) return false;
     for (uint32_t i = 0; column->values && i < links; i++) large += column->values[i] > 1000;
     advice->guessed = true;

@@ -109,6 +109,12 @@ bool draft_find_name(const Draft *draft, const char *id, NodeId *out)
     return true;
 }
 
+char *draft_id_text(const Draft *draft, NodeId node)
+{
+    if (g_hash_table_size(draft->by_name) && node < draft->names->len) return g_strdup(draft->names->pdata[node]);
+    return g_strdup_printf("%" G_GUINT64_FORMAT, g_array_index(draft->ids, uint64_t, node));
+}
+
 void draft_place(Draft *draft, double x, double y)
 {
     g_array_append_val(draft->x, x);

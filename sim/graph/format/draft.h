@@ -9,6 +9,8 @@
 #include "graph/edges.h"
 #include "graph/format/load.h"
 
+enum { LINK_VALUES_MOST = 8 };          /* without titles, a longer row is no link */
+
 /* An attribute with its values for all nodes, or for all links.  The values are numbers or texts.  If all texts contain
  * numbers, draft_finish() converts them. */
 typedef struct {
@@ -32,6 +34,8 @@ typedef struct {
     GPtrArray *columns,         /* array of DraftColumn *: attributes of the links */
               *attributes;      /* array of DraftColumn *: attributes of the nodes */
     bool typed;                 /* the names of the nodes come from a table or list that people edit */
+    bool guessed;               /* neither the user nor a word in the file has said what its lines or lists mean */
+    const char *rival;          /* for a guess: another reading, and how to choose it; may be NULL */
     bool stakes;                /* some node that lists its peers has a stake */
     bool full;                  /* true if the file has too many attributes, so that some are ignored */
     GStringChunk *strings;      /* memory of all names and texts */
@@ -111,6 +115,15 @@ typedef struct { uint64_t a, b; } IdPair;
 /* Adds the nodes that occur in `pairs` (an array of IdPair), sorted by id, and one link per pair.  Link i replaces link
  * i of the draft and keeps its attributes. */
 void links_number(Draft *draft, const GArray *pairs);
+
+/* True for a field such as "-", "->" or "<--->". */
+bool link_is_arrow(const char *field);
+
+/* Returns the id of a node in the file, as a text.  Free it. */
+char *draft_id_text(const Draft *draft, NodeId node);
+
+/* Looks for what the file can hardly mean, and adds notes.  Fails if the reading is a guess and certainly wrong. */
+bool draft_check_sense(Draft *draft);
 
 /* Converts the draft to a topology; afterwards only draft_free() is allowed.  Fails and returns NULL if there are no
  * nodes or too many links.  The time is O(links log(degree)). */

@@ -188,6 +188,19 @@ static char **make_names(Draft *draft)
     return names;
 }
 
+/* Returns the ids of the nodes if some differ from their names; else NULL. */
+static GPtrArray *make_ids(const Draft *draft, char *const *names)
+{
+    g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func(g_free);
+    bool labelled = find(draft, "label|name") || (draft->names->len && !g_hash_table_size(draft->by_name));
+    bool differ = false;
+    for (NodeId v = 0; labelled && v < draft->ids->len; v++) {
+        g_ptr_array_add(ids, draft_id_text(draft, v));
+        differ = differ || strcmp(ids->pdata[v], names[v]) != 0;
+    }
+    return differ ? g_steal_pointer(&ids) : NULL;
+}
+
 static void note_count(Draft *draft, uint64_t count, const char *what, const char *became)
 {
     if (count) draft_note(draft, "%" G_GUINT64_FORMAT " %s%s %s", count, what, count == 1 ? "" : "s", became);
@@ -247,6 +260,7 @@ Topology *draft_finish(Draft *draft)
     note_count(draft, topology->found.parallel, "parallel link", "merged; the lowest values are used");
     note_count(draft, topology->found.opposite, "link", "listed in both directions; each direction has its own values");
     topology->names = make_names(draft);
+    topology->ids = make_ids(draft, topology->names);
     if (draft->x->len) take_places(draft, topology);
     g_string_append(topology->notes, draft->notes->str);
     return topology;

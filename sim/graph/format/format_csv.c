@@ -81,9 +81,10 @@ static void make_titles(Sheet *table)
 static bool has_weights(const Sheet *table, guint first, guint second)
 {
     const char *title = table->titles[second];
-    if (title_rank_weight(title) <= TITLE_PART || !sheet_has_numbers(table, 0, second) ||
+    bool whole = title_match(title, WEIGHT_TITLES) > TITLE_PART;
+    if ((!whole && title_rank_weight(title) <= TITLE_PART) || !sheet_has_numbers(table, 0, second) ||
         title_match(title, "nodes|peers|users")) return false;
-    if (title_match(title, WEIGHT_TITLES) > TITLE_PART && !title_match(title, "value")) return true;
+    if (whole && !title_match(title, "value")) return true;
     guint rows = MIN(table->rows, SAMPLE), nodes = 0;
     for (guint row = 0; row < rows; row++) nodes += occurs(table, 0, first, first, sheet_cell(table, row, second));
     return 2 * nodes < rows;
@@ -108,6 +109,8 @@ static bool find_ends(Reader *reader)
     if (!sure && !start_end && !is_header(table)) {
         ends[0] = 0, ends[1] = 1;
         make_titles(table);
+        if (table->rows == table->width && table->width > 2)
+            reader->draft->rival = "if the lines are the rows of a matrix, write format = matrix";
         if (table->width > 2 && strcmp(sheet_cell(table, 0, 0), "0") == 0 &&
             strcmp(sheet_cell(table, 0, 1), "1") == 0 && strcmp(sheet_cell(table, 0, 2), "2") == 0)
             sheet_note(table, "the first line is read as a link; if it is a header of pandas, remove it");
@@ -116,6 +119,7 @@ static bool find_ends(Reader *reader)
     reader->named = sure || pair_ends_find(table, ends, true) == 0;
     guint moved = sheet_take_header(table, sure ? header : 0);
     ends[0] += moved, ends[1] += moved;
+    if (sure && pair_ends_are_certain(table->titles[ends[0]], table->titles[ends[1]])) reader->draft->guessed = false;
     if (reader->named && !sure && MIN(ends[0], ends[1]) > 1 && starts_with_names(table)) reader->named = false;
     if (reader->named) return reader->named = sure, true;
     ends[0] = table->width > 2 && (!*table->titles[0] || sheet_is_index(table, 0));
@@ -247,8 +251,8 @@ static bool read_links(Reader *reader)
     Draft *draft = reader->draft;
     Sheet *table = &reader->table;
     g_autoptr(GArray) pairs = g_array_new(FALSE, FALSE, sizeof(IdPair));
-    if (!sheet_read(table, draft->text, 2, draft->error) || !find_ends(reader) || !check_ends(reader) ||
-        !check_rows(reader)) return false;
+    if (!sheet_read(table, draft->text, 2, draft->error) || !find_ends(reader) ||
+        !sheet_check_filled(table, draft->error) || !check_ends(reader) || !check_rows(reader)) return false;
     draft->directed = true;
     if (read_numbers(reader, pairs)) links_number(draft, pairs);
     else for (guint row = 0; row < table->rows; row++)

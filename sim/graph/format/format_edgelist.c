@@ -17,10 +17,16 @@ typedef struct {
     const char *comment;            /* the line "# Nodes: 5 Edges: 7" of the file; NULL if there is none */
 } Reader;
 
+bool link_is_arrow(const char *field)
+{
+    for (const char *p = field; *p; p = g_utf8_next_char(p))
+        if (!g_utf8_strchr("-<>=~–—←→↔", -1, g_utf8_get_char(p))) return false;
+    return *field;
+}
+
 static unsigned drop_arrow(char **fields, unsigned count)
 {
-    static const char *const arrows[] = { "<->", "->", "<-", "--", "-", "<>", "=>", NULL };
-    if (count < 3 || !g_strv_contains(arrows, fields[1])) return count;
+    if (count < 3 || !link_is_arrow(fields[1])) return count;
     for (unsigned i = 1; i + 1 < MIN(count, 4); i++) fields[i] = fields[i + 1];
     return count - 1;
 }
@@ -161,6 +167,14 @@ static bool is_header(const IdPair *pairs, guint count)
     return nodes == g_hash_table_size(ids) || nodes == largest || nodes == largest + 1;
 }
 
+/* True if the first pair could count the nodes and links, although not exactly. */
+static bool may_be_header(const IdPair *pairs, guint count)
+{
+    for (guint i = 1; i < count; i++)
+        if (MAX(pairs[i].a, pairs[i].b) > MIN(pairs[0].a, pairs[0].b + 1)) return false;
+    return count > 2;
+}
+
 /* Removes the first link, which was a header. */
 static void drop_header(Draft *draft, GArray *pairs)
 {
@@ -198,9 +212,12 @@ bool format_edgelist(Draft *draft)
     if (!reader.counted && (reader.columns == 2 || reader.after_header) &&
         is_header((const IdPair *)pairs->data, pairs->len)) {
         drop_header(draft, pairs);
+        if (reader.columns == 2) draft->rival = "if the first line is a link, write format = csv";
     } else if (reader.after_header) {
         draft->text->line = reader.after_header;
         return wrong_width(draft, 3, 2);
+    } else if (!reader.counted && reader.columns == 2 && may_be_header((const IdPair *)pairs->data, pairs->len)) {
+        draft->rival = "if the first line counts the nodes and links, write format = orbis";
     }
     if (!reader.named) links_number(draft, pairs);
     note_comment(&reader, "Nodes:", draft->ids->len);

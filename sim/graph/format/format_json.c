@@ -15,10 +15,14 @@
 #include "graph/format/draft.h"
 #include "graph/format/json_shape.h"
 
-static const struct { const char *from, *to; } ends[] = {
-    { "source", "target" }, { "from", "to" }, { "node1_pub", "node2_pub" }, { "source", "destination" },
-    { "src", "dst" }, { "Source", "Target" }, { "node1", "node2" }, { "u", "v" }, { "v", "w" },
-};
+#define TEXT_FOR_LIST "'%s' is a text, but must be a list; write its items in brackets, as in [\"b\", \"c\"]"
+
+/* Refuses a value that has no known shape.  `what` is the cause, unless a text stands in place of a list. */
+static bool refuse(Draft *draft, JsonNode *value, const char *what)
+{
+    const char *key = json_text_for_list(value, 2);
+    return key ? draft_fault(draft, TEXT_FOR_LIST, key) : draft_fault(draft, "%s; " JSON_SHAPES, what);
+}
 
 /* Returns element `i` of a list, or NULL if it is not an object.  If the object has its id or its ends in an inner
  * object `data`, as in files from Cytoscape, returns this inner object. */
@@ -95,16 +99,13 @@ static bool read_link(Draft *draft, JsonArray *links, guint i, Naming naming)
     JsonObject *object = item(links, i);
     JsonArray *list = json_list(json_array_get_element(links, i));
     guint length = list ? json_array_get_length(list) : 0;
-    size_t e = 0;
-    while (e + 1 < G_N_ELEMENTS(ends) && !(json_member(object, ends[e].from) && json_member(object, ends[e].to))) e++;
-    g_autofree char *from = json_node_id(length > 1 ? json_array_get_element(list, 0)
-                                                    : json_member(object, ends[e].from));
-    g_autofree char *to = json_node_id(length > 1 ? json_array_get_element(list, 1)
-                                                  : json_member(object, ends[e].to));
+    JsonNode *ends[2] = { NULL, NULL };
+    if (length > 1) ends[0] = json_array_get_element(list, 0), ends[1] = json_array_get_element(list, 1);
+    else (void)json_link_ends(object, ends);
+    g_autofree char *from = json_node_id(ends[0]), *to = json_node_id(ends[1]);
     NodeId a = 0, b = 0;
-    if (!from || !to)
-        return draft_fault(draft, "link %u has no source or target; %s", i,
-                           i ? "add \"source\" and \"target\"" : JSON_SHAPES);
+    if ((!from || !to) && !i) return refuse(draft, json_array_get_element(links, 0), "link 0 has no source or target");
+    if (!from || !to) return draft_fault(draft, "link %u has no source or target; add \"source\" and \"target\"", i);
     if (!find_end(draft, from, naming, &a) || !find_end(draft, to, naming, &b)) return false;
     draft_link(draft, a, b);
     set_texts(draft, object, false);
@@ -208,6 +209,8 @@ static bool read_groups(Draft *draft, const GList *groups)
     for (size_t i = 0; i < draft->links.count; i++) known += draft->links.a[i] < listed && draft->links.b[i] < listed;
     if (added && !known && json_map(groups->data) && json_has_peers(groups->data))
         return draft_fault(draft, "no peer is one of the nodes; " JSON_SHAPES);
+    const char *text = json_text_for_list(groups->data, 1);
+    if (text) draft_note(draft, "some links are left out: " TEXT_FOR_LIST, text);
     if (draft->stakes) draft_note(draft, "the stakes of the nodes are used only with 'weights = FILE' in [overlay]");
     if (added) draft_note(draft, "%u node%s named only as a peer", added, added == 1 ? " is" : "s are");
     return true;
@@ -215,11 +218,30 @@ static bool read_groups(Draft *draft, const GList *groups)
 
 static bool read_crawl(Draft *draft, JsonNode *nodes) { return read_groups(draft, &(GList){ .data = nodes }); }
 
+/* In a matrix, 0 means that there is no link.  Replaces each 0 by null, and returns true if there was one. */
+static bool clear_zeros(JsonObject *matrix)
+{
+    g_autoptr(GList) rows = json_object_get_values(matrix);
+    bool some = false;
+    for (const GList *row = rows; row; row = row->next) {
+        g_autoptr(GList) cells = json_object_get_values(json_map(row->data));
+        for (const GList *cell = cells; cell; cell = cell->next) {
+            g_autofree char *text = json_value_text(cell->data);
+            double value;
+            if (!text || !text_is_number(text, &value) || value != 0) continue;
+            json_node_init_null(cell->data);
+            some = true;
+        }
+    }
+    return some;
+}
+
 /* Reads an object that maps each node to its neighbors. */
 static bool read_map(Draft *draft, JsonObject *map)
 {
     g_autoptr(GList) names = json_object_get_members(map);
-    draft->directed = true;
+    if (json_is_full_matrix(map) && clear_zeros(map)) draft_note(draft, "read as a matrix, in which 0 means no link");
+    draft->directed = draft->guessed = true;
     for (int links = 0; links < 2; links++)
         for (const GList *name = names; name; name = name->next) {
             g_autofree char *id = g_utf8_make_valid(name->data, -1);
@@ -265,7 +287,7 @@ static bool read_node_link(Draft *draft, JsonObject *object, JsonNode *nodes, Js
     g_autofree char *type = json_value_text(json_member(json_map(json_member(object, "options")), "type"));
     if (!links && !neighbors)
         return json_has_peers(nodes) ? read_crawl(draft, nodes)
-                                     : draft_fault(draft, "no list 'links' or 'edges' found; " JSON_SHAPES);
+                                     : refuse(draft, nodes, "no list 'links' or 'edges' found");
     draft->directed = g_strcmp0(directed, "true") == 0 || g_strcmp0(type, "directed") == 0;
     if (!nodes) return read_links(draft, links, WITHOUT_LIST);
     if (!read_nodes(draft, nodes)) return false;
@@ -289,11 +311,13 @@ static bool read_list(Draft *draft, JsonNode *root)
     if (json_has_peers(root)) return read_crawl(draft, root);
     if (json_member(json_map(first), "data"))
         return read_elements(draft, list) && (draft->links.count || draft_fault(draft, "no links found; " JSON_SHAPES));
-    bool matrix = json_is_matrix(list);
-    if (matrix && json_array_get_length(list) == 3)
-        draft_note(draft, "the three lists are read as the rows of a matrix; for three links, write "
-                   "{\"links\": […]}");
-    if (matrix) return format_matrix(draft);
+    draft->guessed = json_list(first) != NULL;
+    if (json_is_matrix(list)) {
+        draft->rival = "the lists are read as the rows of a matrix; if they are links, write {\"links\": […]}";
+        return format_matrix(draft);
+    }
+    if (json_list(first) && json_array_get_length(json_list(first)) == json_array_get_length(list))
+        draft->rival = "if the lists are the rows of a matrix, write format = matrix";
     if (!json_are_links(list)) return draft_fault(draft, "the lists are no links and no square matrix; " JSON_SHAPES);
     draft->directed = true;             /* like a table of links */
     return read_links(draft, list, WITHOUT_LIST);
@@ -312,10 +336,11 @@ static bool read_object(Draft *draft, JsonNode *root, bool whole)
     if (json_has_peers(root)) return read_crawl(draft, root);
     if (whole && json_may_be_adjacency(object)) {
         draft_note(draft, "each key is read as a node with its neighbors, although no neighbor is a key");
+        draft->rival = "to be sure, write {\"links\": […]}";
         return read_map(draft, object);
     }
     const char *key = json_wrapped_key(object);
-    if (!key) return draft_fault(draft, "no graph of a known shape found; " JSON_SHAPES);
+    if (!key) return refuse(draft, root, "no graph of a known shape found");
     g_autofree char *shown = error_text(key);
     draft_note(draft, "the graph is read from '%s'", shown);
     return read_graph(draft, json_member(object, key), false);
@@ -332,6 +357,10 @@ static bool read_graph(Draft *draft, JsonNode *root, bool whole)
         return read_graph(draft, inner, false);
     JsonArray *links = json_list(json_member(object, "links"));
     if (!links) links = json_list(json_member_among(object, "edges|channels"));
+    JsonNode *given = json_member_among(object, "links|edges");
+    if (!links && given && !json_member(object, "adjacency") && !json_has_peers(nodes) &&
+        json_node_get_value_type(given) == G_TYPE_STRING)
+        return draft_fault(draft, TEXT_FOR_LIST, json_member(object, "links") ? "links" : "edges");
     if (!json_list(nodes) && !json_map(nodes)) nodes = NULL;
     if (nodes || links) return read_node_link(draft, object, nodes, links);
     JsonObject *sources = json_map(json_member_among(object, "source|from"));

@@ -16,6 +16,8 @@ bool format_matrix(Draft *draft)
     const char *guesses = strstr(matrix->notes->str, "; ");
     if (guesses) draft_note(draft, "%s", guesses + 2);
     draft->directed = true;
+    if (!matrix->names && !draft->rival && matrix->rows <= LINK_VALUES_MOST)
+        draft->rival = "if each line is a link, write format = csv";
     for (uint32_t i = 0; i < matrix->rows; i++) {
         g_autofree char *number = g_strdup_printf("%u", i);
         if (!draft_named_node(draft, matrix->names ? matrix->names[i] : number)) return false;

@@ -5,8 +5,26 @@
 #include <string.h>
 
 #include "core/table/sheet.h"
+#include "graph/format/draft.h"
 
-enum { MOST_LINK_VALUES = 8 };
+static const struct { const char *from, *to; } end_keys[] = {
+    { "source", "target" }, { "from", "to" }, { "node1_pub", "node2_pub" }, { "source", "destination" },
+    { "src", "dst" }, { "Source", "Target" }, { "node1", "node2" }, { "u", "v" }, { "v", "w" },
+};
+
+static const char *const peers_keys[] = {
+    "NeighborIDs", "neighbors", "neighbours", "Neighbors", "peers", "connections", "adjacent", "producers", "Peers",
+};
+
+bool json_link_ends(JsonObject *link, JsonNode *ends[2])
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(end_keys); i++) {
+        ends[0] = json_member(link, end_keys[i].from);
+        ends[1] = json_member(link, end_keys[i].to);
+        if (ends[0] && ends[1]) return true;
+    }
+    return false;
+}
 
 static bool is_container(JsonNode *node) { return json_list(node) || json_map(node); }
 
@@ -20,12 +38,21 @@ static GList *values_of(JsonNode *node)
 
 const char *json_peers_key(JsonNode *node)
 {
-    static const char *const keys[] = {
-        "NeighborIDs", "neighbors", "neighbours", "Neighbors", "peers", "connections", "adjacent", "producers", "Peers",
-    };
-    for (size_t i = 0; i < G_N_ELEMENTS(keys); i++)
-        if (is_container(json_member(json_map(node), keys[i]))) return keys[i];
+    for (size_t i = 0; i < G_N_ELEMENTS(peers_keys); i++)
+        if (is_container(json_member(json_map(node), peers_keys[i]))) return peers_keys[i];
     return NULL;
+}
+
+const char *json_text_for_list(JsonNode *value, unsigned depth)
+{
+    for (size_t i = 0; !json_peers_key(value) && i < G_N_ELEMENTS(peers_keys); i++) {
+        JsonNode *peers = json_member(json_map(value), peers_keys[i]);
+        if (peers && is_text(peers) && *json_node_get_string(peers)) return peers_keys[i];
+    }
+    g_autoptr(GList) inner = depth ? values_of(value) : NULL;
+    const char *key = NULL;
+    for (const GList *one = inner; one && !key; one = one->next) key = json_text_for_list(one->data, depth - 1);
+    return key;
 }
 
 bool json_has_peers(JsonNode *nodes)
@@ -36,6 +63,14 @@ bool json_has_peers(JsonNode *nodes)
     return false;
 }
 
+/* True for a word that names a column or a collection, and hardly a node. */
+static bool is_title(const char *key)
+{
+    return !strpbrk(key, "0123456789") &&
+           title_match(key, NAME_TITLES "|" WEIGHT_TITLES "|names|latency|delay|rtt|ping|time|lat|lon|lng|latitude|"
+                            "longitude|source|target|src|dst|from|to|data|result|list|index") > TITLE_PART;
+}
+
 /* True if two names are formed alike: 1 and 20, a and b, n1 and n20, Oslo and Riga, or two long keys. */
 static bool look_alike(const char *a, const char *b)
 {
@@ -43,20 +78,7 @@ static bool look_alike(const char *a, const char *b)
     if (a[stem] && stem == strcspn(b, "0123456789") && b[stem] && strncmp(a, b, stem) == 0) return true;
     if (length == strlen(b) && (length > 20 || (length == 1 && g_ascii_isalpha(*a) && g_ascii_isalpha(*b))))
         return true;
-    return g_ascii_isupper(*a) && g_ascii_isupper(*b) && !title_match(a, NAME_TITLES "|names|nodes|peers|data") &&
-           !title_match(b, WEIGHT_TITLES "|" NAME_TITLES);
-}
-
-/* True for a word that names a column or a collection, and hardly a node. */
-static bool is_title(const char *key)
-{
-    static const char *const titles[] = {
-        NAME_TITLES, WEIGHT_TITLES, "latency|delay|rtt|ping|time|lat|lon|lng|latitude|longitude",
-        "source|target|src|dst|from|to|data|result|list|index",
-    };
-    for (size_t i = 0; i < G_N_ELEMENTS(titles); i++)
-        if (!strpbrk(key, "0123456789") && title_match(key, titles[i]) > TITLE_PART) return true;
-    return false;
+    return g_ascii_isupper(*a) && g_ascii_isupper(*b) && !is_title(a) && !is_title(b);
 }
 
 /* True for what can stand with a neighbor: a number, or attributes that are not the nodes of a graph. */
@@ -116,58 +138,91 @@ bool json_is_adjacency(JsonObject *map)
     return evidence.shared && (evidence.alike || (!evidence.titles && evidence.shared + 1 >= json_object_get_size(map)));
 }
 
-static bool has_link_attribute(JsonObject *link)
+/* False for a link with both its ends, and for a node with its stake or with other nodes. */
+static bool may_be_attributes(JsonObject *object)
 {
-    g_autoptr(GList) names = json_object_get_members(link);
-    for (const GList *name = names; name; name = name->next)
-        if (title_match(name->data, "weight|cost|latency|delay|rtt|bandwidth|capacity")) return true;
-    return !names;
+    JsonNode *ends[2];
+    g_autoptr(GList) names = json_object_get_members(object);
+    for (const GList *name = names; name; name = name->next) {
+        int weight = title_rank_weight(name->data);
+        if ((weight >= TITLE_SURE && weight < TITLE_WHOLE) || json_map(json_member(object, name->data))) return false;
+    }
+    return !json_link_ends(object, ends) && !json_member_among(object, "source|from|src");
 }
 
-/* True for names, or for objects with a name and the attributes of a link.  `numbers`: names can be whole numbers. */
-static bool lists_leaves(JsonArray *list, bool numbers)
+static bool has_only_numbers(JsonNode *list)
 {
-    for (guint i = 0; i < json_array_get_length(list); i++) {
-        JsonNode *one = json_array_get_element(list, i);
-        JsonObject *link = json_map(one);
-        if (link ? !has_link_attribute(link) || json_member_among(link, "source|from|src")
-                 : !is_text(one) && !(numbers && json_node_get_value_type(one) == G_TYPE_INT64)) return false;
-    }
+    g_autoptr(GList) values = values_of(list);
+    for (const GList *value = values; value; value = value->next)
+        if (is_container(value->data) || !is_link_value(value->data)) return false;
     return true;
 }
 
-/* True if each member has the attributes of a link, or a number and a name like the others.  If `other`, the object of
- * another key, has the same members, these numbers are the columns of a table. */
-static bool maps_leaves(JsonObject *map, JsonObject *other)
+/* True if the value can have the neighbors of one node, and is no graph itself. */
+static bool has_leaves(JsonNode *value)
 {
-    g_autoptr(GList) names = json_object_get_members(map);
-    bool columns = names && other && json_object_get_size(other) == json_object_get_size(map);
-    for (const GList *name = names; name; name = name->next) {
-        JsonObject *link = json_map(json_member(map, name->data));
-        if (is_title(name->data) || !(link ? has_link_attribute(link) : look_alike(names->data, name->data)))
+    JsonNode *ends[2];
+    g_autoptr(GList) leaves = values_of(value);
+    bool inner = false;
+    for (const GList *leaf = leaves; leaf; leaf = leaf->next) {
+        if (json_map(leaf->data) ? !may_be_attributes(json_map(leaf->data)) : !has_only_numbers(leaf->data))
             return false;
-        columns = columns && !link && json_member(other, name->data);
+        g_autoptr(GList) content = values_of(leaf->data);
+        inner = inner || content;
     }
-    return !columns;
+    return !inner || !(json_is_adjacency(json_map(value)) || json_link_ends(json_map(value), ends) ||
+                       json_member_among(json_map(value), "nodes|links|edges"));
+}
+
+/* True if the values of two keys could be two columns or rows of a table: lists of equal length with numbers or a
+ * title, or numbers with the same keys. */
+static bool are_parts_of_table(JsonObject *map, const char *key, const char *next)
+{
+    JsonNode *one = json_member(map, key), *other = json_member(map, next);
+    g_autoptr(GList) values = values_of(one), others = values_of(other);
+    if (!values || g_list_length(values) != g_list_length(others)) return false;
+    if (json_list(one)) return is_title(key) || (has_only_numbers(one) && !strpbrk(key, "0123456789"));
+    g_autoptr(GList) names = json_object_get_members(json_map(one));
+    for (const GList *name = names; name; name = name->next)
+        if (!json_member(json_map(other), name->data) || json_map(json_member(json_map(one), name->data))) return false;
+    return true;
+}
+
+/* True if a key of the object looks like a title. */
+static bool has_titles(JsonObject *object)
+{
+    g_autoptr(GList) names = object ? json_object_get_members(object) : NULL;
+    for (const GList *name = names; name; name = name->next)
+        if (is_title(name->data)) return true;
+    return false;
 }
 
 bool json_may_be_adjacency(JsonObject *map)
 {
     g_autoptr(GList) names = map ? json_object_get_members(map) : NULL;
     Evidence evidence = { .map = map, .alike = true };
-    bool some = false, plurals = true;
+    bool some = false;
     for (const GList *name = names; name; name = name->next) {
-        const char *key = name->data;
-        JsonNode *value = json_member(map, key);
-        JsonObject *next = name->next ? json_map(json_member(map, name->next->data)) : NULL;
-        if (is_title(key) || !has_neighbors(&evidence, key) || evidence.words) return false;
-        if (json_list(value) && !lists_leaves(json_list(value), !names->next || strpbrk(key, "0123456789")))
-            return false;
-        if (json_map(value) && !maps_leaves(json_map(value), next)) return false;
+        JsonNode *value = json_member(map, name->data);
+        if (!has_neighbors(&evidence, name->data) || !has_leaves(value)) return false;
         some = some || is_container(value);
-        plurals = plurals && g_ascii_islower(*key) && g_str_has_suffix(key, "s");
+        if (!names->next) break;                /* a single key is neither a table nor a list of settings */
+        const GList *next = name->next ? name->next : names;
+        if (evidence.words || has_titles(json_map(value)) || are_parts_of_table(map, name->data, next->data))
+            return false;
     }
-    return some && !plurals;
+    return some;
+}
+
+bool json_is_full_matrix(JsonObject *map)
+{
+    g_autoptr(GList) names = json_object_get_members(map);
+    for (const GList *row = names; row; row = row->next)
+        for (const GList *column = names; column; column = column->next) {
+            JsonNode *cell = json_member(json_map(json_member(map, row->data)), column->data);
+            if (!cell || is_container(cell)) return false;
+        }
+    return true;
 }
 
 /* Returns NaN for what is no number. */
@@ -214,11 +269,20 @@ bool json_are_links(JsonArray *rows)
             if (JSON_NODE_HOLDS_VALUE(end) && json_node_get_value_type(end) == G_TYPE_DOUBLE &&
                 json_node_get_double(end) != floor(json_node_get_double(end))) return false;
         }
-        if (length > MOST_LINK_VALUES) return false;
+        if (length > LINK_VALUES_MOST) return false;
         numbers = numbers || (length > 3 && !json_map(json_array_get_element(row, length - 1)) &&
                               !is_text(json_array_get_element(row, 1)));
     }
     return !numbers || (joins_ends(rows) && !has_low_diagonal(rows));
+}
+
+static bool is_symmetric(JsonArray *rows)
+{
+    for (guint i = 0; i < json_array_get_length(rows); i++)
+        for (guint k = 0; k < i; k++)
+            if (number_at(json_array_get_array_element(rows, i), k) !=
+                number_at(json_array_get_array_element(rows, k), i)) return false;
+    return true;
 }
 
 bool json_is_matrix(JsonArray *rows)
@@ -232,7 +296,7 @@ bool json_is_matrix(JsonArray *rows)
         double value = 0;
         if (own && (!text_is_number(own, &value) || (count < 4 && value != 0))) return false;
     }
-    return count == 3 || (count > 3 && (has_low_diagonal(rows) || !json_are_links(rows)));
+    return count == 3 || (count > 3 && (has_low_diagonal(rows) || is_symmetric(rows) || !json_are_links(rows)));
 }
 
 const char *json_wrapped_key(JsonObject *object)

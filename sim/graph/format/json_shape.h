@@ -7,6 +7,12 @@
 #define JSON_SHAPES "write {\"nodes\": […], \"links\": [{\"source\": …, \"target\": …}]}, a list of such links, " \
                     "{\"nodes\": [{\"id\": …, \"peers\": […]}]}, or {\"a\": [\"b\"], \"b\": []} with each node as a key"
 
+/* Sets `ends` to the two nodes of a link such as {"source": …, "target": …}.  False if it has no such members. */
+bool json_link_ends(JsonObject *link, JsonNode *ends[2]);
+
+/* Returns a key such as "neighbors" whose value is a text, at most `depth` levels below `value`; or NULL. */
+const char *json_text_for_list(JsonNode *value, unsigned depth);
+
 /* Returns the name of the member in which a node lists its peers; NULL if it has none. */
 const char *json_peers_key(JsonNode *node);
 
@@ -18,6 +24,9 @@ bool json_is_adjacency(JsonObject *map);
 
 /* True for an object whose neighbors are no keys, as {"hub": ["x", "y"]}, unless it looks like a table or settings. */
 bool json_may_be_adjacency(JsonObject *map);
+
+/* True if each key has a value for each key, also for itself. */
+bool json_is_full_matrix(JsonObject *map);
 
 /* True for a square list of lists of numbers that is no list of links. */
 bool json_is_matrix(JsonArray *rows);

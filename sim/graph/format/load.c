@@ -15,6 +15,32 @@ const char *topology_format_name(TopologyFormat format)
     return formats[format].name;
 }
 
+/* True if no word in a file of this format says what its numbers mean.  Tables and JSON can have such words or not, so
+ * their readers correct Draft.guessed. */
+static bool is_bare(TopologyFormat format)
+{
+    return format == FORMAT_EDGELIST || format == FORMAT_ROCKETFUEL || format == FORMAT_INET ||
+           format == FORMAT_ORBIS || format == FORMAT_ADJLIST || format == FORMAT_MATRIX || format == FORMAT_CSV;
+}
+
+/* Says what was understood, so that the user can see a wrong guess. */
+static void tell_guess(const Draft *draft, Topology *topology)
+{
+    uint64_t links = graph_links(topology->graph);
+    g_string_append_printf(topology->notes, ": %u node%s, %" G_GUINT64_FORMAT " link%s", topology->nodes,
+                           topology->nodes == 1 ? "" : "s", links, links == 1 ? "" : "s");
+    size_t first = 0;
+    while (first < draft->links.count && draft->links.a[first] == draft->links.b[first]) first++;
+    if (links) {
+        NodeId a = draft->links.a[first], b = draft->links.b[first];
+        g_autofree char *link = topology->names ? g_strdup_printf("%.40s-%.40s", topology->names[a], topology->names[b])
+                                                : g_strdup_printf("%u-%u", a, b);
+        g_autofree char *shown = error_text(link);
+        g_string_append_printf(topology->notes, "; the first is %s", shown);
+    }
+    if (draft->rival) g_string_append_printf(topology->notes, "; %s", draft->rival);
+}
+
 Topology *topology_load(const char *path, TopologyFormat format, GError **error)
 {
     g_auto(Text) text = { 0 };
@@ -22,8 +48,17 @@ Topology *topology_load(const char *path, TopologyFormat format, GError **error)
     if (format == FORMAT_AUTO && !topology_guess(path, &format, &guess, error)) return NULL;
     if (!text_open(&text, path, error)) return NULL;
     g_autoptr(Draft) draft = draft_new(&text, error);
+    draft->guessed = guess && is_bare(format);
     if (text.converted && format != FORMAT_CSV && format != FORMAT_MATRIX) draft_note(draft, TEXT_CONVERTED);
-    Topology *topology = formats[format].read(draft) ? draft_finish(draft) : NULL;
-    if (topology && guess) g_string_append_printf(topology->notes, "%s\n", guess);
+    if (!formats[format].read(draft)) {
+        g_autofree char *assumed = g_strdup_printf("the format %s is assumed; if that is wrong, set 'format'",
+                                                   formats[format].name);
+        return error_append(error, guess && is_bare(format) && format != FORMAT_CSV ? assumed : NULL), NULL;
+    }
+    Topology *topology = draft_check_sense(draft) ? draft_finish(draft) : NULL;
+    if (!topology || !guess) return topology;
+    g_string_append(topology->notes, guess);
+    if (draft->guessed) tell_guess(draft, topology);
+    g_string_append_c(topology->notes, '\n');
     return topology;
 }

@@ -73,6 +73,7 @@ typedef struct {
     const LinkColumn *column;   /* NULL: in the coordinates */
     const char *unit;           /* for topology_latencies(); NULL: the values have their own */
     bool guessed;               /* the file does not say the unit */
+    bool delays;                /* the title or the unit says that the column has times */
     bool round_trip;
     bool fills;                 /* nodes without coordinates must be placed between their neighbors */
 } LinkAdvice;

@@ -101,6 +101,7 @@ static bool is_router_map(const char *data)
 
 /* Properties of a file that has one link per line, with blanks between the fields. */
 typedef struct {
+    unsigned lines;             /* number of lines that were looked at */
     unsigned first;             /* number of fields in the first line */
     unsigned least, most;       /* lowest and highest number of fields per line; ignores a first line with two fields */
     bool comments, marks, header_whole;
@@ -109,6 +110,7 @@ typedef struct {
     bool decimals;              /* true if the first or second field of at least one line is a number such as 1.5 */
     bool attributes;            /* true if at least one line has the form "a b {…}" */
     bool arrows;                /* true if at least one line has the form "a -> b" */
+    bool dashes;                /* true if all lines after the first have the form "a - b", with any arrow */
     bool titles;                /* true if the first line has column names */
     bool weights;               /* true if all lines have two nodes and a number, such as "a b 5" */
     bool counts;                /* true if the first line states how many links follow */
@@ -132,7 +134,8 @@ static bool has_titles(char *const *fields, unsigned count)
     double value;
     g_autofree char *first = g_ascii_strdown(fields[0], -1);
     return g_strv_contains(names, first) ||
-           (count == 3 && !text_is_number(fields[2], &value) && !strpbrk(fields[1], "<>-"));
+           (count == 3 && !text_is_number(fields[2], &value) && !strpbrk(fields[1], "<>-") &&
+            !link_is_arrow(fields[1]));
 }
 
 static void add_line(Shape *shape, char *line, bool first)
@@ -157,6 +160,9 @@ static void add_line(Shape *shape, char *line, bool first)
     shape->decimals = shape->decimals || is_decimal(fields[0]) || is_decimal(fields[1]);
     shape->attributes = shape->attributes || braces;
     shape->arrows = shape->arrows || (count >= 3 && strpbrk(fields[1], "<>") && !strpbrk(fields[1], "0123456789"));
+    shape->dashes = (shape->dashes || shape->lines < 2) && count >= 3 && link_is_arrow(fields[1]) &&
+                    !link_is_arrow(fields[0]) && !link_is_arrow(fields[2]);
+    shape->lines++;
     shape->marks = shape->marks || mark;
     shape->names = shape->names || (count && !is_whole(fields[0]) && !mark);
     shape->other_ids = shape->other_ids || (!whole && !mark);
@@ -207,6 +213,7 @@ typedef struct {
     bool matrix;
     bool titled;                /* the table has a header with titles for the ends of links, or stands below a title */
     bool links;                 /* its rows have the form "a b number …" */
+    bool sections;              /* several tables follow each other */
 } Look;
 
 static Look look_at(const Text *text)
@@ -234,7 +241,10 @@ static Look look_at(const Text *text)
                                   !cell_is_quantity(sheet_cell(&table, 0, 2)));
     look.links = last && sheet_count(&table, last) == sheet_count(&table, last - 1) && !is_decimal(first) &&
                  !is_decimal(second) && cell_is_quantity(sheet_cell(&table, last, 2)) &&
-                 sheet_count(&table, 0) + 1 >= sheet_count(&table, last) && table.width < 8;
+                 sheet_count(&table, 0) + 1 >= sheet_count(&table, last) && table.width < LINK_VALUES_MOST;
+    guint even = 0;
+    while (even < table.rows && sheet_count(&table, even) == sheet_count(&table, 0)) even++;
+    look.sections = sheet_begins_section(&table, even);
     look.matrix = !*end && latencies_is_matrix(&table);
     return look;
 }
@@ -254,12 +264,13 @@ static unsigned fits_content(Text *text, unsigned name)
     bool matrix = look.matrix, blanks = look.separator == ' ' || look.separator == '\t';
     Shape shape = shape_of(text);
     if (networkx && !name) return BIT(FORMAT_ADJLIST);
+    if (shape.dashes && blanks && !shape.titles && !matrix && !(name & BIT(FORMAT_SIF))) return BIT(FORMAT_EDGELIST);
     bool commas = look.separator == ',' && (shape.weights || (shape.attributes && shape.first == 2));
     if (matrix && (shape.titles || !blanks)) return BIT(FORMAT_MATRIX);
     if ((!blanks && !commas) || (look.titled && !matrix && !(name & BIT(FORMAT_SIF)))) return BIT(FORMAT_CSV);
     fits = fits_shape(&shape) | (matrix ? BIT(FORMAT_MATRIX) : 0);
     if (look.separator == '\t' && shape.names && !matrix) fits = BIT(FORMAT_CSV);
-    if (!fits && look.links && !(name & BIT(FORMAT_SIF))) return BIT(FORMAT_CSV);
+    if (!fits && (look.links || look.sections) && !(name & BIT(FORMAT_SIF))) return BIT(FORMAT_CSV);
     /* Nothing tells the header of Orbis from a link, so the name of the file must say that it has one. */
     g_autofree char *base = g_path_get_basename(text->file), *lower = g_ascii_strdown(base, -1);
     if (!strstr(lower, "orbis")) fits &= ~BIT(FORMAT_ORBIS);

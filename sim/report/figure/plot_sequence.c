@@ -90,11 +90,11 @@ static void add_heads(Canvas *canvas, const ChartPlan *plan, double top, GString
     CanvasFont small = { .size = CHART_SMALL, .colour = soft, .anchor = CANVAS_CENTER };
     for (guint i = 0; i < chart->columns->len; i++) {
         const ChartColumn *column = chart_column_at(chart, i);
-        g_autofree char *node = g_strdup_printf("node %u", column->node);
+        g_autofree char *node = g_strdup_printf("node %lu", chart_number(chart, column->node));
         g_autofree char *names = column->names->len ? names_of(column) : g_strdup(node);
         double half = fmin(room, 2 * fmin(plan->x[i], plan->width - plan->x[i]));
         if (font_width(names, BIG, true) > half) {
-            g_string_append_printf(key, "  Node %u: %s.", column->node, names);
+            g_string_append_printf(key, "  Node %lu: %s.", chart_number(chart, column->node), names);
             if (column->names->len > 1) {
                 g_free(names);
                 names = g_strdup_printf("%s +%u", (char *)column->names->pdata[0], column->names->len - 1);

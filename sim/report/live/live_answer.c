@@ -46,8 +46,10 @@ static void add_look(JsonBuilder *json, const LiveWorld *world, const char *vari
 char *live_answer_world(const LiveWorld *world, const Plan *plan, const GPtrArray *results)
 {
     JsonBuilder *json = json_builder_new();
-    json_add(json, "{ say: %s, title: %s, without: %s, nodes: %d, source: %d, variants: [", "world", world->title,
+    json_add(json, "{ say: %s, title: %s, without: %s, nodes: %d, source: %d", "world", world->title,
              world->left_out, world->nodes, world->source);
+    live_add_numbers(json, world);
+    json_add(json, "variants: [");
     for (guint i = 0; i < results->len; i++) {
         const RunResult *result = results->pdata[i];
         json_add(json, "{ name: %s, overlay: %s, protocol: %s, links: [", plan->variants[i],

@@ -27,6 +27,7 @@ struct LiveWorld {
     char *path, *title;
     char *left_out;             /* a sentence that names what `text` lacks; "" if nothing of the user's is missing */
     uint32_t nodes;
+    uint64_t *numbers;          /* with `numbers = file`: that of each node; else NULL */
     /* True if the scenario has communication models and no publications.  All members below are unused in this case. */
     bool has_models;
     uint64_t seed;
@@ -80,3 +81,6 @@ void live_talk_clear(LiveWorld *world);         /* removes all failures, also th
 char *live_talk_text(const LiveWorld *world);   /* text of the scenario with all failures */
 /* Runs the scenario and returns its charts as JSON: {"say":"talk", …}.  On failure, returns NULL and sets *error. */
 char *live_talk_look(const LiveWorld *world, GError **error);
+
+/* Adds the member `numbers`, a list of texts, if the nodes have the numbers of a file. */
+void live_add_numbers(JsonBuilder *json, const LiveWorld *world);

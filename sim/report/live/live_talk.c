@@ -64,7 +64,9 @@ static char *charts_of(const LiveWorld *world, const Plan *plan, const char *dir
     if (!samples) return NULL;
     const GPtrArray *sections = world->text->sections;
     JsonBuilder *json = json_builder_new();
-    json_add(json, "{ say: %s, title: %s, nodes: %d, variants: [", "talk", plan->title, world->nodes);
+    json_add(json, "{ say: %s, title: %s, nodes: %d", "talk", plan->title, world->nodes);
+    live_add_numbers(json, world);
+    json_add(json, "variants: [");
     for (guint i = 0; i < plan->variant_count; i++) json_add(json, "%s", plan->variants[i]);
     json_add(json, "], processes: [");
     for (guint i = 0; i < sections->len; i++) {

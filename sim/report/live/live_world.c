@@ -4,9 +4,11 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/name_list.h"
 #include "experiment/budget.h"
 #include "report/live/live_private.h"
 #include "scenario/effect/effects.h"
+#include "scenario/node_names.h"
 
 enum { MOST_NODES = 5000, MOST_FAILURES = 20000, MOST_REPEATS = 100 };
 static const double MOST_MESSAGES = 5e6;                /* limit per run, so that a run takes only a few seconds */
@@ -397,6 +399,9 @@ LiveWorld *live_world_open(const char *path, GError **error)
                           .start = 2 * SIM_S,
                           .failures = g_array_new(FALSE, FALSE, sizeof(LiveFailure)) };
     faults_free(faults);
+    if (names_numbers(scenario_names(plan->scenarios[0]))) world->numbers = g_new(uint64_t, world->nodes);
+    for (NodeId v = 0; world->numbers && v < world->nodes; v++)
+        world->numbers[v] = scenario_node_number(plan->scenarios[0], v);
     world->left_out = live_text_reduce(world->text, has_models);
     if (!path) *world->left_out = '\0';
     if (has_models || prepare_publications(world, error)) return world;
@@ -412,6 +417,7 @@ void live_world_free(LiveWorld *world)
     ini_free(world->text);
     g_array_unref(world->failures);
     g_free(world->order);
+    g_free(world->numbers);
     g_free(world->title);
     g_free(world->left_out);
     g_free(world->path);

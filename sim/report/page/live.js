@@ -120,7 +120,7 @@ function makePanel(variant, i) {
         select(kinds, "", choices[section], variant[section], (value) => choose({ variant: variant.name, section, key: "kind", value }));
     const counts = el(box, "ul", { class: "counts" }), cost = el(box, "p", { class: "cost" });
     const canvas = el(box, "div", { class: "canvas" });
-    const overlay = new Overlay(canvas, { nodes, source, links: variant.links }, variant.by, `v${i % 12}`);
+    const overlay = new Overlay(canvas, { nodes, source, links: variant.links, names: live.world.numbers }, variant.by, `v${i % 12}`);
     overlay.canvas.addEventListener("pointermove", (event) => hover(overlay.pick(event), overlay));
     overlay.canvas.addEventListener("pointerleave", () => hover(-1));
     overlay.canvas.addEventListener("click", (event) => strike(overlay, event));
@@ -288,8 +288,8 @@ function drawDots(svg, { i, name, dots, old }, x, y) {
 /* ---- processes that communicate ---- */
 
 function fillTargets() {
-    const { nodes, processes } = live.talk, kind = $("#kind").value, hosts = Array.from({ length: Math.min(nodes, 50) }, (_, n) => n), box = $("#target"), before = box.value;
-    const targets = kind === "process-crash" ? processes : kind === "host-crash" ? hosts.map((n) => `n${n}`) : hosts.flatMap((a) => hosts.filter((b) => b > a).map((b) => `${a}-${b}`));
+    const { nodes, numbers, processes } = live.talk, kind = $("#kind").value, hosts = Array.from({ length: Math.min(nodes, 50) }, (_, n) => numbers ? numbers[n] : n), box = $("#target"), before = box.value;
+    const targets = kind === "process-crash" ? processes : kind === "host-crash" ? hosts.map((n) => `n${n}`) : hosts.flatMap((a, i) => hosts.slice(i + 1).map((b) => `${a}-${b}`));
     box.replaceChildren();
     for (const target of targets.slice(0, 300)) el(box, "option", { value: target }, target);
     if (targets.includes(before)) box.value = before;

@@ -4,7 +4,7 @@
  * "charts": [null or { "packets": N, "from", "until",             the time span that is shown first
  *                      "figure", "key",                           the SVG of `banyan plot`, and how to read it
  *                      "focus": [node, …],                        the nodes whose lifelines are shown first
- *                      "columns": [{ "node", "names": [text, …] }],
+ *                      "columns": [{ "node", "number": text, "names": [text, …] }],
  *                      "rows": [[begin, end, from, to, fate, text, plain text, packets, flags, note, …], …],
  *                      "bars": [[column, begin, end, works], …], "outages": [[column, begin, end, what], …],
  *                      "lines": [[time, text], …] }]
@@ -27,7 +27,8 @@ static void add_columns(JsonBuilder *json, const Chart *chart)
     json_add(json, "columns: [");
     for (guint i = 0; i < chart->columns->len; i++) {
         const ChartColumn *column = chart_column_at(chart, i);
-        json_add(json, "{ node: %d, names: [", column->node);
+        g_autofree char *number = g_strdup_printf("%lu", chart_number(chart, column->node));
+        json_add(json, "{ node: %d, number: %s, names: [", column->node, number);
         for (guint k = 0; k < column->names->len; k++) json_add(json, "%s", column->names->pdata[k]);
         json_add(json, "]}");
     }

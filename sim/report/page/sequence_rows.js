@@ -1,6 +1,6 @@
 /* The rows of a message-sequence chart: packets as arrows, and boxes that replace repeated packets.
  *
- * chart: { packets, from, until, columns: [{ node, names }], rows, bars, outages, lines }; page_chart.c describes
+ * chart: { packets, from, until, columns: [{ node, number, names }], rows, bars, outages, lines }; page_chart.c describes
  * the lists. */
 "use strict";
 const ROW_BAD = 1, ROW_SETUP = 2, ROW_TRANSPORT = 4, LOST = 1;

@@ -8,6 +8,8 @@
 
 static double ms(SimTime time) { return (double)time / SIM_MS; }
 
+static gint64 number_of(const Why *why, NodeId node) { return (gint64)why->numbers[node]; }
+
 static void add_name(JsonBuilder *json, const Why *why, NodeId node)
 {
     g_autofree char *name = g_utf8_make_valid(why->names[node], -1);
@@ -17,8 +19,8 @@ static void add_name(JsonBuilder *json, const Why *why, NodeId node)
 /* Adds the members for a node, or for a link if `other` is a node, too. */
 static void add_place(JsonBuilder *json, const Why *why, NodeId node, NodeId other)
 {
-    if (other == NODE_NONE) json_add(json, "node: %d", node);
-    else json_add(json, "link: [%d, %d]", node, other);
+    if (other == NODE_NONE) json_add(json, "node: %t", number_of(why, node));
+    else json_add(json, "link: [%t, %t]", number_of(why, node), number_of(why, other));
     if (!why->names) return;
     json_add(json, other == NODE_NONE ? "name:" : "names: [");
     add_name(json, why, node);
@@ -85,11 +87,11 @@ static void add_untried(JsonBuilder *json, const Why *why)
     json_add(json, "]");
 }
 
-static void add_copy(JsonBuilder *json, const Copy *copy)
+static void add_copy(JsonBuilder *json, const Why *why, const Copy *copy)
 {
     const char *fate = copy->end == COPY_ARRIVED ? "arrived" : copy->end == COPY_UNDER_WAY ? "under_way"
                      : copy->end == COPY_LACKED ? "sender_missed" : cause_name(copy->end);
-    json_add(json, "{ from: %d, fate: %s", copy->from, fate);
+    json_add(json, "{ from: %t, fate: %s", number_of(why, copy->from), fate);
     if (copy->sent >= 0) json_add(json, "sent_ms: %f", ms(copy->sent));
     if (copy->ended >= 0) json_add(json, "ended_ms: %f", ms(copy->ended));
     json_add(json, "}");
@@ -109,10 +111,12 @@ static void add_story(JsonBuilder *json, const Why *why, const Story *story)
     if (story->kind == STORY_MISSED) json_add(json, "cause: %s", name_of_cause(blame->cause, suspect));
     if (suspect) json_add(json, "disturbance: %s", suspect->name);
     if (story->kind == STORY_MISSED && story->blame.from != NODE_NONE)
-        json_add(json, "hop: [%d, %d]", story->blame.from, story->blame.to);
-    if (story->kind == STORY_MISSED && story->blame.node != NODE_NONE) json_add(json, "culprit: %d", story->blame.node);
+        json_add(json, "hop: [%t, %t]", number_of(why, blame->from), number_of(why, blame->to));
+    if (story->kind == STORY_MISSED && blame->node != NODE_NONE)
+        json_add(json, "culprit: %t", number_of(why, blame->node));
     json_add(json, "path: [");
-    for (guint i = 0; i < story->path->len; i++) json_add(json, "%d", g_array_index(story->path, NodeId, i));
+    for (guint i = 0; i < story->path->len; i++)
+        json_add(json, "%t", number_of(why, g_array_index(story->path, NodeId, i)));
     json_add(json, "]");
     if (story->latency >= 0) json_add(json, "latency_ms: %f", ms(story->latency));
     if (story->copies && story->latency >= 0 && story->path->len > 1)
@@ -120,7 +124,7 @@ static void add_story(JsonBuilder *json, const Why *why, const Story *story)
                  ms(story->queueing), ms(story->sending), ms(story->travelling));
     if (story->copies) json_add(json, "copies: [");
     for (guint i = 0; story->copies && i < story->copies->len; i++)
-        add_copy(json, &g_array_index(story->copies, Copy, i));
+        add_copy(json, why, &g_array_index(story->copies, Copy, i));
     json_add(json, story->copies ? "]}" : "}");
 }
 

@@ -13,7 +13,7 @@ enum { SEND_QUEUE = CAUSES, WORDS };    /* a full queue that the protocol has re
 
 static char *name_of(const Why *why, NodeId node)
 {
-    if (!why->names) return g_strdup_printf("%u", node);
+    if (!why->names) return g_strdup_printf("%lu", why->numbers[node]);
     g_autofree char *clean = table_clean(why->names[node]);
     bool cut = g_utf8_strlen(clean, -1) > NAME_MOST;
     if (cut) *g_utf8_offset_to_pointer(clean, NAME_MOST - 1) = '\0';

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "scenario/edit.h"
+#include "scenario/node_names.h"
 
 #define DELIVERIES_MOST 2e6     /* a larger run records the deliveries of one publication only */
 
@@ -43,8 +44,8 @@ static Added added_of(const Target *target, const Spot *spots)
 {
     GString *list = g_string_new("");
     for (uint32_t i = 0; i < target->size; i++) {
-        g_string_append_printf(list, "%s%u", i ? ", " : "", spots[i].a);
-        if (target->links) g_string_append_printf(list, "-%u", spots[i].b);
+        g_string_append_printf(list, "%s%lu", i ? ", " : "", scenario_node_number(target->scenario, spots[i].a));
+        if (target->links) g_string_append_printf(list, "-%lu", scenario_node_number(target->scenario, spots[i].b));
     }
     Added added = { .name = unused_name(target->scenario), .spots = g_string_free(list, FALSE) };
     added.at = target->at % SIM_S ? g_strdup_printf("%" G_GINT64_FORMAT " ns", target->at)

@@ -7,6 +7,7 @@
 #include "report/json.h"
 #include "report/layout.h"
 #include "report/table.h"
+#include "scenario/node_names.h"
 
 enum { LINES_MOST = 22, SENTENCES_MOST = 3, SPOTS_WIDTH = 20, NAMES_WIDTH = 74 };
 
@@ -156,8 +157,10 @@ static void add_variant(JsonBuilder *json, const WorstAnswer *answer, uint32_t v
 {
     const Worst *worst = &answer->found[variant];
     json_add(json, answer->links ? "{ name: %s, links: [" : "{ name: %s, nodes: [", answer->plan->variants[variant]);
+    const Scenario *scenario = answer->plan->scenarios[variant * answer->plan->point_count + answer->point];
     for (const Spot *spot = worst->spots; spot < worst->spots + answer->size; spot++)
-        json_add(json, answer->links ? "[%d, %d]" : "%d", spot->a, spot->b);
+        json_add(json, answer->links ? "[%t, %t]" : "%t", (gint64)scenario_node_number(scenario, spot->a),
+                 (gint64)scenario_node_number(scenario, spot->b));
     json_add(json, "]");
     if (!answer->links && g_array_index(worst->result->nodes, NodeRow, 0).name) {
         json_add(json, "names: [");

@@ -53,11 +53,15 @@ typedef struct {
     GPtrArray *columns;         /* array of ChartColumn * */
     GArray *rows;               /* array of ChartRow */
     GArray *marks;              /* array of ChartMark */
+    GArray *numbers;            /* array of uint64_t: with `numbers = file`, that of each node; else empty */
     guint packets;              /* number of packets that were read */
     guint nodes;                /* number of nodes that sent or received them */
     bool shortened;             /* rows at the start or at the end were left out */
     bool calls;                 /* the notes include the socket calls */
 } Chart;
+
+/* Returns the number by which users know a node. */
+unsigned long chart_number(const Chart *chart, guint node);
 
 typedef struct {
     SimTime from, until;        /* time span to show; if both are -1, the time around the first failure */

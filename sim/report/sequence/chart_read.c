@@ -28,6 +28,7 @@ void chart_free(Chart *chart)
     g_ptr_array_unref(chart->columns);
     g_array_unref(chart->rows);
     g_array_unref(chart->marks);
+    g_array_unref(chart->numbers);
     g_free(chart);
 }
 
@@ -40,6 +41,21 @@ guint chart_column(Chart *chart, guint node, bool add)
     *column = (ChartColumn){ .node = node, .names = g_ptr_array_new_with_free_func(g_free) };
     g_ptr_array_add(chart->columns, column);
     return chart->columns->len - 1;
+}
+
+unsigned long chart_number(const Chart *chart, guint node)
+{
+    return node < chart->numbers->len ? g_array_index(chart->numbers, uint64_t, node) : node;
+}
+
+static GArray *read_numbers(Samples *samples, gint64 run)
+{
+    GArray *numbers = g_array_new(FALSE, FALSE, sizeof(uint64_t));
+    g_autoptr(sqlite3_stmt) rows = query_new(
+        samples, "SELECT number FROM node WHERE run = ? AND number IS NOT NULL ORDER BY node", "i", run);
+    while (query_next(samples, rows))
+        g_array_append_vals(numbers, &(uint64_t){ g_ascii_strtoull(query_text(rows, 0), NULL, 10) }, 1);
+    return numbers;
 }
 
 /* ---- packets ---- */
@@ -198,6 +214,7 @@ static Chart *read_rows(Samples *samples, gint64 run, const ChartPart *part)
     chart->columns = g_ptr_array_new_with_free_func(column_free);
     chart->rows = g_array_new(FALSE, TRUE, sizeof(ChartRow));
     chart->marks = g_array_new(FALSE, TRUE, sizeof(ChartMark));
+    chart->numbers = read_numbers(samples, run);
     g_array_set_clear_func(chart->rows, row_clear);
     read_packets(chart, samples, run, &read);
     if (!chart->rows->len) return NULL;

@@ -234,7 +234,8 @@ static void take_event(Reader *reader, SimTime time, sqlite3_stmt *row)
         else if (!reader->hosts[column].held) outage_end(reader, time, column);
     }
     if (time < reader->from) return;
-    g_autofree char *text = of_node ? g_strdup_printf("node %u %s", node, begin ? "down" : "up") : NULL;
+    g_autofree char *text = !of_node ? NULL : g_strdup_printf("node %lu %s", chart_number(reader->chart, node),
+                                                              begin ? "down" : "up");
     if ((begin || end) && of_node && column == G_MAXUINT && time > 0) add_line(reader->chart, time, text, true);
     for (size_t i = 0; i < G_N_ELEMENTS(line_words); i++)
         if (strcmp(line_words[i].kind, kind) == 0) add_line(reader->chart, time, line_words[i].words, false);

@@ -112,8 +112,7 @@ static bool has_place_names(const Subject *subject)
 {
     const Part *latency = &subject->scenario->latency;
     const Network *network = scenario_network(subject->scenario);
-    bool unnamed = !network->place_name || (strcmp(latency->variant->name, "matrix") == 0 &&
-                                            !network->place_name(latency->config, 0));
+    bool unnamed = !network->place_name || (network->places && !network->place_name(latency->config, 0));
     return !unnamed || overlay_may_describe_nodes(subject->scenario);
 }
 

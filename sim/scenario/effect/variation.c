@@ -9,6 +9,7 @@
 #include "scenario/edit.h"
 #include "scenario/effect/effects.h"
 #include "scenario/layers.h"
+#include "scenario/node_names.h"
 
 /* What a factor applies to, if the scenario does not write the numbers. */
 typedef enum { FILED_NOT, FILED_LATENCIES, FILED_CLASSES, FILED_SAMPLES } Filed;
@@ -201,10 +202,14 @@ static void propose_choices(Search *search, const Key *key, const char *from)
 static void propose_node(Search *search, const Key *key, const char *from)
 {
     uint64_t node;
-    uint32_t last = scenario_of(search, key->variant)->nodes - 1;
+    const Scenario *scenario = scenario_of(search, key->variant);
+    const OverlayFile *file = scenario_file(scenario);
+    NodeId last = (file ? file->used->nodes : scenario->nodes) - 1;
     if (!key_is(key->param, KEY_ASSUMPTION) || !parse_count(from, &node, NULL) || !last) return;
-    g_autofree char *to = g_strdup_printf("%u", node == last ? 0 : last);
-    propose(search, key, "another node", from, to);
+    unsigned long lowest = scenario_node_number(scenario, 0), highest = scenario_node_number(scenario, last);
+    g_autofree char *to = g_strdup_printf("%lu", node == highest ? lowest : highest);
+    g_autofree char *now = g_strdup_printf("%lu", section_entry(key->section, key->name) ? node : lowest);
+    propose(search, key, "another node", now, to);
 }
 
 static void propose_values(Search *search, Key key)

@@ -6,6 +6,7 @@
 #include "core/name_list.h"
 #include "core/spelling.h"
 #include "core/suggest.h"
+#include "scenario/node_names.h"
 #include "scenario/sets/sets_private.h"
 
 #define FORMS "use a share, a number, a range, all, heaviest(10 %%) or place(NAME)"
@@ -80,9 +81,7 @@ bool node_set_has_place(const NodeSet *set, const char *place)
 
 char *const *scenario_node_names(const Scenario *scenario, uint32_t *count)
 {
-    const Part *graph = scenario->mesh.variant ? &scenario->mesh : &scenario->overlay;
-    const Overlay *overlay = (const Overlay *)graph->variant;
-    const Names *names = graph->config && overlay->names ? overlay->names(graph->config) : NULL;
+    const Names *names = scenario_names(scenario);
     *count = 0;
     return names ? names_list(names, count) : NULL;
 }

@@ -185,9 +185,9 @@ static void check_repeats(History *history)
         SimTime time = log->first_repeat.time;
         if (!violation_is_first(history, NO_REPEATS, time)) continue;
         const PublicationState *publication = &history->world->publications[log->first_repeat.publication];
-        violation_tell(history, NO_REPEATS, time, v, "At %s, node %u delivers %s again, because it has forgotten it.  "
-                       "Node %u published it at %s.", history_time(history, time), v,
-                       history_name(history, publication), publication->public.source,
+        violation_tell(history, NO_REPEATS, time, v, "At %s, node %lu delivers %s again, because it has forgotten it.  "
+                       "Node %lu published it at %s.", history_time(history, time), history_node(history, v),
+                       history_name(history, publication), history_node(history, publication->public.source),
                        history_time(history, publication->public.published));
     }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What the nodes of a run have published and delivered, and the checks of this history. */
 #pragma once
+#include "scenario/node_names.h"
 #include "world/publications.h"
 
 typedef enum { FIFO, CAUSAL, TOTAL_ORDER, AGREEMENT, UNIFORM_AGREEMENT, NO_REPEATS, GUARANTEES } Guarantee;
@@ -49,6 +50,11 @@ void violation_tell(History *history, Guarantee guarantee, SimTime time, NodeId 
 
 /* True if no violation at this time or earlier is described yet. */
 bool violation_is_first(const History *history, Guarantee guarantee, SimTime time);
+
+static inline unsigned long history_node(const History *history, NodeId node)
+{
+    return scenario_node_number(history->world->scenario, node);
+}
 
 /* These return texts for violation_tell(), which the result owns: "1.25 s" and "publication 3 of news". */
 const char *history_time(const History *history, SimTime time);

@@ -107,10 +107,12 @@ static void order_tell(History *history, Guarantee guarantee, NodeId node, uint3
     const LogEntry *later = entry_of(&history->logs[node], position, missed);
     g_autofree char *when = later ? g_strconcat("delivers at ", history_time(history, later->time), NULL) : NULL;
     violation_tell(history, guarantee, entry->time, node,
-                   "At %s, node %u delivers %s without %s, which it %s.  Node %u had %s that one at %s, "
-                   "before it published the other at %s.", history_time(history, entry->time), node,
+                   "At %s, node %lu delivers %s without %s, which it %s.  Node %lu had %s that one at %s, "
+                   "before it published the other at %s.", history_time(history, entry->time),
+                   history_node(history, node),
                    history_name(history, publication), history_name(history, history->ranked[missed]),
-                   when ? when : "never delivers", source, cause->kind == LOG_PUBLISHED ? "published" : "delivered",
+                   when ? when : "never delivers", history_node(history, source),
+                   cause->kind == LOG_PUBLISHED ? "published" : "delivered",
                    history_time(history, cause->time), history_time(history, publication->public.published));
 }
 
@@ -190,9 +192,10 @@ static void check_agreement(const Walk *walk, Guarantee guarantee)
         const Publication *publication = &history->ranked[rank]->public;
         const Earliest *stayed = &walk->earliest[rank][0], *told = stayed->exists ? stayed : earliest;
         violation_tell(history, guarantee, told->time, walk->missed_by[rank],
-                       "Node %u stays up, and never delivers %s, which node %u published at %s.  Node %u delivers it "
-                       "at %s, and %s.", walk->missed_by[rank], history_name(history, history->ranked[rank]),
-                       publication->source, history_time(history, publication->published), told->node,
+                       "Node %lu stays up, and never delivers %s, which node %lu published at %s.  Node %lu delivers "
+                       "it at %s, and %s.", history_node(history, walk->missed_by[rank]),
+                       history_name(history, history->ranked[rank]), history_node(history, publication->source),
+                       history_time(history, publication->published), history_node(history, told->node),
                        history_time(history, told->time), stayed->exists ? "stays up too" : "does not stay up");
     }
 }

@@ -172,7 +172,8 @@ static void cycle_tell(History *history, const Vertex *vertices, uint32_t rank)
         g_assert(first && second);
         if (second->time >= steps[last].second->time) last = i;
         if (i >= STEPS_TOLD) continue;
-        g_string_append_printf(text, "%sNode %u delivers %s at %s, and then %s at %s.", i ? "  " : "", steps[i].node,
+        g_string_append_printf(text, "%sNode %lu delivers %s at %s, and then %s at %s.", i ? "  " : "",
+                               history_node(history, steps[i].node),
                                history_name(history, history->ranked[first->publication]),
                                history_time(history, first->time),
                                history_name(history, history->ranked[second->publication]),

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/error.h"
+#include "scenario/node_names.h"
 #include "world/availability.h"
 #include "world/why/blame.h"
 
@@ -131,6 +132,8 @@ static Why *why_new(const World *world)
     *why = (Why){ .nodes = world->nodes, .end = world->end, .deadline = world->scenario->settings.deadline,
                   .several_workloads = world->scenario->workloads->len + world->protocol->publishes > 1,
                   .culprits = g_array_new(FALSE, FALSE, sizeof(Culprit)) };
+    why->numbers = g_new(unsigned long, world->nodes);
+    for (NodeId v = 0; v < world->nodes; v++) why->numbers[v] = scenario_node_number(world->scenario, v);
     if (world->topology->names) why->names = g_new0(char *, world->nodes + 1);
     for (NodeId v = 0; why->names && v < world->nodes; v++) why->names[v] = g_strdup(world->topology->names[v]);
     if (world->witness->question->each)
@@ -190,6 +193,7 @@ void why_free(Why *why)
     g_array_unref(why->untried);
     result_free(why->result);
     g_strfreev(why->names);
+    g_free(why->numbers);
     g_free(why->blames);
     g_free(why->parents);
     g_free(why);

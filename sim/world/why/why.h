@@ -130,6 +130,7 @@ typedef struct {
 typedef struct {
     uint32_t nodes;
     char **names;               /* the name of each node; NULL if nodes have only numbers */
+    unsigned long *numbers;     /* for each node, the result of scenario_node_number() */
     uint32_t publications;      /* number of the publications that were looked at */
     bool several_workloads;
     SimTime end, deadline;
