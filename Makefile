@@ -64,7 +64,7 @@ chosen      = $(if $(filter quick,$(WHICH)),$(filter-out $(SLOW),$1),$(if $(filt
 RUN_TESTS  := $(call chosen,$(filter-out $(LEAVE_OUT),$(TESTS)))
 # The scripts that `make asan` runs, in addition to the tests in C.
 SAMPLE  := $(wildcard $(patsubst %,tests/cli/%.sh,faults merge plugin test_run topology verify) \
-                      tests/files/cases.sh tests/question/*.sh tests/report/live/large.sh \
+                      tests/files/cases.sh tests/files/corpus.sh tests/question/*.sh tests/report/live/large.sh \
                       $(patsubst %,tests/released/%.sh,commands plugins results))
 # Code that never runs on several threads.
 SERIAL  := $(patsubst %,sim/%,main.c cli/% report/% experiment/% scenario/% dataset/% graph/format/% ipc/% model/%)

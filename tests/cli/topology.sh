@@ -128,7 +128,7 @@ diameter             2
 mean path            1.25
 articulation points  1
 clustering           0
-note                 read as edgelist, by its name and content" "$scratch/parts.edges"
+note                 read as edgelist, by its name and content: 5 nodes, 3 links; the first is 0-1" "$scratch/parts.edges"
 prints "the largest component of a file" "\
 nodes                3
 links                2

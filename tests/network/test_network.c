@@ -105,7 +105,7 @@ static void wrong_values_are_refused(void)
 {
     static const struct { const char *key, *value, *fault; } rows[] = {
         { "placement", "nearest",
-          "x.ini:3: [network] placement: unknown value 'nearest'; use one of: random, distinct, in-order" },
+          "x.ini:3: [network] placement: unknown value 'nearest'; use one of: random, distinct, in-order, by-name" },
         { "placement", "in_order", "x.ini:3: [network] placement: unknown value 'in_order'; did you mean 'in-order'?" },
         { "loss", "120 %", "x.ini:3: [network] loss: '120 %' is out of range; use 0 % to 100 %" },
         { "loss", "gilbert-elliott(0.1)",
