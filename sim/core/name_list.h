@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Lists and finds the names of nodes, and their numbers in a file.  Unlike core/names.h, this header is not for plug-ins. */
+/* Lists and finds the names of nodes, and their numbers in a file.  Unlike core/names.h, this is not for plug-ins. */
 #pragma once
 #include "core/names.h"
 #include "core/units.h"

@@ -235,7 +235,7 @@ static void wrong_files_are_refused_with_their_line(void)
             "m.txt:3: value 'fast' in column 3 is not a finite number; write NaN if there is no value" },
         { "from,to,value\n1,,3\n", "ms, rtt", "m.txt:2: a place of the pair has no name; write both names" },
         { "from,to,value\n1,1,3\n", "ms, rtt", "m.txt: only 1 place; add at least 2 places" },
-        { "from,to,value\n", "ms, rtt", "m.txt: only 0 places; add at least 2 places" },
+        { "from,to,value\n", "ms, rtt", "m.txt:1: the table has no rows; add them below the header" },
         { "from,to,value\na,b,\n", "ms, rtt", "m.txt: 2 of 2 ordered pairs have no latency "
             "(first: from a to b), and no path over other places exists; add missing = drop" },
         { "from,to,value\na,b,3\na,b,4\n", "ms, rtt",

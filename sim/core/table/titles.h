@@ -27,8 +27,8 @@ int title_rank_weight(const char *title);
 int title_rank_place_weight(const char *title);         /* the power or value of a place is not its weight */
 int title_rank_latency(const char *title);
 
-/* True if the title has one of these terms (titles.c) as a word.  A word that consists only of terms and digits has each
- * of them: "avgrtt" has "rtt", but "shipping" does not have "ping". */
+/* True if the title has one of these terms (titles.c) as a word.  A word that consists only of terms and digits has
+ * each of them: "avgrtt" has "rtt", but "shipping" does not have "ping". */
 bool title_says(const char *title, const char *names);
 
 /* True if the title says that the values are round-trip times. */

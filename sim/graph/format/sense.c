@@ -43,7 +43,8 @@ static bool check_names(Draft *draft)
     const char *name = draft->names->pdata[odd];
     if (draft->guessed && link_is_arrow(name) && links_at(draft, odd) == draft->links.count) {
         draft->text->line = 1;
-        return draft_fault(draft, "'%s' would be a node of each link; write one link per line, as 'a b' or 'a,b'", name);
+        return draft_fault(draft, "'%s' would be a node of each link; write one link per line, as 'a b' or 'a,b'",
+                           name);
     }
     g_autofree char *shown = error_text(name);
     draft_note(draft, "'%s' is read as a node; if its line is no link, begin the line with #", shown);
@@ -107,7 +108,8 @@ static bool check_columns(Draft *draft)
     draft->rival = "the values of the links are nodes, too; if each line has a node and its neighbors, write "
                    "format = adjlist, and begin a header with #";
     const char *title = ((const DraftColumn *)draft->columns->pdata[0])->name;
-    if (!unused || title_match(title, NAME_TITLES) <= TITLE_PART || title_match(title, "id") == TITLE_WHOLE) return true;
+    bool of_nodes = title_match(title, NAME_TITLES) > TITLE_PART && title_match(title, "id") < TITLE_WHOLE;
+    if (!unused || !of_nodes) return true;
     draft->text->line = 1;
     return draft_fault(draft, "the column '%s' has the nodes, but would be no end of a link; if each line has a node "
                        "and its neighbors, write format = adjlist and begin the header with #; else write format = csv",
