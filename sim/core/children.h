@@ -12,6 +12,6 @@
  * share of the upload that it may use. */
 static inline uint32_t children_for(double upload, double per_child)
 {
-    double children = upload / per_child * (1 + 1e-9);          /* a whole number stays whole despite rounding */
+    double children = upload / per_child * (1 + 1e-6);          /* a whole number stays whole, also if times are rounded */
     return children < CHILDREN_UNLIMITED ? (uint32_t)floor(children) : CHILDREN_UNLIMITED;
 }
