@@ -126,13 +126,12 @@ static void receive_from_child(Node *self, GroupTree *tree, NodeId from, const M
 
 /* Handles a request for a parent, for whose key this node is responsible.  A node that was not the root yet leaves its
  * parent, which may now be below it. */
-static void receive_at_root(Node *self, NodeId from, const Message *message)
+static void root_become(Node *self, NodeId from, const Message *message)
 {
     uint32_t topic = (uint32_t)message->word;
     bool joins = message->kind != IMPROVE && from != node_id(self);
     GroupTree *tree = joins ? group_join(self, topic) : group_find(node_state(self), topic);
     if (tree && !tree->root) group_ask(self, tree, JOIN);
-    group_forward(self, from, message);
 }
 
 void group_receive(Node *self, NodeId from, const Message *message)
@@ -142,7 +141,10 @@ void group_receive(Node *self, NodeId from, const Message *message)
     GroupTree *tree = group_find(trees, topic);
     if (group_is_limited(self) && group_limit_receive(self, tree, from, message)) return;
     switch (message->kind) {
-    case JOIN: case JOIN_ROOT: case IMPROVE: receive_at_root(self, from, message); break;
+    case JOIN: case JOIN_ROOT: case IMPROVE:
+        if (((const GroupConfig *)node_config(self))->follows_root) root_become(self, from, message);
+        group_forward(self, from, message);
+        break;
     case ATTACH: group_receive_attach(self, tree, from, topic); break;
     case ACCEPT: case ACCEPT_ON_ROUTE: receive_accept(self, tree, from, message); break;
     case REJECT: group_receive_reject(self, tree, from, message); break;

@@ -12,8 +12,8 @@
  * overlay, not those at the time of joining.  The new parent accepts only if its own path to
  * the root follows the routes; otherwise a loop could result.
  *
- * A root that gets a new neighbor checks whether it is still responsible for the key.  If not, it joins the new root at
- * once, as in FreePastry.  A node at which a join ends is the root, and leaves its parent.
+ * In Scribe, a root that gets a new neighbor checks whether it is still responsible for the key.  If not, it joins the
+ * new root at once, as in FreePastry.  A node at which a join ends is the root, and leaves its parent.
  *
  * Heartbeats carry the root's clock.  If this clock stops, a node knows that it has lost the
  * connection to the root.
@@ -28,6 +28,7 @@ typedef struct {
     uint32_t stripes;           /* trees per group, a power of two */
     uint32_t out_degree;        /* maximum number of children of a node, sum over all trees; PARAM_NO_COUNT: no limit */
     uint32_t max_degree;        /* limit for each tree, as in child_limit.h; only Scribe has it */
+    bool follows_root;          /* true in Scribe, which also has group_neighbor_up() */
 } GroupConfig;
 
 typedef struct {
@@ -123,8 +124,7 @@ extern const MetricName group_counters[], group_values[];
 #define GROUP_PROTOCOL \
     .state_size = sizeof(GroupTrees), .routed = true, .start = group_start, .publish = group_publish, \
     .receive = group_receive, .forward = group_forward, .fetch = group_fetch, .timer = group_timer, \
-    .neighbor_up = group_neighbor_up, .stop = group_stop, .counters = group_counters, .values = group_values, \
-    .value = group_value, .idle = group_idle
+    .stop = group_stop, .counters = group_counters, .values = group_values, .value = group_value, .idle = group_idle
 
 /* The parameters that Scribe and SplitStream both have. */
 #define GROUP_PARAMS \

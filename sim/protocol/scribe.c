@@ -31,6 +31,7 @@ static void check(void *data, const Keys *keys)
 {
     GroupConfig *config = data;
     config->stripes = 1;
+    config->follows_root = true;
     config->out_degree = PARAM_NO_COUNT;
     group_check(config, keys);
 }
@@ -45,7 +46,7 @@ const Protocol protocol_scribe = {
                 "then hides that one after the other is overloaded, so set max-degree for a stream",
         .params = params, .config_size = sizeof(GroupConfig), .check = check,
     },
-    GROUP_PROTOCOL,
+    GROUP_PROTOCOL, .neighbor_up = group_neighbor_up,
 };
 
 KIND_TRAITS(protocol_scribe, { TRAIT_DEGREE_BY_UPLOAD, "max-degree = upload" })

@@ -54,7 +54,7 @@ const Protocol protocol_splitstream = {
         .summary = "publications use several trees over Pastry in turn; each node forwards mainly in one of them",
         .source = "M. Castro et al., SOSP 2003",
         .omits = "the group of nodes that can accept more children (spare capacity group); nodes that use only some of "
-                 "the trees",
+                 "the trees; following a new root at once: the old root joins it at its next heartbeat",
         .params = params, .config_size = sizeof(GroupConfig), .check = check,
     },
     GROUP_PROTOCOL,
