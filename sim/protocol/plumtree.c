@@ -62,6 +62,7 @@ static const Param params[] = {
 KEY_FACTS(params,
     { "keep", KEY_CAPACITY, "1 h" },
     { "repeat", KEY_PERIOD, NULL },
+    { "repeat", KEY_WAIT, NULL },
     { "timeout1 timeout2 batch threshold keep trees repeat", KEY_MAY_DIFFER, NULL })
 
 static const MetricName counters[] = { METRIC_GRAFTS, METRIC_PRUNES, METRIC_REQUESTS, METRIC_END };

@@ -103,6 +103,7 @@ static double stream_rate(const void *data)
 {
     const Config *config = data;
     double gap = distribution_mean(&config->interval);
+    if (config->rate.kind == LAW_CONSTANT) gap = distribution_mean(&config->size) * 8e9 / config->rate.a;
     if (config->bursts.length < config->publications) gap = (double)config->bursts.every / config->bursts.length;
     double bits = 8 * distribution_mean(&config->size) * config->packets / MIN(config->needed, config->packets);
     double rate = bits * SIM_S / gap;

@@ -43,6 +43,7 @@ static void the_fastest_nodes_are_at_the_top(void)
         { "5 5 5 5 5", "", STREAM "group = g\n[group g]\nmembers = all\ntopics = 2\n", "0 0 1 1" },
         { "5 5 5 5 5", "", "[workload w]\nkind = publish\nsize = 50 kB\ninterval = 0 s\nburst = 5\nburst-every = 1 s\n",
           "0 0 1 1" },
+        { "750 750 750 750 750", "", "[workload w]\nkind = publish\nrate = 300 Mbit/s\nsize = 50 B\n", "0 0 1 1" },
         /* Nobody has room.  The uses with one more child decide: 1/1.2, 1/1.1, 1/0.7, 2/1.2, 2/1.1. */
         { "1.2 1.1 0.7 0.1 0.1 0.1", "", STREAM, "0 1 2 0 1" },
         /* The root has no room, but its child has. */
@@ -81,10 +82,49 @@ static void random_uploads_are_those_of_the_run(void)
     g_assert_cmpint(unlink(classes), ==, 0);
 }
 
+/* Half of the nodes upload less than the stream.  The root and the fastest nodes use 80 % of their uploads. */
+static void unequal_uplinks_carry_the_stream(void)
+{
+    for (uint32_t r = 0; r < 5; r++) {
+        g_autoptr(RunResult) result = run_text(
+            "[scenario]\ndeadline = 3 s\ndrain = 3 s\n[network]\nlatency = uniform(10 ms, 100 ms)\n"
+            "upload = 0.8 Mbit/s\n[nodes cable]\nmembers = 40 %\nnetwork.upload = 4 Mbit/s\n[nodes fibre]\n"
+            "members = 15 %\nnetwork.upload = 50 Mbit/s\n[nodes server]\nmembers = 0..0\nnetwork.upload = 20 Mbit/s\n"
+            "[overlay]\nkind = upload-tree\nnodes = 100\n[protocol]\nkind = tree\n" STREAM "publications = 100\n", r);
+        g_assert_cmpfloat(metric_value(result, "delivery_ratio"), ==, 1);
+        g_assert_cmpfloat_with_epsilon(metric_value(result, "upload_use_max"), 0.8, 0.02);
+    }
+}
+
+static void wrong_keys_are_refused(void)
+{
+    static const char once[] = "[workload w]\nkind = publish\npublications = 1\n";
+    static const struct { const char *overlay, *protocol, *rest, *said; } rows[] = {
+        { "upload-tree", "tree", once, "[overlay] rate: 'rate' is missing" },
+        { "upload-tree\nrate = uniform(1 Mbit/s, 2 Mbit/s)", "tree", STREAM, "rate: a distribution is not supported" },
+        { "upload-tree\nuse = 0 %", "tree", STREAM, "use: '0 %' is out of range" },
+        { "pastry", "scribe\nmax-degree = upload", once, "max-degree: 'upload' needs a stream" },
+        { "star", "tree\nrepair = root\nmax-degree = uplink", STREAM, "use a whole number or upload" },
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(GError) error = NULL;
+        g_autofree char *path = NULL, *text = g_strdup_printf(
+            "[network]\nlatency = 1 ms\nupload = 5 Mbit/s\n[overlay]\nnodes = 9\nkind = %s\n[protocol]\nkind = %s\n%s",
+            rows[i].overlay, rows[i].protocol, rows[i].rest);
+        close(g_file_open_tmp("banyan-XXXXXX.ini", &path, NULL));
+        g_assert_true(g_file_set_contents(path, text, -1, NULL));
+        g_assert_null(plan_read(path, NULL, &error));
+        g_assert_nonnull(strstr(error->message, rows[i].said));
+        g_assert_cmpint(unlink(path), ==, 0);
+    }
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     ADD(the_fastest_nodes_are_at_the_top);
     ADD(random_uploads_are_those_of_the_run);
+    ADD(unequal_uplinks_carry_the_stream);
+    ADD(wrong_keys_are_refused);
     return g_test_run();
 }
