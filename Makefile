@@ -164,6 +164,7 @@ bench-ratios: $(PROGRAM)        ## check that ten times the input costs at most 
 
 bench-peers: $(PROGRAM)         ## compare the speed with other simulators that are installed
 	@BANYAN="$(abspath $(PROGRAM))" tests/bench/peers/run
+	@BANYAN="$(abspath $(PROGRAM))" tests/bench/peers/stream/run
 	@BANYAN="$(abspath $(PROGRAM))" tests/bench/peers/tcp
 
 build-tests: $(if $(wildcard sim/main.c),$(PROGRAM)) $(RUN_TESTS)

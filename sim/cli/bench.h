@@ -13,6 +13,7 @@ typedef struct {
     uint32_t nodes_most;        /* largest number of nodes that is measured by default; 0: no limit */
     const Protocol *protocol;   /* replaces the protocol of the scenario; may be NULL */
     bool setup;                 /* true if only the set-up is measured */
+    bool stretch;               /* true if the stretch is measured, as in `banyan run` */
     const BenchFile *files;     /* the files that the scenario reads; the last has the name NULL.  May be NULL. */
 } BenchLoad;
 

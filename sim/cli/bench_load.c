@@ -91,6 +91,14 @@ static const BenchFile region_files[] = {
     PUBLISH "group = columns\nstart = 5 s\ninterval = 12 s\nsize = 45380 B\n"
 #define SHREDS "workload.w.packet-groups = 8\nworkload.w.packets = 64\nworkload.w.needed = 32\n"
 
+/* A stream of 2 Mbit/s over uplinks of 20 Mbit/s. */
+#define UPLINKS LATENCY "upload = 20 Mbit/s\n"
+#define VIDEO PUBLISH "size = 12.5 kB\ninterval = 50 ms\n"
+#define STREAM_SIZES .publications = { 1000, 100, 10, 1, 1 }, .nodes_most = 1000, .stretch = true
+#define VARIANT(protocol) "[variant " protocol "]\nprotocol.kind = " protocol "\n"
+#define ON_TREE "overlay.kind = kary-tree\noverlay.arity = 4\n"
+#define WIDE_UPLINKS "network.upload = 200 Mbit/s\n"    /* for roots and leaders with many children */
+
 const BenchLoad bench_loads[] = {
     { "flood", MESH FLOOD PUBLISH, .publications = { 1000, 200, 50, 10, 1 } },
     { "gossip", MESH "[protocol]\nkind = gossip\nfanout = 4\n" PUBLISH, .publications = { 1000, 200, 50, 5, 1 } },
@@ -102,6 +110,17 @@ const BenchLoad bench_loads[] = {
     { "live", LATENCY "[overlay]\nkind = hyparview\n[protocol]\nkind = plumtree\n" CHURN PUBLISH,
       .publications = { 1000, 200, 20, 5, 1 } },
     { "stream", TREE PUBLISH "interval = 100 ms\n", .publications = { 100000, 10000, 1000, 100, 10 } },
+    { "static-stream", UPLINKS "[overlay]\nkind = kary-tree\narity = 4\n[protocol]\nkind = tree\n" VIDEO, STREAM_SIZES },
+    { "live-stream", "[scenario]\ndeadline = 3 s\ndrain = 4 s\n" UPLINKS "[overlay]\nkind = random-regular\ndegree = 8\n"
+      FLOOD "[failure sessions]\nkind = churn\nsession = exponential(10 min)\ndowntime = exponential(1 min)\n"
+      "spare = source\n"
+      VARIANT("tree") ON_TREE "protocol.repair = backup\nprotocol.max-degree = 6\nprotocol.recover = yes\n"
+      "protocol.heartbeat = 250 ms\nprotocol.retry = 300 ms\n"
+      VARIANT("tree-mesh") ON_TREE VARIANT("mesh-pull") VARIANT("plumtree") "overlay.kind = hyparview\n"
+      VARIANT("gossipsub") VARIANT("gossip") VARIANT("flood")
+      VARIANT("scribe") "overlay.kind = pastry\n" WIDE_UPLINKS VARIANT("splitstream") "overlay.kind = pastry\n"
+      VARIANT("nice") "overlay.kind = nice\n" WIDE_UPLINKS
+      VIDEO "start = 20 s\n", STREAM_SIZES },
     { "calls", .text = "[scenario]\nduration = 3000 s\n" LATENCY "[overlay]\nkind = ring\n" FLOOD
       "[process server]\nnode = 0..99\ncount = 100\n[process client]\nnode = 100..199\ncount = 100\n"
       "[rpc s]\nserver = server\nsemantics = maybe\nthreads = 0\n"
@@ -157,7 +176,7 @@ char *bench_load_text(const BenchLoad *load, uint32_t nodes, uint32_t publicatio
     size_t i = 0;
     for (uint64_t size = 1000; size < nodes && i + 1 < G_N_ELEMENTS(load->publications); size *= 10) i++;
     bool given = publications && !load->protocol && !load->setup;
-    g_string_append_printf(text, "publications = %u\n[record]\ndeliveries = no\nstretch = no\n",
-                           given ? publications : MAX(load->publications[i], 1));
+    g_string_append_printf(text, "publications = %u\n[record]\ndeliveries = no\n%s",
+                           given ? publications : MAX(load->publications[i], 1), load->stretch ? "" : "stretch = no\n");
     return g_string_free(text, FALSE);
 }
