@@ -83,6 +83,7 @@ typedef enum {
     TRAIT_TAKES_NO_WORKLOAD,    /* it cannot spread publications */
     TRAIT_OWN_VERDICTS,         /* with `detects`: its verdicts count in place of the overlay's broken connections */
     TRAIT_DEGREE_BY_UPLOAD,     /* its key `max-degree` follows from a node's upload and the rate of the workloads */
+    TRAIT_HOLDS_ALL_IT_SENDS,   /* it calls node_hold() for all that it sends later, so memory can be freed sooner */
 } Trait;
 
 typedef struct {

@@ -20,7 +20,9 @@ static bool is_at(const Wants *wants, uint32_t at, uint32_t publication)
 
 Want *wants_find(const Node *self, const Wants *wants, uint32_t publication)
 {
-    uint32_t at = index_of(self, wants, publication);
+    enum { FEW = 16 };
+    uint32_t at = wants->count <= FEW ? list_find(wants->list, wants->count, publication, publication)
+                                      : index_of(self, wants, publication);
     return is_at(wants, at, publication) ? &wants->list[at] : NULL;
 }
 

@@ -100,6 +100,7 @@ enum { MEASURE_RANK = 3 };              /* the summary of a run shows the mean o
 static bool define_protocol(UserClass *definition, const Row *row)
 {
     static const KindTrait silent = { TRAIT_TAKES_NO_WORKLOAD, NULL }, judge = { TRAIT_OWN_VERDICTS, NULL };
+    static const KindTrait holder = { TRAIT_HOLDS_ALL_IT_SENDS, NULL };
     Protocol *protocol = &definition->protocol;
     protocols = g_slist_prepend(protocols, definition);
     *protocol = protocol_callbacks;
@@ -109,6 +110,7 @@ static bool define_protocol(UserClass *definition, const Row *row)
     if (!row->has_at_end) protocol->at_end = NULL;
     if (!row->publishes) kind_traits_add(&protocol->variant, &silent, 1);
     if (row->detects) kind_traits_add(&protocol->variant, &judge, 1);
+    kind_traits_add(&protocol->variant, &holder, 1);
     size_t count = (size_t)PyTuple_GET_SIZE(row->keys);
     KeyFact *facts = g_new0(KeyFact, count + 1);        /* prepare() keeps no node from having its own keys */
     for (size_t i = 0; i < count; i++) facts[i] = (KeyFact){ row->variant.params[i].name, KEY_MAY_DIFFER, NULL };

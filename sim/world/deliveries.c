@@ -92,7 +92,7 @@ static void count(World *world, PublicationState *publication, NodeId node, cons
     world->recorder->deliveries++;
     if (G_UNLIKELY(!publication->counted)) return;
     if (availability_changes(world)) {
-        delivery.stayed = up_during(world, node, published, world->now);
+        delivery.stayed = own_node_up_during(world, node, published, world->now);
         delivery.expected = delivery.stayed || up_at(world, node, published);
     }
     publication->delivered += delivery.expected;
@@ -146,7 +146,7 @@ static void stayed_count(const World *world, const PublicationState *publication
     outcome->stayed = outcome->reached = 0;
     for (uint32_t i = 0; i < members->count; i++) {
         NodeId node = members->members ? members->members[i] : i;
-        if (node == publication->public.source || !up_during(world, node, published, until)) continue;
+        if (node == publication->public.source || !own_node_up_during(world, node, published, until)) continue;
         outcome->stayed++;
         outcome->reached += bit_get(publication->had, node);
     }

@@ -22,6 +22,7 @@ Needs modules_needs(const World *world)
         if (!modules[i]->needs) continue;
         Needs own = modules[i]->needs(world);
         all.channel |= own.channel;
+        all.chance |= own.chance;
         all.holds_arrivals |= own.holds_arrivals;
         all.every_copy |= own.every_copy;
         if (own.time_order) all.time_order = all.one_thread = own.time_order;

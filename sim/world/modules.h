@@ -10,6 +10,7 @@
 /* The shortcuts that a module rules out for a run.  All zero: none. */
 typedef struct {
     bool channel;               /* messages must pass through transport/, not only take their latency */
+    bool chance;                /* the same, but only for loss and jitter that do not depend on the time */
     bool holds_arrivals;        /* a message that has arrived can wait before the node handles it */
     bool every_copy;            /* copies that the protocol ignores must arrive, too (ignored.h) */
     const char *time_order;     /* why all events must be handled in the order of time, and so by one thread */

@@ -79,7 +79,14 @@ void recorder_warmup(World *world)
     world->counters.up_time = availability_total(world);
     protocol_metrics_warmup(world);
     world->recorder->before = world->counters;
+    world->recorder->before.dropped[DROP_LOSS] -= world->recorder->early_losses;
     memset(world->load, 0, world->nodes * sizeof *world->load);
+}
+
+void recorder_loss_foreseen(World *world, SimTime time)
+{
+    SimTime mark = MIN(world->warmup, world->end);
+    world->recorder->early_losses += world->now < mark && time >= mark;
 }
 
 static void series_add(World *world, const char *name, SimTime time, double value)
@@ -295,8 +302,9 @@ static void recorder_add(World *whole, World *shard)
     whole->recorder->deliveries += shard->recorder->deliveries;
     whole->recorder->more_copies += shard->recorder->more_copies;
     shard->recorder->more_copies = 0;
+    whole->recorder->early_losses += shard->recorder->early_losses;
     whole->link_changes += shard->link_changes;
-    shard->recorder->deliveries = shard->link_changes = 0;
+    shard->recorder->deliveries = shard->recorder->early_losses = shard->link_changes = 0;
 }
 
 const Module module_recorder = { .prepare = recorder_prepare, .divide = recorder_divide, .add = recorder_add,

@@ -16,6 +16,7 @@ typedef struct Recorder {
     GArray *notes;              /* array of MetricRow: the metrics from recorder_note() */
     uint64_t deliveries;        /* number of first deliveries since the start of the run */
     int64_t more_copies;        /* what Traffic does not tell about the copies that were sent (load/costs.c) */
+    uint64_t early_losses;      /* see recorder_loss_foreseen() */
     uint32_t samples;           /* number of samples of the time series so far */
     double connected;           /* last result of connected_share(); 0: not computed yet */
     uint64_t connected_changes; /* `connected` is valid while World.link_changes has this value */
@@ -24,6 +25,8 @@ typedef struct Recorder {
 } Recorder;
 
 void recorder_warmup(World *world);                         /* call it at the end of the warm-up */
+/* Says that a message that is counted as lost now will only be lost at `time`, which may be after the warm-up. */
+void recorder_loss_foreseen(World *world, SimTime time);
 void recorder_sample(World *world);
 void recorder_end(World *world);                            /* writes all results; call it at the end of the run */
 

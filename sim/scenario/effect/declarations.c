@@ -24,6 +24,7 @@ static const struct { const char *section; Trait trait; const char *text; } trai
     { "protocol", TRAIT_TAKES_NO_WORKLOAD, "cannot spread publications" },
     { "protocol", TRAIT_OWN_VERDICTS, "is its own failure detector" },
     { "protocol", TRAIT_DEGREE_BY_UPLOAD, "limits a node's children by its upload" },
+    { "protocol", TRAIT_HOLDS_ALL_IT_SENDS, "holds all that it sends later" },
     { "failure", TRAIT_NOT_RANDOM, "does not miss by chance" },
     { "failure", TRAIT_HITS_LINKS, "hits links" },
     { "failure", TRAIT_HITS_ALL_AT_ONCE, "hits all its nodes at once" },

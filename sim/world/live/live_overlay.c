@@ -174,7 +174,7 @@ Link *live_link(const World *world, NodeId node, NodeId other)
 {
     if (!world->live_nodes) return NULL;
     const View *view = &world->live_nodes->views[node];
-    uint32_t at = view_find(view, other);
+    uint32_t at = links_place(view->links, view->count, other);
     return at < view->count && view->links[at].to == other ? &view->links[at] : NULL;
 }
 

@@ -36,6 +36,15 @@ static inline Link *links_of(const World *world, NodeId node, uint32_t *count, u
     return world->live ? world->live_nodes->views[node].links : NULL;
 }
 
+/* Returns the number of sorted links that lead to nodes below `other`.  This search has no branch that depends on the
+ * links, because the processor could not predict it. */
+static inline uint32_t links_place(const Link *links, uint32_t count, NodeId other)
+{
+    uint32_t low = 0;
+    for (; count > 1; count -= count / 2) low += links[low + count / 2 - 1].to < other ? count / 2 : 0;
+    return low + (count && links[low].to < other);
+}
+
 size_t live_state_size(const LiveOverlay *live, const void *config);    /* bytes of overlay state per node */
 void live_start(World *world, NodeId node);
 void live_stop(World *world, NodeId node);

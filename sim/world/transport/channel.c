@@ -3,6 +3,7 @@
 
 #include "core/memory.h"
 #include "world/modules.h"
+#include "world/recorder.h"
 #include "world/stress.h"
 #include "world/transport/cut.h"
 #include "world/transport/disturbance.h"
@@ -66,6 +67,17 @@ static bool loss_pass(World *world, const Hop *hop, Attempt *attempt)
     return passed;
 }
 
+/* Applies the loss and jitter of [network].  `own_loss` is true if a rule for the link replaces this loss. */
+static bool chance_pass(World *world, const Hop *hop, Attempt *attempt, bool own_loss)
+{
+    const NetworkSettings *network = &world->scenario->network;
+    if (!world->channel->is_random) return true;
+    if (!own_loss && loss_any(&network->loss) && !loss_pass(world, hop, attempt)) return false;
+    if (!is_always_zero(&network->jitter))
+        attempt->latency += distribution_time(&network->jitter, channel_random(world, hop->from));
+    return true;
+}
+
 /* Returns false if no segment comes through. */
 static bool pass(World *world, const Hop *hop, const Message *message, Attempt *attempt)
 {
@@ -77,10 +89,7 @@ static bool pass(World *world, const Hop *hop, const Message *message, Attempt *
     if (link_is_cut(world, hop->from, hop->to, hop->link)) return false;
     attempt->reason = DROP_LOSS;
     if (world->link_rules && !link_rules_pass(world, hop, message, attempt, &own_loss)) return false;
-    if (!world->channel->is_random) return true;
-    if (!own_loss && loss_any(&world->scenario->network.loss) && !loss_pass(world, hop, attempt)) return false;
-    attempt->latency += distribution_time(&world->scenario->network.jitter, channel_random(world, hop->from));
-    return true;
+    return chance_pass(world, hop, attempt, own_loss);
 }
 
 void channel_attempt(World *world, const Hop *hop, const Message *message, Attempt *attempt)
@@ -116,6 +125,20 @@ void channel_send(World *world, const Hop *hop, uint32_t body)
     message_add(world, network->reorder ? arrival : channel_in_order(world, hop, arrival), hop->to, hop->from, body);
 }
 
+void channel_foresee(World *world, const Hop *hop, uint32_t body, SimTime leaves)
+{
+    const Message *message = &world->bodies.list[body].message;
+    Attempt attempt = { .segments = 1, .latency = hop->latency };
+    if (!chance_pass(world, hop, &attempt, false)) {
+        message_dropped(world, &(Drop){ hop->from, hop->to, message, DROP_LOSS, false });
+        recorder_loss_foreseen(world, leaves);
+        return;
+    }
+    SimTime arrival = leaves + attempt.latency;
+    bool in_order = message->flags & MESSAGE_CONNECTED || !world->scenario->network.reorder;
+    message_add(world, in_order ? channel_in_order(world, hop, arrival) : arrival, hop->to, hop->from, body);
+}
+
 /* Returns a lower bound for the latency between any two nodes, including nodes at the same place in the network. */
 static SimTime network_least(const World *world)
 {
@@ -143,7 +166,7 @@ SimTime least_latency(const World *world)
 
 static Needs channel_needs(const World *world)
 {
-    return (Needs){ .channel = world->channel->is_random,
+    return (Needs){ .chance = world->channel->is_random,
                     .time_order = least_latency(world) <= 0 ? "the network has no minimum latency" : NULL };
 }
 

@@ -41,6 +41,9 @@ SimTime channel_in_order(World *world, const Hop *hop, SimTime arrival);
 /* Sends one copy of a message as a datagram.  `body` is the index of the message in World.bodies. */
 void channel_send(World *world, const Hop *hop, uint32_t body);
 
+/* The same for a message that will leave its sender at the time `leaves`, if only loss and jitter can affect it. */
+void channel_foresee(World *world, const Hop *hop, uint32_t body, SimTime leaves);
+
 /* Returns a lower bound for the latency of all messages, ns.  Returns 0 if none is known.  Within this time, nodes
  * cannot affect each other. */
 SimTime least_latency(const World *world);

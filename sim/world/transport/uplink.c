@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/transport/uplink.h"
+
+#include "world/availability.h"
+#include "world/transport/channel.h"
+
+/* Makes the uplink idle. */
+static void uplink_reset(World *world, NodeId node)
+{
+    SimTime last = MIN(outage_next(world, node) - 1, world->end);
+    world->access->stages[STAGE_UPLOAD].stations[node] = (Station){ .last = last };
+}
+
+bool uplinks_foresee(World *world, bool steady)
+{
+    Access *access = world->access;
+    const StageSetting *upload = &access->stages[STAGE_UPLOAD];
+    bool plain = upload->stations && !upload->shared && upload->queue == UINT64_MAX;
+    /* A connection that repairs losses draws random numbers at its timers, between those of the queue. */
+    access->foresees = plain && steady && world->shortcuts.any_order && !world->connections && !world->resends;
+    if (!access->foresees) return false;
+    for (NodeId v = 0; v < world->nodes; v++) uplink_reset(world, v);
+    for (int s = 0; s < STAGES; s++)
+        if (s != STAGE_UPLOAD && access->stages[s].stations) return false;
+    return true;
+}
+
+void uplink_node_down(World *world, NodeId node)
+{
+    if (world->access->foresees) uplink_reset(world, node);
+}
+
+/* Keeps a message that will not have left when its sender goes down, or when the run ends. */
+static G_GNUC_NO_INLINE void uplink_keep(World *world, const Station *station, const Hop *hop, uint32_t body)
+{
+    if (station->event_time == world->now && !station->head) {  /* a node says goodbye, and this takes no time */
+        channel_foresee(world, hop, body, world->now);
+        return;
+    }
+    world->bodies.list[body].copies++;
+    if (station->last == world->end) world->parked++;
+    else station_append(world, STAGE_UPLOAD, hop->from, &(Waiting){ .other = hop->to, .link = hop->link, .body = body });
+}
+
+void uplink_send(World *world, NodeId from, NodeId to, uint32_t link, SimTime latency, uint32_t body)
+{
+    Station *station = &world->access->stages[STAGE_UPLOAD].stations[from];
+    Body *sent = &world->bodies.list[body];
+    int64_t bytes = (int64_t)(sent->message.size + world->scenario->network.header);
+    SimTime need = service_time((double)bytes * 8e9 / access_rate(world, STAGE_UPLOAD, from));
+    SimTime begins = MAX(station->event_time, world->now);
+    SimTime leaves = station->event_time = need < SIM_NEVER - begins ? begins + need : SIM_NEVER;
+    load_count(world, ASKED_UPLOAD, from, bytes);
+    if (G_UNLIKELY(leaves > station->last)) {
+        uplink_keep(world, station, &(Hop){ from, to, link, latency }, body);
+    } else if (world->shortcuts.clear) {
+        sent->copies++;
+        arrival_add(world, leaves + latency, to, from, body);
+    } else {
+        channel_foresee(world, &(Hop){ from, to, link, latency }, body, leaves);
+    }
+}
