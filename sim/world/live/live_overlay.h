@@ -40,9 +40,11 @@ static inline Link *links_of(const World *world, NodeId node, uint32_t *count, u
  * links, because the processor could not predict it. */
 static inline uint32_t links_place(const Link *links, uint32_t count, NodeId other)
 {
-    uint32_t low = 0;
-    for (; count > 1; count -= count / 2) low += links[low + count / 2 - 1].to < other ? count / 2 : 0;
-    return low + (count && links[low].to < other);
+    enum { FEW = 8 };
+    uint32_t low = 0, below = 0;
+    for (; count > FEW; count -= count / 2) low += links[low + count / 2 - 1].to < other ? count / 2 : 0;
+    for (uint32_t i = 0; i < count; i++) below += links[low + i].to < other;
+    return low + below;
 }
 
 size_t live_state_size(const LiveOverlay *live, const void *config);    /* bytes of overlay state per node */

@@ -42,19 +42,43 @@ static G_GNUC_NO_INLINE void uplink_keep(World *world, const Station *station, c
     else station_append(world, STAGE_UPLOAD, hop->from, &(Waiting){ .other = hop->to, .link = hop->link, .body = body });
 }
 
+static inline uint64_t bytes_of(const World *world, uint32_t body)
+{
+    return world->bodies.list[body].message.size + world->scenario->network.header;
+}
+
+static inline SimTime sending_time(const World *world, NodeId node, uint64_t bytes)
+{
+    SendingTime *known = &world->access->times[(bytes ^ bytes >> 6) % SENDING_TIMES];
+    double rate = access_rate(world, STAGE_UPLOAD, node);
+    if (G_UNLIKELY(known->bytes != bytes || known->rate != rate))
+        *known = (SendingTime){ bytes, rate, service_time((double)bytes * 8e9 / rate) };
+    return known->need;
+}
+
+bool uplink_takes(World *world, NodeId from, uint32_t body, uint32_t copies, Departures *departures)
+{
+    Station *station = &world->access->stages[STAGE_UPLOAD].stations[from];
+    uint64_t bytes = bytes_of(world, body);
+    SimTime need = sending_time(world, from, bytes), begins = MAX(station->event_time, world->now);
+    if (G_UNLIKELY(begins + (__int128)need * copies > station->last)) return false;
+    *departures = (Departures){ begins, need };
+    station->event_time = begins + need * copies;
+    load_count(world, ASKED_UPLOAD, from, (int64_t)(bytes * copies));
+    return true;
+}
+
 void uplink_send(World *world, NodeId from, NodeId to, uint32_t link, SimTime latency, uint32_t body)
 {
     Station *station = &world->access->stages[STAGE_UPLOAD].stations[from];
-    Body *sent = &world->bodies.list[body];
-    int64_t bytes = (int64_t)(sent->message.size + world->scenario->network.header);
-    SimTime need = service_time((double)bytes * 8e9 / access_rate(world, STAGE_UPLOAD, from));
-    SimTime begins = MAX(station->event_time, world->now);
+    uint64_t bytes = bytes_of(world, body);
+    SimTime need = sending_time(world, from, bytes), begins = MAX(station->event_time, world->now);
     SimTime leaves = station->event_time = need < SIM_NEVER - begins ? begins + need : SIM_NEVER;
-    load_count(world, ASKED_UPLOAD, from, bytes);
+    load_count(world, ASKED_UPLOAD, from, (int64_t)bytes);
     if (G_UNLIKELY(leaves > station->last)) {
         uplink_keep(world, station, &(Hop){ from, to, link, latency }, body);
     } else if (world->shortcuts.clear) {
-        sent->copies++;
+        world->bodies.list[body].copies++;
         arrival_add(world, leaves + latency, to, from, body);
     } else {
         channel_foresee(world, &(Hop){ from, to, link, latency }, body, leaves);
