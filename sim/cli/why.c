@@ -2,16 +2,19 @@
 /* `why`: repeats one run, and says why nodes missed publications. */
 #include <math.h>
 #include <signal.h>
+#include <stdio.h>
 #include <unistd.h>
 
 #include "cli/question.h"
+#include "experiment/database.h"
 #include "experiment/numbering.h"
 #include "experiment/shortage.h"
 #include "report/caution.h"
 #include "report/question/replay.h"
+#include "report/question/why_late.h"
 #include "scenario/node_names.h"
 
-static char *only, *node, *publication, *workload;
+static char *only, *node, *publication, *workload, *directory;
 
 static const GOptionEntry options[] = {
     { "only", 0, 0, G_OPTION_ARG_STRING, &only, "the run to explain; the numbers of points and replications start at 0",
@@ -20,6 +23,8 @@ static const GOptionEntry options[] = {
     { "publication", 0, 0, G_OPTION_ARG_STRING, &publication,
       "look only at this publication; they are numbered from 0 in each workload", "P" },
     { "workload", 0, 0, G_OPTION_ARG_FILENAME, &workload, "look only at the publications of this workload", "NAME" },
+    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
+      "directory for the picture (default: results/<scenario>-why, or plots/ of the results; none with JSON)", "DIR" },
     QUESTION_OPTIONS,
     { 0 }
 };
@@ -83,6 +88,43 @@ static Why *ask(const WhyRun *run, Trials *trials, GError **error)
     return replay_why(run, &question, trials, error);
 }
 
+/* Returns the mean times of the first variants, with the point and replication of `run`, and sets *count. */
+static Slowest *variants_time(const Why *why, const WhyRun *run, guint *count)
+{
+    enum { VARIANTS_MOST = 12 };
+    const Plan *plan = run->plan;
+    WhyQuestion question = { NODE_NONE, PUBLICATION_NONE, workload, .patient = true };
+    *count = plan->variant_count > 1 && !only && !publication ? MIN(plan->variant_count, VARIANTS_MOST) : 0;
+    Slowest *means = g_new0(Slowest, *count + 1);
+    for (guint v = 0; v < *count; v++) {
+        if (v == run->variant) means[v] = why->late->mean;
+        else if (question_can_repeat(plan, plan->scenarios[v * plan->point_count + run->point], NULL))
+            means[v] = replay_mean_times(&(WhyRun){ plan, v, run->point, run->replication }, &question);
+    }
+    return means;
+}
+
+/* The answer stands without its picture, so a failure is an error only if the user has named the directory. */
+static bool draw(const Why *why, const WhyRun *run, const char *results, GError **error)
+{
+    if (!why->late || (!directory && (question_wants_json() || node))) return true;
+    g_autofree char *beside = !results ? NULL : g_file_test(results, G_FILE_TEST_IS_DIR) ? g_strdup(results)
+                                                                                         : g_path_get_dirname(results);
+    g_autofree char *place = directory ? g_strdup(directory) : beside ? g_build_filename(beside, "plots", NULL)
+                                       : g_strconcat("results/", run->plan->stem, "-why", NULL);
+    g_autofree char *file = g_build_filename(place, "why.svg", NULL);
+    guint count;
+    g_autofree Slowest *variants = variants_time(why, run, &count);
+    g_autoptr(GError) problem = NULL;
+    if (database_make_directory(place, &problem) && why_draw(why, run, variants, count, file, &problem)) {
+        if (!question_wants_json()) printf("# Picture: %s\n", file);
+        return true;
+    }
+    if (directory) return g_propagate_error(error, g_steal_pointer(&problem)), false;
+    g_printerr("note: no picture was drawn: %s\n", problem->message);
+    return true;
+}
+
 static bool run(char **arguments, GError **error)
 {
     Experiment experiment;
@@ -112,17 +154,19 @@ static bool run(char **arguments, GError **error)
     question_print(question_wants_json() ? why_json(why, &chosen) : why_text(why, &chosen, print_width()));
     g_autoptr(GPtrArray) remarks = caution_remarks_of_run(why->result, NULL);
     question_notes(remarks, NULL);
-    return true;
+    return draw(why, &chosen, stored ? arguments[0] : NULL, error);
 }
 
 const Command command_why = {
     .name = "why",
     .usage = "SCENARIO|RESULTS [--only VARIANT:POINT:REPLICATION] [--node N] [--publication P]",
-    .summary = "say why nodes missed publications",
+    .summary = "say why nodes missed publications, or got them late",
     .details = "Repeats one run, finds out what its misses are due to, names the nodes and links that cost most, and "
                "tells the story of one node.  Without --only, it explains the variant and sweep point that reach the "
                "fewest nodes.  With --node, it lists each copy that was, or would have been, on its way to this node; "
-               "if the node was reached, it shows the path and where the time went.\n\n"
+               "if the node was reached, it shows where the time of each hop went.\n\n"
+               "It also divides the time of the late deliveries, or of the slowest 1 %, and draws it as why.svg.  It "
+               "names the link, processor, failure, timer or other workload without which they are a third faster.\n\n"
                "Each miss has one cause.  too_late (after the deadline) and run_ended (it arrives if the run goes on) "
                "come first.  For the others, the run is repeated without each disturbance, with each alone, and with "
                "none.  Disturbances are the [failure] sections, the network's loss, and queues or stores that were "

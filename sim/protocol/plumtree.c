@@ -59,6 +59,8 @@ static const Param params[] = {
     PARAM_END
 };
 
+KEY_FACTS(params, { "timeout1 timeout2", KEY_WAIT, NULL })
+
 KEY_FACTS(params,
     { "keep", KEY_CAPACITY, "1 h" },
     { "repeat", KEY_PERIOD, NULL },

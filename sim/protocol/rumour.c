@@ -50,6 +50,8 @@ static const Param params[] = {
 };
 
 /* The receiver of a copy answers by its own value. */
+KEY_FACTS(params, { "interval", KEY_WAIT, NULL })
+
 KEY_FACTS(params, { "interest", KEY_MAY_NOT_DIFFER, NULL })
 
 KEY_FACTS(params, { "synchronous", KEY_ASSUMPTION, NULL })

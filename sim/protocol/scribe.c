@@ -25,6 +25,8 @@ static const Param params[] = {
     PARAM_END
 };
 
+KEY_FACTS(params, { "heartbeat timeout", KEY_WAIT, NULL })
+
 KEY_FACTS(params, { "heartbeat improve", KEY_PERIOD, NULL }, { "max-degree", KEY_MAY_NOT_DIFFER, NULL })
 
 static void check(void *data, const Keys *keys)

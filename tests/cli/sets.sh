@@ -114,7 +114,7 @@ interval = 1 ms
 size = 20 kB
 END
 "$BANYAN" run queue.ini -o queue --format none 2> /dev/null
-shows 0 'Without (it|any of them), 0 are missing' "why lifts a capacity that only a set has" "$BANYAN" why queue
+shows 0 'Without (it|any of them), nothing is missing' "why lifts a capacity that only a set has" "$BANYAN" why queue
 
 cat > own.c << 'END'
 #include "core/facts.h"

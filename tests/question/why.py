@@ -93,10 +93,14 @@ def adds_up(file, what):
     got = ask("why", file, "--node", 7)
     equal((sum(got["causes"].values()), got["missed"], got["expected"]), (stored[0], *stored),
           f"{what}: the causes add up")
-    charged = sum(d["missed"] for d in got["disturbances"])
+    charged = sum(d["missed"] - d["late"] for d in got["disturbances"])
     own = sum(got["causes"].get(cause, 0) for cause in ("never_sent", "too_late", "run_ended", "not_delivered"))
     if charged + own != got["missed"] and not {"no_route", "carrier"} & set(got["causes"]):
         check(False, f"{what}: each other miss has a disturbance", got)
+    for times in filter(None, (got["late"], got["story"] if "parts" in got["story"] else None)):
+        parts = times["parts"].values()
+        if min(parts) < 0 or abs(sum(parts) - times["latency_ms"]) > 1e-6:
+            check(False, f"{what}: the parts add up to the latency", times)
     return got
 
 

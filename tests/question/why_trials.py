@@ -56,7 +56,8 @@ equal((table(got), culprits(got)), ({"failure.cut": (20, 0, 20), "failure.old": 
                                     [("link_cut", [4, 13], 20)]), "nor for a cut of 2 s, in which 20 are published")
 equal(table(ask("why", file, "--publication", 25)), {"failure.cut": (1, 0, 1), "failure.old": (0, 1, 0)},
       "the table counts only the publications of the question")
-says(0, "20 [failure cut] 0 20 0 [failure old] 20 0 Without any of them, 0 are missing.", "the table", "why", file)
+says(0, "20 [failure cut] 0 20 0 [failure old] 20 0 Without any of them, nothing is missing.", "the table",
+     "why", file)
 
 file = scenario("latency = 10 ms", "kary-tree\nnodes = 40\narity = 3", REPAIRED[0], "publications = 1\nstart = 60 s",
                 failure("old", "crash", "nodes = 1\nat = 1 s") +

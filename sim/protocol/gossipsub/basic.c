@@ -15,6 +15,7 @@
 #include "protocol/configs.h"
 #include "protocol/connection.h"
 #include "protocol/gossipsub/config.h"
+#include "protocol/request.h"
 #include "protocol/held.h"
 
 enum { PUBLISH, GRAFT, PRUNE, IHAVE, IWANT };   /* kinds of message; in GRAFT, PRUNE and IHAVE, `word` is the group */
@@ -288,18 +289,27 @@ static void receive_ihave(Node *self, NodeId from, const Message *message)
     node_send(self, from, &request);
 }
 
-static void receive(Node *self, NodeId from, const Message *message)
+static void receive_iwant(Node *self, NodeId from, const Message *message)
 {
     const State *state = node_state(self);
     const uint32_t *list = message->data;
+    bool watched = node_is_watched(self);
+    for (uint32_t i = 0; i < message->data_size / sizeof *list; i++) {
+        if (watched)
+            node_name_request(self, iwant_name(in_mesh(topic_of(self, node_publication(self, list[i])->group), from)));
+        held_send(self, &state->cache, list[i], from, PUBLISH);
+    }
+    if (watched) node_name_request(self, NULL);
+}
+
+static void receive(Node *self, NodeId from, const Message *message)
+{
     switch (message->kind) {
     case PUBLISH: receive_publication(self, from, message); break;
     case GRAFT: receive_graft(self, from, topic_of(self, (uint32_t)message->word)); break;
     case PRUNE: drop(self, topic_of(self, (uint32_t)message->word), from, node_config_of(self, from)); break;
     case IHAVE: receive_ihave(self, from, message); break;
-    case IWANT:
-        for (uint32_t i = 0; i < message->data_size / sizeof *list; i++)
-            held_send(self, &state->cache, list[i], from, PUBLISH);
+    case IWANT: receive_iwant(self, from, message); break;
     }
 }
 

@@ -62,3 +62,9 @@ static inline double gossipsub_mean(double sum, double count)
 /* The estimates of basic.c; see Protocol. */
 double gossipsub_copies(const void *data, const RunSize *run);
 double gossipsub_idle(const void *data, const RunSize *run);
+
+/* What `why` calls the request that a copy has answered. */
+static inline const char *iwant_name(bool in_mesh)
+{
+    return in_mesh ? "an IWANT" : "an IWANT, and the receiver was not in the sender's mesh";
+}

@@ -195,6 +195,8 @@ KEY_CONDITIONS(gossipsub_params,
     { "same-address p6-threshold", "p6-weight is set" },
     { "p7-decay p7-threshold", "p7-weight is set" })
 
+KEY_FACTS(gossipsub_params, { "heartbeat", KEY_WAIT, NULL })
+
 KEY_FACTS(gossipsub_params,
     { "real-sizes", KEY_ASSUMPTION, NULL },
     { "validation", KEY_TRY, "20 ms" },

@@ -70,6 +70,8 @@ KEY_CONDITIONS(params,
     { "probe-timeout indirect-checks disable-tcp-pings suspicion-mult suspicion-max-timeout-mult "
       "awareness-max-multiplier gossip-to-the-dead-time", "probe-interval is set" })
 
+KEY_FACTS(params, { "gossip-interval push-pull-interval", KEY_WAIT, NULL })
+
 KEY_FACTS(params,
     { "gossip-interval probe-interval push-pull-interval rejoin-interval", KEY_PERIOD, NULL },
     { "udp-buffer-size", KEY_CAPACITY, "65000 B" },

@@ -36,6 +36,8 @@ KEY_CONDITIONS(params,
     { "improve", "join = latency" },
     { "buffer", "recover = yes" })
 
+KEY_FACTS(params, { "heartbeat retry", KEY_WAIT, NULL })
+
 KEY_FACTS(params, { "clock", KEY_ASSUMPTION, NULL })
 
 KEY_FACTS(params, { "heartbeat timeout clock retry max-degree improve buffer", KEY_MAY_DIFFER, NULL })

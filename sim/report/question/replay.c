@@ -47,6 +47,20 @@ double replay_stored_misses(const Samples *samples, const WhyRun *run)
     return NAN;
 }
 
+/* The setting with the lowest value is the one to explain. */
+static double merit_of(double ratio, double latency)
+{
+    return ratio < 1 || isnan(latency) ? ratio : 1 + 1 / (1 + latency);
+}
+
+static double stored_latency(const Samples *samples, const WhyRun *run)
+{
+    int v = samples_find(samples->variants, run->plan->variants[run->variant]);
+    int p = samples_find(samples->points, run->plan->points[run->point].json);
+    int m = samples_find(samples->metrics, "latency_p99_ms");
+    return v < 0 || p < 0 || m < 0 ? NAN : samples_mean(samples, (guint)v, (guint)p, (guint)m).value;
+}
+
 WhyRun replay_choose_stored(Samples *samples, const Plan *plan)
 {
     WhyRun chosen = { plan, 0, 0, plan->first_replication };
@@ -57,14 +71,15 @@ WhyRun replay_choose_stored(Samples *samples, const Plan *plan)
         const Sample *list = ratios_of(samples, &run, &count);
         double sum = 0;
         for (guint i = 0; i < count; i++) sum += list[i].value, least = list[i].value < list[least].value ? i : least;
-        if (count && sum / count < lowest)
-            lowest = sum / count, chosen = run, chosen.replication = list[least].replication;
+        double merit = count ? merit_of(sum / count, stored_latency(samples, &run)) : NAN;
+        if (merit < lowest)
+            lowest = merit, chosen = run, chosen.replication = list[least].replication;
     }
     g_autofree char *text = database_meta(samples->db, "drawn");
     uint64_t number;
     if (!text || !parse_count(text, &number, NULL)) return chosen;
     WhyRun drawn = { plan, chosen.variant, chosen.point, (uint32_t)number };
-    return replay_stored_misses(samples, &drawn) > 0 || lowest == 1 ? drawn : chosen;
+    return replay_stored_misses(samples, &drawn) > 0 || lowest >= 1 ? drawn : chosen;
 }
 
 /* ---- choosing by running ---- */
@@ -75,8 +90,8 @@ static RunResult *ratio_run(const Trial *trial, GError **error)
     g_autoptr(RunResult) whole = world_run(trial->scenario, trial->seed, &trial->recording, error);
     if (!whole) return NULL;
     RunResult *result = result_new();
-    MetricRow ratio = { "delivery_ratio", result_metric(whole, "delivery_ratio"), NAN, NAN };
-    g_array_append_val(result->metrics, ratio);
+    double merit = merit_of(result_metric(whole, "delivery_ratio"), result_metric(whole, "latency_p99_ms"));
+    g_array_append_vals(result->metrics, &(MetricRow){ "merit", merit, NAN, NAN }, 1);
     result->event_count = whole->event_count;
     return result;
 }
@@ -96,8 +111,8 @@ bool replay_choose(const Plan *plan, Trials *trials, WhyRun *out, GError **error
             g_propagate_error(error, g_steal_pointer(&list[i].problem));
             done = false;
         }
-        double ratio = done ? result_metric(list[i].result, "delivery_ratio") : NAN;
-        if (ratio < lowest) lowest = ratio, chosen = i;
+        double merit = done ? result_metric(list[i].result, "merit") : NAN;
+        if (merit < lowest) lowest = merit, chosen = i;
         trial_clear(&list[i]);
     }
     out->variant = chosen / plan->point_count;
@@ -118,4 +133,13 @@ Why *replay_why(const WhyRun *run, const WhyQuestion *question, Trials *trials, 
     asked.run_trials = run_trials;
     asked.runner = trials ? trials : here;
     return why_run(run, &asked, machine_free_memory(), error);
+}
+
+Slowest replay_mean_times(const WhyRun *run, const WhyQuestion *question)
+{
+    Slowest mean = { 0 };
+    WhyQuestion asked = *question;
+    asked.node = NODE_NONE;
+    (void)why_mean_times(run, &asked, machine_free_memory(), &mean, NULL);
+    return mean;
 }

@@ -3,7 +3,7 @@
 
 #include "core/compare.h"
 #include "report/json.h"
-#include "report/question/why_text.h"
+#include "report/question/why_late.h"
 #include "report/table.h"
 
 static double ms(SimTime time) { return (double)time / SIM_MS; }
@@ -64,7 +64,8 @@ static void add_suspects(JsonBuilder *json, const Why *why)
         const Suspect *suspect = why_suspect(why, order[i]);
         json_add(json, "{ name: %s, cause: %s, missed: %t, indirect: %t, matters:", suspect->name,
                  name_of_cause(suspect->cause, suspect), (gint64)suspect->missed, (gint64)suspect->indirect);
-        json_builder_add_boolean_value(json, suspect->matters);
+        json_builder_add_boolean_value(json, suspect->matters || suspect->delays);
+        json_add(json, "late: %t", (gint64)suspect->late);
         add_count(json, "without", suspect->without, suspect_is_measured(suspect));
         add_count(json, "alone", suspect->alone, suspect_is_measured(suspect));
         json_add(json, "}");
@@ -119,9 +120,7 @@ static void add_story(JsonBuilder *json, const Why *why, const Story *story)
         json_add(json, "%t", number_of(why, g_array_index(story->path, NodeId, i)));
     json_add(json, "]");
     if (story->latency >= 0) json_add(json, "latency_ms: %f", ms(story->latency));
-    if (story->copies && story->latency >= 0 && story->path->len > 1)
-        json_add(json, "waiting_ms: %f, queueing_ms: %f, sending_ms: %f, travelling_ms: %f", ms(story->waiting),
-                 ms(story->queueing), ms(story->sending), ms(story->travelling));
+    if (story->hops) why_hops_json(json, why);
     if (story->copies) json_add(json, "copies: [");
     for (guint i = 0; story->copies && i < story->copies->len; i++)
         add_copy(json, why, &g_array_index(story->copies, Copy, i));
@@ -141,15 +140,26 @@ char *why_json(const Why *why, const WhyRun *run)
         const Culprit *culprit = &g_array_index(why->culprits, Culprit, i);
         json_add(json, "{");
         add_place(json, why, culprit->node, culprit->other);
-        json_add(json, "missed: %t, cause: %s, nodes_hit: %d }", (gint64)culprit->missed, cause_name(culprit->cause),
+        json_add(json, "missed: %t, cause: %s, nodes_hit: %d", (gint64)culprit->missed, cause_name(culprit->cause),
                  culprit->nodes);
+        if (culprit->cause == CAUSE_TOO_LATE || culprit->cause == CAUSE_RUN_ENDED)
+            json_add(json, "part: %s", time_part_name(culprit->part));
+        json_add(json, "}");
     }
     json_add(json, "]");
     if (why->story) add_story(json, why, why->story);
     add_suspects(json, why);
     if (why->untried->len) add_untried(json, why);
+    why_late_json(json, why);
     json_add(json, "}");
     return json_end(json);
+}
+
+static char *page_reason(const Why *why, const Blame *blame)
+{
+    g_autofree char *reason = why_reason(why, blame);
+    g_autofree char *causes = blame->cause == CAUSE_TOO_LATE ? why_causes_text(why) : NULL;
+    return g_strconcat(reason, causes ? "; the late deliveries are due to " : NULL, causes, NULL);
 }
 
 guint why_for_page(JsonBuilder *json, const Why *why, const NodeId *shown, uint32_t count)
@@ -159,7 +169,7 @@ guint why_for_page(JsonBuilder *json, const Why *why, const NodeId *shown, uint3
     json_add(json, "why: { reason: [");
     for (uint32_t i = 0; i < count; i++) {
         const Blame *blame = &why->blames[shown ? shown[i] : i];
-        g_autofree char *reason = blame->cause == CAUSES ? NULL : why_reason(why, blame);
+        g_autofree char *reason = blame->cause == CAUSES ? NULL : page_reason(why, blame);
         guint number = reason ? GPOINTER_TO_UINT(g_hash_table_lookup(indexes, reason)) : 0;
         if (reason && !number) {
             g_ptr_array_add(reasons, reason);

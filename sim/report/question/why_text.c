@@ -4,14 +4,17 @@
 #include <string.h>
 
 #include "report/layout.h"
+#include "report/question/why_late.h"
 #include "report/table.h"
 
 enum { LINES_MOST = 22, SUSPECTS_MOST = 8, CULPRITS_MOST = 6, COPIES_MOST = 8, PATH_MOST = 9, NAME_MOST = 24 };
-enum { SEND_QUEUE = CAUSES, WORDS };    /* a full queue that the protocol has reported for a node */
+enum { PARTS_MOST = 5, HOPS_SHOWN = 8 };
+/* Further rows of `words`: a full queue that the protocol has reported for a node; a node that held a late copy. */
+enum { SEND_QUEUE = CAUSES, HELD, WORDS };
 
 /* ---- words ---- */
 
-static char *name_of(const Why *why, NodeId node)
+char *why_node_name(const Why *why, NodeId node)
 {
     if (!why->names) return g_strdup_printf("%lu", why->numbers[node]);
     g_autofree char *clean = table_clean(why->names[node]);
@@ -20,9 +23,12 @@ static char *name_of(const Why *why, NodeId node)
     return g_strconcat(clean, cut ? "…" : NULL, NULL);
 }
 
-static char *time_of(SimTime time) { return time ? measure_duration((double)time / 1e9) : g_strdup("0" NO_BREAK "s"); }
+char *why_time_text(SimTime time)
+{
+    return time ? measure_duration((double)time / 1e9) : g_strdup("0" NO_BREAK "s");
+}
 
-static char *count_of(uint64_t count)
+char *why_count_text(uint64_t count)
 {
     GString *text = g_string_new("");
     g_string_printf(text, "%" G_GUINT64_FORMAT, count);
@@ -42,6 +48,7 @@ static const struct { const char *before, *after, *several; } words[WORDS] = {
     [DROP_QUEUE_FULL] = { "a full queue dropped a copy on link ", "", "full queues dropped copies on %s links" },
     [DROP_CARRIER] = { "the carrier lost a copy on link ", "", "the carrier lost copies on %s links" },
     [SEND_QUEUE] = { "the send queue of node ", " was full", "the send queues of %s nodes were full" },
+    [HELD] = { .several = "copies waited at %s places" },
     [CAUSE_LIMIT] = { "node ", " dropped a copy at a limit", "%s nodes dropped copies at a limit" },
     [CAUSE_PAUSE] = { "node ", " was paused", "%s nodes were paused" },
     [CAUSE_NEVER_SENT] = { .several = "nobody sent it" },
@@ -60,8 +67,17 @@ static char *event_of(const Why *why, int cause, NodeId node, NodeId other)
 {
     int row = words_for(cause, other);
     if (!words[row].before) return g_strdup(words[row].several);
-    g_autofree char *first = name_of(why, node), *second = other == NODE_NONE ? NULL : name_of(why, other);
+    g_autofree char *first = why_node_name(why, node), *second = other == NODE_NONE ? NULL : why_node_name(why, other);
     return g_strconcat(words[row].before, first, second ? "–" : "", second ? second : "", words[row].after, NULL);
+}
+
+static bool is_delay(int cause) { return cause == CAUSE_TOO_LATE || cause == CAUSE_RUN_ENDED; }
+
+static char *event_of_culprit(const Why *why, const Culprit *culprit)
+{
+    if (!is_delay(culprit->cause)) return event_of(why, culprit->cause, culprit->node, culprit->other);
+    g_autofree char *place = why_wait_text(why, culprit->part, culprit->node);
+    return g_strconcat(culprit->cause == CAUSE_TOO_LATE ? "copies waited " : "copies still waited ", place, NULL);
 }
 
 /* Returns "[failure split]" or "[network] loss". */
@@ -73,15 +89,25 @@ static char *title_of(const Suspect *suspect)
     return g_strdup_printf("[%.*s] %s", section, name, name + section + 1);
 }
 
+static char *event_of_delay(const Why *why, const Blame *blame)
+{
+    g_autofree char *time = why_time_text(MAX(blame->time, 0)), *deadline = why_time_text(MAX(why->deadline, 0));
+    g_autofree char *what = blame->cause == CAUSE_RUN_ENDED ? g_strdup(words[CAUSE_RUN_ENDED].several)
+                          : g_strdup_printf("it took %s, and the deadline is %s", time, deadline);
+    if (blame->node == NODE_NONE) return g_steal_pointer(&what);
+    g_autofree char *place = why_wait_text(why, blame->part, blame->node);
+    return g_strconcat(what, "; it waited longest ", place, NULL);
+}
+
 static char *event_of_blame(const Why *why, const Blame *blame)
 {
+    if (is_delay(blame->cause)) return event_of_delay(why, blame);
     if (blame->suspect != SUSPECT_NONE && blame->node == NODE_NONE && blame->from == NODE_NONE) {
         const Suspect *suspect = why_suspect(why, blame->suspect);
         g_autofree char *title = title_of(suspect);
         return g_strconcat(title, suspect->capacity ? " was too small" : " prevented it in an indirect way", NULL);
     }
-    g_autofree char *time = time_of(MAX(blame->time, 0)), *deadline = time_of(MAX(why->deadline, 0));
-    if (blame->cause == CAUSE_TOO_LATE) return g_strdup_printf("it took %s, and the deadline is %s", time, deadline);
+    g_autofree char *time = why_time_text(MAX(blame->time, 0));
     if (blame->node == NODE_NONE) return event_of(why, blame->cause, blame->from, blame->to);
     g_autofree char *event = event_of(why, blame->cause, blame->node, NODE_NONE);
     if (blame->cause != DROP_NODE_DOWN && blame->cause != CAUSE_PAUSE) return g_steal_pointer(&event);
@@ -150,7 +176,7 @@ static GArray *rows_of(const Why *why, guint most)
 
 static guint digits_of(const Why *why)
 {
-    g_autofree char *all = count_of(why->missed);
+    g_autofree char *all = why_count_text(why->missed);
     return MAX(strlen(all), strlen("missing"));
 }
 
@@ -176,24 +202,24 @@ static void add_suspects(GString *out, const Why *why, guint most)
     for (const Row *row = &g_array_index(rows, Row, 0); row < &g_array_index(rows, Row, rows->len); row++) {
         const Suspect *suspect = row->suspect;
         bool measured = suspect && suspect_is_measured(suspect);
-        g_autofree char *missed = count_of(row->missed);
-        g_autofree char *without = !suspect ? NULL : measured ? count_of(suspect->without) : g_strdup("–");
-        g_autofree char *alone = measured ? count_of(suspect->alone) : g_strdup("–");
+        g_autofree char *missed = why_count_text(row->missed);
+        g_autofree char *without = !suspect ? NULL : measured ? why_count_text(suspect->without) : g_strdup("–");
+        g_autofree char *alone = measured ? why_count_text(suspect->alone) : g_strdup("–");
         add_line(out, why, (const char *[]){ missed, row->text, without, alone }, width);
     }
 }
 
 static char *trials_text(const Why *why)
 {
-    g_autofree char *count = count_of(why->undisturbed);
+    g_autofree char *count = why_count_text(why->undisturbed);
     GString *text = g_string_new("");
     guint together = 0;
     for (int i = 0; i < (int)why->suspects->len; i++) together += !why_suspect(why, i)->tried;
     const char *all = why->suspects->len > 1 ? "any of them" : "it";
     if (why->undisturbed == UINT64_MAX) g_string_printf(text, "The run without %s is too large.", all);
+    else if (!why->undisturbed) g_string_printf(text, "Without %s, nothing is missing.", all);
     else g_string_printf(text, "Without %s, %s %s missing.", all, count, why->undisturbed == 1 ? "is" : "are");
-    if (why->causes[CAUSE_TOO_LATE] || why->causes[CAUSE_RUN_ENDED])
-        g_string_append(text, "  The repeated runs count only what never arrives, not what is late.");
+    if (why->causes[CAUSE_RUN_ENDED]) g_string_append(text, "  The repeated runs wait for what is still under way.");
     if (together) g_string_append_printf(text, "  To save time, %u were not tried alone, only together.", together);
     return g_string_free(text, FALSE);
 }
@@ -201,7 +227,7 @@ static char *trials_text(const Why *why)
 static char *untried_item(const Untried *untried)
 {
     guint count = g_strv_length(untried->without);
-    g_autofree char *time = time_of(MAX(untried->stopped, 0));
+    g_autofree char *time = why_time_text(MAX(untried->stopped, 0));
     if (!count)
         return g_strconcat("waiting more than ", time, " after the end for copies that were still queued or under way",
                            NULL);
@@ -229,7 +255,7 @@ static char *untried_text(const Why *why)
 
 static void add_place(GString *out, const Why *why, uint64_t missed, const char *text)
 {
-    g_autofree char *count = count_of(missed);
+    g_autofree char *count = why_count_text(missed);
     add_line(out, why, (const char *[]){ count, text, NULL, NULL }, 0);
 }
 
@@ -240,15 +266,15 @@ static void add_culprits(GString *out, const Why *why, guint most)
     guint shown = 0;
     for (guint i = 0; i < why->culprits->len; i++) {
         const Culprit *culprit = &g_array_index(why->culprits, Culprit, i);
-        int row = words_for(culprit->cause, culprit->other);
+        int row = is_delay(culprit->cause) ? HELD : words_for(culprit->cause, culprit->other);
         if (culprit->cause == DROP_PARTITION) continue;
         if (!shown) add_line(g_string_append_c(out, '\n'), why, (const char *[4]){ "missing", "where" }, 0);
         if (shown++ >= most) {
             rest[row].missed += culprit->missed, rest[row].count++, rest[row].last = culprit;
             continue;
         }
-        g_autofree char *event = event_of(why, culprit->cause, culprit->node, culprit->other);
-        g_autofree char *nodes = count_of(culprit->nodes);
+        g_autofree char *event = event_of_culprit(why, culprit);
+        g_autofree char *nodes = why_count_text(culprit->nodes);
         g_autofree char *text = g_strdup_printf("%s: this hit %s node%s", event, nodes, culprit->nodes > 1 ? "s" : "");
         add_place(out, why, culprit->missed, text);
         rest[row].named = true;
@@ -256,11 +282,11 @@ static void add_culprits(GString *out, const Why *why, guint most)
     for (int row = 0; row < WORDS; row++) {
         const Culprit *last = rest[row].last;
         if (!last) continue;
-        g_autofree char *count = count_of(rest[row].count);
+        g_autofree char *count = why_count_text(rest[row].count);
         g_autofree char *number = g_strconcat(count, rest[row].named ? " other" : NULL, NULL);
         g_autoptr(GString) text = g_string_new(words[row].several);
         g_string_replace(text, "%s", number, 1);
-        g_autofree char *single = rest[row].count == 1 ? event_of(why, last->cause, last->node, last->other) : NULL;
+        g_autofree char *single = rest[row].count == 1 ? event_of_culprit(why, last) : NULL;
         add_place(out, why, rest[row].missed, single ? single : text->str);
     }
     uint64_t indirect = 0;
@@ -277,23 +303,11 @@ static void add_path(GString *text, const Why *why, const GArray *path)
         const Blame *blame = &why->story->blame;
         bool blamed = why->story->kind == STORY_MISSED && (node == blame->from || node == blame->to);
         bool shown = path->len <= PATH_MOST || i < 3 || i + 3 >= path->len || blamed;
-        g_autofree char *name = name_of(why, node);
+        g_autofree char *name = why_node_name(why, node);
         if (shown || !g_str_has_suffix(text->str, "…"))
             g_string_append_printf(text, "%s%s", i ? NO_BREAK "→ " : "", shown ? name : "…");
     }
     if (path->len > PATH_MOST) g_string_append_printf(text, " (%u hops)", path->len - 1);
-}
-
-static void add_times(GString *text, const Story *story)
-{
-    const SimTime parts[] = { story->waiting, story->queueing, story->sending, story->travelling };
-    static const char *const names[] = { "waiting for the protocol", "queueing", "sending", "travelling" };
-    for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) {
-        g_autofree char *time = time_of(parts[i]);
-        g_string_append_printf(text, "%s%s %s", i ? ", " : "  Of this time, ", time, names[i]);
-        if (!i) g_string_insert(text, (gssize)(text->len - strlen(names[i])), "was ");
-    }
-    g_string_append_c(text, '.');
 }
 
 static void add_miss(GString *text, const Why *why, const Story *story)
@@ -323,14 +337,14 @@ static char *story_text(const Why *why)
     static const char *const verbs[] = { "missed", "got", "is the source of", "was down at the time of",
                                          "is no member of the group of" };
     const Story *story = why->story;
-    g_autofree char *name = name_of(why, story->node), *workload = table_clean(story->workload);
+    g_autofree char *name = why_node_name(why, story->node), *workload = table_clean(story->workload);
     GString *text = g_string_new("");
     g_string_printf(text, "Node %s %s publication %u", name, verbs[story->kind], story->publication);
     if (why->several_workloads) g_string_append_printf(text, " of %s", workload);
     if (story->kind == STORY_MISSED) {
         add_miss(text, why, story);
     } else if (story->kind == STORY_REACHED) {
-        g_autofree char *latency = time_of(story->latency);
+        g_autofree char *latency = why_time_text(story->latency);
         g_string_append_printf(text, " after %s", latency);
         if (story->packet != UINT32_MAX) g_string_append_printf(text, ", with packet %u", story->packet);
         if (story->path->len) g_string_append(text, ", through "), add_path(text, why, story->path);
@@ -338,13 +352,12 @@ static char *story_text(const Why *why)
     } else {
         g_string_append(text, ", so it is not expected to get it.");
     }
-    if (story->copies && story->latency >= 0 && story->path->len > 1) add_times(text, story);
     return g_string_free(text, FALSE);
 }
 
 static char *fate_of(const Why *why, const Copy *copy)
 {
-    g_autofree char *ended = time_of(MAX(copy->ended - why->story->published, 0));
+    g_autofree char *ended = why_time_text(MAX(copy->ended - why->story->published, 0));
     if (copy->end == COPY_ARRIVED) return g_strdup_printf("arrived after %s", ended);
     if (copy->end == COPY_UNDER_WAY) return g_strdup("still under way when the run ended");
     if (copy->end == COPY_LACKED) return g_strdup("not sent: the sender never got it");
@@ -360,7 +373,7 @@ static void add_copies(GString *out, const Why *why, guint most)
     guint shown = copies->len > most ? most - 1 : copies->len;
     for (guint i = 0; i < shown; i++) {
         const Copy *copy = &g_array_index(copies, Copy, i);
-        g_autofree char *from = name_of(why, copy->from), *fate = fate_of(why, copy);
+        g_autofree char *from = why_node_name(why, copy->from), *fate = fate_of(why, copy);
         g_string_append_printf(out, "  copy from %s: %s\n", from, fate);
     }
     if (shown < copies->len) g_string_append_printf(out, "  %u more copies: see --format json\n", copies->len - shown);
@@ -373,7 +386,7 @@ static char *headline(const Why *why, const WhyRun *run)
     const Plan *plan = run->plan;
     g_autofree char *variant = layout_variant(plan->variants[run->variant], run->variant);
     g_autofree char *point = table_clean(plan->points[run->point].label);
-    g_autofree char *missed = count_of(why->missed), *expected = count_of(why->expected);
+    g_autofree char *missed = why_count_text(why->missed), *expected = why_count_text(why->expected);
     GString *text = g_string_new("");
     if (plan->variant_count > 1) g_string_append_printf(text, "%s, ", variant);
     if (*point) g_string_append_printf(text, "%s, ", point);
@@ -382,13 +395,34 @@ static char *headline(const Why *why, const WhyRun *run)
     return g_string_free(text, FALSE);
 }
 
+/* The slowest deliveries are the subject of the answer if no node is asked about, and delay explains enough. */
+static bool is_about_time(const Why *why)
+{
+    uint64_t delayed = why->causes[CAUSE_TOO_LATE] + why->causes[CAUSE_RUN_ENDED];
+    return why->late && !(why->story && why->story->copies) && 2 * delayed >= why->missed;
+}
+
+/* Else they get a few lines, if there is something to tell. */
+static bool tells_time(const Why *why)
+{
+    return why->late && !(why->story && why->story->copies) && (why->late->causes->len || why->causes[CAUSE_TOO_LATE]);
+}
+
+static void add_story(GString *out, const Why *why, const char *story, guint less, guint width)
+{
+    g_string_append_c(out, '\n');
+    layout_paragraph(out, story, width);
+    if (why->story->hops) why_hops_add(out, why, HOPS_SHOWN - CLAMP((int)less - 5, 0, HOPS_SHOWN - 2), width);
+    if (why->story->copies) add_copies(out, why, COPIES_MOST - CLAMP((int)less - 3, 0, COPIES_MOST - 1));
+}
+
 char *why_text(const Why *why, const WhyRun *run, guint width)
 {
-    g_autofree char *head = headline(why, run), *story = why->story ? story_text(why) : NULL;
+    g_autofree char *head = headline(why, run), *story = why->story && !is_about_time(why) ? story_text(why) : NULL;
     g_autofree char *trials = why->suspects->len ? trials_text(why) : NULL;
     g_autofree char *untried = why->untried->len ? untried_text(why) : NULL;
     for (guint less = 0;; less++) {             /* first fewer culprits, then fewer copies, then fewer disturbances */
-        guint copies = COPIES_MOST - CLAMP((int)less - 3, 0, COPIES_MOST - 1);
+        guint parts = is_about_time(why) ? PARTS_MOST - CLAMP((int)less - 3, 0, PARTS_MOST - 2) : 0;
         guint suspects = SUSPECTS_MOST - CLAMP((int)less - CULPRITS_MOST, 0, SUSPECTS_MOST - 2);
         bool last = less >= CULPRITS_MOST + SUSPECTS_MOST;
         g_autoptr(GString) out = g_string_new("");
@@ -398,8 +432,11 @@ char *why_text(const Why *why, const WhyRun *run, guint width)
         if (untried && !trials) g_string_append_c(out, '\n');
         if (untried) layout_paragraph(out, untried, width);
         if (!last) add_culprits(out, why, CULPRITS_MOST - MIN(less, CULPRITS_MOST));
-        if (story) g_string_append_c(out, '\n'), layout_paragraph(out, story, width);
-        if (story && why->story->copies) add_copies(out, why, copies);
+        if (parts || (tells_time(why) && less <= CULPRITS_MOST))
+            why_late_add(g_string_append_c(out, '\n'), why, parts, width);
+        if (why->untimed) layout_paragraph(out, "There is too little memory to divide the latencies; choose a "
+                                           "--publication.", width);
+        if (story) add_story(out, why, story, less, width);
         if (layout_lines(out->str) <= LINES_MOST || last) return g_strdup(out->str);
     }
 }

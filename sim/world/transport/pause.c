@@ -12,6 +12,7 @@
 #include "world/timers.h"
 #include "world/transport/access.h"
 #include "world/transport/drop.h"
+#include "world/why/timing.h"
 #include "world/why/witness.h"
 
 typedef struct { SimTime at, until; } Standstill;
@@ -45,6 +46,15 @@ void failure_pause_nodes(FailureScope *scope, const NodeId *nodes, uint32_t coun
         list_grow((*sleeper)->spans, (*sleeper)->span_count, (*sleeper)->span_capacity);
         (*sleeper)->spans[(*sleeper)->span_count++] = (Standstill){ at, until };
     }
+}
+
+SimTime pause_overlap(const World *world, NodeId node, SimTime from, SimTime until)
+{
+    const Sleeper *sleeper = world->pauses ? world->pauses->sleepers[node] : NULL;
+    SimTime sum = 0;
+    for (uint32_t i = 0; sleeper && i < sleeper->span_count && sum < until - from; i++)
+        sum += MAX(MIN(until, sleeper->spans[i].until) - MAX(from, sleeper->spans[i].at), 0);
+    return MIN(sum, until - from);
 }
 
 static void pauses_free(World *world)
@@ -126,6 +136,8 @@ bool pause_take(World *world, NodeId node, PausedWork work, NodeId other, uint32
     list_grow(sleeper->waiting, sleeper->count, sleeper->capacity);
     sleeper->waiting[sleeper->count++] = (Postponed){ work, other, word };
     world->parked += work <= WAITS_MESSAGE;
+    if (world->witness && !world->access && work == WAITS_MESSAGE)
+        timing_stamp(world, STAMP_DOWNLOADED, other, node, word);
     if (world->witness && work <= WAITS_MESSAGE) witness_paused(world, other, node, &world->bodies.list[word].message);
     if (work == WAITS_PUBLICATION) publication_use(world, word);
     return true;

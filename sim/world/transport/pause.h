@@ -23,5 +23,8 @@ static inline bool pause_holds(World *world, NodeId node, PausedWork work, NodeI
     return G_UNLIKELY(world->pauses != NULL) && pause_take(world, node, work, other, word);
 }
 
+/* Returns for how long a node stands still between these two times. */
+SimTime pause_overlap(const World *world, NodeId node, SimTime from, SimTime until);
+
 void pause_node_down(World *world, NodeId node);        /* drops what waits; call it when the node is down */
 void pause_timer(World *world, NodeId node);            /* handles a timer of TIMER_PAUSE */

@@ -2,6 +2,7 @@
 #include "world/why/blame.h"
 
 #include "world/availability.h"
+#include "world/why/slowest.h"
 
 /* What the real run shows about a miss.  The lowest rank decides: first the class, then the strongest disturbance. */
 struct Clue {
@@ -11,7 +12,7 @@ struct Clue {
 
 typedef enum { CLUE_IN_TRANSIT, CLUE_DROP, CLUE_DOWN, CLUE_UNKNOWN_DROP, CLUE_NONE } ClueClass;
 
-static const Blame no_blame = { CAUSE_NEVER_SENT, SUSPECT_NONE, NODE_NONE, NODE_NONE, NODE_NONE, 0 };
+static const Blame no_blame = { CAUSE_NEVER_SENT, SUSPECT_NONE, NODE_NONE, NODE_NONE, NODE_NONE, 0, 0 };
 
 static uint64_t rank_of(ClueClass class, uint32_t place) { return (uint64_t)class << 32 | place; }
 static ClueClass class_of(const Clue *clue) { return (ClueClass)(clue->rank >> 32); }
@@ -118,13 +119,14 @@ static bool blame_arrived(const Judge *judge, uint32_t index, NodeId node, Blame
     NodeId from = watched->sights[node].sender;
     for (const Dropped *drop = NULL; from == NODE_NONE && (drop = witness_drop(world->witness, watched, node, drop));)
         if (drop->node == node) from = drop->from;
-    *blame = (Blame){ cause, lab_suspect_of(judge->lab, down->by), from, node, node, down->begin };
+    *blame = (Blame){ cause, lab_suspect_of(judge->lab, down->by), from, node, node, down->begin, 0 };
     return true;
 }
 
 bool judge_needs_trials(const Judge *judge)
 {
     const Lab *lab = judge->lab;
+    if (lab->suspects->len && lab_asked(lab, lab_real_trial(lab)->late)) return true;
     for (uint32_t i = 0; i < judge->world->publication_count; i++)
         for (NodeId v = 0; lab_is_asked(lab, i) && v < judge->world->nodes; v++) {
             Blame blame;
@@ -164,7 +166,7 @@ static void drops_read(const Judge *judge, const Watched *real, NodeId node, Clu
         if (suspect != SUSPECT_NONE && place == PLACE_HARMLESS) continue;
         uint64_t rank = suspect == SUSPECT_NONE ? rank_of(CLUE_UNKNOWN_DROP, 0) : rank_of(CLUE_DROP, place);
         if (rank < found.rank)
-            found = (Clue){ rank, { drop->cause, suspect, drop->from, node, drop->node, drop->since } };
+            found = (Clue){ rank, { drop->cause, suspect, drop->from, node, drop->node, drop->since, 0 } };
     }
     if (witness->unfinished && real->sights[node].flying)
         found = no_clue(), found.rank = rank_of(CLUE_IN_TRANSIT, 0), found.blame.cause = CAUSE_RUN_ENDED;
@@ -190,7 +192,7 @@ static void downs_read(const Walk *walk, NodeId to, Clue *best)
             uint32_t place = lab_place(walk->judge->lab, suspect);
             if (place == PLACE_HARMLESS || rank_of(CLUE_DOWN, place) >= best->rank) continue;
             *best = (Clue){ rank_of(CLUE_DOWN, place),
-                            { paused ? CAUSE_PAUSE : DROP_NODE_DOWN, suspect, from, to, end, down->begin } };
+                            { paused ? CAUSE_PAUSE : DROP_NODE_DOWN, suspect, from, to, end, down->begin, 0 } };
         }
     }
 }
@@ -276,7 +278,11 @@ Blame judge_blame(Judge *judge, uint32_t publication, NodeId node, uint32_t *abo
     const Lab *lab = judge->lab;
     Blame blame;
     *about = publication;
-    if (blame_arrived(judge, publication, node, &blame, about)) return blame;
+    bool arrived = blame_arrived(judge, publication, node, &blame, about);
+    if (blame.cause == CAUSE_TOO_LATE) blame.suspect = lab_delayer(lab, publication, node);
+    if (blame.cause == CAUSE_TOO_LATE || blame.cause == CAUSE_RUN_ENDED)
+        slowest_place(judge->world, publication, node, &blame);
+    if (arrived) return blame;
     Clue clue = clue_find(judge, publication, node, about);
     if (class_of(&clue) == CLUE_NONE && witness_watched(judge->world, publication)->cut_off) {
         clue.blame.cause = CAUSE_RUN_ENDED;             /* a copy that is still under way may bring it */

@@ -23,7 +23,7 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Judge, judge_clear)
 /* Returns how a node relates to a publication that is watched. */
 StoryKind judge_kind(const World *world, uint32_t publication, NodeId node);
 
-/* True if a miss is neither late nor a copy that its receiver did not deliver. */
+/* True if a disturbance may have caused a miss. */
 bool judge_needs_trials(const Judge *judge);
 
 /* Fills Judge.own.  Call it after the trials, and before judge_blame(). */

@@ -6,6 +6,7 @@
 #include "world/transport/cut.h"
 #include "world/transport/flap.h"
 #include "world/transport/pair_table.h"
+#include "world/why/timing.h"
 #include "world/why/witness.h"
 
 const Dropped *witness_drop(const Witness *witness, const Watched *watched, NodeId node, const Dropped *after)
@@ -106,10 +107,14 @@ static void charge_hidden(const Falling *last)
     if (!bit_get(last->world->up, last->hop.to)) charge_down(&falling);
 }
 
-/* If a connection has both limits, both are charged, and the trials decide. */
+/* If a copy meets several limits, all are charged, and the trials decide. */
 static void charge_queue(const Falling *falling)
 {
     const Scenario *scenario = falling->world->scenario;
+    const World *world = falling->world;
+    NodeId to = falling->hop.to;
+    if (world->access && processor_of(world, to)->queue != PARAM_NO_COUNT)
+        charge_key(falling, "network.processing-queue", NODE_NONE);
     if (scenario->network.queue != UINT64_MAX) charge_key(falling, "network.queue", NODE_NONE);
     if (falling->world->connections && scenario->protocol_settings.queue != PARAM_NO_COUNT)
         charge_key(falling, "protocol.over-queue", NODE_NONE);
@@ -121,6 +126,7 @@ static void copies_end(const Falling *falling, NodeId node)
     Watched *watched;
     for (uint32_t next = 0, index; (watched = witness_carried(world, falling->message, &next, &index));) {
         watched->sights[falling->hop.to].flying -= watched->sights[falling->hop.to].flying > 0;
+        if (falling->cause != CAUSE_PAUSE) timing_dropped(world, &falling->hop, index);
         witness_copy_end(world, &falling->hop, index, falling->cause, node);
     }
 }
@@ -155,9 +161,11 @@ void witness_paused(World *world, NodeId from, NodeId to, const Message *message
 static void arrival_forget(World *world, NodeId node, const Message *message)
 {
     Watched *watched;
-    for (uint32_t next = 0, index; (watched = witness_carried(world, message, &next, &index));)
-        if (!publication_is_known(world, index, node) && (!watched->delivered || watched->delivered[node] < 0))
-            watched->sights[node] = (Sight){ .time = -1, .sender = NODE_NONE, .flying = watched->sights[node].flying };
+    for (uint32_t next = 0, index; (watched = witness_carried(world, message, &next, &index));) {
+        if (publication_is_known(world, index, node) || (watched->delivered && watched->delivered[node] >= 0)) continue;
+        watched->sights[node] = (Sight){ .time = -1, .sender = NODE_NONE, .flying = watched->sights[node].flying };
+        timing_discarded(world, node, index);
+    }
 }
 
 void node_report_drop(Node *self, NodeId to, const Message *message, DroppedBy by, const char *key)

@@ -6,6 +6,8 @@
 #include "core/error.h"
 #include "world/availability.h"
 #include "world/halt.h"
+#include "world/load/overload.h"
+#include "world/why/timing.h"
 
 /* ---- one run ---- */
 
@@ -62,6 +64,7 @@ WhyTrial *lab_add(Lab *lab, SuspectSet removed)
 {
     WhyTrial *trial = g_new(WhyTrial, 1);
     *trial = (WhyTrial){ .removed = removed, .missed = g_new0(uint64_t, lab_words(lab)),
+                         .late = g_new0(uint64_t, lab_words(lab)),
                          .copies = g_array_new(FALSE, FALSE, sizeof(Listed)) };
     g_ptr_array_add(lab->trials, trial);
     return trial;
@@ -93,12 +96,12 @@ bool lab_is_asked(const Lab *lab, uint32_t publication)
     return question->publication == PUBLICATION_NONE || question->publication == state->public.number;
 }
 
-uint64_t lab_asked_misses(const Lab *lab, const WhyTrial *trial)
+uint64_t lab_asked(const Lab *lab, const uint64_t *bits)
 {
     uint64_t count = 0;
     for (uint32_t i = 0; i < lab->real->world.publication_count; i++)
         for (uint32_t w = 0, words = lab_is_asked(lab, i) ? lab->real->world.words : 0; w < words; w++)
-            count += (uint64_t)__builtin_popcountll(trial->missed[lab_row(lab, i) + w]);
+            count += (uint64_t)__builtin_popcountll(bits[lab_row(lab, i) + w]);
     return count;
 }
 
@@ -121,6 +124,7 @@ static void real_read(Lab *lab)
         if (witness_watched(world, i)->delivered && !world->publications[i].skipped) lab->rows[i] = ++lab->row_count;
     lab->expected = g_new0(uint64_t, lab_words(lab));
     WhyTrial *real = lab_add(lab, 0);
+    SimTime deadline = world->scenario->settings.deadline;
     for (uint32_t i = 0; i < world->publication_count; i++) {
         const Publication *public = &world->publications[i].public;
         const uint64_t *members = world->groups[public->group].is_member;
@@ -130,6 +134,8 @@ static void real_read(Lab *lab)
                 continue;
             bit_set(lab->expected + lab_row(lab, i), v);
             if (delivered[v] < 0) bit_set(real->missed + lab_row(lab, i), v), real->count++;
+            else if (deadline >= 0 && delivered[v] - public->published > deadline)
+                bit_set(real->late + lab_row(lab, i), v);
         }
     }
 }
@@ -141,6 +147,7 @@ static void trial_free(gpointer data)
     g_array_unref(trial->copies);
     g_free(trial->paths);
     g_free(trial->missed);
+    g_free(trial->late);
     g_free(trial);
 }
 
@@ -159,9 +166,11 @@ Lab *lab_new(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GE
     g_array_set_clear_func(lab->untried, untried_clear);
     if (!warmup_find(lab, error)) return NULL;
     Witness *witness = witness_new(&lab->watched, NULL, lab->memory);
+    if (!question->each || lab->scenario->settings.deadline >= 0) witness->timing = timing_new(lab->memory / 2);
     lab->real = lab_run(lab, lab->scenario, (RunBudget){ 0 }, witness, error);
     if (!lab->real) return witness_free(witness), NULL;
     real_read(lab);
+    overload_judge(&lab->real->world);
     if (witness->stopped >= 0) lab_note_untried(lab, 0, witness->stopped);
     return g_steal_pointer(&lab);
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Repeats one run without some of its suspects, and finds out which of them matter.
  *
- * A trial counts only the deliveries that the real run expects, and a delivery that comes late is no miss here. */
+ * A trial counts only the deliveries that the real run expects.  It counts those after the deadline apart from the
+ * misses. */
 #pragma once
 #include "world/why/witness.h"
 
@@ -13,6 +14,8 @@ typedef struct {
     bool too_large;             /* it has shown nothing, and has the misses of the real run */
     uint64_t *missed;           /* for each row: one bit per node */
     uint64_t count;             /* number of these bits that are set */
+    uint64_t *late;             /* like `missed`, for the deliveries after the deadline */
+    Slowest slowest;            /* its Lab.slow_count slowest deliveries; `all` is 0 if it was not timed */
     GArray *copies;             /* array of Listed */
     /* For each publication: its sights, or NULL if the trial has none.  NULL if they were given up to save memory. */
     const Sight **paths;
@@ -41,6 +44,9 @@ typedef struct {
     GArray *untried;            /* array of Untried */
     GArray *suspects;           /* array of Suspect: those that the trials judge */
     SuspectSet all;
+    uint64_t slow_count;        /* number of the slowest deliveries that are explained; 0: the trials take no times */
+    Slowest mean;               /* of all deliveries of the real run, if `slow_count` is not 0 */
+    uint32_t more_runs;         /* number of the runs for these deliveries that are not in `trials` */
 
     /* The results of lab_try(). */
     int *judged;                /* for each suspect of the witness: index in `suspects`, or SUSPECT_NONE */
@@ -76,14 +82,17 @@ bool lab_prepare(Lab *lab, const SuspectSet *sets, size_t count, GError **error)
 const WhyTrial *lab_trial(Lab *lab, SuspectSet removed, GError **error);
 const WhyTrial *lab_paths(Lab *lab, SuspectSet removed, GError **error);
 
-/* Repeats the real run, and returns its copies as an array of Listed.  `follows` is for Witness.follows. */
-GArray *lab_follow(Lab *lab, const NodeId *follows, GError **error);
-
 /* True if a publication of the real run counts, and the question is about it. */
 bool lab_is_asked(const Lab *lab, uint32_t publication);
 
-/* Returns the number of the misses of these publications in a trial. */
-uint64_t lab_asked_misses(const Lab *lab, const WhyTrial *trial);
+/* Returns how many bits these publications have in WhyTrial.missed or WhyTrial.late. */
+uint64_t lab_asked(const Lab *lab, const uint64_t *bits);
+
+/* Returns the number of their misses and late deliveries in a trial. */
+static inline uint64_t lab_asked_misses(const Lab *lab, const WhyTrial *trial)
+{
+    return lab_asked(lab, trial->missed) + lab_asked(lab, trial->late);
+}
 
 static inline const WhyTrial *lab_real_trial(const Lab *lab) { return lab->trials->pdata[0]; }
 static inline Suspect *lab_suspect(const Lab *lab, int i) { return &g_array_index(lab->suspects, Suspect, i); }
@@ -125,6 +134,9 @@ int lab_only_suspect(const Lab *lab, SuspectSet set);
 
 /* Returns the first of the references in which a node gets a publication or packet; NULL if there is none. */
 const WhyTrial *lab_reference(const Lab *lab, uint32_t about, NodeId node);
+
+/* Returns the strongest suspect that has made a delivery late; SUSPECT_NONE if none was shown to. */
+int lab_delayer(const Lab *lab, uint32_t publication, NodeId node);
 
 /* Returns the strongest suspect without which the node gets the publication, else the strongest; SUSPECT_NONE if none
  * matters. */

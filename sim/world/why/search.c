@@ -104,6 +104,24 @@ void lab_list_suspects(Lab *lab)
 
 /* ---- comparing trials ---- */
 
+static bool is_significant(uint64_t added, uint64_t removed)
+{
+    return (added && !removed) || (double)added - (double)removed > 2 * sqrt((double)(added + removed));
+}
+
+/* Returns how many more deliveries are late in `these` than in `those`; 0 if this may be chance.  What one of the two
+ * never delivers does not count. */
+static uint64_t more_late(const Lab *lab, const WhyTrial *these, const WhyTrial *those)
+{
+    if (these->too_large || those->too_large) return 0;
+    uint64_t added = 0, removed = 0;
+    for (size_t i = 0; i < lab_words(lab); i++) {
+        added += (uint64_t)__builtin_popcountll(these->late[i] & ~those->late[i] & ~those->missed[i]);
+        removed += (uint64_t)__builtin_popcountll(those->late[i] & ~these->late[i] & ~these->missed[i]);
+    }
+    return is_significant(added, removed) ? added - removed : 0;
+}
+
 /* True if `these` misses are more than `those`, and not only the result of other random choices. */
 static bool is_more(const Lab *lab, const WhyTrial *these, const WhyTrial *those)
 {
@@ -113,7 +131,7 @@ static bool is_more(const Lab *lab, const WhyTrial *these, const WhyTrial *those
         added += (uint64_t)__builtin_popcountll(these->missed[i] & ~those->missed[i]);
         removed += (uint64_t)__builtin_popcountll(those->missed[i] & ~these->missed[i]);
     }
-    return (added && !removed) || (double)added - (double)removed > 2 * sqrt((double)(added + removed));
+    return is_significant(added, removed);
 }
 
 /* ---- capacities ---- */
@@ -150,6 +168,11 @@ static bool can_lift(const Subject *subject, const Param *param, const char *lif
 /* The same if the capacity can be lifted for some set of nodes.  Sets subject->part to its configuration. */
 static bool can_lift_somewhere(Subject *subject, const Param *param, const char *lift)
 {
+    if (subject->params == network_params && key_is(param, KEY_MAY_DIFFER) && param->type == PARAM_COUNT) {
+        const uint32_t *count;
+        for (guint i = 0; (count = scenario_link_value(subject->scenario, param->offset, i)); i++)
+            if (*count != PARAM_NO_COUNT) return true;
+    }
     if (subject->part != &subject->scenario->protocol) return can_lift(subject, param, lift);
     for (guint i = 0; (subject->part = scenario_protocol_part(subject->scenario, i)); i++)
         if (can_lift(subject, param, lift)) return true;
@@ -232,6 +255,7 @@ static void suspect_judge(const Lab *lab, Suspect *suspect, const WhyTrial *none
     suspect->alone = lab_asked_misses(lab, alone);
     suspect->matters = is_more(lab, alone, none) || is_more(lab, real, without) ||
                        (suspect->too_large && suspect->drops);
+    suspect->delays = MAX(more_late(lab, real, without), more_late(lab, alone, none));
     suspect->strength = (int64_t)(alone->count - none->count + real->count - without->count);
 }
 
@@ -346,6 +370,29 @@ const WhyTrial *lab_reference(const Lab *lab, uint32_t about, NodeId node)
         if (sights && sights[node].time >= 0) return lab->references[r];
     }
     return NULL;
+}
+
+static bool is_late_in(const Lab *lab, SuspectSet removed, uint32_t publication, NodeId node)
+{
+    return bit_get(lab_known(lab, removed)->late + lab_row(lab, publication), node);
+}
+
+static bool is_in_time(const Lab *lab, SuspectSet removed, uint32_t publication, NodeId node)
+{
+    return !is_late_in(lab, removed, publication, node) && !lab_misses(lab, lab_known(lab, removed), publication, node);
+}
+
+int lab_delayer(const Lab *lab, uint32_t publication, NodeId node)
+{
+    int found = SUSPECT_NONE;
+    for (int i = 0; lab->judged && i < (int)lab->suspects->len; i++) {
+        const Suspect *suspect = lab_suspect(lab, i);
+        if (suspect->delays <= (found == SUSPECT_NONE ? 0 : lab_suspect(lab, found)->delays)) continue;
+        bool suffices = is_in_time(lab, lab->all, publication, node) &&
+                        is_late_in(lab, lab->all & ~suspect->bit, publication, node);
+        if (suffices || is_in_time(lab, suspect->bit, publication, node)) found = i;
+    }
+    return found;
 }
 
 int lab_saviour(const Lab *lab, uint32_t publication, NodeId node)

@@ -23,7 +23,7 @@ static guint culprit_hash(gconstpointer key)
 static gboolean culprit_equal(gconstpointer a, gconstpointer b)
 {
     const Culprit *x = a, *y = b;
-    return x->cause == y->cause && x->node == y->node && x->other == y->other;
+    return x->cause == y->cause && x->node == y->node && x->other == y->other && x->part == y->part;
 }
 
 static guint pair_hash(gconstpointer key)
@@ -37,7 +37,7 @@ static gboolean pair_equal(gconstpointer a, gconstpointer b) { return memcmp(a, 
 static Culprit culprit_of(const Blame *blame)
 {
     if (blame->node != NODE_NONE || blame->from == NODE_NONE)
-        return (Culprit){ .cause = blame->cause, .node = blame->node, .other = NODE_NONE };
+        return (Culprit){ .cause = blame->cause, .node = blame->node, .other = NODE_NONE, .part = blame->part };
     return (Culprit){ .cause = blame->cause, .node = MIN(blame->from, blame->to),
                       .other = MAX(blame->from, blame->to) };
 }
@@ -69,7 +69,8 @@ static gint by_misses(gconstpointer a, gconstpointer b)
     const Culprit *x = a, *y = b;
     if (x->missed != y->missed) return x->missed > y->missed ? -1 : 1;
     if (x->node != y->node) return x->node < y->node ? -1 : 1;
-    return x->other != y->other ? (x->other < y->other ? -1 : 1) : x->cause - y->cause;
+    if (x->other != y->other) return x->other < y->other ? -1 : 1;
+    return x->cause != y->cause ? x->cause - y->cause : (int)x->part - (int)y->part;
 }
 
 static void blame_count(Why *why, const Blame *blame)
@@ -82,7 +83,8 @@ static void blame_count(Why *why, const Blame *blame)
     }
     Suspect *suspect = why_suspect(why, blame->suspect);
     suspect->missed++;
-    suspect->indirect += blame->node == NODE_NONE && blame->from == NODE_NONE;
+    if (blame->cause == CAUSE_TOO_LATE) suspect->late++;
+    else suspect->indirect += blame->node == NODE_NONE && blame->from == NODE_NONE;
 }
 
 static void count_one(Judge *judge, Why *why, Tally *tally, uint32_t index)

@@ -5,7 +5,7 @@
 #include "core/error.h"
 #include "scenario/edit.h"
 #include "world/budget.h"
-#include "world/why/lab.h"
+#include "world/why/late.h"
 
 enum { FINDINGS_MOST = G_MAXINT32 };    /* bytes of sights that a worker may send */
 
@@ -13,13 +13,13 @@ typedef struct {
     Lab *lab;
     SuspectSet removed;
     bool paths;                 /* the sights are wanted */
-    const NodeId *follows;      /* for Witness.follows */
+    const LateTrial *late;      /* NULL unless the run is only for the times of its slowest deliveries */
     Edited *edited;
 } Order;
 
-/* RunResult.findings begin with this.  Then come WhyTrial.missed, the copies, and for each publication with sights
- * its index as a uint64_t, and the sights. */
-typedef struct { SimTime stopped; uint64_t copies; } Findings;
+/* RunResult.findings begin with this.  Then come WhyTrial.missed and WhyTrial.late, the copies, and for each
+ * publication with sights its index as a uint64_t, and the sights. */
+typedef struct { SimTime stopped; uint64_t copies; Slowest slowest; } Findings;
 
 /* ---- in the worker ---- */
 
@@ -29,13 +29,16 @@ static void put(GByteArray *bytes, const void *data, size_t size) { g_byte_array
 static void misses_put(GByteArray *bytes, const Lab *lab, const Witness *witness)
 {
     const World *world = &lab->real->world;
-    g_autofree uint64_t *missed = g_new0(uint64_t, lab_words(lab));
+    g_autofree uint64_t *missed = g_new0(uint64_t, lab_words(lab)), *late = g_new0(uint64_t, lab_words(lab));
     for (uint32_t i = 0; i < world->publication_count; i++) {
         const Watched *twin = lab->rows[i] ? witness_twin(witness, i) : NULL;
-        for (uint32_t w = 0; twin && w < world->words; w++)
+        for (uint32_t w = 0; twin && w < world->words; w++) {
             missed[lab_row(lab, i) + w] = lab->expected[lab_row(lab, i) + w] & ~twin->got[w];
+            late[lab_row(lab, i) + w] = lab->expected[lab_row(lab, i) + w] & twin->late[w];
+        }
     }
     put(bytes, missed, lab_words(lab) * sizeof *missed);
+    put(bytes, late, lab_words(lab) * sizeof *late);
 }
 
 static void copies_put(GByteArray *bytes, const Lab *lab, const Witness *witness)
@@ -65,13 +68,14 @@ static RunResult *work(const Trial *trial, GError **error)
     Lab *lab = order->lab;
     uint64_t memory = order->paths ? MIN(lab->memory, FINDINGS_MOST) : lab->memory;
     g_autoptr(Witness) witness = witness_new(&lab->watched, &lab->real->world, memory);
-    witness->follows = order->follows;
+    if (lab->slow_count) witness->timing = timing_new(lab->memory / 2);
     LabRun *run = lab_run(lab, trial->scenario, trial->recording.budget, witness, error);
     if (!run) return NULL;
     RunResult *result = result_new();
     result->event_count = budget_used(&run->world).events;
+    Selection selection = order->late ? order->late->selection : (Selection){ lab->slow_count, 0 };
+    Findings head = { witness->stopped, witness->copies->len, slowest_of(lab, &run->world, selection, NULL) };
     lab_run_free(run);
-    Findings head = { witness->stopped, witness->copies->len };
     result->findings = g_byte_array_new();
     put(result->findings, &head, sizeof head);
     misses_put(result->findings, lab, witness);
@@ -103,6 +107,9 @@ static SimTime findings_read(const Order *order, WhyTrial *trial, RunResult *res
     at += sizeof head;
     memcpy(trial->missed, at, words * sizeof(uint64_t));
     at += words * sizeof(uint64_t);
+    memcpy(trial->late, at, words * sizeof(uint64_t));
+    at += words * sizeof(uint64_t);
+    trial->slowest = head.slowest;
     trial->count = 0;
     for (size_t w = 0; w < words; w++) trial->count += (uint64_t)__builtin_popcountll(trial->missed[w]);
     g_array_append_vals(g_array_set_size(trial->copies, 0), at, (guint)head.copies);
@@ -123,20 +130,29 @@ static void trial_take(const Order *order, RunResult *result)
         trial->too_large = true;
         trial->count = lab_real_trial(lab)->count;
         memmove(trial->missed, lab_real_trial(lab)->missed, lab_words(lab) * sizeof(uint64_t));
+        memmove(trial->late, lab_real_trial(lab)->late, lab_words(lab) * sizeof(uint64_t));
     }
     if (!known && (!result || stopped >= 0)) lab_note_untried(lab, order->removed, stopped);
 }
 
 /* ---- ordering ---- */
 
-static Edited *scenario_without(const Lab *lab, SuspectSet removed)
+/* `more` is an array of Edit, or NULL. */
+static Edited *scenario_without(const Lab *lab, SuspectSet removed, const GArray *more)
 {
     g_autoptr(GArray) edits = g_array_new(FALSE, FALSE, sizeof(Edit));
     for (int i = 0; i < (int)lab->suspects->len; i++) {
         const Suspect *suspect = lab_suspect(lab, i);
         if (suspect->bit & removed) g_array_append_vals(edits, suspect->removal->data, suspect->removal->len);
     }
+    if (more) g_array_append_vals(edits, more->data, more->len);
     return plan_edit(lab->run.plan, lab->run.variant, lab->run.point, (const Edit *)(void *)edits->data, edits->len);
+}
+
+static Trial trial_of(const Order *order)
+{
+    return (Trial){ .scenario = order->edited->scenario, .work = work, .data = order,
+                    .recording = { .budget = order->lab->real->world.witness->budget } };
 }
 
 /* Does the runs of these orders.  Fails if one of them does, but not if it is too large. */
@@ -144,9 +160,8 @@ static bool orders_run(Lab *lab, Order *orders, Trial *trials, size_t count, GEr
 {
     bool done = true;
     for (size_t i = 0; i < count; i++) {
-        orders[i].edited = scenario_without(lab, orders[i].removed);
-        trials[i] = (Trial){ .scenario = orders[i].edited->scenario, .work = work, .data = &orders[i],
-                             .recording = { .budget = lab->real->world.witness->budget } };
+        orders[i].edited = scenario_without(lab, orders[i].removed, NULL);
+        trials[i] = trial_of(&orders[i]);
         done = done && edited_check(orders[i].edited, error);
     }
     done = done && lab->question->run_trials(lab->question->runner, trials, count, error);
@@ -204,14 +219,37 @@ const WhyTrial *lab_paths(Lab *lab, SuspectSet removed, GError **error)
     return orders_take(lab, &(Order){ lab, removed, .paths = true }, 1, error) ? lab_known(lab, removed) : NULL;
 }
 
-GArray *lab_follow(Lab *lab, const NodeId *follows, GError **error)
+/* ---- the runs for the slowest deliveries ---- */
+
+static void times_take(LateTrial *late, const Trial *trial)
 {
-    Order order = { lab, .follows = follows };
-    Trial run;
-    bool done = orders_run(lab, &order, &run, 1, error);
-    g_autofree uint64_t *missed = g_new(uint64_t, lab_words(lab));
-    WhyTrial trial = { .missed = missed, .copies = done ? g_array_new(FALSE, FALSE, sizeof(Listed)) : NULL };
-    if (done && run.result) (void)findings_read(&order, &trial, run.result);
-    trial_clear(&run);
-    return trial.copies;
+    Findings head = { 0 };
+    if (trial->result) memcpy(&head, trial->result->findings->data, sizeof head);
+    late->slowest = head.slowest;
+    late->too_large = trial->end == TRIAL_TOO_LARGE;
+}
+
+/* A scenario that is not valid without a suspect, or whose run fails, shows nothing. */
+bool lab_time(Lab *lab, LateTrial *list, size_t count, GError **error)
+{
+    g_autofree Order *orders = g_new(Order, count + 1);
+    g_autofree Trial *trials = g_new(Trial, count + 1);
+    size_t ordered = 0;
+    for (LateTrial *late = list; late < list + count; late++) {
+        const WhyTrial *known = late->edits->len || late->selection.ignored ? NULL : lab_known(lab, late->removed);
+        if (known) late->slowest = known->slowest;
+        g_autoptr(Edited) edited = known ? NULL : scenario_without(lab, late->removed, late->edits);
+        if (!edited || !edited->scenario) continue;
+        orders[ordered] = (Order){ lab, late->removed, .late = late, .edited = g_steal_pointer(&edited) };
+        trials[ordered] = trial_of(&orders[ordered]);
+        ordered++;
+    }
+    bool done = !ordered || lab->question->run_trials(lab->question->runner, trials, ordered, error);
+    for (size_t i = 0; i < ordered; i++) {
+        if (done) times_take(&list[orders[i].late - list], &trials[i]);
+        trial_clear(&trials[i]);
+        edited_free(orders[i].edited);
+    }
+    lab->more_runs += (uint32_t)ordered;
+    return done;
 }

@@ -2,25 +2,30 @@
 /* Puts the answer and the story of one node together. */
 #include "world/why/why.h"
 
-#include <string.h>
-
 #include "core/error.h"
 #include "scenario/node_names.h"
 #include "world/availability.h"
 #include "world/why/blame.h"
+#include "world/why/late.h"
 
 /* ---- the story ---- */
 
-/* Returns the publication to tell about: the first that the node missed, else the first that reached it, else any. */
+/* Returns the publication to tell about: the first that the node missed, else the slowest that reached it, else any. */
 static uint32_t publication_for(const Lab *lab, NodeId node)
 {
     const World *world = &lab->real->world;
     uint32_t found = PUBLICATION_NONE;
     StoryKind best = STORY_NO_MEMBER;
+    SimTime slowest = 0;
     for (uint32_t i = 0; i < world->publication_count; i++) {
         if (!lab_is_asked(lab, i)) continue;
         StoryKind kind = judge_kind(world, i, node);
-        if (found == PUBLICATION_NONE || kind < best) found = i, best = kind;
+        SimTime latency = witness_watched(world, i)->delivered[node] - world->publications[i].public.published;
+        bool slower = kind == STORY_REACHED && best == STORY_REACHED && latency > slowest;
+        if (found != PUBLICATION_NONE && kind >= best && !slower) continue;
+        found = i;
+        best = kind;
+        slowest = latency;
     }
     return found;
 }
@@ -61,30 +66,14 @@ static void copies_list(const World *world, const WhyTrial *trial, uint32_t abou
     }
 }
 
-/* Repeats the run to follow the copies on the path to the node, and divides their time. */
-static bool times_divide(Lab *lab, uint32_t about, Story *story, GError **error)
+/* The hops also know the path of a packet that a node has restored. */
+static void hops_tell(const World *world, uint32_t index, Story *story)
 {
-    const World *world = &lab->real->world;
-    const Sight *sights = witness_watched(world, about)->sights;
-    g_autofree NodeId *follows = memset(g_new(NodeId, world->nodes), 0xff, world->nodes * sizeof(NodeId));
-    for (guint i = 1; i < story->path->len; i++)
-        follows[g_array_index(story->path, NodeId, i)] = g_array_index(story->path, NodeId, i - 1);
-    g_autoptr(GArray) copies = lab_follow(lab, follows, error);
-    if (!copies) return false;
-    story->waiting = story->latency;
-    for (guint i = 0; i < copies->len; i++) {
-        const Copy *copy = &g_array_index(copies, Listed, i).copy;
-        if (g_array_index(copies, Listed, i).publication != about || copy->end != COPY_ARRIVED ||
-            follows[copy->to] != copy->from || copy->ended != sights[copy->to].time) continue;
-        follows[copy->to] = NODE_NONE;
-        SimTime all = copy->ended - copy->sent, travelling = MIN(all, copy->travelled);
-        SimTime sending = MIN(all - travelling, copy->sending);
-        story->waiting -= all;
-        story->travelling += travelling;
-        story->sending += sending;
-        story->queueing += all - travelling - sending;
-    }
-    return true;
+    story->hops = slowest_hops(world, index, story->node);
+    const StoryHop *first = story->hops ? &g_array_index(story->hops, StoryHop, 0) : NULL;
+    if (!first || first->from != world->publications[index].public.source) return;
+    g_array_append_val(g_array_set_size(story->path, 0), first->from);
+    for (guint i = 0; i < story->hops->len; i++) g_array_append_val(story->path, first[i].to);
 }
 
 /* Sets the path of the story.  Returns the trial that has this path; NULL if there is none. */
@@ -121,7 +110,8 @@ static bool story_tell(Judge *judge, uint32_t index, Story *story, GError **erro
     if (world->witness->question->node == NODE_NONE) return true;
     if (!trial && lab->all && !(trial = lab_paths(lab, lab->all, error))) return false;
     copies_list(world, trial, about, story);
-    return story->latency < 0 || story->path->len < 2 || times_divide(lab, about, story, error);
+    if (story->latency >= 0) hops_tell(world, index, story);
+    return true;
 }
 
 /* ---- the answer ---- */
@@ -160,13 +150,16 @@ Why *why_run(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GE
     if (!lab || !has_publications(lab, error)) return NULL;
     const World *world = &lab->real->world;
     lab_list_suspects(lab);
+    late_prepare(lab);
     g_auto(Judge) judge = judge_new(lab);
     if (judge_needs_trials(&judge) && !lab_try(lab, error)) return NULL;
     g_autoptr(Why) why = why_new(world);
     why->suspects = lab->judged ? g_array_ref(lab->suspects) : suspect_array_new();
     why->untried = g_array_ref(lab->untried);
     why->undisturbed = lab->undisturbed;
-    why->runs = lab->trials->len;
+    why->untimed = world->witness->timing && !timing_is_complete(world->witness->timing);
+    if (!late_explain(lab, &why->late, error)) return NULL;
+    why->runs = lab->trials->len + lab->more_runs;
     uint32_t publication = PUBLICATION_NONE;
     NodeId node = NODE_NONE;
     judge_count(&judge, why, &publication, &node);
@@ -186,7 +179,9 @@ void why_free(Why *why)
         g_free(why->story->workload);
         g_clear_pointer(&why->story->path, g_array_unref);
         g_clear_pointer(&why->story->copies, g_array_unref);
+        g_clear_pointer(&why->story->hops, g_array_unref);
     }
+    g_clear_pointer(&why->late, late_free);
     g_free(why->story);
     g_array_unref(why->suspects);
     g_array_unref(why->culprits);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Finds why members missed publications.  It looks only at messages, so it works for every protocol.
+/* Finds why members missed publications, or got them late (late.h).  It looks only at messages, so it works for
+ * every protocol.
  *
  * Trials show which suspects matter (lab.h): the run is repeated without each of them, with each alone, and with none.
  * The copies that the real run dropped show where they did harm (blame.h).  sim/docs/why.md has the whole rule.  Code
@@ -28,9 +29,52 @@ typedef struct {
     int end;
     NodeId node;                /* the node that was down, or that dropped the copy; else NODE_NONE */
     SimTime sent, ended;        /* -1: not sent; not ended */
-    SimTime travelled;          /* time in the network */
-    SimTime sending;            /* time that its bytes need on the two access links */
 } Copy;
+
+/* The parts of a latency. */
+typedef enum {
+    TIME_TRAVELLING,            /* latency and jitter */
+    TIME_SENDING,               /* the copy's own bytes on the two access links */
+    TIME_UPLOAD, TIME_DOWNLOAD, /* behind other messages on these links; TIME_UPLOAD also in a token bucket */
+    TIME_WINDOW,                /* a connection waits for acknowledgements, or repeats segments */
+    TIME_PROCESSOR,
+    TIME_PROTOCOL,              /* a node has the copy, and does not send or deliver it yet */
+    TIME_PAUSE,
+    TIME_PARTS
+} TimePart;
+
+/* Returns the name of a part: "travelling", "upload", … */
+const char *time_part_name(TimePart part);
+
+/* Means over the slowest deliveries of a run; times are in ns. */
+typedef struct {
+    uint64_t all, count;        /* the number of all deliveries, and of those in the means */
+    double latency, hops;
+    double parts[TIME_PARTS];   /* they add up to `latency` */
+    NodeId most_at[TIME_PARTS]; /* the node with the largest share of a part */
+    double most_share[TIME_PARTS];
+} Slowest;
+
+typedef enum { LATE_FAILURE, LATE_KEY, LATE_WORKLOAD, LATE_LIMIT, LATE_TIMER } LateSort;
+
+/* Something without which the slowest deliveries are at least a third faster. */
+typedef struct {
+    char *name;                 /* as for --set: "failure.gc", "network.upload", "protocol.period" */
+    LateSort sort;
+    NodeId node;                /* NODE_NONE unless it is one node */
+    const char *limit;          /* for LATE_LIMIT: "uplink", "processor", … */
+    char *load;                 /* what is asked of this limit, if it is full; else NULL */
+    TimePart part;              /* the one that shrinks most */
+    bool joint;                 /* another cause hides it, and `without` is the run without all suspects */
+    Slowest without;
+} LateCause;
+
+typedef struct {
+    Slowest slowest;            /* the late deliveries, but at least 1 % of all */
+    Slowest mean;               /* all deliveries */
+    GArray *causes;             /* array of LateCause, the most direct first */
+    uint32_t too_large;         /* number of repeated runs that were too large */
+} Late;
 
 typedef struct {
     NodeId node;                /* whose story to tell; NODE_NONE: that of a node with a typical miss */
@@ -70,12 +114,15 @@ typedef struct {
     SuspectSet bit;
     bool tried;                 /* false: it was only tried together with others, and `without` and `alone` are theirs */
     bool too_large;             /* a trial for it was too large, so these two are unknown */
-    uint64_t without, alone;    /* the misses in the run without it, and in the run with no other suspect */
-    bool matters;
+    /* The misses and late deliveries in the run without it, and in the run with no other suspect. */
+    uint64_t without, alone;
+    uint64_t delays;            /* about how many deliveries it makes late; 0: it was not shown to make any late */
+    bool matters;               /* it keeps deliveries from arriving at all */
     int64_t strength;
     uint32_t place;             /* 0 for the strongest that matters, 1 for the next, …; or PLACE_HARMLESS */
     uint64_t missed;            /* the misses that are charged to it */
-    uint64_t indirect;          /* how many of these have no culprit */
+    uint64_t late;              /* how many of these are late */
+    uint64_t indirect;          /* how many of the others have no culprit */
 } Suspect;
 
 static inline bool suspect_is_measured(const Suspect *suspect) { return suspect->tried && !suspect->too_large; }
@@ -92,8 +139,9 @@ typedef struct {
     int cause;
     int suspect;                /* index in Why.suspects, or SUSPECT_NONE */
     NodeId from, to;            /* the hop that was not completed; NODE_NONE if no hop is to blame */
-    NodeId node;                /* the node that was down or paused, or that dropped the copy; else NODE_NONE */
+    NodeId node;                /* the node that was down or paused, or dropped or held the copy; else NODE_NONE */
     SimTime time;               /* since when `node` was down (-1: it had not joined); for too_late: the latency */
+    TimePart part;              /* for too_late: how `node` held the copy */
 } Blame;
 
 /* A node or link, and the misses that are charged to it for one cause. */
@@ -102,9 +150,18 @@ typedef struct {
     NodeId node, other;         /* `other` is NODE_NONE for a node; for a link node < other */
     uint64_t missed;
     uint32_t nodes;             /* number of different nodes that have these misses */
+    TimePart part;              /* as in Blame */
 } Culprit;
 
 typedef enum { STORY_MISSED, STORY_REACHED, STORY_SOURCE, STORY_DOWN, STORY_NO_MEMBER } StoryKind;
+
+/* One hop of a first copy, from the arrival at its sender until the arrival or delivery at its receiver. */
+typedef struct {
+    NodeId from, to;
+    SimTime parts[TIME_PARTS];
+    NodeId at[TIME_PARTS];      /* the end at which most of a part was spent */
+    const char *request;        /* the request that the copy answered; "" if it has no name; NULL: none */
+} StoryHop;
 
 /* What happened between one publication and one node. */
 typedef struct {
@@ -123,8 +180,7 @@ typedef struct {
     bool anyway;                /* the node also misses it in the trial without all suspects that matter */
     GArray *copies;             /* array of Copy: all copies to the node; only if the question names the node */
     SimTime latency;            /* -1: the node did not get the publication before the end of the run */
-    /* The parts of `latency`; only if the question names the node. */
-    SimTime waiting, queueing, sending, travelling;
+    GArray *hops;               /* array of StoryHop; NULL unless the question names a node that got a copy */
 } Story;
 
 typedef struct {
@@ -142,6 +198,8 @@ typedef struct {
     GArray *untried;            /* array of Untried */
     uint32_t runs;              /* number of the different runs that were compared */
     GArray *culprits;           /* array of Culprit, the most misses first */
+    Late *late;                 /* NULL if there is a deadline and no delivery is late, or if there is none */
+    bool untimed;               /* the memory did not suffice to take the times, so `late` is NULL */
     Story *story;               /* NULL if nothing was missed and the question names no node */
     RunResult *result;          /* of the real run; it has no metrics, but the remarks */
     Blame *blames;              /* for each node; the cause is CAUSES if it missed nothing */
@@ -151,6 +209,9 @@ typedef struct {
 /* Answers the question for one run.  Returns NULL and sets *error if the run is not possible, if it has no such node
  * or publication, or if what must be remembered exceeds `memory` bytes. */
 Why *why_run(const WhyRun *run, const WhyQuestion *question, uint64_t memory, GError **error);
+
+/* Only divides the mean latency of a run.  mean->all is 0 if nothing was delivered. */
+bool why_mean_times(const WhyRun *run, const WhyQuestion *question, uint64_t memory, Slowest *mean, GError **error);
 
 static inline Suspect *why_suspect(const Why *why, int i) { return &g_array_index(why->suspects, Suspect, i); }
 

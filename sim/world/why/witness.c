@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/why/witness.h"
 
-#include <math.h>
 #include <string.h>
 
 #include "core/memory.h"
@@ -9,8 +8,8 @@
 #include "world/host/models.h"
 #include "world/budget.h"
 #include "world/modules.h"
-#include "world/transport/access.h"
 #include "world/transport/pair_table.h"
+#include "world/why/timing.h"
 
 const char *cause_name(int cause)
 {
@@ -46,6 +45,7 @@ void witness_free(Witness *witness)
         big_free(watched->delivered, witness->nodes, sizeof(SimTime));
         big_free(watched->drops, witness->nodes, sizeof(uint32_t));
         g_free(watched->got);
+        g_free(watched->late);
     }
     g_array_unref(witness->watched);
     g_array_unref(witness->copies);
@@ -54,6 +54,7 @@ void witness_free(Witness *witness)
     g_hash_table_unref(witness->under_way);
     g_hash_table_unref(witness->disturbed);
     g_clear_pointer(&witness->suspects, suspects_free);
+    g_clear_pointer(&witness->timing, timing_free);
     g_free(witness->twins);
     g_free(witness->created);
     g_free(witness);
@@ -63,7 +64,7 @@ static Needs needs(const World *world)
 {
     const Witness *witness = world->witness;
     bool lists = witness && witness->listed != NODE_NONE;
-    return (Needs){ .channel = lists || (witness && !witness->real), .every_copy = lists };
+    return (Needs){ .channel = lists || (witness && (!witness->real || witness->timing)), .every_copy = lists };
 }
 
 const Module module_witness = { .needs = needs };
@@ -140,7 +141,10 @@ static void watch_next(const World *world)
         watched.sights = big_new(nodes, sizeof(Sight));
         for (NodeId v = 0; v < nodes; v++) watched.sights[v] = (Sight){ .time = -1, .sender = NODE_NONE };
         watched.sights[publication->public.source].time = publication->public.published;
-        if (!publication->block && witness->real) watched.got = g_new0(uint64_t, world->words + 1);
+        if (!publication->block && witness->real) {
+            watched.got = g_new0(uint64_t, world->words + 1);
+            watched.late = g_new0(uint64_t, world->words + 1);
+        }
         if (!publication->block && !witness->real)
             watched.delivered = memset(big_new(nodes, sizeof(SimTime)), 0xff, nodes * sizeof(SimTime));
     }
@@ -161,11 +165,6 @@ const Watched *witness_watched(const World *world, uint32_t publication)
 
 /* ---- the list of copies ---- */
 
-static bool is_listed(const Witness *witness, NodeId from, NodeId to)
-{
-    return to == witness->listed || (witness->follows && witness->follows[to] == from);
-}
-
 static GQueue *under_way(Witness *witness, NodeId from, NodeId to, uint32_t publication)
 {
     g_autofree char *key = g_strdup_printf("%u %u %u", from, to, publication);
@@ -179,18 +178,10 @@ static Copy *copy_at(const Witness *witness, gpointer index)
     return &g_array_index(witness->copies, Listed, GPOINTER_TO_UINT(index)).copy;
 }
 
-static SimTime sending_time(const World *world, NodeId from, NodeId to, const Message *message)
-{
-    if (!world->access) return 0;
-    double bits = 8e9 * ((double)message->size + (double)world->scenario->network.header);
-    double up = access_rate(world, STAGE_UPLOAD, from), down = access_rate(world, STAGE_DOWNLOAD, to);
-    return (SimTime)fmin(bits / up + bits / down + 0.5, 0x1p62);
-}
-
 /* Copies of one hop are alike: the oldest arrives, and one that is dropped at once is the newest. */
 void witness_copy_end(World *world, const Hop *hop, uint32_t publication, int end, NodeId node)
 {
-    if (!is_listed(world->witness, hop->from, hop->to)) return;
+    if (hop->to != world->witness->listed) return;
     GQueue *queue = under_way(world->witness, hop->from, hop->to, publication);
     if (!queue->length) return;
     bool newest = end != COPY_ARRIVED && copy_at(world->witness, queue->tail->data)->sent == world->now;
@@ -218,14 +209,14 @@ Watched *witness_carried(const World *world, const Message *message, uint32_t *n
 void witness_sent(World *world, NodeId from, NodeId to, const Message *message)
 {
     Witness *witness = world->witness;
-    if (witness->real && !is_listed(witness, from, to)) return;
+    if (witness->real && !witness->timing && to != witness->listed) return;
     const Watched *watched;
     for (uint32_t next = 0, publication; (watched = witness_carried(world, message, &next, &publication));) {
         watched->sights[to].flying += watched->sights[to].flying < UINT16_MAX;
         if (message->flags & MESSAGE_ROUTED) watched->sights[from].routed = false;
-        if (!is_listed(witness, from, to)) continue;
-        Listed listed = { { from, to, COPY_UNDER_WAY, NODE_NONE, world->now, -1, world_latency(world, from, to),
-                            sending_time(world, from, to, message) }, publication };
+        timing_sent(world, &(Hop){ .from = from, .to = to }, publication);
+        if (to != witness->listed) continue;
+        Listed listed = { { from, to, COPY_UNDER_WAY, NODE_NONE, world->now, -1 }, publication };
         g_queue_push_tail(under_way(witness, from, to, publication), GUINT_TO_POINTER(witness->copies->len));
         g_array_append_val(witness->copies, listed);
     }
@@ -234,18 +225,11 @@ void witness_sent(World *world, NodeId from, NodeId to, const Message *message)
 void witness_attempt(World *world, const Hop *hop, const Message *message, const Attempt *attempt)
 {
     Witness *witness = world->witness;
-    if (attempt->lost == attempt->segments) {
-        uint32_t *last = &witness->disturbance;
-        if (message->flags & MESSAGE_CONNECTED)
-            last = pair_table_get(witness->disturbed, hop->from, hop->to, sizeof *last);
-        *last = attempt->disturbance;
-        return;
-    }
-    if (!is_listed(witness, hop->from, hop->to)) return;
-    for (uint32_t next = 0, publication; witness_carried(world, message, &next, &publication);) {
-        GQueue *queue = under_way(witness, hop->from, hop->to, publication);
-        if (queue->length) copy_at(witness, queue->head->data)->travelled = attempt->latency;
-    }
+    timing_attempt(world, hop, message, attempt);
+    if (attempt->lost < attempt->segments) return;
+    uint32_t *last = &witness->disturbance;
+    if (message->flags & MESSAGE_CONNECTED) last = pair_table_get(witness->disturbed, hop->from, hop->to, sizeof *last);
+    *last = attempt->disturbance;
 }
 
 void witness_arrived(World *world, NodeId from, NodeId to, const Message *message)
@@ -261,7 +245,9 @@ void witness_arrived(World *world, NodeId from, NodeId to, const Message *messag
         sight->flying -= sight->flying > 0;
         if (message->flags & MESSAGE_ROUTED) sight->routed = true;
         else sight->handed = true;
-        witness_copy_end(world, &(Hop){ .from = from, .to = to }, publication, COPY_ARRIVED, NODE_NONE);
+        Hop hop = { .from = from, .to = to };
+        timing_arrived(world, &hop, message, publication);
+        witness_copy_end(world, &hop, publication, COPY_ARRIVED, NODE_NONE);
     }
 }
 
@@ -274,6 +260,10 @@ void witness_delivered(World *world, const PublicationState *publication, NodeId
     witness->slowest = MAX(witness->slowest, world->now - publication->public.published);
     if (watched->delivered && watched->delivered[node] < 0) watched->delivered[node] = world->now;
     if (watched->got) bit_set(watched->got, node);
+    SimTime deadline = world->scenario->settings.deadline;
+    if (watched->late && deadline >= 0 && world->now - publication->public.published > deadline)
+        bit_set(watched->late, node);
+    timing_delivered(world, node, (uint32_t)(publication - world->publications));
     Sight *sight = &watched->sights[node];
     if (sight->time < 0 && !publication->packets) sight->time = world->now, sight->sender = world->sender;
 }

@@ -34,6 +34,7 @@ typedef struct {
     uint32_t *drops;            /* real run: for each node, index + 1 of its first drop, or 0; NULL: there is none */
     bool cut_off;               /* real run: a node still waited for a copy when the budget was used up */
     uint64_t *got;              /* trial: one bit per node, set if it has delivered; NULL for a packet */
+    uint64_t *late;             /* trial: the same for deliveries after the deadline */
 } Watched;
 
 typedef struct Witness {
@@ -51,9 +52,9 @@ typedef struct Witness {
     SimTime stopped;            /* the time after the end at which the budget was used up; else -1 */
     RunBudget budget;           /* real run: for its time after the end, and for the trials */
 
-    /* Copies are listed if they go to `listed`, or from follows[v] to v.  `follows` may be NULL. */
-    NodeId listed;
-    const NodeId *follows;
+    struct Timing *timing;      /* NULL: no times are taken (timing.h) */
+
+    NodeId listed;              /* the copies to this node are listed */
     GArray *copies;             /* array of Listed */
     GHashTable *under_way;      /* maps a hop and a publication to a GQueue of indexes in `copies` */
 

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/why/flight.h"
+
+#include <math.h>
+
+#include "world/host/packets.h"
+#include "world/transport/connection_state.h"
+#include "world/transport/pause.h"
+
+const SpellKind spell_kinds[SPELLS] = {
+    [SPELL_PROTOCOL] = { TIME_PROTOCOL, true, STAGES },
+    [SPELL_SENDER_PAUSED] = { TIME_PAUSE, true, STAGES },
+    [SPELL_SENDER_PROCESSOR] = { TIME_PROCESSOR, true, STAGE_PROCESSING },
+    [SPELL_UPLOAD] = { TIME_UPLOAD, true, STAGE_UPLOAD },
+    [SPELL_SENDING_UP] = { TIME_SENDING, true, STAGE_UPLOAD },
+    [SPELL_TRAVELLING] = { TIME_TRAVELLING, true, STAGES },
+    [SPELL_WINDOW] = { TIME_WINDOW, true, STAGES },
+    [SPELL_SENDING_DOWN] = { TIME_SENDING, false, STAGE_DOWNLOAD },
+    [SPELL_DOWNLOAD] = { TIME_DOWNLOAD, false, STAGE_DOWNLOAD },
+    [SPELL_PROCESSOR] = { TIME_PROCESSOR, false, STAGE_PROCESSING },
+    [SPELL_PAUSED] = { TIME_PAUSE, false, STAGES },
+};
+
+Spell spell_longest(const TimedHop *hop)
+{
+    Spell longest = SPELL_PROTOCOL;
+    for (Spell spell = 0; spell < SPELLS; spell++)
+        if (spell != SPELL_TRAVELLING && hop->spells[spell] > hop->spells[longest]) longest = spell;
+    return longest;
+}
+
+static bool uses_pieces(const World *world, const Message *message)
+{
+    return world->connections && message->flags & MESSAGE_CONNECTED;
+}
+
+/* The time that the message's own bytes need on a link. */
+static SimTime sending_time(const World *world, Stage link, NodeId node, const Message *message)
+{
+    if (!world->access) return 0;
+    uint64_t bytes = message->size + world->scenario->network.header;
+    double wire = uses_pieces(world, message) ? (double)wire_bytes(bytes) : (double)bytes;
+    return (SimTime)fmin(wire * 8e9 / access_rate(world, link, node) + 0.5, 0x1p62);
+}
+
+/* A place that the copy has not passed has taken no time. */
+static void stamps_complete(SimTime *at, SimTime now)
+{
+    for (int s = STAMP_PROCESSED; s <= STAMP_LEFT; s++)
+        if (at[s] < 0) at[s] = at[s - 1];
+    for (int s = STAMP_DOWNLOADED; s > STAMP_SENT; s--) {
+        SimTime next = s == STAMP_DOWNLOADED ? now : at[s + 1];
+        if (at[s] < 0 || at[s] > next) at[s] = next;
+    }
+}
+
+/* A protocol may wait for its receiver, for example for a request.  So a pause of either end counts. */
+static void wait_divide(const World *world, SimTime had, SimTime sent, TimedHop *hop)
+{
+    SimTime *spells = hop->spells;
+    spells[SPELL_SENDER_PAUSED] = pause_overlap(world, hop->from, had, sent);
+    spells[SPELL_PAUSED] = MIN(sent - had - spells[SPELL_SENDER_PAUSED], pause_overlap(world, hop->to, had, sent));
+    spells[SPELL_PROTOCOL] = sent - had - spells[SPELL_SENDER_PAUSED] - spells[SPELL_PAUSED];
+}
+
+/* A connection waits for its uplink, for the receiver's downlink, or else for its window. */
+static void way_divide(const World *world, const Flight *flight, const Message *message, TimedHop *hop)
+{
+    const SimTime *at = flight->at;
+    SimTime *spells = hop->spells;
+    SimTime leaving = at[STAMP_LEFT] - at[STAMP_PROCESSED], away = at[STAMP_ARRIVED] - at[STAMP_LEFT];
+    SimTime up = leaving, down = 0;
+    if (uses_pieces(world, message)) {
+        up = CLAMP(flight->up_busy, 0, leaving);
+        down = CLAMP(flight->down_busy, 0, leaving - up);
+    }
+    bool repairs = message->flags & MESSAGE_CONNECTED || protocol_has_carrier(world->scenario);
+    spells[SPELL_TRAVELLING] = repairs ? MIN(away, flight->travelled) : away;
+    spells[SPELL_WINDOW] = leaving - up - down + away - spells[SPELL_TRAVELLING];
+    down += at[STAMP_DOWNLOADED] - at[STAMP_ARRIVED];
+    spells[SPELL_SENDING_UP] = MIN(up, sending_time(world, STAGE_UPLOAD, hop->from, message));
+    spells[SPELL_UPLOAD] = up - spells[SPELL_SENDING_UP];
+    spells[SPELL_SENDING_DOWN] = MIN(down, sending_time(world, STAGE_DOWNLOAD, hop->to, message));
+    spells[SPELL_DOWNLOAD] = down - spells[SPELL_SENDING_DOWN];
+}
+
+void flight_divide(const World *world, Flight flight, const Message *message, SimTime had, TimedHop *hop)
+{
+    const SimTime *at = flight.at;
+    stamps_complete(flight.at, world->now);
+    wait_divide(world, had, at[STAMP_SENT], hop);
+    hop->spells[SPELL_SENDER_PROCESSOR] = at[STAMP_PROCESSED] - at[STAMP_SENT];
+    way_divide(world, &flight, message, hop);
+    SimTime paused = pause_overlap(world, hop->to, at[STAMP_DOWNLOADED], world->now);
+    hop->spells[SPELL_PAUSED] += paused;
+    hop->spells[SPELL_PROCESSOR] = world->now - at[STAMP_DOWNLOADED] - paused;
+}

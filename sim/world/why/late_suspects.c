@@ -1,0 +1,244 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What may have made the slowest deliveries slow: disturbances and other workloads, limits of nodes, and timers. */
+#include <math.h>
+
+#include "core/condition.h"
+#include "core/declared.h"
+#include "scenario/edit.h"
+#include "scenario/effect/effects.h"
+#include "scenario/node_names.h"
+#include "world/load/use.h"
+#include "world/why/late.h"
+
+enum { DISTURBANCES_MOST = 6, WORKLOADS_MOST = 3, LIMITS_EACH = 2, TIMERS_MOST = 2 };
+
+void late_cause_clear(gpointer data)
+{
+    LateCause *cause = data;
+    g_free(cause->name);
+    g_free(cause->load);
+}
+
+static void suspect_clear(gpointer data)
+{
+    LateSuspect *suspect = data;
+    late_cause_clear(&suspect->cause);
+    g_array_unref(suspect->edits);
+}
+
+/* Takes `name`. */
+static LateSuspect *suspect_add(GArray *suspects, LateSort sort, char *name, NodeId node)
+{
+    LateSuspect suspect = { .cause = { .name = name, .sort = sort, .node = node },
+                            .edits = g_array_new(FALSE, FALSE, sizeof(Edit)) };
+    g_array_append_val(suspects, suspect);
+    return &g_array_index(suspects, LateSuspect, suspects->len - 1);
+}
+
+static void edit_add(LateSuspect *suspect, Edit edit)
+{
+    edit.name = g_intern_string(edit.name);
+    edit.key = g_intern_string(edit.key);
+    edit.value = g_intern_string(edit.value);
+    g_array_append_val(suspect->edits, edit);
+}
+
+/* ---- disturbances and workloads ---- */
+
+/* Returns the node that a failure names or stops, if it is only one; else NODE_NONE. */
+static NodeId only_node(const World *world, int failure)
+{
+    const Part *part = world->scenario->failures->pdata[failure];
+    const Param *key = params_find(part->variant->params, "nodes");
+    const Nodes *nodes = NULL;
+    if (key && key->type == PARAM_NODES) nodes = (const void *)((const char *)part->config + key->offset);
+    if (nodes && nodes->kind == NODES_LISTED && nodes->count == 1 && nodes->ranges->first == nodes->ranges->last)
+        return nodes->ranges->first;
+    const GArray *downtimes = world->witness->suspects->downtimes;
+    NodeId found = NODE_NONE;
+    for (guint i = 0; i < downtimes->len; i++) {
+        const Downtime *down = &g_array_index(downtimes, Downtime, i);
+        if (down->by != failure) continue;
+        if ((down->b != NODE_NONE && down->b != down->a) || (found != NODE_NONE && found != down->a)) return NODE_NONE;
+        found = down->a;
+    }
+    return found;
+}
+
+static void disturbances_add(const Lab *lab, GArray *suspects)
+{
+    for (int i = 0; i < (int)lab->suspects->len; i++) {
+        const Suspect *known = lab_suspect(lab, i);
+        if (known->capacity || !known->tried || (suspects->len >= DISTURBANCES_MOST && !lab_known(lab, known->bit)))
+            continue;
+        NodeId node = known->kind ? only_node(&lab->real->world, i) : NODE_NONE;
+        suspect_add(suspects, known->kind ? LATE_FAILURE : LATE_KEY, g_strdup(known->name), node)->bit = known->bit;
+    }
+}
+
+/* The workload stays without publications, so that the others keep their numbers, and the run keeps its length. */
+static void workloads_add(const World *world, const uint64_t *slow, GArray *suspects)
+{
+    const GPtrArray *sections = world->scenario->workloads;
+    guint own = 0, added = 0;
+    for (guint w = 1; w < sections->len + world->protocol->publishes; w++) own = slow[w] > slow[own] ? w : own;
+    g_autofree char *end = g_strdup_printf("%" G_GINT64_FORMAT " ns", world->end);
+    for (guint w = 0; w < MIN(sections->len, 64) && added < WORKLOADS_MOST; w++) {
+        const Part *part = sections->pdata[w];
+        if (w == own || !params_find(part->variant->params, "publications")) continue;
+        char *name = g_strconcat("workload.", part->name, NULL);
+        LateSuspect *suspect = suspect_add(suspects, LATE_WORKLOAD, name, NODE_NONE);
+        suspect->ignored = UINT64_C(1) << w;
+        edit_add(suspect, (Edit){ "workload", part->name, "publications", "0", false });
+        edit_add(suspect, (Edit){ "scenario", NULL, "duration", end, false });
+        added++;
+    }
+}
+
+/* ---- limits of nodes ---- */
+
+static const struct { const char *key, *none; } lifts[STAGES] = {
+    { "rate", NULL }, { "upload", "unlimited" }, { "download", "unlimited" }, { "processing", "0 s" },
+};
+
+/* Lifts a key for one node; for all if `node` is NODE_NONE. */
+static void key_lift(const World *world, LateSuspect *suspect, const char *key, const char *value, NodeId node)
+{
+    if (node == NODE_NONE && !world->scenario->network.class_count) {
+        edit_add(suspect, (Edit){ "network", NULL, key, value, true });
+        return;
+    }
+    unsigned long number = node == NODE_NONE ? 0 : scenario_node_number(world->scenario, node);
+    g_autofree char *members = node == NODE_NONE ? g_strdup("100 %") : g_strdup_printf("%lu..%lu", number, number);
+    g_autofree char *set = g_strdup_printf("lifted-%s-%u", key, node), *full = g_strconcat("network.", key, NULL);
+    edit_add(suspect, (Edit){ "nodes", set, "members", members, false });
+    edit_add(suspect, (Edit){ "nodes", set, full, value, false });
+}
+
+/* A token bucket is the same for all nodes, so it is removed for all. */
+static void limit_add(const World *world, GArray *suspects, Stage limit, NodeId node)
+{
+    static const char *const bucket[] = { "rate", "burst", "shaped" };
+    const Processor *processor = processor_of(world, node == NODE_NONE ? 0 : node);
+    bool sends = limit == STAGE_PROCESSING && processor->send_mean > processor->receive_mean;
+    char *name = g_strconcat("network.", sends ? "send-processing" : lifts[limit].key, NULL);
+    LateSuspect *suspect = suspect_add(suspects, LATE_LIMIT, name, node);
+    suspect->cause.limit = use_name(limit);
+    if (node != NODE_NONE && use_of(world, limit, node, SECOND_HALF) >= 0.98)
+        suspect->cause.load = use_text(world, limit, node);
+    for (size_t i = 0; limit == STAGE_SHAPER && i < G_N_ELEMENTS(bucket); i++)
+        edit_add(suspect, (Edit){ "network", NULL, bucket[i], NULL, false });
+    if (limit != STAGE_SHAPER) key_lift(world, suspect, lifts[limit].key, lifts[limit].none, node);
+    if (limit == STAGE_PROCESSING && world->access->sends_take_time)
+        key_lift(world, suspect, "send-processing", "0 s", node);
+}
+
+/* Returns the index of the largest score and sets it to 0; SIZE_MAX if none is positive. */
+static size_t largest_take(double *scores, size_t count)
+{
+    size_t largest = 0;
+    for (size_t i = 1; i < count; i++) largest = scores[i] > scores[largest] ? i : largest;
+    if (!(scores[largest] > 0)) return SIZE_MAX;
+    scores[largest] = 0;
+    return largest;
+}
+
+/* Scores the limits of one sort that have a tenth of the time, and hold a copy twice as long as those of the others. */
+static void times_score(const Held *held, uint32_t nodes, double total, double *scores)
+{
+    Held all = { 0 };
+    for (NodeId v = 0; v < nodes; v++) all = (Held){ all.time + held[v].time, all.visits + held[v].visits };
+    for (NodeId v = 0; v < nodes; v++) {
+        double others = (all.time - held[v].time) / fmax(all.visits - held[v].visits, 1);
+        if (held[v].time >= total / 10 && held[v].time >= 2 * others * held[v].visits) scores[v] = held[v].time;
+    }
+}
+
+static void limits_add(const World *world, const Slowest *slowest, const Held *held, GArray *suspects)
+{
+    size_t count = (size_t)STAGES * world->nodes;
+    g_autofree double *by_time = g_new0(double, count), *by_use = g_new0(double, count);
+    for (Stage limit = 0; limit < STAGES; limit++) {
+        size_t first = held_index(world, limit, 0);
+        times_score(held + first, world->nodes, slowest->latency * (double)slowest->count, by_time + first);
+        for (NodeId v = 0; v < world->nodes; v++) {
+            double use = use_of(world, limit, v, ALL_QUARTERS);
+            by_use[first + v] = use >= 0.9 ? use : 0;
+        }
+    }
+    bool bucket = false;
+    for (int i = 0; i < 2 * LIMITS_EACH; i++) {
+        size_t at = largest_take(i < LIMITS_EACH ? by_time : by_use, count);
+        if (at == SIZE_MAX) continue;
+        Stage limit = (Stage)(at / world->nodes);
+        NodeId node = (NodeId)(at % world->nodes);
+        by_use[at] = 0;
+        bool shaped = limit <= STAGE_UPLOAD && isfinite(access_rate(world, STAGE_SHAPER, node));
+        if (shaped && !bucket) limit_add(world, suspects, STAGE_SHAPER, node);
+        bucket |= shaped;
+        if (limit == STAGE_PROCESSING || (limit != STAGE_SHAPER && isfinite(access_rate(world, limit, node))))
+            limit_add(world, suspects, limit, node);
+    }
+}
+
+void late_suspects_add_common(const Lab *lab, GArray *suspects)
+{
+    const World *world = &lab->real->world;
+    for (Stage limit = STAGE_UPLOAD; has_account(world) && limit < STAGES; limit++) {
+        uint32_t full = 0;
+        for (NodeId v = 0; v < world->nodes; v++) full += use_of(world, limit, v, SECOND_HALF) >= 0.98;
+        if (full <= LIMITS_EACH) continue;
+        limit_add(world, suspects, limit, NODE_NONE);
+        g_array_index(suspects, LateSuspect, suspects->len - 1).cause.load =
+            g_strdup_printf("%u of them are always busy", full);
+    }
+}
+
+/* ---- timers ---- */
+
+/* Returns a quarter of a timer as a scenario writes it; NULL if it does not apply.  Free the text. */
+static char *quarter_of(const Subject *subject, const Param *param)
+{
+    Setting setting = subject_setting(subject, param->name);
+    if (setting.param != param) return NULL;
+    for (unsigned i = 0; key_condition(param, i); i++)
+        if (!condition_holds(subject, key_condition(param, i))) return NULL;
+    const Distribution *law = param->type == PARAM_DURATION_LAW ? setting.field : NULL;
+    if (param->type != PARAM_DURATION && !(law && (law->kind == LAW_CONSTANT || law->kind == LAW_EXPONENTIAL)))
+        return NULL;
+    SimTime quarter = (law ? (SimTime)law->a : *(const SimTime *)setting.field) / 4;
+    if (quarter <= 0) return NULL;
+    bool drawn = law && law->kind == LAW_EXPONENTIAL;
+    return g_strdup_printf("%s%" G_GINT64_FORMAT " ns%s", drawn ? "exponential(" : "", quarter, drawn ? ")" : "");
+}
+
+/* A protocol that declares no KEY_WAIT is taken to wait for its periods. */
+static void timers_add(const Scenario *scenario, GArray *suspects)
+{
+    const Param *params = scenario->protocol.variant->params;
+    KeyFactKind fact = KEY_PERIOD;
+    for (const Param *param = params; param && param->type; param++)
+        if (key_is(param, KEY_WAIT)) fact = KEY_WAIT;
+    Subject subject;
+    (void)subject_unnamed(scenario, "protocol", &subject);
+    guint most = suspects->len + TIMERS_MOST;
+    for (const Param *param = params; param && param->type && suspects->len < most; param++) {
+        g_autofree char *value = key_is(param, fact) ? quarter_of(&subject, param) : NULL;
+        if (!value) continue;
+        char *name = g_strconcat("protocol.", param->name, NULL);
+        LateSuspect *suspect = suspect_add(suspects, LATE_TIMER, name, NODE_NONE);
+        edit_add(suspect, (Edit){ "protocol", NULL, param->name, value, true });
+    }
+}
+
+GArray *late_suspects(const Lab *lab, const Slowest *slowest, const SlowestDetails *details)
+{
+    const World *world = &lab->real->world;
+    GArray *suspects = g_array_new(FALSE, FALSE, sizeof(LateSuspect));
+    g_array_set_clear_func(suspects, suspect_clear);
+    disturbances_add(lab, suspects);
+    workloads_add(world, details->by_workload, suspects);
+    if (world->access) limits_add(world, slowest, details->held, suspects);
+    if (slowest->parts[TIME_PROTOCOL] >= slowest->latency / 3) timers_add(lab->scenario, suspects);
+    return suspects;
+}

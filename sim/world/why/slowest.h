@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Adds up the times on the paths of the slowest deliveries of a timed run. */
+#pragma once
+#include "world/why/lab.h"
+#include "world/why/timing.h"
+
+/* Which deliveries are compared. */
+typedef struct {
+    uint64_t count;             /* the slowest so many; UINT64_MAX: all */
+    uint64_t ignored;           /* one bit for each of the first 64 workloads: its deliveries are left out */
+} Selection;
+
+/* For each link or processor and node: the time that the slowest deliveries spent in it, and how many passed it. */
+typedef struct { double time, visits; } Held;
+
+static inline size_t held_index(const World *world, Stage limit, NodeId node)
+{
+    return (size_t)limit * world->nodes + node;
+}
+
+typedef struct {
+    Held *held;                 /* (optional) STAGES items for each node, all zero; receives the sums */
+    uint64_t *by_workload;      /* (optional) for each workload: receives the number of its slowest deliveries */
+} SlowestDetails;
+
+/* `world` is the real run of the lab or a trial, after its last event.  Only the publications count that the question
+ * is about.  The result has `all` = 0 if the run was not timed.  `details` may be NULL. */
+Slowest slowest_of(const Lab *lab, const World *world, Selection selection, const SlowestDetails *details);
+
+/* Sets blame->node and blame->part if a delivery of the real run has spent a third of its time in one place. */
+void slowest_place(const World *world, uint32_t publication, NodeId node, Blame *blame);
+
+/* Returns the hops of a delivery of the real run as an array of StoryHop; NULL if they are unknown. */
+GArray *slowest_hops(const World *world, uint32_t publication, NodeId node);

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Takes the times of the copies on their way to nodes that lack a publication, and divides the time of each hop that
+ * brings a first copy.  The times of all hops on a path add up to the latency. */
+#pragma once
+#include "world/transport/access.h"
+#include "world/transport/channel.h"
+#include "world/why/why.h"
+
+/* A copy has passed: the processor of its sender, the uplink, the network, the downlink. */
+typedef enum { STAMP_SENT, STAMP_PROCESSED, STAMP_LEFT, STAMP_ARRIVED, STAMP_DOWNLOADED, STAMPS } Stamp;
+
+/* The times of one hop, in their order. */
+typedef enum {
+    SPELL_PROTOCOL, SPELL_SENDER_PAUSED, SPELL_SENDER_PROCESSOR, SPELL_UPLOAD, SPELL_SENDING_UP, SPELL_TRAVELLING,
+    SPELL_WINDOW, SPELL_SENDING_DOWN, SPELL_DOWNLOAD, SPELL_PROCESSOR, SPELL_PAUSED, SPELLS
+} Spell;
+
+typedef struct {
+    TimePart part;
+    bool at_sender;
+    Stage limit;                /* the link or processor that takes this time; STAGES: none */
+} SpellKind;
+
+extern const SpellKind spell_kinds[SPELLS];
+
+typedef struct {
+    SimTime spells[SPELLS];     /* from the sender's own copy until `arrived` */
+    SimTime arrived;
+    const char *request;        /* as in StoryHop */
+    NodeId from, to;
+    uint32_t before;            /* index + 1 of the hop that brought the sender its copy, always lower; 0: none */
+    uint32_t longest;           /* index + 1 of the hop with the longest wait on the path up to here */
+} TimedHop;
+
+static inline NodeId spell_node(const TimedHop *hop, Spell spell)
+{
+    return spell_kinds[spell].at_sender ? hop->from : hop->to;
+}
+
+/* Returns the longest spell of a hop that is spent at a node, and not in the network. */
+Spell spell_longest(const TimedHop *hop);
+
+/* One node and one publication or packet. */
+typedef struct {
+    SimTime delivered;          /* 1 + the time of the first delivery; 0: none */
+    uint32_t hop;               /* index + 1 of the hop that brought it, or its latest packet; 0: none */
+    uint32_t flights : 31;      /* index + 1 of the oldest copy that is on its way */
+    uint32_t settled : 1;       /* the protocol has got it, so later copies do not matter */
+} Spot;
+
+typedef struct Timing Timing;
+
+/* The timing uses at most `memory` bytes. */
+Timing *timing_new(uint64_t memory);
+void timing_free(Timing *timing);
+
+/* False if the run was not timed, or if the memory did not suffice.  `timing` may be NULL. */
+bool timing_is_complete(const Timing *timing);
+
+uint32_t timing_hops(const Timing *timing);
+const TimedHop *timing_hop(const Timing *timing, uint32_t number);      /* `number` is an index + 1 */
+const Spot *timing_spots(const Timing *timing, uint32_t publication);   /* one for each node; NULL: nothing happened */
+
+/* The world calls these functions if World.witness is not NULL.  They do nothing if the witness takes no times. */
+void timing_stamp(World *world, Stamp stamp, NodeId from, NodeId to, uint32_t body);
+/* A piece of a connection occupies a link of a node for the next `takes` ns. */
+void timing_busy(World *world, Stage link, NodeId node, SimTime takes);
+/* The last piece of a message begins to leave, and is in the network after `lead` ns. */
+void timing_last_piece(World *world, const Hop *hop, uint32_t body, SimTime lead);
+
+/* The witness calls these for the publications that it watches. */
+void timing_sent(World *world, const Hop *hop, uint32_t publication);
+void timing_attempt(World *world, const Hop *hop, const Message *message, const Attempt *attempt);
+void timing_dropped(World *world, const Hop *hop, uint32_t publication);
+void timing_arrived(World *world, const Hop *hop, const Message *message, uint32_t publication);
+void timing_discarded(World *world, NodeId node, uint32_t publication);
+void timing_delivered(World *world, NodeId node, uint32_t publication);

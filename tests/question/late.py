@@ -1,0 +1,127 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`banyan why` on late deliveries: causes that are planted, and times that are worked out by hand."""
+import os
+import re
+
+from lab import ask, check, end, equal, run, says, text, write
+
+TREE = "kary-tree\narity = 3\nnodes = 40"
+STREAM = "size = 12.5 kB\nrate = 2 Mbit/s\npublications = 100\nstart = 1 s"
+DEADLINE = "[scenario]\ndeadline = 500 ms\n"
+LEAF = "[failure leaf]\nkind = crash\nnodes = 30\nat = 3 s\n"
+
+
+def scenario(more="", network="", protocol="tree", overlay=TREE, workload=STREAM):
+    return write("s.ini", f"[network]\nlatency = 20 ms\n{network}\n[overlay]\nkind = {overlay}\n[protocol]\n"
+                 f"kind = {protocol}\n[workload stream]\nkind = publish\n{workload}\n{more}")
+
+
+def node(number, key):
+    return f"[nodes n{number}]\nmembers = {number}..{number}\nnetwork.{key}\n"
+
+
+def causes(answer):
+    late = answer["late"]
+    if min(late["parts"].values()) < 0 or abs(sum(late["parts"].values()) - late["latency_ms"]) > 1e-6:
+        check(False, "the parts add up to the latency", late)
+    return [(cause["name"], cause["node"], cause["part"]) for cause in late["causes"]]
+
+
+# ---- one planted cause, next to a harmless crash ----
+
+UPLINK = node(2, "upload = 4 Mbit/s")
+PAUSE = "[failure gc]\nkind = pause\nnodes = 1\nat = 2 s\nuntil = 4 s\n"
+for over in "", "\nover = connection\nover-start = warm":
+    for planted, wanted in (
+            (UPLINK, ("network.upload", 2, "upload")),
+            (node(2, "download = 1.5 Mbit/s"), ("network.download", 2, "download")),
+            (node(2, "processing = 70 ms"), ("network.processing", 2, "processor")),
+            (node(2, "send-processing = 25 ms"), ("network.send-processing", 2, "processor")),
+            (PAUSE, ("failure.gc", 1, "pause"))):
+        got = ask("why", scenario(planted + LEAF, protocol="tree" + over))
+        equal(causes(got), [wanted], f"{wanted[0]} over {'connections' if over else 'datagrams'}")
+for what, file, wanted in (
+        ("a slow node", lambda: scenario("[failure far]\nkind = slow\nnodes = 2\nfactor = 20\n"),
+         [("failure.far", 2, "travelling")]),
+        ("loss", lambda: scenario(network="loss = 2 %", protocol="tree\nover = connection", workload="size = 1 kB"),
+         [("network.loss", None, "window")]),
+        ("a timer", lambda: scenario(protocol="gossip\nmode = pull", overlay="complete\nnodes = 20", workload=""),
+         [("protocol.interval", None, "protocol")]),
+        ("a token bucket", lambda: scenario(network="rate = 4 Mbit/s\nburst = 50 kB\nshaped = sources"),
+         [("network.rate", 0, "upload")]),
+        ("packets", lambda: scenario(UPLINK, workload=STREAM + "\npackets = 5\nneeded = 4"),
+         [("network.upload", 2, "upload")]),
+        ("all uplinks", lambda: scenario(network="upload = 4 Mbit/s", protocol="flood",
+                                         overlay="random-regular\ndegree = 6\nnodes = 20",
+                                         workload=STREAM + "\nsource = random"), [("network.upload", None, "upload")]),
+        ("a live overlay with churn", lambda: scenario(
+            node(0, "upload = 4 Mbit/s") + "[failure churn]\nkind = churn\nsession = exponential(60 s)\n"
+            "downtime = exponential(2 s)\nspare = source\n", protocol="flood", overlay="hyparview\nnodes = 30",
+            workload=STREAM.replace("1 s", "10 s")), [("network.upload", 0, "upload")]),
+        ("two causes that hide each other", lambda: scenario(UPLINK + node(3, "upload = 4 Mbit/s")),
+         [("network.upload", 2, "upload"), ("network.upload", 3, "upload")])):
+    equal(sorted(causes(ask("why", file()))), wanted, what)
+BULK = "[workload bulk]\nkind = publish\nsize = 1 MB\npublications = 1\nstart = 2 s\n"
+equal(causes(ask("why", scenario(BULK, "upload = 20 Mbit/s"), "--workload", "stream"))[0],
+      ("workload.bulk", None, "upload"), "another workload")
+
+# ---- no cause ----
+
+file = scenario(overlay="chain\nnodes = 8", workload="publications = 1")
+says(0, "The slowest of 7 deliveries takes 140 ms. No single node or failure is the cause: 7 hops of 20 ms.",
+     "a chain has no cause", "why", file)
+equal(ask("why", scenario(DEADLINE))["late"], None, "nothing is late")
+
+# ---- the numbers, against those of `run` ----
+
+file = scenario(UPLINK + "[record]\ndeliveries = yes\n")
+late = ask("why", file)["late"]
+slowest = run(file, "--only", "default:0:0")("SELECT 1000 * (delivered_s - published_s) FROM delivery ORDER BY 1 DESC")
+check(late["deliveries"] == 39 and abs(sum(t for t, in slowest[:39]) / 39 - late["latency_ms"]) < 1e-6,
+      "the slowest 1 % are those of the stored run", late)
+# They are children and grandchildren of node 2.  12.5 kB over 4 Mbit/s take 25 ms.
+check(2 < late["hops"] < 3 and abs(late["parts"]["travelling"] - 20 * late["hops"]) < 1e-6 and
+      (late["parts"]["sending"], late["causes"][0]["without_ms"]) == (25, 60), "their parts", late)
+
+# ---- the tables count late deliveries ----
+
+# Node 1 has 12 nodes below it.  Publications from 2 s on wait until 4 s; 30 of them for more than 500 ms at node 1,
+# and one more is late 20 and 40 ms further down.  Without the pause, the leaf misses the copy that its crash meets.
+got = ask("why", scenario(DEADLINE + PAUSE + LEAF))
+first, place = got["disturbances"][0], got["culprits"][0]
+equal((first["name"], first["missed"], first["late"], first["without"], first["alone"], first["matters"]),
+      ("failure.gc", 30 * 13 + 12, 30 * 13 + 12, 1, 30 * 13 + 12, True), "late deliveries are charged to a pause")
+equal((place["node"], place["part"], place["missed"], place["nodes_hit"]), (1, "pause", 402, 13), "and to its node")
+says(0, "0 → 1: 1.98 s in the pause of node 1, 20 ms travelling 1 → 4: 20 ms travelling", "each hop is told",
+     "why", "s.ini", "--node", 13, "--publication", 20)
+says(0, "copies waited in the upload queue of node 2: this hit 12 nodes", "a slow relay is named like a crashed one",
+     "why", scenario(DEADLINE + UPLINK))
+with open("results/s-why/why.svg", encoding="utf-8") as figure:
+    check({"where the time goes", "upload queue", "without cause"} <= set(re.findall(r">([^<>]+)<", figure.read())),
+          "the picture has the parts")
+text("run", "s.ini", "-o", "page", "--fresh", "--set", "scenario.replications=1")
+text("report", "page")
+with open("page/report.html", encoding="utf-8") as page:
+    check("the late deliveries are due to the uplink of node 2" in page.read(), "the page gives the same reason")
+text("why", "page")
+check(os.path.exists("page/plots/why.svg"), "results get the picture, too")
+
+# ---- a source that is too slow for any store ----
+
+file = scenario(node(0, "upload = 1.5 Mbit/s") + "[scenario]\ndrain = 3 s\n", "upload = 20 Mbit/s", "mesh-pull",
+                "random-regular\ndegree = 6\nnodes = 20", STREAM.replace("100", "300"))
+equal(causes(ask("why", file))[0][:2], ("network.upload", 0), "the uplink of the source is the cause")
+
+# ---- requests ----
+
+for keys in "\nflood-publish = no", "\npreset = go\nover = connection":
+    file = scenario(protocol="gossipsub" + keys, overlay="star\nnodes = 21", workload="start = 10 s")
+    hops = [hop for v in range(1, 21) for hop in ask("why", file, "--node", v)["story"].get("hops", [])]
+    asked = [hop for hop in hops if hop["requested"]]
+    check(asked and all(hop["waited_at"] == 0 and "IWANT" in hop["request"] and "not in" in hop["request"] and
+                        hop["parts"]["protocol"] > 0 for hop in asked), "a copy outside the mesh answers an IWANT", hops)
+equal([hop["requested"] for hop in ask("why", scenario(protocol="mesh-pull"), "--node", 4)["story"]["hops"]],
+      [True, True], "mesh-pull asks for each copy")
+equal([hop["requested"] for hop in ask("why", scenario(), "--node", 4)["story"]["hops"]], [False, False],
+      "a tree does not")
+end()
