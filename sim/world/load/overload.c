@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "scenario/node_names.h"
 #include "world/availability.h"
 #include "world/load/use.h"
 #include "world/publications.h"
@@ -15,6 +16,7 @@
 #define FULL 0.98
 #define FULL_BEHIND_WINDOWS 0.9         /* the windows of connections keep a downlink from being asked for more */
 #define WINDOWS_FULL 1.05               /* connections are full if they are given so much more than they send */
+#define ABOVE 1.005                     /* is printed as more than 100 % */
 #define DROPS_MANY 0.01
 #define LAG_GROWS 1.1
 #define REACH_FALLS 0.01
@@ -31,6 +33,7 @@ typedef struct {
 typedef struct {
     Limit growing, dropping;    /* they are full */
     Limit at_end;               /* by its use in the last quarter */
+    Limit on_average;           /* by its use in all quarters */
     uint32_t growing_nodes, dropping_nodes;
 } Findings;
 
@@ -81,8 +84,10 @@ static void node_judge(const World *world, NodeId v, Findings *found, NodeUse *n
     for (Stage stage = 0; stage < STAGES; stage++) {
         double last = use_of(world, stage, v, LAST_QUARTER);
         double full = stage == STAGE_DOWNLOAD && world->connections ? FULL_BEHIND_WINDOWS : FULL;
+        double all = use_of(world, stage, v, ALL_QUARTERS);
+        if (all >= ABOVE) limit_keep(&found->on_average, (Limit){ v, stage, false, all });
         if (!(last >= full)) continue;
-        limit_keep(&found->at_end, (Limit){ v, stage, false, last });
+        if (last >= ABOVE) limit_keep(&found->at_end, (Limit){ v, stage, false, last });
         double half = use_of(world, stage, v, SECOND_HALF);
         if (half >= full) full_add(world, found, node, (Limit){ v, stage, false, half });
     }
@@ -151,11 +156,11 @@ static void notes_add(World *world, const Findings *found, bool behind)
         run_remark(world, REMARK_NOTE "overflow", REMARK_OVERLOAD "%s.  Its queue is full and drops %.0f %%.", text,
                    100 * dropped_share(world, &found->dropping));
     }
-    const Limit *last = &found->at_end;
-    if (!found->growing_nodes && !found->dropping_nodes && last->node != NODE_NONE && last->use >= 1.005)
-        run_remark(world, REMARK_NOTE "full at the end", "at the end, the %s of node %u is asked for %.0f %% of what "
-                   "it can do.  A longer run shows whether this passes.", use_name(last->stage), last->node,
-                   100 * last->use);
+    const Limit *doubtful = found->at_end.node != NODE_NONE ? &found->at_end : &found->on_average;
+    if (found->growing_nodes || found->dropping_nodes || doubtful->node == NODE_NONE) return;
+    run_remark(world, REMARK_NOTE "perhaps full", "%s, the %s of node %lu is asked for %.0f %% of what it can do.  "
+               "A longer run shows whether this passes.", doubtful == &found->at_end ? "at the end" : "on average",
+               use_name(doubtful->stage), scenario_node_number(world->scenario, doubtful->node), 100 * doubtful->use);
 }
 
 /* Removes the notes of the protocol that advise a larger value of a key which cannot cure an overload. */
@@ -174,7 +179,8 @@ void overload_judge(World *world)
 {
     if (!has_account(world)) return;
     NodeUse *uses = g_new(NodeUse, world->nodes);
-    Findings found = { .growing.node = NODE_NONE, .dropping.node = NODE_NONE, .at_end.node = NODE_NONE };
+    Findings found = { .growing.node = NODE_NONE, .dropping.node = NODE_NONE, .at_end.node = NODE_NONE,
+                       .on_average.node = NODE_NONE };
     for (NodeId v = 0; v < world->nodes; v++) node_judge(world, v, &found, &uses[v]);
     bool behind = found.growing_nodes && falls_behind(world);
     for (NodeId v = 0; !behind && v < world->nodes; v++) uses[v].overloaded = false;

@@ -3,6 +3,8 @@
 
 #include <math.h>
 
+#include "scenario/node_names.h"
+
 /* Below this use, a protocol that pulls has only filled what there is. */
 #define CLEARLY_ABOVE 1.02
 
@@ -70,17 +72,19 @@ static char *processor_text(const World *world, NodeId node, double use)
     double received = processor->receive_mean > 0 ? rate_of(world, ASKED_PROCESSING, node, SECOND_HALF) : 0;
     double messages = received + sends_of(world, node, SECOND_HALF);
     g_autofree char *asked = rounded(messages), *possible = rounded(messages / use);
-    return g_strdup_printf("node %u must process %s messages/s, and can do %s", node, asked, possible);
+    return g_strdup_printf("node %lu must process %s messages/s, and can do %s",
+                           scenario_node_number(world->scenario, node), asked, possible);
 }
 
 char *use_text(const World *world, Stage stage, NodeId node)
 {
     double use = use_of(world, stage, node, SECOND_HALF);
-    if (!(use >= CLEARLY_ABOVE)) return g_strdup_printf("the %s of node %u is always busy", use_name(stage), node);
+    unsigned long number = scenario_node_number(world->scenario, node);
+    if (!(use >= CLEARLY_ABOVE)) return g_strdup_printf("the %s of node %lu is always busy", use_name(stage), number);
     if (stage == STAGE_PROCESSING) return processor_text(world, node, use);
     double rate = access_rate(world, stage, node);
     g_autofree char *rates = rates_text(use * rate, stage == STAGE_SHAPER ? " over a token bucket of" : " over", rate);
-    return g_strdup_printf("node %u must %s %s", node, stage == STAGE_DOWNLOAD ? "receive" : "send", rates);
+    return g_strdup_printf("node %lu must %s %s", number, stage == STAGE_DOWNLOAD ? "receive" : "send", rates);
 }
 
 char *use_text_of_connections(const World *world, NodeId node)
@@ -88,5 +92,5 @@ char *use_text_of_connections(const World *world, NodeId node)
     g_autofree char *rates = rates_text(8 * rate_of(world, ASKED_UPLOAD, node, SECOND_HALF),
                                         ", but its connections carry",
                                         8 * rate_of(world, LEFT_CONNECTIONS, node, SECOND_HALF));
-    return g_strdup_printf("node %u must send %s", node, rates);
+    return g_strdup_printf("node %lu must send %s", scenario_node_number(world->scenario, node), rates);
 }

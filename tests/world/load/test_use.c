@@ -91,6 +91,15 @@ static void a_queue_that_passes_is_no_overload(void)
     }
 }
 
+/* A burst of 50 publications on top of 200 asks an uplink with the use 6 / 6.5 for 116 %, but only at the beginning. */
+static void a_use_above_all_is_noted(void)
+{
+    g_autoptr(RunResult) result = run_text(TREE("upload = 6.5 Mbit/s", "") "[workload burst]\nkind = publish\n"
+                                           "size = 12.5 kB\ninterval = 1 ms\npublications = 50\n", 0);
+    g_autofree char *remarks = remarks_of(result);
+    g_assert_nonnull(strstr(remarks, "on average, the uplink of node 0 is asked for 116 %"));
+}
+
 static void no_advice_of_a_larger_store(void)
 {
     g_autoptr(RunResult) result = run_text(
@@ -133,6 +142,7 @@ int main(int argc, char **argv)
     g_test_add_func("/use/uses_of_a_tree", uses_of_a_tree);
     g_test_add_func("/use/the_overloaded_node_is_named", the_overloaded_node_is_named);
     g_test_add_func("/use/a_queue_that_passes_is_no_overload", a_queue_that_passes_is_no_overload);
+    g_test_add_func("/use/a_use_above_all_is_noted", a_use_above_all_is_noted);
     g_test_add_func("/use/no_advice_of_a_larger_store", no_advice_of_a_larger_store);
     g_test_add_func("/use/short_runs_and_long_queues", short_runs_and_long_queues);
     g_test_add_func("/use/copies_in_packets_and_segments", copies_in_packets_and_segments);
