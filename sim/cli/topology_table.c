@@ -314,7 +314,8 @@ static Like first_look(const char *path)
     if (!sheet_read(&table, nested ? &text : &start, 2, NULL)) return LIKE_ANY;
     if (pair_ends_find(&table, found, false) != SHEET_NONE) return LIKE_GRAPH;
     for (Like like = LIKE_CITIES; like <= LIKE_POINTS; like++)
-        if (sheet_find_header(&table, titles[like], 2, found) == 0) return like;
+        if (sheet_find_header(&table, titles[like], 2, found) == 0 &&
+            (like != LIKE_POINTS || sheet_has_numbers(&table, 1, found[0]))) return like;
     return latencies_is_matrix(&table) ? LIKE_MATRIX : has_weights(&table) ? LIKE_WEIGHTS : LIKE_ANY;
 }
 
@@ -343,11 +344,11 @@ static bool show_places(const char *path)
     return true;
 }
 
-/* True if a table of weights, such as node,parent,weight, also has the links of a connected graph. */
-static bool is_also_graph(const char *path)
+/* True if the file can be read as a connected graph; unless `column` is NULL, its links must have this column. */
+static bool is_connected_graph(const char *path, const char *column)
 {
     g_autoptr(Topology) topology = topology_load(path, FORMAT_AUTO, NULL);
-    if (!topology || !topology_column(topology, "weight")) return false;
+    if (!topology || (column && !topology_column(topology, column))) return false;
     g_autofree uint32_t *labels = g_new(uint32_t, topology->nodes);
     return graph_components(topology->graph, labels) == 1;
 }
@@ -357,11 +358,13 @@ void topology_show_weights(const char *path) { (void)done(show_weights(path, tru
 bool topology_show_table(const char *path, bool *also_weights, GError **error)
 {
     Like like = first_look(path);
-    *also_weights = like == LIKE_WEIGHTS && is_also_graph(path);
+    *also_weights = like == LIKE_WEIGHTS && is_connected_graph(path, "weight");     /* as node,parent,weight */
     if (like == LIKE_GRAPH || *also_weights) return false;
     if (done(show_trace(path, true) || show_places(path) || show_coordinates(path, true) || show_classes(path) ||
              (like == LIKE_WEIGHTS && (show_values(path) || show_weights(path, true, false))))) return true;
-    if (like < LIKE_POINTS) explain_failure(path, like, error);
+    /* The titles of points and weights can also stand above links. */
+    bool doubtful = like == LIKE_POINTS || like == LIKE_WEIGHTS;
+    if (like < LIKE_POINTS || (doubtful && !is_connected_graph(path, NULL))) explain_failure(path, like, error);
     return false;
 }
 

@@ -10,7 +10,7 @@ enum { NAME, LATITUDE, LONGITUDE, WEIGHT, COLUMNS };
 
 static const SheetColumn wanted[COLUMNS] = {
     { "name", PLACE_NAME_TITLES, true, NULL },
-    { "latitude", "latitude|lat|breite|breitengrad|latitud|y", false, NULL },
+    { "latitude", LATITUDE_TITLES "|y", false, NULL },
     { "longitude", "longitude|lon|lng|long|länge|längengrad|longitud|x", false, NULL },
     { "weight", WEIGHT_TITLES, true, title_rank_place_weight },
 };

@@ -54,7 +54,7 @@ static bool read_lines(const char *source, Text *text, GArray *points, GError **
     if (!sheet_read(&table, text, 2, error) || !sheet_columns(&table, wanted, 3, at, error)) return false;
     for (guint c = 0; table.titles && c < table.width; c++) {
         g_autofree char *key = title_key(table.titles[c], true);
-        if ((c == at[1] || c == at[2]) && title_match(table.titles[c], "latitude|latitud|lat"))
+        if ((c == at[1] || c == at[2]) && title_match(table.titles[c], LATITUDE_TITLES))
             return sheet_fault(&table, SHEET_NONE, SIM_ERROR_SYNTAX, error, "'%s' is in degrees, not in ms; use "
                                "latency = cities(FILE)", table.titles[c]);
         if (strcmp(key, "z") == 0 || strcmp(key, "height") == 0)

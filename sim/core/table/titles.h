@@ -10,6 +10,7 @@
 #define PLACE_NAME_TITLES "name|city|place|town|label|location|site|region|node|capital|stadt|ort|ville"
 #define NAME_TITLES "name|node|city|place|town|label|location|site|region|id|validator|identity|country|host|peer|" \
                     "capital|stadt|ort|ville"
+#define LATITUDE_TITLES "latitude|lat|breite|breitengrad|latitud"
 #define WEIGHT_TITLES "weight|stake|activatedstake|activestake|totalstake|votingpower|power|balance|tokens|" \
                       "share|nodes|count|population|value|" CROWD_TITLES
 #define CROWD_TITLES "pop|inhabitants|users|peers|einwohner|gewicht"    /* a node's weight only if nothing else is */

@@ -353,7 +353,7 @@ static bool read_graph(Draft *draft, JsonNode *root, bool whole)
     JsonNode *inner = json_member_among(object, "elements|graph|data"),
              *nodes = json_member_among(object, "nodes|vertices");
     if (json_list(json_member(object, "elements"))) return read_elements(draft, json_list(inner));
-    if (json_member_among(json_map(inner), "nodes|edges|links") && (!nodes || json_member(object, "elements")))
+    if (json_member_among(json_map(inner), JSON_PARTS) && (!nodes || json_member(object, "elements")))
         return read_graph(draft, inner, false);
     JsonArray *links = json_list(json_member(object, "links"));
     if (!links) links = json_list(json_member_among(object, "edges|channels"));

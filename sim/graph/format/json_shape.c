@@ -171,7 +171,7 @@ static bool has_leaves(JsonNode *value)
         inner = inner || content;
     }
     return !inner || !(json_is_adjacency(json_map(value)) || json_link_ends(json_map(value), ends) ||
-                       json_member_among(json_map(value), "nodes|links|edges"));
+                       json_member_among(json_map(value), JSON_PARTS));
 }
 
 /* True if the values of two keys could be two columns or rows of a table: lists of equal length with numbers or a

@@ -15,6 +15,7 @@
 
 #include "protocol/cluster.h"
 #include "protocol/note.h"
+#include "protocol/number.h"
 #include "protocol/tree/tree.h"
 
 enum { RANDOM_ASKED = 2, SILENT_ROUNDS_MOST = 2, TIME_BYTES = 8 };
@@ -126,6 +127,7 @@ void tree_note_root(Node *self, uint32_t tree)
     NodeId root = ((const TreeShared *)node_shared(self))->roots[tree];
     if (config->repair == REPAIR_NONE || config->new_root || state->noted_root || node_is_up(self, root)) return;
     state->noted_root = true;
-    node_note(self, "new-root", "the root of the tree, node %u, was down while another node published.  Repair does "
-              "not replace the root, so its branches were separated.  Set new-root = yes in [protocol].", root);
+    node_note(self, "new-root", "the root of the tree, node %lu, was down while another node published.  Repair does "
+              "not replace the root, so its branches were separated.  Set new-root = yes in [protocol].",
+              node_number_for_users(self, root));
 }

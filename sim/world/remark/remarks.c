@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "protocol/note.h"
+#include "protocol/number.h"
+#include "scenario/node_names.h"
 #include "world/remark/note.h"
 
 void run_remark(World *world, const char *topic, const char *format, ...)
@@ -46,4 +48,9 @@ void node_note(Node *self, const char *topic, const char *format, ...)
     g_mutex_lock(&lock);
     note_add(self->world->result, marked, text);
     g_mutex_unlock(&lock);
+}
+
+unsigned long node_number_for_users(const Node *self, NodeId node)
+{
+    return scenario_node_number(self->world->scenario, node);
 }
