@@ -112,6 +112,7 @@ typedef struct {
     bool arrows;                /* true if at least one line has the form "a -> b" */
     bool dashes;                /* true if all lines after the first have the form "a - b", with any arrow */
     bool titles;                /* true if the first line has column names */
+    const char *target;         /* the second node of a first line "a - b"; else NULL */
     bool weights;               /* true if all lines have two nodes and a number, such as "a b 5" */
     bool counts;                /* true if the first line states how many links follow */
 } Shape;
@@ -162,6 +163,10 @@ static void add_line(Shape *shape, char *line, bool first)
     shape->arrows = shape->arrows || (count >= 3 && strpbrk(fields[1], "<>") && !strpbrk(fields[1], "0123456789"));
     shape->dashes = (shape->dashes || shape->lines < 2) && count >= 3 && link_is_arrow(fields[1]) &&
                     !link_is_arrow(fields[0]) && !link_is_arrow(fields[2]);
+    if (shape->dashes && first) shape->target = fields[2];
+    /* In "node1 - node2", the titles are nodes if they come again. */
+    bool again = g_strcmp0(shape->target, fields[0]) == 0 || g_strcmp0(shape->target, fields[2]) == 0;
+    if (shape->dashes && !first && again) shape->titles = false;
     shape->lines++;
     shape->marks = shape->marks || mark;
     shape->names = shape->names || (count && !is_whole(fields[0]) && !mark);
