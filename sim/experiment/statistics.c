@@ -7,6 +7,7 @@
 #include <math.h>
 
 #include "core/compare.h"
+#include "experiment/sign_flip.h"
 
 static const Estimate unknown = { .value = NAN, .low = NAN, .high = NAN, .variance = NAN, .least = NAN, .most = NAN };
 
@@ -34,7 +35,6 @@ static void extend_skewed(Estimate *estimate, bool down, double t)
     Interval wider = wilson(value + step / (n + 1), variance, n + 1, t);
     if (down) estimate->low = fmin(estimate->low, wider.centre - wider.reach);
     else estimate->high = fmax(estimate->high, wider.centre + wider.reach);
-    estimate->lopsided = true;
 }
 
 Estimate estimate_of_share(Estimate estimate, double confidence)
@@ -46,7 +46,6 @@ Estimate estimate_of_share(Estimate estimate, double confidence)
     Interval interval = wilson(value, estimate.variance, (double)estimate.count, t);
     estimate.low = interval.centre - interval.reach;
     estimate.high = interval.centre + interval.reach;
-    estimate.lopsided = value < interval.reach || value + interval.reach > 1;
     return estimate;
 }
 
@@ -71,7 +70,6 @@ double statistics_without_miss(double trials, double confidence)
 Estimate estimate_of_share_difference(Estimate estimate)
 {
     if (!(estimate.low < -1 || estimate.high > 1)) return estimate;
-    estimate.lopsided = true;
     estimate.low = fmax(estimate.low, -1);
     estimate.high = fmin(estimate.high, 1);
     return estimate;
@@ -124,6 +122,7 @@ Paired statistics_paired(const double *a, const double *b, size_t count, double 
     for (size_t i = 0; i < count; i++) differences[i] = a[i] - b[i];
     Paired paired = { .difference = statistics_mean(differences, count, confidence), .variance_ratio = NAN };
     paired.p = two_sided_p(&paired.difference);
+    sign_flip_sharpen(&paired, differences, confidence);
     double apart = statistics_mean(a, count, confidence).variance + statistics_mean(b, count, confidence).variance;
     if (apart > 0) paired.variance_ratio = paired.difference.variance / apart;
     return paired;

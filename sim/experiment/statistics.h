@@ -21,7 +21,9 @@ typedef struct {
     double low, high;
     double variance;            /* sample variance of the values; NaN if count < 2 */
     double least, most;
-    bool lopsided;              /* true if texts show the interval as "low to high", not as "± half-width" */
+    bool lopsided;              /* texts show the interval as "low to high" also if it is symmetric */
+    bool few_runs;              /* the runs are too few, so texts show the interval also if it is narrow */
+    bool cut;                   /* the end of the run has cut the value, so texts say "more than" */
 } Estimate;
 
 /* Half the width of the interval, or NaN. */
@@ -45,7 +47,8 @@ Estimate estimate_of_share_difference(Estimate estimate);
 /* Returns the mean with its confidence interval, from Student's t distribution. */
 Estimate statistics_mean(const double *values, size_t count, double confidence);
 
-/* Compares values in pairs: `difference` is the mean of a[i] - b[i]. */
+/* Compares values in pairs, with Student's test and the sign-flip test: `difference` is the mean of a[i] - b[i].  Its
+ * interval excludes 0 exactly if p < 1 - confidence. */
 typedef struct {
     Estimate difference;
     double variance_ratio;      /* Var(a - b) / (Var(a) + Var(b)); below 1 if pairing reduces the variance */

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The sign-flip test for paired differences.  It sees a steady winner also if one large difference inflates the
+ * variance of Student's test.
+ *
+ * Source: J. A. Hartigan, "Using subsample values as typical values", JASA 64, 1969. */
+#pragma once
+#include "experiment/statistics.h"
+
+/* `paired` holds Student's test of the `differences`.  Lowers its p-value to that of the sign-flip test, if this is
+ * smaller.  If only this test is significant, also moves the end of the interval that faces 0, so that the interval
+ * excludes 0 exactly if p < 1 - confidence. */
+void sign_flip_sharpen(Paired *paired, const double *differences, double confidence);
