@@ -319,7 +319,8 @@ static bool run_all(Course *course, GError **error)
     if (course->experiment->wanted) course->progress.total = 0;
     for (uint64_t g = 0; course->experiment->wanted && g < course->group_count; g++)
         course->progress.total += course->experiment->wanted[g];
-    Pool pool = { workers, course, work, next, done, tick, NULL };
+    Pool pool = { .workers = workers, .data = course, .work = work, .next = next, .done = done, .tick = tick,
+                  .under_way = course->progress.shown ? &course->progress.under_way : NULL };
     if (ranks_count() > 1) pool.workers = (unsigned)ranks_count() - 1, pool.ranks = course->plan->hash;
     double least = (double)course->group_count * course->plan->replications - (double)course->progress.finished;
     if (!course->experiment->work && !course->experiment->wanted)

@@ -5,6 +5,7 @@
 #include <poll.h>
 #include <signal.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -14,6 +15,7 @@
 #include "experiment/ranks.h"
 #include "experiment/shortage.h"
 #include "experiment/wire.h"
+#include "world/headway.h"
 #include "world/real/control.h"
 #include "world/start/reuse.h"
 
@@ -29,6 +31,7 @@ typedef struct {
     bool busy;                      /* `job` is not finished yet */
     bool again;                     /* this is the second attempt at `job`, after a crash */
     uint64_t outgrown;              /* the memory that it had when it was killed for lack of memory; else 0 */
+    Headway *headway;               /* in memory that it shares with its parent; may be NULL */
 } Worker;
 
 typedef struct {
@@ -98,6 +101,7 @@ void pool_serve(const Pool *pool, int connection)
 static bool start(Worker *worker, const Pool *pool, GError **error)
 {
     worker->process = pool->ranks ? 0 : control_fork(&worker->connection);
+    if (!pool->ranks && worker->process == 0) headway_report_to(worker->headway);
     if (pool->ranks) worker->connection = ranks_accept(pool->ranks, error);
     else if (worker->process == 0) pool_serve(pool, CONTROL_PARENT);
     else if (worker->process < 0)
@@ -156,6 +160,7 @@ static bool hand_out(Crew *crew, GError **error)
         if (!worker->busy) worker->busy = pool->next(pool->data, &worker->job);
         crew->no_more |= !worker->busy;
         working += worker->busy;
+        if (worker->headway) *worker->headway = 0;
         /* Ignore an error here: if the worker has ended, read_worker() notices it. */
         if (worker->busy) (void)control_write(worker->connection, &worker->job, sizeof worker->job);
     }
@@ -244,6 +249,14 @@ static PoolVerdict read_worker(Crew *crew, Worker *worker, GError **error)
     }
 }
 
+static double under_way(const Crew *crew)
+{
+    double sum = 0;
+    for (unsigned i = 0; i < crew->count; i++)
+        if (crew->workers[i].busy && crew->workers[i].headway) sum += *crew->workers[i].headway;
+    return sum;
+}
+
 /* Distributes jobs, waits up to TICK_MS for results and reads them.  `outside` is the signal mask while it waits. */
 static PoolVerdict step(Crew *crew, const sigset_t *outside, GError **error)
 {
@@ -271,6 +284,7 @@ static PoolVerdict step(Crew *crew, const sigset_t *outside, GError **error)
         if (verdict != POOL_CONTINUE) return verdict;
     }
     watch_memory(crew);
+    if (crew->pool->under_way) *crew->pool->under_way = under_way(crew);
     if (crew->pool->tick) crew->pool->tick(crew->pool->data);
     return POOL_CONTINUE;
 }
@@ -281,12 +295,17 @@ bool pool_run(const Pool *pool, GError **error)
     unsigned count = machine_connections(pool->workers);
     g_autofree Worker *workers = g_new0(Worker, count);
     Crew crew = { .pool = pool, .workers = workers, .count = count, .at_once = count, .shortage = shortage_begin() };
+    size_t bytes = count * sizeof(Headway);
+    Headway *shared = pool->under_way ? mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0)
+                                      : MAP_FAILED;
+    for (unsigned i = 0; shared != MAP_FAILED && i < count; i++) workers[i].headway = &shared[i];
     Signals before;
     signals_take(&before);
     PoolVerdict verdict = POOL_CONTINUE;
     while (verdict == POOL_CONTINUE) verdict = step(&crew, &before.mask, error);
     for (unsigned i = 0; i < count; i++)
         if (workers[i].received) g_free(end(&workers[i], true));
+    if (shared != MAP_FAILED) (void)munmap(shared, bytes);
     signals_give_back(&before);
     return verdict == POOL_ENOUGH;
 }

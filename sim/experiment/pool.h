@@ -32,6 +32,9 @@ typedef struct {
 
     /* NULL: the workers are child processes.  Otherwise they are MPI ranks, whose plans must have this hash. */
     const char *ranks;
+
+    /* (optional) Before each tick(), gets the sum of the finished parts of the runs that are under way. */
+    double *under_way;
 } Pool;
 
 /* Does all jobs and ends all workers.  On failure, returns false and sets *error: the error of done(),

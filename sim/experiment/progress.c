@@ -6,6 +6,7 @@
 #include <string.h>
 
 enum { BAR = 24, DRAW_US = 100000 };
+#define LEAST_FOR_GUESS 0.05            /* the part of one run from which the time left is shown */
 
 Progress progress_start(uint64_t total, uint64_t finished, bool shown)
 {
@@ -34,18 +35,15 @@ static void append_left(GString *text, double seconds)
 
 char *progress_text(const Progress *progress, double elapsed_s)
 {
-    double share = progress->total ? MIN(1, (double)progress->finished / (double)progress->total) : 1;
-    uint64_t now = progress->finished - progress->before;
+    double done = MIN((double)progress->finished + progress->under_way, (double)progress->total);
+    double share = progress->total ? done / (double)progress->total : 1, now = done - (double)progress->before;
     int full = (int)(share * BAR);
     GString *text = g_string_new("[");
     for (int i = 0; i < BAR; i++) g_string_append_c(text, i < full ? '#' : '.');
     g_string_append_printf(text, "] %3d %%  %" G_GUINT64_FORMAT "/%" G_GUINT64_FORMAT " runs", (int)(share * 100),
                            progress->finished, progress->total);
-    if (now && elapsed_s > 0) {
-        append_speed(text, (double)progress->events / elapsed_s);
-        uint64_t left = progress->total - MIN(progress->total, progress->finished);
-        append_left(text, elapsed_s / (double)now * (double)left);
-    }
+    if (progress->events && elapsed_s > 0) append_speed(text, (double)progress->events / elapsed_s);
+    if (now >= LEAST_FOR_GUESS && elapsed_s > 0) append_left(text, elapsed_s / now * ((double)progress->total - done));
     return g_string_free(text, FALSE);
 }
 

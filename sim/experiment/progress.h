@@ -4,9 +4,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* The caller updates `total`, `finished` and `events`. */
+/* The caller updates `total`, `finished`, `under_way` and `events`. */
 typedef struct {
     uint64_t total, finished;       /* numbers of runs */
+    double under_way;               /* the sum of the finished parts of the runs that are under way */
     uint64_t before;                /* number of runs that were already stored at the start */
     uint64_t events;                /* number of events in the runs since the start */
     int64_t started;                /* time at which the experiment started, us */

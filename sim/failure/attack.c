@@ -161,3 +161,5 @@ const Failure failure_attack = {
     },
     .plan = plan, .up = up,
 };
+
+KIND_TRAITS(failure_attack, { TRAIT_NOT_RANDOM, NULL })

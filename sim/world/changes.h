@@ -16,6 +16,7 @@ typedef struct {
     bool ends_other;            /* true if this repair ends a failure that another section of the scenario began */
     bool effective;             /* true if the change really takes a node down or brings it up.  False, for example, for
                                  * a crash of a node that is already down. */
+    bool drawn;                 /* true if it concerns a node that was drawn at random */
     const char *failure;        /* name of the section in the scenario that planned this change */
     const char *kind;           /* value for the column `kind` of the table `event`: down, up, leave, cut, … */
 } Change;

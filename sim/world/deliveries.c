@@ -14,6 +14,7 @@
 #include "world/real/real.h"
 #include "world/recorder.h"
 #include "world/recording.h"
+#include "world/risk.h"
 #include "world/topics.h"
 #include "world/why/witness.h"
 
@@ -121,6 +122,7 @@ static G_GNUC_NO_INLINE void deliver(World *world, PublicationState *publication
         if (bit_get(publication->had, node)) return;
         bit_set(publication->had, node);
     }
+    risk_first_copy(world, publication, node);
     const Members *members = &world->groups[publication->public.group];
     if (!members->is_member || bit_get(members->is_member, node)) count(world, publication, node, message);
     else if (world->recording.deliveries) recording_delivery(world, publication, node, message->hops, ARRIVAL_RELAY);

@@ -8,6 +8,8 @@ struct FailureScope {
     const char *name;
     Random random;
     const Topology *overlay;    /* set by failure_look_at(); NULL: the overlay at the start of the run */
+    bool aimed;                 /* true if the kind chooses its nodes by a rule, not at random */
+    bool drawn;                 /* true if the nodes that it hits are drawn at random */
     GPtrArray *snapshots;       /* for rehearsal_overlay() */
 
     /* What the plan has achieved, for the remarks. */

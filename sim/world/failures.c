@@ -5,6 +5,7 @@
 
 #include "failure/churn.h"
 #include "failure/weights.h"
+#include "scenario/effect/effects.h"
 #include "scenario/node_names.h"
 #include "world/changes.h"
 #include "world/failure_scope.h"
@@ -69,6 +70,7 @@ NodeId *failure_candidates(FailureScope *scope, const Nodes *nodes, bool spare, 
     scope->offered = *count;
     scope->spared = *count - kept;
     scope->listed = nodes->kind != NODES_ABSENT && nodes->kind != NODES_ALL;
+    scope->drawn = !scope->aimed && nodes->kind != NODES_LISTED && nodes->kind != NODES_MEMBERS;
     *count = kept;
     return out;
 }
@@ -99,6 +101,7 @@ static void change_add(FailureScope *scope, Change change, SimTime at)
     if (change.type != CHANGE_LINK && change.type != CHANGE_NODE && change.type != CHANGE_SPAM) change.node = NODE_NONE;
     change.failure = scope->name;
     change.time = at;
+    change.drawn = scope->drawn && change.type == CHANGE_NODE;
     scope->late += at > scope->world->end && (!change.up || change.ends_other);
     if (at > scope->world->end) return;
     scope->hits++;
@@ -295,7 +298,8 @@ void failures_plan(World *world)
     for (guint i = 0; i < parts->len; i++) {
         const Part *part = parts->pdata[i];
         FailureScope scope = { .world = world, .name = part->name, .snapshots = snapshots,
-                               .random = section_stream(world, "failure", part->name) };
+                               .random = section_stream(world, "failure", part->name),
+                               .aimed = part_has_trait(world->scenario, part, TRAIT_NOT_RANDOM) };
         guint change = changes->list->len, absence = changes->absences->len;
         ((const Failure *)part->variant)->plan(part->config, &scope);
         nodes_report(&scope, change, absence);

@@ -45,6 +45,7 @@ typedef struct {
     X(access) \
     X(deliveries) \
     X(tallies) \
+    X(risk) \
     X(topics) \
     X(weights) \
     X(link_rules) \

@@ -20,6 +20,7 @@
 #include "world/protocol_metrics.h"
 #include "world/recording.h"
 #include "world/remarks.h"
+#include "world/risk.h"
 #include "world/sets/tallies.h"
 #include "world/shard.h"
 #include "world/transport/access.h"
@@ -260,6 +261,7 @@ void recorder_end(World *world)
     counters_add(&seen->counters, &world->recorder->before, -1);
     seen->copies = copies_sent(world);
     deliveries_end(world);
+    risk_report(world);
     remarks_of_failures(world);
     remark_idle_connections(world);
     seen->nodes = world->nodes;

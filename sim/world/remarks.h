@@ -14,4 +14,8 @@ void remarks_of_failures(World *world);                 /* call it when world->s
 
 /* remark/publications.c: call it after the last event, before publications_evaluate(). */
 void remarks_of_publications(World *world);
+
+/* True if the protocol comes from a plug-in and has a timer left.  Nobody knows whether this would send something. */
+bool plugin_may_go_on(World *world);
+
 void remark_idle_connections(World *world);             /* call it when world->seen is complete */

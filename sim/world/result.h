@@ -140,6 +140,12 @@
     X(Row, NODE, node) \
     X(Row, TEXT, text)
 
+#define RISK_COLUMNS(X, Row)            /* how much the run depends on single nodes and messages (risk.h) */ \
+    X(Row, REAL, second)                /* second moment of what failures cost; NaN: there are spare paths */ \
+    X(Row, REAL, third)                 /* its third moment */ \
+    X(Row, REAL, cut_off)               /* with spare paths: the chance that all copies of the source fail */ \
+    X(Row, WHOLE, tries)                /* how often the run takes this chance */
+
 /* The tables of results.db.  The arguments of X are: name of the table, name of its array in RunResult, type of a row,
  * list of columns, and the columns that form a unique key within one run ("": none). */
 #define RESULT_TABLES(X) \
@@ -160,7 +166,8 @@
     X(verdict, verdicts, VerdictRow, VERDICT_COLUMNS, "") \
     X(violation, violations, ViolationRow, VIOLATION_COLUMNS, "") \
     X(arrival, arrivals, ArrivalRow, ARRIVAL_COLUMNS, "") \
-    X(side, sides, SideRow, SIDE_COLUMNS, "")
+    X(side, sides, SideRow, SIDE_COLUMNS, "") \
+    X(risk, risks, RiskRow, RISK_COLUMNS, "")
 
 /* The C type of the values in each type of column. */
 typedef const char *ResultTEXT;         /* a NULL pointer is stored as the SQL value NULL */

@@ -8,6 +8,7 @@
 #include "world/host/models.h"
 #include "world/budget.h"
 #include "world/modules.h"
+#include "world/remarks.h"
 #include "world/transport/pair_table.h"
 #include "world/why/timing.h"
 
@@ -308,14 +309,15 @@ static bool is_coming(const World *world)
     return false;
 }
 
-/* Timers get some time to send a copy.  Copies in transit get more, but some protocols never stop sending them. */
-static bool may_deliver(const World *world, SimTime now)
+/* Timers get some time to send a copy.  Those of a plug-in and copies in transit get more, but some protocols never
+ * stop sending. */
+static bool may_deliver(World *world, SimTime now)
 {
     const SimTime timers = 2 * SIM_S, copies = 60 * SIM_S;
     const Witness *witness = world->witness;
     SimTime quiet = now - MAX(witness->last_delivery, world->end);
     SimTime slowest = MAX(witness->slowest, witness->real ? witness->real->witness->slowest : 0);
-    if (quiet < timers) return true;
+    if (quiet < timers || (quiet < copies && plugin_may_go_on(world))) return true;
     return is_under_way(world) && (quiet < copies || quiet / 2 < slowest || is_coming(world));
 }
 

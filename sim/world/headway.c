@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "world/headway.h"
+
+#include "world/shard.h"
+
+static Headway *reported;
+
+void headway_report_to(Headway *headway) { reported = headway; }
+
+/* The engine asks this now and then; it never stops the run. */
+static bool report(const void *data)
+{
+    const World *world = data;
+    atomic_store_explicit(reported, (float)world->now / (float)world->end, memory_order_relaxed);
+    return false;
+}
+
+void headway_watch(World *world)
+{
+    World *first = shard_at(world, 0);
+    if (reported && world->end > 0 && !world->rehearsal) engine_stop_if(first->engine, report, first);
+}
