@@ -45,7 +45,7 @@ static void set_absent(const Param *param, void *field)
 static char *bound_text(const Param *param, double value)
 {
     if (param->type == PARAM_DURATION) return format_duration((SimTime)value);
-    g_autofree char *number = format_number(param->type == PARAM_SHARE ? value * 100 : value);
+    g_autofree char *number = format_number(param->type == PARAM_SHARE ? round(value * 1e14) / 1e12 : value);
     const char *unit = param->type == PARAM_SHARE ? " %" : param->type == PARAM_SIZE ? " B"
                      : param->type == PARAM_RATE ? " /s" : "";
     return g_strconcat(number, unit, NULL);

@@ -141,13 +141,29 @@ static void read_variants(Layers *layers, Faults *faults)
     layers->variants = g_strv_builder_end(names);
 }
 
-/* True if a range such as `0 .. 50` has no step, but the key needs one.  Keys for nodes or texts need no step. */
-static bool lacks_step(const Section *swept, char *const *values)
+/* True if the key takes numbers, so that its only value cannot be a range of nodes, or a text. */
+static bool takes_ranges(const Section *swept)
 {
     const Param *param = vocabulary_find(&(Vocabulary){ .kind = swept->type }, first_entry(swept)->key);
     ParamType type = param ? param->type : PARAM_TEXT;
-    bool nodes = type == PARAM_NODES || type == PARAM_MEMBERS || type == PARAM_TEXT || type == PARAM_FILE;
-    return !nodes && !values[1] && strstr(values[0], "..");
+    return type != PARAM_NODES && type != PARAM_MEMBERS && type != PARAM_TEXT && type != PARAM_FILE;
+}
+
+/* Fails if the only value is meant as a range: `0 .. 50` without a step, or `0-30 %`. */
+static void check_range(const char *value, GError **error)
+{
+    g_autoptr(GRegex) dashed = g_regex_new("^([0-9.]+) *(%|[a-zA-Z/]{0,6}?)(?<!e|E) *(?:-|–|to) *"
+                                           "([0-9.]+) *(%|[a-zA-Z/]*)( +step .*)?$", 0, 0, NULL);
+    g_autoptr(GMatchInfo) match = NULL;
+    if (strstr(value, "..")) {
+        error_set(error, SIM_ERROR_SYNTAX, "step missing in '%s'; write for example '2 .. 10 step 2'", value);
+    } else if (g_regex_match(dashed, value, 0, &match)) {
+        g_auto(GStrv) parts = g_match_info_fetch_all(match);
+        g_autofree char *unit = g_strconcat(*parts[4] ? " " : "", parts[4], NULL);
+        g_autofree char *own = *parts[2] ? g_strconcat(" ", parts[2], NULL) : g_strdup(unit);
+        error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a range; write '%s%s .. %s%s step STEP', or list the values "
+                  "with commas", value, parts[1], own, parts[3], unit);
+    }
 }
 
 static void read_axis(Layers *layers, const Entry *entry, bool zipped, Faults *faults)
@@ -157,8 +173,7 @@ static void read_axis(Layers *layers, const Entry *entry, bool zipped, Faults *f
     if (!section) return;
     g_autoptr(GError) error = NULL;
     g_auto(GStrv) values = sweep_values(entry->value, zipped, &error);
-    if (values && lacks_step(section, values))
-        error_set(&error, SIM_ERROR_SYNTAX, "step missing in '%s'; write for example '2 .. 10 step 2'", values[0]);
+    if (values && !values[1] && takes_ranges(section)) check_range(values[0], &error);
     if (error) {
         faults_add(faults, entry->line, "sweep", entry->key, "%s", error->message);
         g_ptr_array_remove_index(swept, swept->len - 1);

@@ -326,6 +326,24 @@ static char *advice_of_plugin(const Variant *kind, const char *key)
     return advice ? advice(kind, key) : NULL;
 }
 
+/* Names the other kinds that have a key: " (it is a key of 'gossip')".  Returns "" if there are none. */
+static char *other_kinds_with(const Vocabulary *words, const char *key)
+{
+    enum { MOST = 3 };
+    const Category *category = category_of(words->kind->name);
+    g_autoptr(GPtrArray) kinds = g_ptr_array_new();
+    for (guint i = 0; category && category->variants[i]; i++)
+        if (params_find(category->variants[i]->params, key))
+            g_ptr_array_add(kinds, (gpointer)category->variants[i]->name);
+    GString *text = g_string_new("");
+    for (guint i = 0; i < MIN(kinds->len, MOST); i++)
+        g_string_append_printf(text, "%s'%s'", !i ? " (it is a key of " : i + 1 == kinds->len ? " and " : ", ",
+                               (char *)kinds->pdata[i]);
+    if (kinds->len > MOST) g_string_append(text, " and others");
+    if (kinds->len) g_string_append_c(text, ')');
+    return g_string_free(text, FALSE);
+}
+
 char *vocabulary_fault(const Vocabulary *outer, const char *key)
 {
     Vocabulary own = *outer, *words = &own;
@@ -339,6 +357,7 @@ char *vocabulary_fault(const Vocabulary *outer, const char *key)
     g_autofree char *spelled = g_strdelimit(g_strdup(key), "_", '-');
     g_autofree char *hint = suggest_from(spelled, names), *advice = advice_of_plugin(words->variant, spelled);
     if (advice) return g_strdup_printf("unknown key of '%s'; %s", words->variant->name, advice);
-    if (words->variant) return g_strdup_printf("unknown key of '%s'%s", words->variant->name, hint);
-    return g_strdup_printf("unknown key%s", hint);
+    if (!words->variant) return g_strdup_printf("unknown key%s", hint);
+    g_autofree char *others = other_kinds_with(words, spelled);
+    return g_strdup_printf("unknown key of '%s'%s%s", words->variant->name, hint, others);
 }
