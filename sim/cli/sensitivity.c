@@ -13,8 +13,9 @@
 #include "report/question/sensitivity.h"
 #include "report/question/sensitivity_picture.h"
 
-/* The most replications of the scenario itself: to choose the metric, and also the sweep point. */
-enum { OWN_FOR_METRIC = 3, OWN_FOR_POINT = 20 };
+/* The most replications of the scenario itself: if there is nothing to choose, and to find what `run` would
+ * describe. */
+enum { OWN_FEW = 3, OWN_MOST = 20 };
 
 #define WORTH_TELLING_S 2.0
 #define REACHED "delivery_ratio"
@@ -24,7 +25,7 @@ static char *metric, *point, *directory;
 static gboolean fresh;
 
 static const GOptionEntry options[] = {
-    { "metric", 0, 0, G_OPTION_ARG_STRING, &metric, "the metric to watch (default: the first of the answer)", "NAME" },
+    { "metric", 0, 0, G_OPTION_ARG_STRING, &metric, "the metric to watch (default: that of the answer)", "NAME" },
     { "point", 0, 0, G_OPTION_ARG_STRING, &point, "number of the sweep point, from 0 (default: that of the answer)",
       "N" },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &directory,
@@ -50,19 +51,20 @@ static uint32_t *own_runs(Plan *plan, uint32_t given)
 {
     uint32_t count = plan->variant_count * plan->point_count, *wanted = g_new(uint32_t, count);
     plan->precision = NAN;
-    plan->replications = MIN(plan->replications, point || plan->point_count == 1 ? OWN_FOR_METRIC : OWN_FOR_POINT);
+    bool chooses = (!point && plan->point_count > 1) || (!metric && plan->variant_count > 1);
+    plan->replications = MIN(plan->replications, chooses ? OWN_MOST : OWN_FEW);
     for (uint32_t i = 0; i < count; i++) wanted[i] = !point || i % plan->point_count == given ? plan->replications : 0;
     return wanted;
 }
 
-/* Without `answer`, the question is about the nodes reached if these differ or none is reached, else about latency. */
-static int usual_metric(const Samples *samples, int reached, int at)
+/* Without `answer`, the question is about the metric in which `run` finds a difference.  If there is none, it is about
+ * the median latency, as long as a node is reached. */
+static guint usual_metric(const Samples *samples, const GArray *chosen, int at)
 {
+    guint subject = answer_subject(samples, chosen);
     int latency = samples_find(samples->metrics, LATENCY);
-    bool differs = at < 0 ? choice_varies(samples, (guint)reached) && choice_differs(samples, (guint)reached)
-                          : samples_spread(samples, (guint)at, (guint)reached) >= 0.02;
     bool timed = latency >= 0 && samples_mean(samples, 0, (guint)MAX(at, 0), (guint)latency).count;
-    return differs || !timed ? reached : latency;
+    return choice_varies(samples, subject) || !timed ? subject : (guint)latency;
 }
 
 static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError **error)
@@ -79,8 +81,7 @@ static bool choose_question(Samples *samples, Sensitivity *sensitivity, GError *
     int reached = samples_find(samples->metrics, REACHED);
     int at = point ? samples_find(samples->points, plan->points[sensitivity->point].json) : -1;
     bool named = metric || g_key_file_has_key(samples->scenario, "scenario", "answer", NULL);
-    guint first = named ? g_array_index(chosen, guint, 0)
-                : reached < 0 ? answer_subject(samples, chosen) : (guint)usual_metric(samples, reached, at);
+    guint first = named ? g_array_index(chosen, guint, 0) : usual_metric(samples, chosen, at);
     guint subject = choice_varies(samples, first) ? first
                   : reached >= 0 && choice_varies(samples, (guint)reached) ? (guint)reached
                   : answer_subject(samples, chosen);

@@ -36,6 +36,8 @@ static bool run(char **arguments, GError **error)
         !export_write(tuning.samples, place, NULL, error)) return false;
     g_autofree char *answer = question_wants_json() ? tuning_json(&tuning) : tuning_text(&tuning, print_width());
     g_autoptr(GPtrArray) remarks = caution_remarks(tuning.samples);
+    char *note = tuning_note(&tuning);
+    if (note) g_ptr_array_add(remarks, note);
     g_clear_pointer(&tuning.samples, samples_free);
     if (!tuning_store(&tuning, place, error)) return false;
     question_print(g_steal_pointer(&answer));
@@ -53,8 +55,8 @@ const Command command_tune = {
     .details = "Searches the variants and the [sweep].  A setting meets an [expect] section if its whole 95 % "
                "confidence interval does.  A goal of exactly 0 or 100 % is met if no run misses it.  An [expect] with "
                "`of` or `where` applies only to these settings, and a setting without any goal cannot win.  A goal on "
-               "a metric that counts only some cases, such as a latency, also needs 90 % of the cases, unless another "
-               "[expect] names their share.\n\n"
+               "a metric that counts only some cases, such as a latency, also needs 90 % of the cases, and a p99 or a "
+               "maximum 99 %, unless another [expect] names their share.\n\n"
                "Each setting gets 3 runs; then only the cheapest that can still win get more, up to replications-max.  "
                "The winner is confirmed with new seeds, and with enough crashes.  The runs are stored, so the same "
                "command continues after Ctrl-C, and `banyan plot` draws benefit against cost.\n\n"

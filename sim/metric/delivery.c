@@ -23,7 +23,8 @@ static const MetricName names[] = {
     METRIC_END
 };
 
-METRIC_FACTS(names, { "delivery_ratio delivery_ratio_stayed delivery_ratio_all atomic_ratio", METRIC_OF_TRIALS })
+METRIC_FACTS(names,
+    { "delivery_ratio delivery_ratio_at_send delivery_ratio_stayed delivery_ratio_all atomic_ratio", METRIC_OF_TRIALS })
 
 static void deliveries(const Deliveries *part, Report *out)
 {

@@ -19,8 +19,9 @@ static const MetricName names[] = {
 };
 
 METRIC_CASES(names,
-    { "latency_mean_ms latency_p50_ms latency_p90_ms latency_p99_ms latency_max_ms", "delivery_ratio", 0.9,
-      "Latency counts only the nodes that were reached." })
+    { "latency_mean_ms latency_p50_ms latency_p90_ms", "delivery_ratio", 0.9,
+      "Latency counts only the nodes that were reached." },
+    { "latency_p99_ms latency_max_ms", "delivery_ratio", 0.99, "Latency counts only the nodes that were reached." })
 
 static void deliveries(const Deliveries *part, Report *out)
 {

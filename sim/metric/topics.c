@@ -15,7 +15,9 @@ static const MetricName names[] = {
 };
 
 METRIC_CASES(names,
-    { "all_topics_p50_ms all_topics_p99_ms", "all_topics_ratio", 0.9,
+    { "all_topics_p50_ms", "all_topics_ratio", 0.9,
+      "The time until a node has all its topics counts only the nodes that received all." },
+    { "all_topics_p99_ms", "all_topics_ratio", 0.99,
       "The time until a node has all its topics counts only the nodes that received all." })
 
 static void report(const Observation *seen, Report *out)

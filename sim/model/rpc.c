@@ -201,8 +201,9 @@ static const MetricName metrics[] = {
 };
 
 METRIC_CASES(metrics,
-    { "rpc_latency_mean_ms rpc_latency_p50_ms rpc_latency_p95_ms rpc_latency_p99_ms", "rpc_success_ratio", 0.9,
-      "Call latency counts only the successful calls." })
+    { "rpc_latency_mean_ms rpc_latency_p50_ms rpc_latency_p95_ms", "rpc_success_ratio", 0.9,
+      "Call latency counts only the successful calls." },
+    { "rpc_latency_p99_ms", "rpc_success_ratio", 0.99, "Call latency counts only the successful calls." })
 
 METRIC_FACTS(metrics, { "rpc_success_ratio", METRIC_OF_TRIALS })
 

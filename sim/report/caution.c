@@ -4,9 +4,12 @@
 #include <math.h>
 #include <string.h>
 
+#include "report/caveat.h"
+#include "report/doubt.h"
 #include "report/expectation.h"
 #include "report/query.h"
 #include "report/sweep.h"
+#include "report/table.h"
 #include "world/remark/note.h"
 
 enum { TOPICS_MOST = 20 };
@@ -23,34 +26,20 @@ static char *setting_text(const Samples *samples, guint variant, guint point)
     return error_text(text->str);
 }
 
-/* Starts a query about the remarks of the selected runs.  Returns NULL if the results have no such table. */
-static sqlite3_stmt *remarks_query(const Samples *samples, const char *sql, const char *text)
-{
-    sqlite3_stmt *query = NULL;
-    if (sqlite3_prepare_v2(samples->db, sql, -1, &query, NULL) != SQLITE_OK) return NULL;
-    sqlite3_bind_int64(query, 1, samples->range.first);
-    sqlite3_bind_int64(query, 2, samples->range.last);
-    sqlite3_bind_int64(query, 3, (int64_t)samples->range.run);
-    sqlite3_bind_text(query, 4, text, -1, SQLITE_STATIC);
-    return query;
-}
-
-#define SELECTED "status = 'done' AND replication BETWEEN ?1 AND ?2 AND (?3 = 0 OR run.id = ?3)"
-
 bool caution_has_topic(const Samples *samples, const char *topic)
 {
-    g_autoptr(sqlite3_stmt) row = remarks_query(
-        samples, "SELECT 1 FROM remark JOIN run ON run.id = remark.run WHERE topic = coalesce(?4, topic) AND " SELECTED,
-        topic);
+    g_autoptr(sqlite3_stmt) row = query_of_runs(
+        samples, "SELECT 1 FROM remark JOIN run ON run.id = remark.run WHERE topic = coalesce(?4, topic) AND "
+        QUERY_RUNS, topic);
     return row && sqlite3_step(row) == SQLITE_ROW;
 }
 
 /* One row per topic: the text, variant and point of its first run, the number of its runs, of its settings, and of all
  * runs; the topic.  SQLite takes the bare columns from the row with the minimum. */
 static const char topics[] =
-    "WITH setting AS (SELECT variant, point, count(*) AS runs FROM run WHERE " SELECTED " GROUP BY variant, point), "
+    "WITH setting AS (SELECT variant, point, count(*) AS runs FROM run WHERE " QUERY_RUNS " GROUP BY variant, point), "
     "found AS (SELECT topic, text, variant, point, count(*) AS runs, min(run.id) AS first "
-    "  FROM remark JOIN run ON run.id = remark.run WHERE " SELECTED " GROUP BY topic, variant, point) "
+    "  FROM remark JOIN run ON run.id = remark.run WHERE " QUERY_RUNS " GROUP BY topic, variant, point) "
     "SELECT text, variant, point, sum(found.runs), count(*), (SELECT sum(runs) FROM setting), min(first), topic "
     "FROM found JOIN setting USING (variant, point) WHERE found.runs = setting.runs OR instr(topic, ?4) <> 1 "
     "GROUP BY topic ORDER BY sum(found.runs) DESC, min(first), topic";
@@ -59,7 +48,7 @@ static const char topics[] =
 static void add_remarks(const Samples *samples, bool notes, GPtrArray *cautions)
 {
     if (!caution_has_topic(samples, NULL)) return;
-    g_autoptr(sqlite3_stmt) row = remarks_query(samples, topics, REMARK_CHANCE);
+    g_autoptr(sqlite3_stmt) row = query_of_runs(samples, topics, REMARK_CHANCE);
     while (row && cautions->len < TOPICS_MOST && sqlite3_step(row) == SQLITE_ROW) {
         if (!g_str_has_prefix(query_text(row, 7), REMARK_NOTE) == notes) continue;
         g_autofree char *valid = g_utf8_make_valid(query_text(row, 0), -1), *text = error_text(valid);
@@ -78,18 +67,6 @@ static void add_remarks(const Samples *samples, bool notes, GPtrArray *cautions)
     }
 }
 
-/* Returns the number of crashes in all runs of a setting.  `downs` lists the metrics that count them. */
-static double crashes_of(const Samples *samples, const GArray *downs, guint variant, guint point)
-{
-    double crashes = 0;
-    for (guint i = 0; i < downs->len; i++) {
-        guint count;
-        const Sample *list = samples_of(samples, variant, point, g_array_index(downs, guint, i), &count);
-        for (guint r = 0; r < count; r++) crashes += list[r].value;
-    }
-    return crashes;
-}
-
 bool caution_counts_crashes(const char *metric)
 {
     return g_str_has_prefix(metric, "failure_") && g_str_has_suffix(metric, "_downs");
@@ -103,22 +80,39 @@ bool caution_few_crashes(const Estimate *reached, double crashes)
 
 static void add_rare_crashes(const Samples *samples, GPtrArray *cautions)
 {
-    int metric = samples_find(samples->metrics, "delivery_ratio");
-    g_autoptr(GArray) downs = g_array_new(FALSE, FALSE, sizeof(guint));
-    for (guint m = 0; m < samples->metrics->len; m++)
-        if (caution_counts_crashes(samples_metric(samples, m))) g_array_append_val(downs, m);
-    for (guint i = 0; metric >= 0 && downs->len && i < samples->variants->len * samples->points->len; i++) {
+    for (guint i = 0; i < samples->variants->len * samples->points->len; i++) {
         guint v = i / samples->points->len, p = i % samples->points->len;
-        Estimate reached = samples_mean(samples, v, p, (guint)metric);
-        double crashes = crashes_of(samples, downs, v, p);
-        if (!caution_few_crashes(&reached, crashes)) continue;
+        const Doubt *doubt = doubt_of(samples, v, p);
+        if (!doubt->crashes) continue;
         g_autofree char *setting = setting_text(samples, v, p);
         g_ptr_array_add(cautions, g_strdup_printf(
             "%zu runs are too few%s%s: they have only %.0f crash%s, and a rare one can cost far more than the interval "
-            "shows.  Use at least %.0f replications.", reached.count, *setting ? " for " : "", setting, crashes,
-            crashes == 1 ? "" : "es", ceil(CAUTION_CRASHES * (double)reached.count / crashes / 10) * 10));
+            "shows.  Use at least %.0f replications.", samples_named(samples, v, p, "delivery_ratio").count,
+            *setting ? " for " : "", setting, doubt->crashes, doubt->crashes == 1 ? "" : "es", doubt->runs_needed));
         return;
     }
+}
+
+char *caution_few_runs(const Samples *samples)
+{
+    guint points = samples->points->len, neediest = 0, settings = 0;
+    double needed = 0, warned = 0;
+    for (guint i = 0; i < samples->variants->len * points; i++) {
+        const Doubt *doubt = doubt_of(samples, i / points, i % points);
+        settings += doubt->runs_needed > 0;
+        if (doubt->crashes && !warned) warned = doubt->runs_needed;
+        if (doubt->runs_needed <= needed) continue;
+        needed = doubt->runs_needed;
+        neediest = i;
+    }
+    if (needed <= warned) return NULL;          /* the warning asks for enough */
+    g_autofree char *marked = caveat_setting(samples, neediest / points, neediest % points, "for");
+    g_autofree char *setting = table_clean(marked);
+    g_autoptr(GString) text = g_string_new("too few runs");
+    g_string_append(text, setting);
+    if (settings > 1) g_string_append_printf(text, " (and %u more setting%s)", settings - 1, settings > 2 ? "s" : "");
+    return g_strdup_printf("%s: a rare failure can cost more than the intervals show; use %.0f replications", text->str,
+                           needed);
 }
 
 GPtrArray *caution_list(const Samples *samples)
@@ -133,6 +127,8 @@ GPtrArray *caution_notes(const Samples *samples)
 {
     GPtrArray *notes = g_ptr_array_new_with_free_func(g_free);
     add_remarks(samples, true, notes);
+    char *few_runs = caution_few_runs(samples);
+    if (few_runs) g_ptr_array_add(notes, few_runs);
     return notes;
 }
 

@@ -11,8 +11,12 @@ enum { CAUTION_CRASHES = 100 };         /* so many crashes in all runs of a sett
 /* Returns the warnings as sentences (char *).  Free the array with g_ptr_array_unref(). */
 GPtrArray *caution_list(const Samples *samples);
 
-/* Likewise the notes of the runs (world/remark/note.h), which are no warnings. */
+/* Likewise the notes of the runs (world/remark/note.h) and that of caution_few_runs().  They are no warnings. */
 GPtrArray *caution_notes(const Samples *samples);
+
+/* Returns the note that the runs are too few (report/doubt.h), or NULL if they are enough or a warning says so.  Free
+ * it. */
+char *caution_few_runs(const Samples *samples);
 
 /* The warnings and notes of the runs, but not that these are too few.  For searches, which choose their own number. */
 GPtrArray *caution_remarks(const Samples *samples);

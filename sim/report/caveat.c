@@ -46,20 +46,28 @@ const char *caveat_of(const Samples *samples, const char *metric)
     return worst.cases && worst.share < worst.cases->enough ? worst.cases->caveat : NULL;
 }
 
+char *caveat_setting(const Samples *samples, guint variant, guint point, const char *preposition)
+{
+    g_autofree char *phrase = sweep_phrase(samples, point), *name = table_clean(samples_label(samples, variant));
+    GString *out = g_string_new("");
+    if (samples->variants->len > 1) g_string_append_printf(out, " %s %s", preposition, name);
+    if (*phrase) g_string_append_printf(out, " with %s", phrase);
+    return g_string_free(out, FALSE);
+}
+
 static char *text_of(const Samples *samples, guint metric, const Worst *worst)
 {
+    g_autofree char *setting = caveat_setting(samples, worst->variant, worst->point, worst->cases ? "for" : "of");
+    if (worst->cases) {
+        g_autofree char *share = measure_value("delivery_ratio", worst->share);
+        return g_strdup_printf("%.*s: %s%s.", (int)strlen(worst->cases->caveat) - 1, worst->cases->caveat, share,
+                               setting);
+    }
     g_autofree char *noun = measure_noun(samples_metric(samples, metric)), *label = table_clean(noun);
-    g_autofree char *share = measure_value("delivery_ratio", worst->share);
-    g_autofree char *phrase = sweep_phrase(samples, worst->point);
-    g_autofree char *name = table_clean(samples_label(samples, worst->variant));
-    GString *out = g_string_new("");
-    if (worst->cases) g_string_append_len(out, worst->cases->caveat, (gssize)strlen(worst->cases->caveat) - 1);
-    else g_string_printf(out, "A mean counts only the runs that have a value; for %s", label);
-    g_string_append_printf(out, ": %s", share);
-    if (samples->variants->len > 1) g_string_append_printf(out, " for %s", name);
-    if (*phrase) g_string_append_printf(out, " with %s", phrase);
-    g_string_append_c(out, '.');
-    return g_string_free(out, FALSE);
+    guint count;
+    samples_of(samples, worst->variant, worst->point, metric, &count);
+    return g_strdup_printf("Only %u of %.0f runs%s %s a value for %s; a mean leaves out the others.", count,
+                           count / worst->share, setting, count == 1 ? "has" : "have", label);
 }
 
 /* True if the delivery ratio is much lower because of nodes that went down while a publication was under way. */

@@ -13,3 +13,7 @@ const char *caveat_of(const Samples *samples, const char *metric);
 /* Returns the caveats of the metrics in `chosen` (a GArray of guint), each once, with the worst case of the results:
  * "Latency counts only the nodes that were reached: 11 % for tree."  Free the list with g_strfreev(). */
 char **caveat_list(const Samples *samples, const GArray *chosen);
+
+/* Names a variant and a sweep point after `preposition`: " for tree with 20 % of the nodes crashed".  Leaves out what
+ * the results have only one of.  Free the text. */
+char *caveat_setting(const Samples *samples, guint variant, guint point, const char *preposition);

@@ -76,10 +76,10 @@ static void add_cells(Table *table, const Finding *finding, Scale scale, bool te
     Estimate difference = digits_scaled(finding->paired.difference, scale.factor);
     table_take(table, measure_number(finding->base.value, scale));
     table_take(table, measure_number(finding->other.value, scale));
-    table_take(table, digits_difference(&difference));
+    table_printed(table, digits_signed(&difference, -1), "");
     if (!tested) return;
     table_take(table, variance_text(&finding->paired));
-    table_add(table, finding_significance(finding));
+    table_add(table, finding_may_be_chance(finding) ? "?" : finding_significance(finding));
 }
 
 static void write_crossovers(const Comparison *comparison, guint metric)
@@ -115,7 +115,7 @@ static void write_tables(const Comparison *comparison)
     }
 }
 
-static void write_foot(const Samples *samples, const GArray *chosen, TableStyle style, GString *out)
+static void write_foot(const Samples *samples, const GArray *chosen, bool doubtful, TableStyle style, GString *out)
 {
     guint comparisons = (samples->variants->len - 1) * samples->points->len;
     g_auto(GStrv) caveats = caveat_list(samples, chosen);
@@ -125,11 +125,12 @@ static void write_foot(const Samples *samples, const GArray *chosen, TableStyle 
         return;
     }
     g_autoptr(GString) text = g_string_new(
-        "Difference: mean of the paired differences, ± 95 % confidence interval; for shares in percentage points.  "
-        "Variance: how it changes if runs are compared in pairs, not independently.");
+        "Difference: mean of the paired differences with its 95 % confidence interval; for shares in percentage "
+        "points.  Variance: how it changes if runs are compared in pairs, not independently.");
     if (comparisons > 1)
         g_string_append_printf(text, "  Significant: at the 5 %% level, with Holm's correction for %u comparisons.",
                                comparisons);
+    if (doubtful) g_string_append(text, "  " FINDING_CHANCE_LEGEND);
     listing_paragraph(text->str, style, out);
 }
 
@@ -137,9 +138,12 @@ char *comparison_text(const Samples *samples, guint against, const GArray *chose
 {
     g_autoptr(GPtrArray) findings = g_ptr_array_new_with_free_func(g_free);
     g_autofree Scale *scales = g_new(Scale, chosen->len + 1);
+    bool doubtful = false;
     for (guint i = 0; i < chosen->len; i++) {
         g_ptr_array_add(findings, comparison_findings(samples, against, g_array_index(chosen, guint, i)));
         scales[i] = samples_scale(samples, g_array_index(chosen, guint, i));
+        for (guint k = 0; k < samples->variants->len * samples->points->len; k++)
+            doubtful |= finding_may_be_chance((const Finding *)findings->pdata[i] + k);
     }
     GString *out = g_string_new("");
     g_autofree char *title = g_strdup_printf("%s (seed %" G_GUINT64_FORMAT ", %u replication%s)", samples->title,
@@ -153,7 +157,7 @@ char *comparison_text(const Samples *samples, guint against, const GArray *chose
         listing_paragraph(both, style, out);
         write_tables(&(Comparison){ samples, chosen, v, against, findings, scales, style, out });
     }
-    write_foot(samples, chosen, style, out);
+    write_foot(samples, chosen, doubtful, style, out);
     listing_end(style, out);
     return g_string_free(out, FALSE);
 }

@@ -53,6 +53,14 @@ Finding *comparison_findings(const Samples *samples, guint against, guint metric
 
 FindingKind finding_kind(const Finding *finding);
 
+/* True if the interval excludes 0, but the difference is not significant after Holm's correction. */
+bool finding_may_be_chance(const Finding *finding);
+
+/* Returns "*" if the difference is significant, "?" if it may be chance, and else "". */
+const char *finding_mark(const Finding *finding);
+
+#define FINDING_CHANCE_LEGEND "? excludes 0, but may be chance among so many comparisons."
+
 /* Returns "yes", "no", "equal" or "unknown": whether the difference is significant. */
 const char *finding_significance(const Finding *finding);
 
@@ -60,11 +68,12 @@ const char *finding_significance(const Finding *finding);
  * Free the text. */
 char *finding_clause(const Finding *finding);
 
-/* Returns the half-width of the confidence interval as text: "± 0.40 points".  Free it. */
-char *finding_precision(const Finding *finding);
-
-/* Describes the result of the comparison, even if there is no significant difference.  Free the text. */
+/* Describes the result of the comparison with its value and interval, even if there is no significant difference.  Free
+ * the text. */
 char *finding_verdict(const Finding *finding);
+
+/* Adds this text as a cell, in the notation of the table. */
+void finding_add_verdict(Table *table, const Finding *finding);
 
 /* ---- crossovers: the settings of a sweep at which one variant overtakes another (crossover.c) ----
  *
@@ -83,7 +92,7 @@ typedef struct {
  * Returns a GArray of Crossover; free it with g_array_unref(). */
 GArray *crossover_find(const Samples *samples, guint variant, guint against, guint metric);
 
-/* Says where the crossover is: "nodes crashed = 48 % (95 % interval: 43 % to 55 %)", or "loss model between a and b" if
+/* Says where the crossover is: "nodes crashed = 48 % (43 % to 55 %)", or "loss model between a and b" if
  * the values of the key are not numbers.  Free the text. */
 char *crossover_text(const Samples *samples, const Crossover *crossover);
 

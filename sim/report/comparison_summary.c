@@ -37,21 +37,8 @@ static int places_of(const Summary *summary, guint m, const guint *cells, guint 
 static void add_cell(Table *table, const Finding *finding, Scale scale, int places)
 {
     Estimate difference = digits_scaled(finding->paired.difference, scale.factor);
-    bool significant = finding_kind(finding) == FINDING_DIFFERENT;
-    if (!difference.count || finding_kind(finding) == FINDING_EQUAL) {
-        table_add(table, difference.count ? "0" : "–");
-        return;
-    }
-    double size = fabs(difference.value), half = estimate_half_width(&difference);
-    while (significant && size * pow(10, places) < 0.5 && places < 9) places++;
-    bool tiny = size > 0 && size < 1e-6 && places == 9;         /* as the values of a measure can be */
-    g_autofree char *format = tiny ? g_strdup("%.2g") : g_strdup_printf("%%.%df", places);
-    g_autofree char *digits = digits_format(format, size), *reach = digits_format(format, half);
-    g_autofree char *number = g_strconcat(difference.value > 0 ? "+" : difference.value < 0 ? "−" : "", digits, NULL);
-    bool shown = isfinite(half) && (tiny ? half >= 0.005 * size : half * pow(10, places) >= 0.5);
-    g_autofree char *rest = g_strconcat(shown ? "± " : "", shown ? reach : "", shown && significant ? " " : "",
-                                        significant ? "*" : "", NULL);
-    table_add_pair(table, number, rest);
+    if (!difference.count || finding_kind(finding) == FINDING_EQUAL) table_add(table, difference.count ? "0" : "–");
+    else table_printed(table, digits_signed(&difference, places), finding_mark(finding));
 }
 
 /* Lists the values of the swept keys at a sweep point; if `point` is -1, their headings. */
@@ -63,8 +50,9 @@ static void append_setting(const Samples *samples, int point, GString *out)
                                          : sweep_value(samples, (guint)point, key)->text);
 }
 
-/* Makes the table for the first `variants` other variants, each at `points` evenly spaced sweep points. */
-static char *table_of(const Summary *summary, guint variants, guint points, guint width)
+/* Makes the table for the first `variants` other variants, each at `points` evenly spaced sweep points.  Sets *doubtful
+ * if it shows a difference that may be chance. */
+static char *table_of(const Summary *summary, guint variants, guint points, guint width, bool *doubtful)
 {
     const Samples *samples = summary->samples;
     guint all = samples->points->len, rows = variants * points, cells[MOST_LINES];
@@ -92,6 +80,9 @@ static char *table_of(const Summary *summary, guint variants, guint points, guin
         for (guint m = 0; m < summary->metrics; m++)
             add_cell(table, &summary->findings[m][cells[r]], summary->scales[m], places[m]);
     }
+    guint shown = table_columns_shown(table, rows, width) - 1;
+    for (guint i = 0; i < shown * rows; i++)
+        *doubtful |= finding_may_be_chance(&summary->findings[i / rows][cells[i % rows]]);
     return table_screen(table, rows, width);
 }
 
@@ -113,7 +104,7 @@ static char *foot_of(const Samples *samples, const GArray *chosen, guint width)
     guint comparisons = (samples->variants->len - 1) * samples->points->len;
     g_auto(GStrv) caveats = caveat_list(samples, chosen);
     for (guint i = 0; i < MOST_CAVEATS && caveats[i]; i++) layout_paragraph(out, caveats[i], width);
-    g_autofree char *mean = g_strdup_printf("Mean difference in %u pairs of runs, ± 95 %% confidence interval.",
+    g_autofree char *mean = g_strdup_printf("Mean difference in %u pairs of runs with its 95 %% confidence interval.",
                                             samples->replications);
     g_autofree char *holm = g_strdup_printf(", with Holm's correction for %u comparisons", comparisons);
     g_autofree char *test = g_strdup_printf("* significant at the 5 %% level%s.", comparisons > 1 ? holm : "");
@@ -138,11 +129,12 @@ char *comparison_summary(const Samples *samples, guint against, const GArray *ch
     char *text = NULL;
     for (guint room = MIN(all, MOST_LINES); room && (!text || layout_lines(text) > MOST_LINES); room--) {
         guint variants = MIN(others, room), points = room / variants;
-        g_autofree char *table = table_of(&summary, variants, points, width);
+        bool doubtful = false;
+        g_autofree char *table = table_of(&summary, variants, points, width, &doubtful);
         g_autofree char *part = variants * points < all ? g_strdup_printf("%u of %u rows.  ", variants * points, all)
                                                         : g_strdup("");
         g_free(text);
-        text = g_strconcat(head, "\n", table, "\n", foot, part,
+        text = g_strconcat(head, "\n", table, "\n", foot, doubtful ? FINDING_CHANCE_LEGEND "\n" : "", part,
                            whole ? "Complete tables follow.\n" : "Complete tables: add --metric NAME or --all.\n", NULL);
     }
     for (guint m = 0; m < summary.metrics; m++) g_free(summary.findings[m]);

@@ -94,5 +94,5 @@ char *crossover_text(const Samples *samples, const Crossover *crossover)
     double low = from->value + step * crossover->low, high = from->value + step * crossover->high;
     g_autofree char *least = quantity_text(MIN(low, high), from->unit),
                     *most = quantity_text(MAX(low, high), from->unit);
-    return g_strdup_printf("%s = %s (95 %% interval: %s to %s)%s", name, at, least, most, doubt);
+    return g_strdup_printf("%s = %s (%s to %s)%s", name, at, least, most, doubt);
 }

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "core/declared.h"
 #include "core/error.h"
 #include "report/caveat.h"
 #include "report/sweep.h"
@@ -164,6 +165,11 @@ GError *expectation_error(const Plan *plan, const Samples *samples, const GArray
 
 /* ---- metrics that count only some cases ---- */
 
+double expectation_cases(const char *metric)
+{
+    return measure_is_tail(metric) ? metric_cases(measure_find(metric))->enough : EXPECTATION_CASES;
+}
+
 const char *expectation_share(const Expect *expect, const Plan *plan, const Samples *samples, uint32_t variant,
                               uint32_t point)
 {
@@ -179,7 +185,7 @@ const char *expectation_share(const Expect *expect, const Plan *plan, const Samp
 /* Returns the note for the setting that meets the expectation with the fewest cases; NULL if all have enough. */
 static char *cases_note(const Expect *expect, const Plan *plan, const Samples *samples)
 {
-    Verdict fewest = { .observed = EXPECTATION_CASES - 1e-9 };
+    Verdict fewest = { .observed = expectation_cases(expect->metric) - 1e-9 };
     const char *name = NULL;
     for (uint32_t i = 0; i < plan->variant_count * plan->point_count; i++) {
         uint32_t v = i / plan->point_count, p = i % plan->point_count;
@@ -192,7 +198,7 @@ static char *cases_note(const Expect *expect, const Plan *plan, const Samples *s
         name = share;
     }
     if (!name) return NULL;
-    g_autofree char *percent = digits_format("%.3g", 100 * fewest.observed);
+    g_autofree char *percent = digits_format("%.3g", floor(1000 * fewest.observed + 1e-6) / 10);
     g_autoptr(GString) text = g_string_new("");
     g_string_printf(text, "%s:%d: [expect %s] is met, but %s counts only %s %% of the cases", plan->path, expect->line,
                     expect->name, expect->metric, percent);

@@ -23,6 +23,9 @@ bool expectation_applies(const Expect *expect, const Plan *plan, uint32_t varian
 /* A goal on a metric that counts only some cases says little unless this share of the cases counts. */
 #define EXPECTATION_CASES 0.9
 
+/* The share that a goal on this metric needs: EXPECTATION_CASES, or more for a p99 or a maximum. */
+double expectation_cases(const char *metric);
+
 /* Returns the metric that gives this share; it lives as long as `samples`.  Returns NULL if the metric counts all cases,
  * or if another expectation for this variant and sweep point names the share. */
 const char *expectation_share(const Expect *expect, const Plan *plan, const Samples *samples, uint32_t variant,

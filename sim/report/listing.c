@@ -38,7 +38,7 @@ static void add_cells(const Sheet *sheet, Table *table, guint point, guint metri
         Estimate value = sheet->differences ? samples_difference(sheet->samples, v, 0, point, metric).difference
                                             : samples_mean(sheet->samples, v, point, metric);
         value = rounded(digits_scaled(value, factor));
-        table_take(table, sheet->differences ? digits_difference(&value) : digits_estimate(&value));
+        table_printed(table, sheet->differences ? digits_signed(&value, -1) : digits_printed(&value), "");
     }
 }
 
@@ -128,7 +128,8 @@ char *listing_text(const Samples *samples, const GArray *chosen, const GArray *v
 {
     Sheet sheet = { samples, false, style };
     GString *out = g_string_new("");
-    g_autofree char *mean = g_strdup_printf("Mean of %u runs, ± 95 %% confidence interval", samples->replications);
+    g_autofree char *mean = g_strdup_printf("Mean of %u runs with its 95 %% confidence interval",
+                                            samples->replications);
     g_autofree char *runs = g_strdup_printf("%s; seed %" G_GUINT64_FORMAT ".", samples->replications > 1 ? mean :
                                             "One run, so there is no confidence interval", samples->seed);
     listing_begin(samples->title, style, out);

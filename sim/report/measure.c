@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "report/measure.h"
 
+#include <float.h>
 #include <math.h>
 #include <string.h>
 
+#include "core/declared.h"
 #include "ipc/host/drops.h"
 #include "report/layout.h"
 #include "scenario/metrics.h"
@@ -84,6 +86,21 @@ static const char *unit_of(const char *metric)
 }
 
 bool measure_is_share(const char *metric) { return strcmp(unit_of(metric), "%") == 0; }
+
+/* The length of the unit of a metric in seconds; 0 if the metric is no time. */
+static double seconds_of(const char *metric)
+{
+    const char *unit = unit_of(metric);
+    return strcmp(unit, "ms") == 0 ? 1e-3 : strcmp(unit, "s") == 0;
+}
+
+bool measure_is_time(const char *metric) { return seconds_of(metric) > 0; }
+
+bool measure_is_tail(const char *metric)
+{
+    const MetricCases *cases = metric_cases(measure_find(metric));
+    return cases && cases->enough >= 0.99 && cases->enough < 1;
+}
 
 /* Values of at least `from` are multiplied by `factor` and shown in `unit`. */
 typedef struct { double from, factor; const char *unit; } Step;
@@ -197,50 +214,77 @@ char *measure_number(double value, Scale scale) { return mean_text(value * scale
 
 char *measure_count(double count) { return measure_number(count, (Scale){ 1, "", true }); }
 
-/* Formats a confidence interval as "± 6".  Gives its limits instead, as in "(0–100)", if it is not symmetric, or if it
- * would include values above 100 %, or below 0 although no run has one. */
-static char *interval_text(const Estimate *estimate, Scale scale, int places)
-{
-    double low = estimate->low * scale.factor, high = estimate->high * scale.factor;
-    double most = strcmp(scale.unit, "%") == 0 && estimate->value <= 1 ? 100 : INFINITY;    /* a use can exceed it */
-    g_autofree char *half = fixed(estimate_half_width(estimate) * scale.factor, places);
-    if (estimate->value < 0 || estimate->least < 0 || (!estimate->lopsided && low >= 0 && high <= most))
-        return g_strconcat("±" NO_BREAK, half, NULL);
-    g_autofree char *from = fixed(fmax(low, 0), low > 0 ? places : 0), *to = fixed(fmin(high, most), places);
-    return g_strdup_printf("(%s–%s)", from, to);
-}
-
-static char *tiny_interval(double half)
-{
-    g_autofree char *number = digits_format("%.2g", half);
-    return g_strconcat("±" NO_BREAK, number, NULL);
-}
-
 static int places_in(const char *number)
 {
     const char *point = strchr(number, '.');
     return point && !strchr(point, 'e') ? (int)strlen(point + 1) : 0;
 }
 
-char *measure_aligned(const Estimate *estimate, Scale scale, int places, char **half_text)
+/* True if the interval says more than the mean does.  `mean` is in the unit of `scale`. */
+static bool is_worth_printing(const Estimate *mean, Scale scale, int places)
 {
-    double half = estimate_half_width(estimate) * scale.factor, value = estimate->value * scale.factor;
-    double small = (places ? 0.95 : 9.5) * pow(10, -places);
-    bool own = places < 0 || isnan(value) || is_tiny(value, scale) ||
-               (fabs(value) < small && value != round(value));
-    own = own && !(places > 1 && !isnan(value) && strcmp(scale.unit, "%") == 0);
-    char *number = own ? mean_text(value, half, scale) :
-                   strcmp(scale.unit, "%") == 0 ? percent(value, places) : fixed(value, places);
-    places = places_in(number);
-    bool wide = isfinite(half) && half > 0.05 * fabs(value);
-    if (wide && is_tiny(value, scale)) *half_text = tiny_interval(half);
-    else *half_text = wide && half >= 0.5 * pow(10, -places) ? interval_text(estimate, scale, places) : g_strdup("");
-    return number;
+    double reach = fmax(mean->high - mean->value, mean->value - mean->low);
+    if (!(reach > 1e-9 * fabs(mean->value))) return false;
+    double base = strcmp(scale.unit, "%") == 0 ? fmin(fabs(mean->value), fabs(100 - mean->value)) : fabs(mean->value);
+    return mean->few_runs || reach > fmax(0.05 * base, 0.5 * pow(10, -places));
 }
 
-char *measure_estimate(const Estimate *estimate, Scale scale, char **half)
+static char *end_of_share(double value, int places)
 {
-    return measure_aligned(estimate, scale, -1, half);
+    return fixed(value, value == 0 || fabs(value - 100) < 1e-9 ? 0 : places);
+}
+
+static char *end_of_other(double value, int places) { return fixed(value, value == 0 ? 0 : places); }
+
+Printed measure_printed(const Estimate *estimate, Scale scale, int places)
+{
+    Estimate mean = digits_scaled(*estimate, scale.factor);
+    bool share = strcmp(scale.unit, "%") == 0;
+    double value = mean.value, small = (places ? 0.95 : 9.5) * pow(10, -places);
+    bool own = places < 0 || isnan(value) || is_tiny(value, scale) || (fabs(value) < small && value != round(value));
+    own = own && !(places > 1 && !isnan(value) && share);
+    g_autofree char *number = own ? mean_text(value, estimate_half_width(&mean), scale) :
+                              share ? percent(value, places) : fixed(value, places);
+    places = places_in(number);
+    if (mean.cut) {
+        g_autofree char *least = fixed(floor(value * pow(10, places) + 1e-6) / pow(10, places), places);
+        return printed_alone(g_strconcat(">", least, NULL));
+    }
+    if (is_tiny(value, scale) && is_worth_printing(&mean, scale, DBL_MAX_10_EXP)) return digits_printed(&mean);
+    if (!is_worth_printing(&mean, scale, places)) return printed_alone(g_steal_pointer(&number));
+    /* An interval stays above 0 if all runs do, and that of a share below 100 %. */
+    if (value >= 0 && !(mean.least < 0)) mean.low = fmax(mean.low, 0);
+    if (share && value <= 100) mean.high = fmin(mean.high, 100);
+    mean.lopsided |= *number == '<' || *number == '>';
+    return printed_with(g_steal_pointer(&number), &mean, places, share ? end_of_share : end_of_other);
+}
+
+/* Returns a copy of the interval that no line break divides. */
+static char *unbroken(const char *interval)
+{
+    GString *text = g_string_new(interval);
+    g_string_replace(text, " ", NO_BREAK, 0);
+    return g_string_free(text, FALSE);
+}
+
+char *measure_aligned(const Estimate *estimate, Scale scale, int places, char **half)
+{
+    g_auto(Printed) printed = measure_printed(estimate, scale, places);
+    *half = unbroken(printed_interval(&printed, false));
+    return g_steal_pointer(&printed.number);
+}
+
+static bool has_range(const Estimate *estimate, Scale scale, int places)
+{
+    g_auto(Printed) printed = measure_printed(estimate, scale, places);
+    return !printed.around;
+}
+
+void measure_one_notation(Estimate *estimates, guint count, Scale scale, int places)
+{
+    bool range = false;
+    for (guint i = 0; i < count && !range; i++) range = has_range(&estimates[i], scale, places);
+    for (guint i = 0; i < count; i++) estimates[i].lopsided = range;
 }
 
 /* Returns the decimal places that tell shares near 100 % apart, such as 2 for 99.5 and 99.98; 0 for other shares. */
@@ -290,13 +334,6 @@ static Scale text_scale(const char *metric, double size)
     return strcmp(scale.unit, "thousand") == 0 && size >= 1e6 ? (Scale){ 1e-6, "million", false } : scale;
 }
 
-/* The length of the unit of a metric in seconds; 0 if the metric is no time. */
-static double seconds_of(const char *metric)
-{
-    const char *unit = unit_of(metric);
-    return strcmp(unit, "ms") == 0 ? 1e-3 : strcmp(unit, "s") == 0;
-}
-
 static char *with_unit(const char *number, const char *half, Scale scale)
 {
     const char *suffix = strcmp(scale.unit, "thousand") == 0 ? "k" : scale.unit;
@@ -309,9 +346,27 @@ static char *with_unit(const char *number, const char *half, Scale scale)
 char *measure_text(const char *metric, const Estimate *estimate)
 {
     Scale scale = text_scale(metric, fabs(estimate->value));
-    g_autofree char *half = NULL, *number = measure_estimate(estimate, scale, &half);
-    if (seconds_of(metric) && !*half) return measure_duration(estimate->value * seconds_of(metric));
+    g_autofree char *half = NULL, *number = measure_aligned(estimate, scale, -1, &half);
+    if (seconds_of(metric) && !*half && !estimate->cut) return measure_duration(estimate->value * seconds_of(metric));
     return with_unit(number, half, scale);
+}
+
+bool measure_has_range(const char *metric, const Estimate *estimate)
+{
+    return has_range(estimate, text_scale(metric, fabs(estimate->value)), -1);
+}
+
+Printed measure_worded(const char *metric, const Estimate *estimate)
+{
+    Scale scale = text_scale(metric, fabs(estimate->value));
+    Printed printed = measure_printed(estimate, scale, -1);
+    if (printed.around) {
+        printed_clear(&printed);
+        return printed_alone(measure_text(metric, estimate));
+    }
+    g_autofree char *number = printed.number;
+    printed.number = with_unit(number, "", scale);
+    return printed;
 }
 
 /* Returns the decimal places for values in a sentence.  Times have three digits, without zeros at the end. */
@@ -343,10 +398,15 @@ char **measure_texts(const char *metric, const Estimate *estimates, guint count)
     Scale scale = text_scale(metric, measure_typical(metric, least, largest));
     if (least * seconds_of(metric) >= 1) scale = (Scale){ seconds_of(metric), "s", false };
     int places = text_places(metric, estimates, count, scale, largest);
+    bool range = false;
+    for (guint i = 0; i < count && !range; i++)
+        range = alone ? measure_has_range(metric, &estimates[i]) : has_range(&estimates[i], scale, places);
     char **texts = g_new0(char *, count + 1);
     for (guint i = 0; i < count; i++) {
-        g_autofree char *half = NULL, *number = measure_aligned(&estimates[i], scale, places, &half);
-        texts[i] = alone ? measure_text(metric, &estimates[i]) : with_unit(number, half, scale);
+        Estimate mean = estimates[i];
+        mean.lopsided = range;
+        g_autofree char *half = NULL, *number = measure_aligned(&mean, scale, places, &half);
+        texts[i] = alone ? measure_text(metric, &mean) : with_unit(number, half, scale);
     }
     return texts;
 }

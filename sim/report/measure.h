@@ -7,7 +7,7 @@
 #include <glib.h>
 
 #include "core/metric_name.h"
-#include "experiment/statistics.h"
+#include "report/printed.h"
 
 /* The unit of the values in one table column. */
 typedef struct {
@@ -36,6 +36,11 @@ char *measure_base(const char *metric);
 /* True if the values of the metric are shares, from 0 to 1. */
 bool measure_is_share(const char *metric);
 
+bool measure_is_time(const char *metric);
+
+/* True for a metric that the last 1 % of the cases decide, such as a p99 or a maximum. */
+bool measure_is_tail(const char *metric);
+
 /* Selects a unit that suits values up to `largest`, such as ms, s or min for durations. */
 Scale measure_scale(const char *metric, double largest);
 
@@ -52,22 +57,32 @@ char *measure_number(double value, Scale scale);
 /* Formats a number of things, or the mean of such numbers: "1,100" or "2.5".  Free the result. */
 char *measure_count(double count);
 
-/* Formats the mean like measure_number(), and sets *half to its confidence interval: "± 6", or "(0–100)" if it is not
- * symmetric.  *half is "" if the interval is unknown or within 5 % of the mean.  Free both texts. */
-char *measure_estimate(const Estimate *estimate, Scale scale, char **half);
-
 /* Returns the number of decimal places that suits all of `count` estimates, so that a column has the same digits. */
 int measure_places(const Estimate *estimates, guint count, Scale scale);
 
-/* Like measure_estimate(), with the decimal places from measure_places().  A value gets more if it would look like 0,
- * or like a round share that it does not reach. */
+/* Formats a mean like measure_number(), with the decimal places from measure_places(), or its own if `places` is -1.
+ * It gets more if it would look like 0, or like a round share that it does not reach.  An interval is left out if the
+ * runs are enough, and both ends are within half of the last digit, or within 5 % of the mean; for a share, within 5 %
+ * of its distance from 0 or 100 %. */
+Printed measure_printed(const Estimate *estimate, Scale scale, int places);
+
+/* The same as two texts: returns the mean, and sets *half to its interval.  Free both. */
 char *measure_aligned(const Estimate *estimate, Scale scale, int places, char **half);
 
-/* Formats a value with its unit for a sentence: "45 ± 6 %", "212 ms", "10 min 13 s".  Free the result. */
+/* Sets `lopsided` in all estimates if the interval of one is not symmetric, so that all get the same notation. */
+void measure_one_notation(Estimate *estimates, guint count, Scale scale, int places);
+
+/* True if measure_text() shows the interval as a range. */
+bool measure_has_range(const char *metric, const Estimate *estimate);
+
+/* Formats a value with its unit for a sentence: "45 ± 6 %", "94 % (87 to 97)", "10 min 13 s".  Free the result. */
 char *measure_text(const char *metric, const Estimate *estimate);
 
-/* Like measure_text(), for `count` values that a sentence compares: they get the same unit and decimal places.  Free
- * the result with g_strfreev(). */
+/* Like measure_text(), for a table: a range follows the unit, and so is the interval; "±" is part of the number. */
+Printed measure_worded(const char *metric, const Estimate *estimate);
+
+/* Like measure_text(), for `count` values that a sentence compares: they get the same unit, decimal places and
+ * notation.  Free the result with g_strfreev(). */
 char **measure_texts(const char *metric, const Estimate *estimates, guint count);
 
 /* Like measure_text(), for a value without a confidence interval.  Free the result. */
@@ -91,10 +106,14 @@ char *digits_number(double value);
 /* Converts an estimate to another unit: multiplies the mean and the confidence interval by `factor`. */
 Estimate digits_scaled(Estimate estimate, double factor);
 
-/* Formats a mean with the half-width of its confidence interval: "0.712 ± 0.021".  Both have the same number of decimal
- * places.  If the interval is not symmetric, the text is "0.971 (0.902 to 0.992)".  If the interval is unknown, the
- * text is only the mean.  Free the text. */
-char *digits_estimate(const Estimate *estimate);
+/* Formats a mean with all of its confidence interval: "0.712 ± 0.021" or "0.971 (0.902 to 0.992)".  The half-width gets
+ * two digits. */
+Printed digits_printed(const Estimate *estimate);
 
-/* Like digits_estimate(), but the text begins with a + or − sign.  Free the result. */
+/* The same for a difference, which begins with + or −.  It has `places` decimal places, or its own if `places` is -1,
+ * and more if an interval that excludes 0 would seem to reach it. */
+Printed digits_signed(const Estimate *estimate, int places);
+
+/* The last two as one text each.  Free it. */
+char *digits_estimate(const Estimate *estimate);
 char *digits_difference(const Estimate *estimate);

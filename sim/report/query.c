@@ -75,3 +75,14 @@ SimTime query_time(sqlite3_stmt *row, int column)
     double seconds = query_number(row, column);
     return seconds >= 0 ? (SimTime)llround(fmin(seconds, LONGEST_S) * 1e9) : -1;
 }
+
+sqlite3_stmt *query_of_runs(const Samples *samples, const char *sql, const char *text)
+{
+    sqlite3_stmt *query = NULL;
+    if (sqlite3_prepare_v2(samples->db, sql, -1, &query, NULL) != SQLITE_OK) return NULL;
+    sqlite3_bind_int64(query, 1, samples->range.first);
+    sqlite3_bind_int64(query, 2, samples->range.last);
+    sqlite3_bind_int64(query, 3, (int64_t)samples->range.run);
+    if (text) sqlite3_bind_text(query, 4, text, -1, SQLITE_STATIC);
+    return query;
+}

@@ -33,3 +33,10 @@ bool query_index(sqlite3_stmt *row, int column, guint limit, guint *index);
 
 /* Reads a time that is stored in seconds, and limits it to 127 years; -1 if the column holds no time. */
 SimTime query_time(sqlite3_stmt *row, int column);
+
+/* The condition for the finished runs that `samples` has read. */
+#define QUERY_RUNS "status = 'done' AND replication BETWEEN ?1 AND ?2 AND (?3 = 0 OR run.id = ?3)"
+
+/* Starts a query that has QUERY_RUNS, and may have `text` as ?4.  Returns NULL if the results lack one of its tables;
+ * this is no error. */
+sqlite3_stmt *query_of_runs(const Samples *samples, const char *sql, const char *text);

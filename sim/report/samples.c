@@ -10,6 +10,7 @@
 #include "experiment/database.h"
 #include "experiment/history.h"
 #include "experiment/unpack.h"
+#include "report/doubt.h"
 #include "report/measure.h"
 #include "report/query.h"
 #include "report/sweep.h"
@@ -69,6 +70,7 @@ void samples_free(Samples *samples)
     if (!samples) return;
     g_clear_pointer(&samples->keys, g_ptr_array_unref);
     g_free(samples->order);
+    g_free(samples->doubts);
     g_clear_pointer(&samples->recorded, g_hash_table_unref);
     sqlite3_close(samples->db);
     g_clear_error(&samples->error);
@@ -105,6 +107,7 @@ bool samples_add(Samples *samples, const char *sql)
     uint32_t replications = 0;
     guint variant = 0, point = 0, metric = 0;
     g_hash_table_remove_all(samples->extremes);
+    g_clear_pointer(&samples->doubts, g_free);
     while (query_next(samples, row)) {
         Sample sample = { (uint32_t)sqlite3_column_int64(row, 3), query_number(row, 5), query_number(row, 6),
                           query_number(row, 7) };
@@ -306,7 +309,6 @@ static Estimate with_bound(const Samples *samples, guint variant, guint point, g
     double trials = estimate.low == 1 && estimate.high == 1 ? samples_trials(samples, variant, point, metric) : 0;
     if (!(trials > 0)) return estimate;
     estimate.low = statistics_without_miss(trials, SAMPLES_CONFIDENCE);
-    estimate.lopsided = true;
     return estimate;
 }
 
@@ -314,8 +316,10 @@ Estimate samples_mean(const Samples *samples, guint variant, guint point, guint 
 {
     guint count;
     g_autofree double *values = values_of(samples, variant, point, metric, &count);
-    if (!measure_is_share(samples_metric(samples, metric))) return statistics_mean(values, count, SAMPLES_CONFIDENCE);
-    return with_bound(samples, variant, point, metric, statistics_share(values, count, SAMPLES_CONFIDENCE));
+    bool share = measure_is_share(samples_metric(samples, metric));
+    Estimate mean = (share ? statistics_share : statistics_mean)(values, count, SAMPLES_CONFIDENCE);
+    doubt_mark(samples, variant, point, metric, &mean);
+    return share ? with_bound(samples, variant, point, metric, mean) : mean;
 }
 
 Estimate samples_named(const Samples *samples, guint variant, guint point, const char *metric)

@@ -26,6 +26,18 @@ FindingKind finding_kind(const Finding *finding)
     return difference->value != 0 && finding->p < 1 - SAMPLES_CONFIDENCE ? FINDING_DIFFERENT : FINDING_UNCLEAR;
 }
 
+bool finding_may_be_chance(const Finding *finding)
+{
+    const Estimate *difference = &finding->paired.difference;
+    return finding_kind(finding) == FINDING_UNCLEAR && !isnan(finding->p) &&
+           (difference->low > 0 || difference->high < 0);
+}
+
+const char *finding_mark(const Finding *finding)
+{
+    return finding_kind(finding) == FINDING_DIFFERENT ? "*" : finding_may_be_chance(finding) ? "?" : "";
+}
+
 static Scale scale_of(const Finding *finding)
 {
     const Estimate *difference = &finding->paired.difference;
@@ -33,23 +45,14 @@ static Scale scale_of(const Finding *finding)
     return measure_scale(finding->metric, isfinite(half) ? fmax(half, value) : value);
 }
 
-/* Returns the size of the difference without its sign: "61.0 ± 4.2 ms".  Leaves out "±" if the difference is the same
- * in every replication. */
-static char *amount_text(const Finding *finding)
+/* Returns the difference with its unit: "−61.0 ± 4.2 ms".  Without `sign`, it is turned so that it is positive. */
+static char *amount_text(const Finding *finding, bool sign)
 {
     Scale scale = scale_of(finding);
-    Estimate size = digits_scaled(finding->paired.difference,
-                                  finding->paired.difference.value < 0 ? -scale.factor : scale.factor);
-    g_autofree char *number = size.variance == 0 ? digits_number(size.value) : digits_estimate(&size);
-    return g_strconcat(number, *scale.unit ? " " : "", unit_of(scale), NULL);
-}
-
-char *finding_precision(const Finding *finding)
-{
-    Scale scale = scale_of(finding);
-    double half = estimate_half_width(&finding->paired.difference) * scale.factor;
-    g_autofree char *text = digits_format(half >= 100 ? "%.0f" : "%.2g", half);
-    return g_strconcat("± ", text, *scale.unit ? " " : "", unit_of(scale), NULL);
+    bool turned = !sign && finding->paired.difference.value < 0;
+    Estimate size = digits_scaled(finding->paired.difference, turned ? -scale.factor : scale.factor);
+    g_autofree char *number = digits_difference(&size);
+    return g_strconcat(number + (!sign && *number == '+'), *scale.unit ? " " : "", unit_of(scale), NULL);
 }
 
 /* Formats a ratio: "6.1".  A ratio close to 1 gets more digits, such as "1.003", so that the text never says "1
@@ -63,10 +66,15 @@ static char *times_text(double ratio)
     }
 }
 
+static bool is_told_as_ratio(const Finding *finding)
+{
+    return is_count(finding->metric) && finding->base.value > 0 && finding->other.value > 0;
+}
+
 char *finding_clause(const Finding *finding)
 {
-    g_autofree char *label = measure_noun(finding->metric), *amount = amount_text(finding);
-    if (!is_count(finding->metric) || !(finding->base.value > 0) || !(finding->other.value > 0))
+    g_autofree char *label = measure_noun(finding->metric), *amount = amount_text(finding, false);
+    if (!is_told_as_ratio(finding))
         return g_strdup_printf("%s: %s %s", label, amount, finding->paired.difference.value > 0 ? "higher" : "lower");
     g_autofree char *times = times_text(finding->other.value / finding->base.value);
     return g_strdup_printf("%s: %s times as many", label, times);
@@ -88,7 +96,6 @@ static char *needed_text(const Finding *finding)
     double times = estimate_half_width(difference) / fabs(difference->value);
     double needed = ceil((double)difference->count * times * times);
     if (!(needed < 1e6)) return g_strdup("");
-    if (needed <= (double)difference->count) return g_strdup(" after correction for multiple comparisons");
     double unit = 1;
     while (needed / unit >= 100) unit *= 10;
     return g_strdup_printf("; about %.0f replications would show a difference of this size",
@@ -102,7 +109,21 @@ char *finding_verdict(const Finding *finding)
     FindingKind kind = finding_kind(finding);
     if (kind == FINDING_UNKNOWN) return g_strdup("only one pair of runs; add replications");
     if (kind == FINDING_EQUAL) return g_strdup("equal in every replication");
-    if (kind == FINDING_DIFFERENT) return finding_clause(finding);
-    g_autofree char *precision = finding_precision(finding), *needed = needed_text(finding);
-    return g_strdup_printf("no significant difference (confidence interval %s)%s", precision, needed);
+    g_autofree char *amount = amount_text(finding, true), *clause = finding_clause(finding);
+    if (kind == FINDING_DIFFERENT)
+        return is_told_as_ratio(finding) ? g_strdup_printf("%s, %s", clause, amount) : g_steal_pointer(&clause);
+    if (finding_may_be_chance(finding))
+        return g_strdup_printf("%s, which may be chance among so many comparisons", amount);
+    g_autofree char *needed = needed_text(finding);
+    return g_strdup_printf("%s, not significant%s", amount, needed);
+}
+
+void finding_add_verdict(Table *table, const Finding *finding)
+{
+    Estimate scaled = digits_scaled(finding->paired.difference, scale_of(finding).factor);
+    g_auto(Printed) amount = digits_signed(&scaled, -1);
+    Finding as_range = *finding;
+    as_range.paired.difference.lopsided = true;
+    table_printed(table, (Printed){ g_strdup(""), amount.around ? finding_verdict(finding) : NULL,
+                                    finding_verdict(&as_range) }, "");
 }

@@ -72,6 +72,8 @@ char *sweep_phrase_of(const Samples *samples, guint point, guint key)
     Words known = words_of(samples->scenario, swept->key);
     const char *text = sweep_value(samples, point, key)->text;
     bool share = sweep_value(samples, point, key)->unit == UNIT_SHARE, unique = true;
+    if (known.of && share && sweep_value(samples, point, key)->value == 0)
+        return g_strconcat("no ", known.heading, NULL);
     if (known.of && share) return g_strdup_printf("%s of the %s", text, known.heading);
     for (guint other = 0; other < samples->keys->len; other++)
         unique &= other == key || strcmp(short_key(sweep_key(samples, other)->key), short_key(swept->key)) != 0;

@@ -10,13 +10,17 @@ struct Table {
     GString *aligns;            /* 'l' or 'r' for each column */
     GPtrArray *texts;           /* main text of each heading and cell (char *), row by row */
     GPtrArray *extras;          /* for each element of `texts`: a subheading, a confidence interval, or "" */
+    GPtrArray *ranges;          /* like `extras`, with each interval as a range */
+    GByteArray *lopsided;       /* for each element of `texts`: 1 if its interval is not symmetric */
 };
 
 Table *table_new(const char *columns)
 {
     Table *table = g_new(Table, 1);
     *table = (Table){ .aligns = g_string_new(columns), .texts = g_ptr_array_new_with_free_func(g_free),
-                      .extras = g_ptr_array_new_with_free_func(g_free) };
+                      .extras = g_ptr_array_new_with_free_func(g_free),
+                      .ranges = g_ptr_array_new_with_free_func(g_free),
+                      .lopsided = g_byte_array_new() };
     return table;
 }
 
@@ -25,6 +29,8 @@ void table_free(Table *table)
     g_string_free(table->aligns, TRUE);
     g_ptr_array_unref(table->texts);
     g_ptr_array_unref(table->extras);
+    g_ptr_array_unref(table->ranges);
+    g_byte_array_unref(table->lopsided);
     g_free(table);
 }
 
@@ -41,10 +47,23 @@ char *table_clean(const char *text)
     return g_string_free(out, FALSE);
 }
 
-void table_add_pair(Table *table, const char *number, const char *interval)
+static void add_cell(Table *table, const char *text, const char *extra, const char *range, bool lopsided)
 {
-    g_ptr_array_add(table->texts, table_clean(number));
-    g_ptr_array_add(table->extras, table_clean(interval));
+    g_ptr_array_add(table->texts, table_clean(text));
+    g_ptr_array_add(table->extras, table_clean(extra));
+    g_ptr_array_add(table->ranges, table_clean(range));
+    g_byte_array_append(table->lopsided, &(guint8){ lopsided }, 1);
+}
+
+void table_add_pair(Table *table, const char *number, const char *rest) { add_cell(table, number, rest, rest, false); }
+
+void table_printed(Table *table, Printed printed, const char *mark)
+{
+    const char *space = *printed.range && *mark ? " " : "";
+    g_autofree char *own = g_strconcat(printed_interval(&printed, false), space, mark, NULL);
+    g_autofree char *range = g_strconcat(printed.range, space, mark, NULL);
+    add_cell(table, printed.number, own, range, !printed.around);
+    printed_clear(&printed);
 }
 
 void table_column(Table *table, char align, const char *heading, const char *subheading)
@@ -55,8 +74,7 @@ void table_column(Table *table, char align, const char *heading, const char *sub
 
 void table_estimate(Table *table, const Estimate *estimate, Scale scale)
 {
-    g_autofree char *interval = NULL, *number = measure_estimate(estimate, scale, &interval);
-    table_add_pair(table, number, interval);
+    table_printed(table, measure_printed(estimate, scale, -1), "");
 }
 
 void table_add(Table *table, const char *text) { table_add_pair(table, text, ""); }
@@ -78,6 +96,15 @@ void table_row(Table *table, ...)
 static guint columns_of(const Table *table) { return (guint)table->aligns->len; }
 
 guint table_rows(const Table *table) { return table->texts->len / columns_of(table) - 1; }
+
+/* Returns a view of the table in which the first `rows` rows and `columns` columns have one notation. */
+static Table in_one_notation(const Table *table, guint rows, guint columns)
+{
+    Table view = *table;
+    for (guint i = 0; i < (rows + 1) * columns_of(table); i++)
+        if (i % columns_of(table) < columns && table->lopsided->data[i]) view.extras = table->ranges;
+    return view;
+}
 
 /* ---- documents and plain text ---- */
 
@@ -141,10 +168,9 @@ static void write_rule(const Table *table, TableStyle style, GString *out)
     g_string_append(out, "|\n");
 }
 
-void table_end(Table *table, TableStyle style, GString *out)
+static void write_table(const Table *table, TableStyle style, GString *out)
 {
     guint columns = columns_of(table);
-    g_assert(table->texts->len % columns == 0);
     g_autofree guint *widths = g_new0(guint, columns);
     for (guint i = 0; i < table->texts->len; i++) {
         g_autofree char *text = cell_text(table, i, TABLE_PLAIN);
@@ -162,6 +188,13 @@ void table_end(Table *table, TableStyle style, GString *out)
     }
     if (style == TABLE_HTML) g_string_append(out, "</table></div>\n");
     if (style == TABLE_LATEX) g_string_append(out, "\\hline\n\\end{tabular}\n");
+}
+
+void table_end(Table *table, TableStyle style, GString *out)
+{
+    g_assert(table->texts->len % columns_of(table) == 0);
+    Table view = in_one_notation(table, table_rows(table), columns_of(table));
+    write_table(&view, style, out);
     table_free(table);
 }
 
@@ -266,19 +299,45 @@ static void write_row(const Table *table, const Column *columns, guint count, gu
     layout_end_line(out);
 }
 
+/* Lays out those of the first `most` columns that fit into `width`, and sets *shown to their number. */
+static Column *columns_new(const Table *table, guint rows, guint width, guint most, guint *shown)
+{
+    Column *columns = g_new(Column, columns_of(table));
+    for (guint c = 0; c < columns_of(table); c++) columns[c] = measure_column(table, c, rows);
+    *shown = 0;
+    for (guint headings = 0; *shown < most; headings++) {
+        wrap_heading(table, columns, *shown);
+        if (headings >= 2 && total_width(columns, *shown + columns[*shown].span) > width) break;
+        *shown += columns[*shown].span;
+    }
+    return columns;
+}
+
+static void columns_free(const Table *table, Column *columns)
+{
+    for (guint c = 0; c < columns_of(table); c++) g_clear_pointer(&columns[c].heading, g_ptr_array_unref);
+    g_free(columns);
+}
+
+/* Ranges need more room.  So the columns that fit with their own notations decide the notation, and then fewer may
+ * fit. */
+guint table_columns_shown(const Table *table, guint rows, guint width)
+{
+    guint shown;
+    columns_free(table, columns_new(table, rows, width, columns_of(table), &shown));
+    Table view = in_one_notation(table, rows, shown);
+    columns_free(table, columns_new(&view, rows, width, shown, &shown));
+    return shown;
+}
+
 char *table_screen(const Table *table, guint rows, guint width)
 {
-    guint all = columns_of(table), shown = 0;
-    g_autofree Column *columns = g_new(Column, all);
-    for (guint c = 0; c < all; c++) columns[c] = measure_column(table, c, rows);
-    for (guint headings = 0; shown < all; headings++) {
-        wrap_heading(table, columns, shown);
-        if (headings >= 2 && total_width(columns, shown + columns[shown].span) > width) break;
-        shown += columns[shown].span;
-    }
+    guint shown = table_columns_shown(table, rows, width);
+    Table view = in_one_notation(table, rows, shown);
+    Column *columns = columns_new(&view, rows, width, shown, &shown);
     GString *out = g_string_new("");
-    write_headings(table, columns, shown, out);
-    for (guint row = 1; row <= rows; row++) write_row(table, columns, shown, row, out);
-    for (guint c = 0; c < all; c++) g_clear_pointer(&columns[c].heading, g_ptr_array_unref);
+    write_headings(&view, columns, shown, out);
+    for (guint row = 1; row <= rows; row++) write_row(&view, columns, shown, row, out);
+    columns_free(table, columns);
     return g_string_free(out, FALSE);
 }

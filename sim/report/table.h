@@ -25,10 +25,14 @@ void table_add(Table *table, const char *text);
 /* Like table_add(), but also frees `text`. */
 void table_take(Table *table, char *text);
 
-/* Adds a cell with a number and its confidence interval, such as "± 6" or "". */
-void table_add_pair(Table *table, const char *number, const char *interval);
+/* Adds a cell with a number and what follows it, such as a mark.  Numbers are aligned at their decimal points. */
+void table_add_pair(Table *table, const char *number, const char *rest);
 
-/* Like table_add_pair(), for the texts from measure_estimate(). */
+/* Adds a cell with a mean and its interval, followed by `mark`, which may be "".  All intervals of a table get the same
+ * notation.  Frees the texts of `printed`. */
+void table_printed(Table *table, Printed printed, const char *mark);
+
+/* Like table_printed(), for the texts from measure_printed() with their own decimal places. */
 void table_estimate(Table *table, const Estimate *estimate, Scale scale);
 
 /* Adds several cells; the last argument is NULL. */
@@ -40,6 +44,9 @@ guint table_rows(const Table *table);
 /* Formats the headings and the first `rows` rows for a terminal, with aligned decimal points.  If the table is wider
  * than `width`, leaves out headings with their columns at the right, but keeps at least two.  Free the text. */
 char *table_screen(const Table *table, guint rows, guint width);
+
+/* Returns the number of columns that table_screen() shows. */
+guint table_columns_shown(const Table *table, guint rows, guint width);
 
 /* Appends the table to `out`, and frees it. */
 void table_end(Table *table, TableStyle style, GString *out);

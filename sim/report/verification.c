@@ -112,10 +112,8 @@ static void write_sentence(const Block *block, guint width, GString *out)
 static void write_difference(const Block *block, guint metric, double factor, Table *table)
 {
     Estimate difference = digits_scaled(block->findings[metric].paired.difference, factor);
-    g_autofree char *text = block->reliable ? digits_difference(&difference) : g_strdup("unreliable");
-    char *half = strstr(text, "±");
-    if (half) half[-1] = '\0';
-    table_add_pair(table, text, half ? half : "");
+    if (block->reliable) table_printed(table, digits_signed(&difference, -1), "");
+    else table_add(table, "unreliable");
 }
 
 static void write_table(const Block *block, guint width, GString *out)
@@ -189,7 +187,7 @@ char *verification_text(const Samples *samples, const GArray *pairs, const GArra
     for (char **caveat = caveats; *caveat; caveat++) write_paragraph(*caveat, style, width, out);
     g_autofree char *foot = samples->replications > 1 ?
         g_strdup_printf("Mean of %u runs each.  Difference: mean over pairs with the same seed, "
-                        "± 95" NO_BREAK "%% confidence interval.", samples->replications) :
+                        "with its 95" NO_BREAK "%% confidence interval.", samples->replications) :
         g_strdup("One run each, so there is no confidence interval.");
     if (style == TABLE_PLAIN) layout_paragraph(out, foot, width);
     else listing_paragraph(foot, style, out);

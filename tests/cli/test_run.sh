@@ -18,7 +18,7 @@ outcome $? "rows are equal with -j 1, 2 and 3"
 cmp -s <(equal_part j1.json) <(equal_part j3.json) && cmp -s <(equal_part j1/summary.csv) <(equal_part j2/summary.csv)
 outcome $? "JSON and CSV are equal with -j 1, 2 and 3"
 "$BANYAN" run two.ini --threads 2 -o threads --format none 2> err; rows threads > threads.rows
-cmp -s j1.rows threads.rows && [ ! -s err ]; outcome $? "rows are equal with --threads 2"
+cmp -s j1.rows threads.rows && ! grep -qv '^note: too few runs' err; outcome $? "rows are equal with --threads 2"
 cmp -s j1.json j1/summary.json; outcome $? "--format json prints summary.json"
 "$BANYAN" run two.ini -o j1 --format csv 2> err > again.csv; cmp -s again.csv j1/summary.csv
 outcome $? "the same command prints the stored results again"

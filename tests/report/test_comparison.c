@@ -53,11 +53,13 @@ static void many_comparisons_are_judged_together(Results *results, gconstpointer
     g_autoptr(GArray) all = all_metrics(samples);
     g_autofree char *text = comparison_text(samples, 0, all, TABLE_PLAIN);
     g_test_message("%s", text);
-    g_assert_nonnull(strstr(text, "with Holm's correction\nfor 2 comparisons"));
+    g_assert_nonnull(strstr(text, "correction for 2 comparisons"));
     /* p = 0.0385 and 0.0742, so 0.0770 and 0.0770 together. */
-    g_assert_nonnull(strstr(text, "+4.0 ± 3.5    −100 %  no\n"));
+    g_assert_nonnull(strstr(text, "+4.0 ± 3.5    −100 %  ?\n"));
+    g_assert_nonnull(strstr(text, "−2.0 ± 2.5    −100 %  no\n"));
     g_autofree char *summary = comparison_summary(samples, 0, all, 80, false);
-    g_assert_nonnull(strstr(summary, "+4.0 ± 3.5  "));
+    g_assert_nonnull(strstr(summary, "+4.0 ± 3.5 ? "));
+    g_assert_nonnull(strstr(summary, "\n? excludes 0, but may be chance"));
     g_assert_null(strstr(summary, "3.5 *"));
     g_assert_nonnull(strstr(text, "\nThe order of the variants changes at nodes affected = 16.7 %"));
 }
@@ -89,7 +91,7 @@ static void the_sign_changes_where_the_line_meets_zero(Results *results, gconstp
     g_assert_cmpfloat_with_epsilon(crossover->high - crossover->low, 2 * reach, 1e-12);
     g_assert_false(crossover->certain);
     g_autofree char *text = crossover_text(samples, crossover);
-    g_assert_cmpstr(text, ==, "nodes affected = 16.7 % (95 % interval: 15.8 % to 17.5 %); the differences near this point are not significant");
+    g_assert_cmpstr(text, ==, "nodes affected = 16.7 % (15.8 % to 17.5 %); the differences near this point are not significant");
     g_autoptr(GArray) none = crossover_find(samples, 1, 0, 1);
     g_assert_cmpuint(none->len, ==, 0);
 }

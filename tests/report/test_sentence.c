@@ -6,7 +6,8 @@
 /* A difference of `value` ± `half`, of means `base` and base + value. */
 static Finding finding_of(const char *metric, double base, double value, double half)
 {
-    Estimate difference = { 20, value, value - half, value + half, half > 0 ? 1 : 0, value, value, false };
+    Estimate difference = { .count = 20, .value = value, .low = value - half, .high = value + half,
+                            .variance = half > 0 ? 1 : 0, .least = value, .most = value };
     return (Finding){
         .metric = metric, .variant = "mesh", .against = "tree", .paired = { .difference = difference }, .p = 0.001,
         .base = { .count = 20, .value = base }, .other = { .count = 20, .value = base + value },
@@ -43,11 +44,22 @@ static void an_unclear_difference_has_its_precision(void)
     finding.p = 0.3;
     g_assert_cmpint(finding_kind(&finding), ==, FINDING_UNCLEAR);
     g_autofree char *verdict = finding_verdict(&finding);
-    g_assert_cmpstr(verdict, ==, "no significant difference (confidence interval ± 0.4 points); "
+    g_assert_cmpstr(verdict, ==, "+0.10 ± 0.40 points, not significant; "
                                  "about 320 replications would show a difference of this size");
     finding.paired.difference.count = 1;
     g_autofree char *one = finding_verdict(&finding);
     g_assert_cmpstr(one, ==, "only one pair of runs; add replications");
+}
+
+/* The interval excludes 0, but the p-value is too large after the correction. */
+static void a_verdict_never_contradicts_its_interval(void)
+{
+    Finding finding = finding_of("latency_p99_ms", 300, 40, 35);
+    finding.p = 0.08;
+    g_assert_cmpstr(finding_mark(&finding), ==, "?");
+    g_assert_cmpstr(finding_significance(&finding), ==, "no");
+    g_autofree char *verdict = finding_verdict(&finding);
+    g_assert_cmpstr(verdict, ==, "+40 ± 35 ms, which may be chance among so many comparisons");
 }
 
 int main(int argc, char **argv)
@@ -55,5 +67,6 @@ int main(int argc, char **argv)
     g_test_init(&argc, &argv, NULL);
     g_test_add_func("/sentence/each_kind_of_metric_has_its_unit", each_kind_of_metric_has_its_unit);
     g_test_add_func("/sentence/an_unclear_difference_has_its_precision", an_unclear_difference_has_its_precision);
+    g_test_add_func("/sentence/a_verdict_never_contradicts_its_interval", a_verdict_never_contradicts_its_interval);
     return g_test_run();
 }

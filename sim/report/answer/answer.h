@@ -3,7 +3,7 @@
 #pragma once
 #include "report/sweep.h"
 
-/* ---- the summary that `banyan run` prints, at most 24 lines (overview.c) ---- */
+/* ---- the summary that `banyan run` prints, in 24 lines if it can (overview.c) ---- */
 
 typedef struct {
     const char *results;        /* directory of the results; part of the suggested commands */
@@ -14,11 +14,27 @@ typedef struct {
 /* Formats the results for a terminal; free the text. */
 char *overview_text(const Samples *samples, const GArray *verdicts, const OverviewScreen *screen);
 
-/* ---- a few sentences with one fact each (answer.c) ---- */
+/* ---- what the answer is about (focus.c) ---- */
 
 /* Selects the metric that the answer describes: the first one in `chosen` whose results differ clearly.  If no results
  * differ, this is the first metric.  Returns its index in `samples->metrics`. */
 guint answer_subject(const Samples *samples, const GArray *chosen);
+
+#define ANSWER_NO_POINT G_MAXUINT
+
+/* The numbers of the first sentence are the means of `metric` for each variant at `point`. */
+typedef struct {
+    guint subject;              /* the result of answer_subject() */
+    guint metric;               /* the metric of the first sentence; with a phase, that of the phase */
+    guint point;                /* the described sweep point: of several sizes the largest, of one variant the worse */
+    guint other;                /* the smallest size, or the better point of the only variant; else ANSWER_NO_POINT */
+    const char *phase;          /* PHASE_DURING or PHASE_AFTER; NULL: the whole run */
+} AnswerFocus;
+
+/* `chosen` is the result of choice_key_metrics(), and not empty.  Call phases_add() before that. */
+AnswerFocus answer_focus(const Samples *samples, const GArray *chosen);
+
+/* ---- a few sentences with one fact each (answer.c) ---- */
 
 /* Returns the sentences that sum up the results.  `chosen` holds the indices of the metrics, the most important
  * first (a GArray of guint, not empty).  The text contains colour marks (report/layout.h).  Free it. */
@@ -51,7 +67,8 @@ bool choice_differs(const Samples *samples, guint metric);
 bool choice_varies(const Samples *samples, guint metric);
 
 /* Selects the first sweep point at which the variants differ clearly, by more than half of the largest difference in
- * the sweep.  With only one variant, it compares each point with the first point. */
+ * the sweep.  If a share is 0 there, so that nothing fails, selects the last such point instead.  With only one
+ * variant, it compares each point with the first point. */
 guint choice_point(const Samples *samples, guint metric);
 
 /* ---- communication models, such as sockets and queues (exchange.c) ---- */

@@ -6,19 +6,85 @@
 /* ---- the templates of the sentences (fact.c) ---- */
 
 /* A mean, and what it belongs to: a variant, a sweep point or a section. */
-typedef struct { char *name; Estimate mean; } FactValue;
+typedef struct {
+    char *name;
+    Estimate mean;
+    char *cases;                /* the result of proviso_cases() */
+} FactValue;
 
 /* One metric, and the values that a sentence compares. */
 typedef struct {
     const char *metric;
-    const char *condition;      /* such as "fanout = 1", to follow "With"; "" if there is none */
+    const char *phase;          /* such as "During the failure"; may be NULL */
+    const char *condition;      /* such as "fanout = 1", to follow "with"; "" if there is none */
     const char *receivers;      /* such as "nodes that are up" */
+    const char *deadline;       /* the result of proviso_deadline() */
+    bool reversed;              /* the order of the values is not that of the sentence before */
+    bool ended_early;           /* the end of a run has cut a value */
     enum { FACT_VARIANTS, FACT_SETTINGS, FACT_SECTIONS } of;
     GArray *values;             /* FactValue; their names are NULL if there is nothing to compare */
 } Fact;
 
-/* Returns the sentence, with its full stop.  Sorts the values.  Free the text. */
-char *fact_sentence(const Fact *fact);
+/* Returns the sentence, without its full stop.  Sorts the values.  Free the text. */
+char *fact_text(const Fact *fact);
+
+/* True if the sentence names the deadline. */
+bool fact_has_deadline(const Fact *fact);
+
+/* ---- answer.c ---- */
+
+/* Like answer_text().  Appends the sweep points that the text quotes to `points` (a GArray of guint). */
+char *answer_quoting(const Samples *samples, const GArray *chosen, const AnswerFocus *focus, GArray *points);
+
+/* ---- focus.c ---- */
+
+bool answer_contains(const GArray *indices, guint index);       /* `indices`: array of guint */
+bool answer_is(const Samples *samples, guint metric, const char *name);
+
+/* Returns PHASE_BEFORE, PHASE_DURING or PHASE_AFTER if this is the metric; else NULL. */
+const char *answer_phase(const Samples *samples, guint metric);
+
+/* Returns the metrics that get a sentence (a GArray of guint); free it.  Phases of a failure replace the nodes
+ * reached. */
+GArray *focus_facts(const Samples *samples, const GArray *chosen, guint subject, guint point);
+
+/* ---- parts.c ---- */
+
+/* If a set of nodes or another part differs clearly from the whole in one of the `facts`, or with `also_latency` in its
+ * latency, appends the metric of this part. */
+void parts_add(const Samples *samples, guint point, bool also_latency, GArray *facts);
+
+/* ---- turn.c ---- */
+
+/* A second sweep point at which the answer compares the variants. */
+typedef struct {
+    guint point;                /* ANSWER_NO_POINT: there is none */
+    guint metric;
+    bool reversed;              /* true: the two `variants` have the other order there */
+    guint variants[2];
+} Turn;
+
+Turn turn_find(const Samples *samples, const AnswerFocus *focus, const GArray *facts);
+
+/* ---- chance.c ---- */
+
+/* Returns a sentence if the differences in a metric may be chance, else NULL.  `compared`: a sentence has compared the
+ * variants in it.  Free the text. */
+char *chance_text(const Samples *samples, guint point, guint metric, bool compared);
+
+/* ---- proviso.c.  A `point` may be ANSWER_NO_POINT, for all points.  Free the texts that are not const. ---- */
+
+/* Returns words such as "nodes that are up". */
+const char *proviso_receivers(const Samples *samples, guint point);
+
+/* Returns words to follow "reached", such as " within the deadline of 2 s"; "" if there is no deadline. */
+char *proviso_deadline(const Samples *samples, guint point);
+
+/* Returns words such as "of the 45 % reached" if a metric counts too few cases; else NULL. */
+char *proviso_cases(const Samples *samples, guint variant, guint point, guint metric, const char *deadline);
+
+/* Returns the end of a sentence about these sweep points, such as ", but tree is overloaded"; or "". */
+char *proviso_overload(const Samples *samples, const guint *points, guint count);
 
 /* ---- choice.c ---- */
 
@@ -35,17 +101,27 @@ int choice_size_key(const Samples *samples);
  * empty if no size is swept.  Free it. */
 GArray *choice_sizes(const Samples *samples, guint point);
 
-bool answer_contains(const GArray *indices, guint index);       /* `indices`: array of guint */
-
 /* ---- the table below the answer ---- */
 
 typedef struct {
+    const Samples *samples;
+    const GArray *chosen;       /* indices of the metrics (guint), the most important first */
+    AnswerFocus focus;
+    const GArray *quoted;       /* the sweep points that the sentences quote (guint); they get their rows */
     guint width;                /* maximum width, in columns of the terminal */
-    guint lines;                /* maximum number of lines, with headings; at least 4 */
-} TableRoom;
+} TableOrder;
 
-/* Makes the table.  `chosen` holds the indices of the metrics, the most important first (a GArray of guint).  If the
- * table leaves out sweep points or variants, sets *omitted to a sentence about them, else to "".  Free both texts.
- * Sets *shown to the number of metrics at the start of `chosen` that the table shows.
- * Print the table with layout_print(), because invisible characters in it mark the colours of the variants. */
-char *answer_table(const Samples *samples, const GArray *chosen, TableRoom room, char **omitted, guint *shown);
+/* Print the texts with layout_print(), because invisible characters in them mark the colours of the variants. */
+typedef struct {
+    char *text;
+    char *more;                 /* further tables, for the metrics of `answer` that `text` has no room for; or "" */
+    char *omitted;              /* a sentence about the sweep points and variants that are left out; or "" */
+    bool lacks_rows;            /* with more lines, the table would have more rows */
+    guint shown;                /* number of metrics at the start of `chosen` that the tables show */
+} AnswerTable;
+
+/* Makes the table, in at most `lines` lines (at least 4) unless it needs more for the rows that it must have. */
+AnswerTable answer_table(const TableOrder *order, guint lines);
+
+void answer_table_clear(AnswerTable *table);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(AnswerTable, answer_table_clear)

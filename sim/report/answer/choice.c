@@ -184,7 +184,8 @@ GArray *choice_key_metrics(const Samples *samples)
     /* If nothing was chosen so far, choose the first metric that is not always 0. */
     for (guint m = 0; m < samples->metrics->len && !chosen->len; m++)
         if (choice_any_value(samples, m)) add_metric(samples, m, chosen);
-    if (chosen->len > MAX(MOST, asked->len)) g_array_set_size(chosen, MAX(MOST, asked->len));
+    guint most = MAX(MOST, asked->len + (split ? G_N_ELEMENTS(phases) - 1 : 0));
+    if (chosen->len > most) g_array_set_size(chosen, most);
     return chosen;
 }
 
@@ -229,12 +230,25 @@ static double contrast(const Samples *samples, guint point, guint metric)
     return fabs(samples_mean(samples, 0, point, metric).value - first);
 }
 
+/* True if a swept share is 0 at this point, as with no loss or no crashes. */
+static bool is_calm(const Samples *samples, guint point)
+{
+    for (guint k = 0; k < samples->keys->len; k++)
+        if (sweep_value(samples, point, k)->unit == UNIT_SHARE && sweep_value(samples, point, k)->value == 0)
+            return true;
+    return false;
+}
+
 guint choice_point(const Samples *samples, guint metric)
 {
-    guint count = samples->points->len;
+    guint count = samples->points->len, found = ANSWER_NO_POINT;
     double largest = 0;
     for (guint p = 0; p < count; p++) largest = fmax(largest, contrast(samples, p, metric));
-    for (guint i = 0; largest > 0 && i < count; i++)
-        if (contrast(samples, samples->order[i], metric) > largest / 2) return samples->order[i];
-    return samples->order[samples->variants->len > 1 ? count - 1 : 0];
+    for (guint i = 0; largest > 0 && i < count; i++) {
+        guint point = samples->order[i];
+        if (!(contrast(samples, point, metric) > largest / 2)) continue;
+        if (found == ANSWER_NO_POINT && !is_calm(samples, point)) return point;
+        found = point;
+    }
+    return found != ANSWER_NO_POINT ? found : samples->order[samples->variants->len > 1 ? count - 1 : 0];
 }

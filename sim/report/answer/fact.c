@@ -5,6 +5,7 @@
  *     mesh sends 7.0 messages per node reached, and tree 1.2.
  *     45 % of the nodes are reached.
  *     Latency p99: 230 ms for mesh; 391 ms for tree.           any other metric
+ *     Latency p99 with degree = 4: 230 ms for mesh; 391 ms for tree (of the 45 % reached).
  *     Latency p99: from 230 ms for mesh to 2.1 s for ring.     too many different values */
 #include <string.h>
 
@@ -41,7 +42,8 @@ static GArray *groups_of(const Fact *fact)
     for (guint i = 0; i < count; i++) {
         g_autofree char *text = texts[i];
         Group *last = i ? &g_array_index(groups, Group, groups->len - 1) : NULL;
-        if (last && strcmp(last->text, text) == 0) last->count++;
+        bool alike = last && g_strcmp0(value_at(fact, last->first)->cases, value_at(fact, i)->cases) == 0;
+        if (alike && strcmp(last->text, text) == 0) last->count++;
         else g_array_append_vals(groups, &(Group){ g_steal_pointer(&text), i, 1 }, 1);
     }
     return groups;
@@ -71,47 +73,86 @@ static void with_verb(const Fact *fact, const GArray *groups, const char *const 
     }
 }
 
-/* "latency p99: 230 ms for mesh; 391 ms for tree" */
-static void with_label(const Fact *fact, const GArray *groups, GString *out)
+static bool is_reach(const Fact *fact)
+{
+    g_autofree char *base = measure_base(fact->metric);
+    return strcmp(base, "delivery_ratio") == 0;
+}
+
+bool fact_has_deadline(const Fact *fact)
+{
+    bool cases = false;
+    for (guint i = 0; i < fact->values->len; i++) cases |= value_at(fact, i)->cases != NULL;
+    return *fact->deadline && (cases || is_reach(fact));
+}
+
+/* "Latency p99 (set slow) with degree = 4".  `condition` is "" if the sentence has begun with it. */
+static void add_label(const Fact *fact, const char *condition, GString *out)
 {
     g_autofree char *base = measure_base(fact->metric), *label = measure_noun(base);
     g_autofree char *object = fact->of == FACT_SECTIONS ? NULL : measure_object(fact->metric);
-    bool range = groups->len > MOST_GROUPS;
+    const FactValue *only = value_at(fact, 0)->name ? NULL : value_at(fact, 0);
     if (!out->len && !g_ascii_isupper(label[1])) *label = g_ascii_toupper(*label);
     g_string_append(out, label);
+    if (is_reach(fact)) g_string_append(out, fact->deadline);
     if (object) g_string_append_printf(out, " (%s)", object);
-    g_string_append(out, !groups->len ? ": no run has a value" : range ? ": from " : ": ");
+    if (only && only->mean.count && only->cases) g_string_append_printf(out, " %s", only->cases);
+    if (*condition) g_string_append_printf(out, " with %s", condition);
+}
+
+/* "230 ms for mesh; 391 ms for tree" */
+static void add_list(const Fact *fact, const GArray *groups, GString *out)
+{
+    bool range = groups->len > MOST_GROUPS;
+    g_string_append(out, !groups->len ? "no run has a value" : range ? "from " : "");
     for (guint i = 0; i < groups->len; i += range ? groups->len - 1 : 1) {
         const Group *group = &g_array_index(groups, Group, i);
+        const FactValue *first = value_at(fact, group->first);
         g_string_append_printf(out, "%s%s", !i ? "" : range ? " to " : "; ", group->text);
-        g_autofree char *names = value_at(fact, 0)->name ? names_of(fact, group) : NULL;
-        if (names) g_string_append_printf(out, " %s %s", fact->of == FACT_SETTINGS ? "with" : "for", names);
+        if (!first->name) continue;
+        g_autofree char *names = names_of(fact, group);
+        g_string_append_printf(out, " %s %s", fact->of == FACT_SETTINGS ? "with" : "for", names);
+        if (first->cases) g_string_append_printf(out, " (%s)", first->cases);
     }
 }
 
-char *fact_sentence(const Fact *fact)
+static void add_missing(const Fact *fact, const GArray *groups, GString *out)
 {
-    const MetricName *declared = measure_find(fact->metric);
-    bool reach = strcmp(fact->metric, "delivery_ratio") == 0;
-    bool cost = g_str_has_suffix(fact->metric, "messages_per_delivery");
-    int direction = fact->of == FACT_SETTINGS ? 0 : !cost && declared && declared->better == BETTER_LOWER ? 1 : -1;
-    g_array_sort_with_data(fact->values, by_mean, &direction);
-    g_autoptr(GArray) groups = groups_of(fact);
-    g_autofree char *object = reach ? g_strconcat("of the ", fact->receivers, NULL) : measure_label(fact->metric);
-    bool few = groups->len && groups->len <= MOST_GROUPS, named = few && value_at(fact, 0)->name;
-    GString *out = g_string_new("");
-    if (*fact->condition) g_string_printf(out, "With %s, ", fact->condition);
-    if ((reach || cost) && named && fact->of == FACT_VARIANTS)
-        with_verb(fact, groups, reach ? (const char *[]){ "reaches", "reach" } : (const char *[]){ "sends", "send" },
-                  object, out);
-    else if (reach && few && !named) {
-        g_string_append_printf(out, "%s %s are reached", g_array_index(groups, Group, 0).text, object);
-        *out->str = g_ascii_toupper(*out->str);
-    } else with_label(fact, groups, out);
     const Group *last = groups->len ? &g_array_index(groups, Group, groups->len - 1) : NULL;
     guint known = last ? last->first + last->count : fact->values->len;
     g_autofree char *missing = names_of(fact, &(Group){ NULL, known, fact->values->len - known });
     if (*missing) g_string_append_printf(out, "; no value %s %s", fact->of == FACT_SETTINGS ? "with" : "for", missing);
-    g_string_append_c(out, '.');
+}
+
+char *fact_text(const Fact *fact)
+{
+    static const char *const costs[] = { "all_messages_per_delivery", "copies_per_delivery", NULL };
+    const MetricName *declared = measure_find(fact->metric);
+    bool reach = strcmp(fact->metric, "delivery_ratio") == 0, cost = g_strv_contains(costs, fact->metric);
+    int direction = fact->of == FACT_SETTINGS ? 0 : !cost && declared && declared->better == BETTER_LOWER ? 1 : -1;
+    g_array_sort_with_data(fact->values, by_mean, &direction);
+    g_autoptr(GArray) groups = groups_of(fact);
+    bool few = groups->len && groups->len <= MOST_GROUPS, named = value_at(fact, 0)->name != NULL;
+    bool verb = few && ((reach && !named) || ((reach || cost) && named && fact->of == FACT_VARIANTS));
+    bool opens = *fact->condition && (verb || fact->reversed);
+    GString *out = g_string_new("");
+    if (fact->phase) g_string_printf(out, "%s, ", fact->phase);
+    if (opens) g_string_printf(out, "With %s, %s", fact->condition, fact->reversed ? "the order is reversed" : "");
+    if (opens && fact->reversed) g_string_append(out, verb ? ": " : " in ");
+    if (verb && named) {
+        g_autofree char *object = reach ? g_strconcat("of the ", fact->receivers, fact->deadline, NULL)
+                                        : measure_label(fact->metric);
+        with_verb(fact, groups, reach ? (const char *[]){ "reaches", "reach" } : (const char *[]){ "sends", "send" },
+                  object, out);
+    } else if (verb) {
+        g_string_append_printf(out, "%s of the %s are reached%s", g_array_index(groups, Group, 0).text, fact->receivers,
+                               fact->deadline);
+        *out->str = g_ascii_toupper(*out->str);
+    } else {
+        add_label(fact, opens ? "" : fact->condition, out);
+        g_string_append(out, ": ");
+        add_list(fact, groups, out);
+    }
+    add_missing(fact, groups, out);
     return g_string_free(out, FALSE);
 }

@@ -5,6 +5,7 @@
 
 #include "core/units.h"
 #include "report/caution.h"
+#include "report/caveat.h"
 #include "report/expectation.h"
 #include "report/layout.h"
 #include "report/table.h"
@@ -51,8 +52,9 @@ static char *outlier_text(const Samples *samples, guint variant, guint point, gu
     g_autofree char *only = g_strdup_printf("%s:%u:%u", samples_variant(samples, variant), point,
                                             list[run].replication);
     g_autofree char *quoted = layout_shell(only);
-    return g_strdup_printf("One of %u runs is very different from the others (%s: %s).  "
-                           "To repeat this run: --only %s.", count, label, text, quoted);
+    g_autofree char *setting = caveat_setting(samples, variant, point, "of");
+    return g_strdup_printf("One of the %u runs%s is very different from the others (%s: %s).  "
+                           "To repeat it: --only %s.", count, setting, label, text, quoted);
 }
 
 /* Adds a remark about the first run whose result is far from all others: by more than 20 percentage points if the

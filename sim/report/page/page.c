@@ -3,6 +3,7 @@
 
 #include "experiment/history.h"
 #include "report/answer/answer.h"
+#include "report/caution.h"
 #include "report/comment.h"
 #include "report/figure/plot_figure.h"
 #include "report/figure/plot_gnuplot.h"
@@ -69,6 +70,9 @@ static void write_remarks(Page *page)
         g_autofree char *text = layout_print(remarks->pdata[i], false);
         page_paragraph(page, text);
     }
+    g_autofree char *few_runs = caution_few_runs(page->samples);
+    g_autofree char *told = few_runs ? g_strdup_printf("Note: %s.", few_runs) : NULL;
+    if (told) page_paragraph(page, told);
     page_failed(page);
     g_auto(GStrv) notes = history_notes(page->samples->db);
     for (char **note = notes; *note; note++) page_paragraph(page, *note);
@@ -175,10 +179,11 @@ char *page_report(const PageOrder *order, GError **error)
     if (!chosen->len) return error_set(error, SIM_ERROR_RESULT, "%s: no run has a result", path), NULL;
     g_autofree char *answer = answer_text(samples, chosen);
     g_autofree char *question = comment_question(samples->text);
+    guint start = answer_focus(samples, chosen).point;
     move_subject(samples, chosen);
     g_autoptr(GString) out = g_string_new(NULL);
     Page page = { .format = format, .out = out, .samples = samples, .chosen = chosen,
-                  .start = choice_point(samples, g_array_index(chosen, guint, 0)) };
+                  .start = start };
     if (format == TABLE_HTML) write_html(&page, question, answer);
     else if (!write_document(&page, order, question, answer, error)) return NULL;
     if (!samples->error) return g_string_free(g_steal_pointer(&out), FALSE);

@@ -44,7 +44,7 @@ static void write_tables(Page *page, guint first, guint end, const Scale *scales
                 Estimate mean = samples_mean(samples, v, point, metric_at(page, i));
                 table_estimate(table, &mean, scales[i]);
             }
-            if (compared) table_take(table, finding_verdict(&findings[points + point]));
+            if (compared) finding_add_verdict(table, &findings[points + point]);
         }
         if (swept) page_titled_table(page, g_steal_pointer(&table), heading);
         else if (i + 1 == page->chosen->len) page_table(page, g_steal_pointer(&table));
@@ -69,8 +69,7 @@ void page_numbers(Page *page)
     guint variants = page->samples->variants->len, step = page->format == TABLE_LATEX ? PAPER_COLUMNS : variants;
     for (guint v = 0; v < variants; v += step) write_tables(page, v, MIN(v + step, variants), scales);
     g_autofree char *how = runs > 1 ?
-        g_strdup_printf("Mean of %u runs ± 95 %% confidence interval.  Intervals below 5 %% of the mean are left out.",
-                        runs) :
+        g_strdup_printf("Mean of %u runs with its 95 %% confidence interval, unless that is narrow.", runs) :
         g_strdup("One run, so there is no confidence interval.");
     page_paragraph(page, how);
     g_auto(GStrv) caveats = caveat_list(page->samples, page->chosen);
@@ -94,7 +93,7 @@ void page_differences(Page *page)
             const Finding *all = findings->pdata[i];
             table_add(table, i ? "" : samples_label(samples, v));
             table_take(table, page_label(samples_metric(samples, metric_at(page, i))));
-            table_take(table, finding_verdict(&all[v * samples->points->len + page->start]));
+            finding_add_verdict(table, &all[v * samples->points->len + page->start]);
         }
     page_section(page, title, *phrase ? where : "their size and significance");
     page_table(page, table);

@@ -182,8 +182,10 @@ static char *footer(const Sensitivity *sensitivity, guint rows)
     if (rows < sensitivity->found->len)
         g_string_append_printf(text, "The figure has %u more.  ", sensitivity->found->len - rows);
     g_string_append_printf(text, "%u key%s tried, one at a time", tried, tried == 1 ? " was" : "s were");
-    if (plain) g_string_append_printf(text, "; %u act%s at most in proportion", plain, plain == 1 ? "s" : "");
-    g_string_append_c(text, '.');
+    g_string_append(text, ", with other seeds than those of `run`, so the values can differ from its answer.");
+    if (plain)
+        g_string_append_printf(text, "  %u %s not listed, because %s effect is no more than proportional.", plain,
+                               plain == 1 ? "key is" : "keys are", plain == 1 ? "its" : "their");
     if (more)
         g_string_append_printf(text, "  %u more may matter, but only %d are tested with new seeds; --format json names "
                                "all.", more, SENSITIVITY_TESTED);

@@ -68,7 +68,6 @@ static Estimate estimate_of(const Tuning *tuning, const Candidate *setting, cons
     if (!measure_is_share(metric)) return found;
     if (found.low == 1 && found.high == 1 && samples_trials(samples, (guint)v, (guint)p, (guint)m) > 0) {
         found.low = statistics_without_miss(trials, confidence);        /* no miss is not certainty */
-        found.lopsided = true;
     }
     return estimate_of_share(found, confidence);
 }
@@ -106,11 +105,16 @@ static bool decides(Candidate *setting, const Expect *goal, CandidateState state
     return true;
 }
 
+double tuning_cases(const Tuning *tuning, const Expect *goal)
+{
+    return tuning->lenient ? EXPECTATION_CASES : expectation_cases(goal->metric);
+}
+
 static void judge_cases(const Tuner *tuner, Candidate *setting, const Expect *goal)
 {
     const Tuning *tuning = tuner->tuning;
     const char *share = expectation_share(goal, tuning->plan, tuning->samples, setting->variant, setting->point);
-    Expect enough = { .metric = (char *)share, .op = EXPECT_GE, .value = EXPECTATION_CASES };
+    Expect enough = { .metric = (char *)share, .op = EXPECT_GE, .value = tuning_cases(tuning, goal) };
     if (share && decides(setting, goal, judge_goal(tuner, setting, &enough)))
         setting->cases = estimate_of(tuning, setting, share, NULL, 0, SAMPLES_CONFIDENCE);
 }
@@ -323,6 +327,7 @@ static bool run_round(Tuner *tuner, GError **error)
     g_auto(Outcome) outcome = { 0 };
     g_clear_pointer(&tuning->samples, samples_free);
     if (!experiment_run(&tuner->experiment, &outcome, error)) return false;
+    tuner->experiment.fresh = false;
     if (outcome.problem) return g_propagate_error(error, g_steal_pointer(&outcome.problem)), false;
     tuning->samples = samples_read(tuner->experiment.directory,
                                    (SampleRange){ .first = outcome.first, .last = outcome.last, .finished = true },
@@ -366,12 +371,10 @@ static bool can_search(const Plan *plan, const char *metric, GError **error)
     return true;
 }
 
-bool tuning_search(const Experiment *experiment, Plan *plan, const char *metric, Tuning *out, GError **error)
+static bool search(const Experiment *experiment, Plan *plan, Tuning *out, GError **error)
 {
     enum { REPLICATIONS_MOST = 100000 };
     uint32_t count = plan->variant_count * plan->point_count;
-    *out = (Tuning){ .plan = plan, .metric = metric, .of_key = is_swept(plan, metric) };
-    if (!can_search(plan, metric, error)) return false;
     g_autofree uint32_t *wanted = g_new0(uint32_t, count);
     Tuner tuner = { out, *experiment, wanted, CLAMP(plan->replications_max, FIRST_RUNS, REPLICATIONS_MOST), 0 };
     tuner.exact_runs = MIN(MAX(plan->replications, EXACT_RUNS), tuner.most);
@@ -393,6 +396,30 @@ bool tuning_search(const Experiment *experiment, Plan *plan, const char *metric,
     } while (plan_round(&tuner));
     if (out->best) out->best_at = out->of_key ? tuning_key_value(out, out->best)->at : out->best->cost.value;
     return true;
+}
+
+/* True if a setting was held back because a goal on a p99 or a maximum needs more cases than other goals do. */
+static bool lacks_only_tail(const Tuning *tuning)
+{
+    for (const Candidate *s = tuning->settings; s < tuning->settings + tuning->count; s++)
+        if (s->cases.count && expectation_cases(s->goal->metric) > EXPECTATION_CASES &&
+            !(s->cases.high < EXPECTATION_CASES))
+            return true;
+    return false;
+}
+
+bool tuning_search(const Experiment *experiment, Plan *plan, const char *metric, Tuning *out, GError **error)
+{
+    uint32_t replications = plan->replications;
+    *out = (Tuning){ .plan = plan, .metric = metric, .of_key = is_swept(plan, metric) };
+    if (!can_search(plan, metric, error) || !search(experiment, plan, out, error)) return false;
+    if (out->best || !lacks_only_tail(out)) return true;
+    tuning_clear(out);
+    *out = (Tuning){ .plan = plan, .metric = metric, .of_key = out->of_key, .lenient = true };
+    plan->replications = replications;
+    Experiment again = *experiment;
+    again.fresh = false;
+    return search(&again, plan, out, error);
 }
 
 void tuning_clear(Tuning *tuning)

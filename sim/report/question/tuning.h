@@ -41,6 +41,7 @@ typedef struct {
     const Candidate *best;      /* NULL: no setting meets the goals */
     const Candidate *second;    /* the next cheapest that meets them; may be NULL */
     double best_at;             /* the cost of `best`; for a key, in the unit of its axis in a figure */
+    bool lenient;               /* no setting had the cases for a goal on a p99 or a maximum, so fewer were accepted */
     uint64_t runs;
     Samples *samples;
 } Tuning;
@@ -55,6 +56,12 @@ const SweepValue *tuning_key_value(const Tuning *tuning, const Candidate *settin
 
 void tuning_clear(Tuning *tuning);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Tuning, tuning_clear)
+
+/* The share of the cases that a setting needs for this goal. */
+double tuning_cases(const Tuning *tuning, const Expect *goal);
+
+/* Returns the note that the best setting has fewer cases than its goal should have, or NULL.  Free it. */
+char *tuning_note(const Tuning *tuning);
 
 /* True if the goal asks for exactly 0 or 100 % of a share, or for none of something bad, such as violations.  No
  * interval can prove it; it is met if no run misses it. */

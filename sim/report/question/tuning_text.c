@@ -80,10 +80,12 @@ static void add_headline(GString *text, const Tuning *tuning)
     g_autofree char *goals = goals_text(tuning, best);
     g_autofree char *cost = tuning->of_key ? table_clean(tuning_key(tuning)->heading) : measure_label(tuning->metric);
     uint32_t close = count_in(tuning, CANDIDATE_CLOSE, best);
+    g_autofree char *lenient = tuning->lenient ? g_strdup_printf(" if %.0f" NO_BREAK "%% of the cases are enough",
+                                                                 100 * EXPECTATION_CASES) : g_strdup("");
     if (best) {
         g_autofree char *name = name_of(tuning, best), *value = cost_text(tuning, best);
-        g_string_append_printf(text, "%s is the cheapest setting that %s %s.  Its cost (%s) is %s.", name,
-                               close ? "is known to meet" : "meets", goals, cost, value);
+        g_string_append_printf(text, "%s is the cheapest setting that %s %s%s.  Its cost (%s) is %s.", name,
+                               close ? "is known to meet" : "meets", goals, lenient, cost, value);
     } else {
         g_string_append_printf(text, "No setting %s %s%s.", close ? "is known to meet" : "meets", goals,
                                count_in(tuning, CANDIDATE_OVERLOADED, NULL) ? " without overload" : "");
@@ -115,38 +117,51 @@ static const char *verdict_of(const Tuning *tuning, const Candidate *setting)
     return setting == tuning->best ? "best" : setting == tuning->second ? "runner-up" : words[setting->state];
 }
 
-/* Returns the value for a goal with enough digits to see on which side of the goal it lies. */
-static char *value_text(const Candidate *setting)
+/* Adds the value for a goal, with enough digits to see on which side of the goal it lies. */
+static void add_value(Table *table, const Candidate *setting, bool named)
 {
-    bool share = setting->goal && measure_is_share(setting->goal->metric);
-    if (!setting->goal || !setting->value.count) return g_strdup("–");
+    bool known = setting->goal && setting->value.count, share = known && measure_is_share(setting->goal->metric);
     Estimate scaled = digits_scaled(setting->value, share ? 100 : 1);
-    g_autofree char *number = digits_estimate(&scaled);
-    return g_strconcat(number, share ? " %" : "", NULL);
+    Printed value = known ? digits_printed(&scaled) : printed_alone(g_strdup("–"));
+    if (named && setting->goal) {
+        g_autofree char *number = value.number;
+        value.number = g_strdup_printf("%s: %s", setting->goal->name, number);
+    }
+    table_printed(table, value, share && named ? "%" : "");
 }
 
-static void add_table(GString *out, const Tuning *tuning, guint rows, guint width)
+/* `intervals`: the costs have theirs, too. */
+static Table *table_of(const Tuning *tuning, uint32_t first, uint32_t shown, bool intervals)
 {
-    uint32_t center = tuning->best ? (uint32_t)(tuning->best - tuning->settings) : tuning->count;
-    uint32_t shown = MIN(rows, tuning->count), first = MIN(center - MIN(center, shown / 2), tuning->count - shown);
     bool one = tuning->plan->expects->len == 1;
     double largest = 0;
     for (uint32_t i = first; i < first + shown; i++) largest = fmax(largest, fabs(tuning->settings[i].cost.value));
     Scale scale = measure_scale(tuning->metric, largest);
     g_autofree char *cost = tuning->of_key ? g_strdup("cost") : measure_heading(tuning->metric, scale);
-    g_autofree char *label = one ? measure_label(((const Expect *)tuning->plan->expects->pdata[0])->metric) : NULL;
-    g_autoptr(Table) table = table_new("lrlrr");
+    const char *goal = ((const Expect *)tuning->plan->expects->pdata[0])->metric;
+    g_autofree char *noun = measure_label(goal), *label = g_strconcat(noun, measure_is_share(goal) ? " (%)" : "", NULL);
+    Table *table = table_new("lrlrr");
     table_row(table, "", cost, "verdict", one ? label : "deciding goal", "runs", NULL);
     for (const Candidate *s = tuning->settings + first; s < tuning->settings + first + shown; s++) {
-        g_autofree char *value = value_text(s);
         table_take(table, name_of(tuning, s));
         if (tuning->of_key) table_take(table, cost_text(tuning, s));
-        else table_estimate(table, &s->cost, scale);
+        else if (intervals) table_estimate(table, &s->cost, scale);
+        else table_take(table, measure_number(s->cost.value, scale));
         table_add(table, verdict_of(tuning, s));
-        table_take(table, one || !s->goal ? g_strdup(value) : g_strdup_printf("%s: %s", s->goal->name, value));
+        add_value(table, s, !one);
         table_take(table, g_strdup_printf("%u", s->runs));
     }
-    g_autofree char *text = table_screen(table, shown, width);
+    return table;
+}
+
+static void add_table(GString *out, const Tuning *tuning, guint rows, guint width)
+{
+    enum { COLUMNS = 5 };
+    uint32_t center = tuning->best ? (uint32_t)(tuning->best - tuning->settings) : tuning->count;
+    uint32_t shown = MIN(rows, tuning->count), first = MIN(center - MIN(center, shown / 2), tuning->count - shown);
+    g_autoptr(Table) wide = table_of(tuning, first, shown, true), narrow = table_of(tuning, first, shown, false);
+    g_autofree char *text = table_screen(table_columns_shown(wide, shown, width) == COLUMNS ? wide : narrow, shown,
+                                         width);
     g_string_append(out, text);
     if (shown < tuning->count)
         g_string_append_printf(out, "(%u of %u settings; --format json lists all)\n", shown, tuning->count);
@@ -175,7 +190,23 @@ static void add_cases(GString *text, const Tuning *tuning)
     g_autofree char *name = name_of(tuning, last), *share = measure_value("delivery_ratio", last->cases.value);
     g_autofree char *metric = table_clean(last->goal->metric);
     g_string_append_printf(text, "  %s counts only some cases, and its goal needs %.0f" NO_BREAK "%% of them; %s has %s.",
-                           metric, 100 * EXPECTATION_CASES, name, share);
+                           metric, 100 * tuning_cases(tuning, last->goal), name, share);
+}
+
+char *tuning_note(const Tuning *tuning)
+{
+    const Candidate *best = tuning->best;
+    for (guint i = 0; tuning->lenient && best && i < tuning->plan->expects->len; i++) {
+        const Expect *goal = tuning->plan->expects->pdata[i];
+        const char *share = expectation_share(goal, tuning->plan, tuning->samples, best->variant, best->point);
+        if (!share || expectation_cases(goal->metric) == EXPECTATION_CASES) continue;
+        g_autofree char *text = g_strdup_printf(
+            "no setting is known to meet [expect %s] with %.0f %% of the cases, so %.0f %% were accepted; add an "
+            "[expect] for %s to choose the share", goal->name, 100 * expectation_cases(goal->metric),
+            100 * EXPECTATION_CASES, share);
+        return table_clean(text);
+    }
+    return NULL;
 }
 
 static void add_method(GString *text, const Tuning *tuning)

@@ -85,7 +85,7 @@ PlotSheet *rows_of_parts(Rows *rows)
         for (int k = 0; k < METRIC_PARTS; k++) row.parts[k] = parts[i * METRIC_PARTS + k] * axis->scale.factor;
         widest = fmax(widest, estimate_half_width(&mean) / mean.value);
         mean.low = mean.high = NAN;
-        row.words = rows_keep(rows, rows_text(axis, &mean, places, false));
+        row.words = rows_keep(rows, rows_text(axis, &mean, places));
         rows_add(rows, row);
     }
     for (int k = 0; k < METRIC_PARTS; k++) rows->frame.parts[k] = total->parts[k].name;

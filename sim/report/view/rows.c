@@ -92,13 +92,17 @@ PlotSheet *rows_end(Rows *rows)
 
 /* ---- means ---- */
 
-char *rows_text(const PlotAxis *axis, const Estimate *mean, int places, bool is_difference)
+/* For the share that is missed: "0.02", not "<0.1". */
+static Scale text_scale(const PlotAxis *axis)
 {
-    Scale scale = axis->missed ? (Scale){ axis->scale.factor, "", false } : axis->scale;    /* "0.02", not "<0.1" */
-    g_autofree char *half = NULL, *number = measure_aligned(mean, scale, axis->missed ? -1 : places, &half);
-    const char *digits = *number == '-' ? number + 1 : number;
-    const char *sign = *number == '-' ? "−" : is_difference && mean->value > 0 ? "+" : "";
-    return g_strdup_printf("%s%s%s%s", sign, digits, *half ? " " : "", half);
+    return axis->missed ? (Scale){ axis->scale.factor, "", false } : axis->scale;
+}
+
+char *rows_text(const PlotAxis *axis, const Estimate *mean, int places)
+{
+    g_autofree char *half = NULL, *number = measure_aligned(mean, text_scale(axis), axis->missed ? -1 : places, &half);
+    bool negative = *number == '-';
+    return g_strdup_printf("%s%s%s%s", negative ? "−" : "", number + negative, *half ? " " : "", half);
 }
 
 /* Adds a row with the mean of a metric.  Its confidence interval is not drawn below 0, unless a run is negative.
@@ -130,9 +134,10 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
     else axis_fit_marks(axis, &values, &rows->extent, prefers_log, rows->sheet, rows->samples);
     view_describe(rows->sheet, axis->noun, NULL, rows->roles, axis->missed ? NULL : view_only_metric(rows->roles));
     int places = MAX(measure_places(mean, means->len, axis->scale), values.most > values.least ? axis_places(axis) : 0);
+    measure_one_notation((Estimate *)(void *)means->data, means->len, text_scale(axis), axis->missed ? -1 : places);
     for (guint i = 0; i < rows->frame.rows->len; i++) {
         FrameRow *row = &g_array_index(rows->frame.rows, FrameRow, i);
-        if (row->words) row->words = rows_keep(rows, rows_text(axis, mean++, places, false));
+        if (row->words) row->words = rows_keep(rows, rows_text(axis, mean++, places));
     }
 }
 

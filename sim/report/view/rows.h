@@ -30,7 +30,7 @@ GArray *rows_means(const Rows *rows);                   /* an Estimate for each 
 void rows_set_axis(Rows *rows, const GArray *means);    /* makes the axis of the metrics, in a unit that suits these */
 
 /* Formats a mean as "45 ± 6", with `places` decimal places or, for -1, as many as suit it.  Free the text. */
-char *rows_text(const PlotAxis *axis, const Estimate *mean, int places, bool is_difference);
+char *rows_text(const PlotAxis *axis, const Estimate *mean, int places);
 
 /* Starts the row of cell number `i`, after the title of its group if it is the first of the group. */
 FrameRow rows_start(Rows *rows, guint i);

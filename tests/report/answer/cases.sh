@@ -16,7 +16,7 @@ lacks() { ! grep -qE -- "$1" <<< "$output"; outcome $? "$2"; }
 
 says after-is-during '% of the nodes that are up are reached' "two failures at different times are described together"
 lacks 'fter the failure' "the start of a failure is not the end of another"
-says all-nodes-again 'after the failure, 99.2 % of the nodes are reached' "8 of 999 nodes are deaf after a partition"
+says all-nodes-again 'After the failure, 99.2 % of the nodes are reached' "8 of 999 nodes are deaf after a partition"
 says at-least-rounds-up 'At least 98.6 % of the nodes' "14 of 1,000 nodes are deaf"
 says members-of-unused-group 'of the nodes are reached' "an unused group has no members to reach"
 says number-as-percent 'with fanout = 0.5; .* with fanout = 1\.' "a number below 1 is no share"
@@ -47,10 +47,10 @@ done
 two_variants 'replications = 3' > two.ini
 "$BANYAN" run two.ini -o r --format none
 two_variants 'replications = 3' 'answer = hops_mean, bytes' > two.ini
-shows 0 'hops: [0-9.]+.* for mesh\. Bytes sent: ' "answer chooses the sentences, and repeats no run" joined run two.ini -o r
+shows 0 'Hops with .*: [0-9.]+.* for mesh\. Bytes sent: ' "answer chooses the sentences, and repeats no run" joined run two.ini -o r
 shows 0 'hops.svg.*bytes-sent.svg' "and the figures" joined plot r
-shows 0 'Hops: |hops: ' "and the page" document r
-shows 0 'most hops: ' "--set changes the answer" joined run two.ini -o r --set scenario.answer=hops_max
+shows 0 'Hops with ' "and the page" document r
+shows 0 'Most hops with ' "--set changes the answer" joined run two.ini -o r --set scenario.answer=hops_max
 two_variants 'answer = hops_mean, delivery_ration' > wrong.ini
 shows 2 "wrong.ini:2: .*did you mean 'delivery_ratio'" "an unknown metric is an error" "$BANYAN" check wrong.ini
 two_variants 'replications = 3' 'answer = repair_ms' > two.ini

@@ -48,15 +48,15 @@ static void variants_are_rows_without_a_sweep(Results *results, gconstpointer un
     g_assert_cmpstr(text, ==,
         "a title                                                                   6 runs\n"
         "\n"
-        "mesh reaches 100 % of the nodes, and tree 60 ± 22 %.\n"
+        "mesh reaches 100 % of the nodes, and tree 60 % (35 to 81).\n"
         "\n"
-        "             nodes   latency p99\n"
-        "       reached (%)          (ms)\n"
-        "mesh      100              2,600\n"
-        "tree       60 ± 22           391\n"
+        "        nodes reached   latency p99\n"
+        "                  (%)          (ms)\n"
+        "mesh   100                    2,600\n"
+        "tree    60 (35 to 81)           391\n"
         "\n"
         "Latency counts only the nodes that were reached: 60 % for tree.\n"
-        "Mean of 3 runs, ± 95 % confidence interval (left out below 5 %).\n"
+        "Mean of 3 runs with its 95 % confidence interval, unless that is narrow.\n"
         "Figures: banyan plot results/two\n"
         "Page:    banyan report results/two\n"
         "Details: banyan compare results/two\n"
@@ -72,12 +72,13 @@ static void variants_are_columns_along_a_sweep(Results *results, gconstpointer u
     g_autofree char *text = text_of(samples);
     g_test_message("%s", text);
     g_assert_true(g_str_has_prefix(text, "?[31mred?  "));
-    g_assert_nonnull(strstr(text, "\nWith 10 % of the nodes affected, mesh reaches 100 % of the nodes, and tree\n60 ± 22 %.\n\n"
-                                  "nodes       nodes reached    latency p99\n"
-                                  "affected              (%)           (ms)\n"
-                                  "              tree   mesh   tree    mesh\n"
-                                  "10 %       60 ± 22    100    391   2,600\n"
-                                  "20 %       40 ± 22    100    391   2,600\n\n"));
+    g_assert_nonnull(strstr(text, "\nWith 10 % of the nodes affected, mesh reaches 100 % of the nodes, and tree\n60 % (35 to 81). "
+                                  "With 20 % of the nodes affected, mesh reaches 100 % of the\nnodes, and tree 40 % (19 to 65).\n\n"
+                                  "nodes                              latency p99\n"
+                                  "affected      nodes reached (%)           (ms)\n"
+                                  "                    tree   mesh   tree    mesh\n"
+                                  "10 %       60 (35 to 81)    100    391   2,600\n"
+                                  "20 %       40 (19 to 65)    100    391   2,600\n\n"));
 }
 
 /* 20 messages are sent; tree delivers ten of them twice. */
@@ -142,10 +143,10 @@ static void a_listing_has_all_that_was_chosen(Results *results, gconstpointer un
     g_autoptr(GArray) chosen = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint m = 0; m < 3; m++) g_array_append_val(chosen, m);
     g_autofree char *plain = listing_text(samples, chosen, NULL, TABLE_PLAIN);
-    g_assert_nonnull(strstr(plain, "                      tree                 mesh  name\n"
-                                   "most hops                9                    9  hops_max\n"
-                                   "nodes reached (%)  60 ± 22  100 (99.877 to 100)  delivery_ratio\n"
-                                   "latency p99 (s)     0.3914                  2.6  latency_p99_ms\n"));
+    g_assert_nonnull(strstr(plain, "                            tree                 mesh  name\n"
+                                   "most hops                      9                    9  hops_max\n"
+                                   "nodes reached (%)  60 (35 to 81)  100 (99.877 to 100)  delivery_ratio\n"
+                                   "latency p99 (s)           0.3914                  2.6  latency_p99_ms\n"));
     g_assert_nonnull(strstr(plain, "Differences to tree, paired by replication:\n\n"
                                    "                       mesh  name\n"
                                    "most hops                 0  hops_max\n"

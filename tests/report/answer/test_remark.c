@@ -22,8 +22,8 @@ static void odd_runs_are_named_with_what_to_do(Results *results, gconstpointer u
     g_assert_cmpuint(remarks->len, ==, 2);
     g_assert_cmpstr(remarks->pdata[0], ==, "In 1 of 20 runs a source was down: 2 publications were not made and do not count.  "
                                            "Set spare = source in the [failure] section to keep the sources up.");
-    g_assert_cmpstr(remarks->pdata[1], ==, "One of 10 runs is very different from the others (nodes reached: 30\xc2\xa0%).  "
-                                           "To repeat this run: --only tree:0:3.");
+    g_assert_cmpstr(remarks->pdata[1], ==, "One of the 10 runs of tree is very different from the others (nodes reached: 30\xc2\xa0%).  "
+                                           "To repeat it: --only tree:0:3.");
 }
 
 /* Values spread evenly from 0.82 to 1 are no outliers, and neither are small differences. */

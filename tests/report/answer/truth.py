@@ -28,8 +28,12 @@ SWEEPS = {
     "network.loss": ["0 %", "2 %", "20 %", "50 %"], "failure.f.fraction": ["0 %", "10 %", "30 %", "60 %"],
     "overlay.degree": ["3", "4", "6", "10"], "protocol.fanout": ["0.5", "1", "3", "6"],
 }
-VALUE = r"(?:more than |less than )?[\d,.]*\d(?: ± [\d,.]*\d)?(?: (?:%|ms|s|k)\b| %)?(?: \([\d,.]*\d–[\d,.]*\d\))?"
+VALUE = r"(?:more than |less than )?[\d,.]*\d(?: ± [\d,.]*\d)?(?: (?:%|ms|s|k)\b| %)?(?: \([\d,.]*\d to [\d,.]*\d\))?"
 WHO = r"(nodes that are up|nodes|members that are up|members)"
+CASES = r" \(?(?:of the (.*?) reached|counting (.*?) of the cases)\)?"
+SHARES = {"latency_p99_ms": ("delivery_ratio", 0.99), "latency_p50_ms": ("delivery_ratio", 0.9),
+          "hops_mean": ("delivery_ratio", 0.9), "reach_all_max_ms": ("reach_all_share", 1),
+          "recovery_ms": ("recovered_share", 1)}
 seen = collections.Counter()
 
 
@@ -88,9 +92,10 @@ class Results:
 
 
 def setting(phrase):
-    share = re.fullmatch(r"([\d.]+) % of the (messages lost|nodes crashed)", phrase)
+    share = re.fullmatch(r"(?:no|([\d.]+) % of the) (messages lost|nodes crashed)", phrase)
     if share:
-        return "network.loss" if share[2] == "messages lost" else "failure.f.fraction", float(share[1]) / 100
+        assert share[1] != "0", phrase
+        return "network.loss" if share[2] == "messages lost" else "failure.f.fraction", float(share[1] or 0) / 100
     key, value = phrase.split(" = ")
     return {"degree": "overlay.degree", "fanout": "protocol.fanout"}[key], float(value)
 
@@ -123,6 +128,7 @@ def check_limits(results, sentence, receivers):
     results.check_receivers(receivers, results.points)
     clauses = re.sub(r"at least 90 % of the .* are reached ", "", sentence).split("; ")
     for clause in clauses:
+        clause = re.sub(r"only with (.*)", r"with \1 or less", clause)
         given, limit, way = re.fullmatch(r"[Ww]ith (.*), with (.*) or (less|more)", clause).groups()
         (outer, fixed), (inner, border) = setting(given), setting(limit)
         for point, values in results.points.items():
@@ -131,10 +137,34 @@ def check_limits(results, sentence, receivers):
                 assert (min(results.of("delivery_ratio", point).values()) >= 0.9) == inside, clause
 
 
-def check_label(results, label, rest):
+def check_cases(results, metric, part, cells):
+    """Checks the words on the cases that count, and returns `part` without them.  A cell is a variant and a point."""
+    found = re.search(CASES, part)
+    share, enough = SHARES.get(metric, (None, 0))
+    for variant, point in cells:
+        mean = results.means.get((variant, point, share), 1)
+        if found:
+            check_value(found[1] or found[2], mean)
+            seen["cases"] += 1
+        cut = part.startswith("more than")
+        assert cut or bool(found) == (round(mean, 12) < enough), f"{part}: {mean} of the cases count"
+    return re.sub(CASES, "", part)
+
+
+def without_cases(results, metric, part):
+    return check_cases(results, metric, part, [(name, results.point) for name in re.findall(r"v\d", part)])
+
+
+def check_label(results, label, rest, whole):
+    label, _, condition = label.partition(" with ")
+    results.point = results.find(condition) if condition else results.point
+    if found := re.search(CASES, label):
+        label, rest = label[:found.start()], rest + found[0]
     metric = LABELS[label.lower()]
     if " with " in rest:
         for part in rest.split("; "):
+            last = re.sub(CASES, "", part).split(" with ")[1].split(" and ")[-len(next(iter(results.points.values()))):]
+            part = check_cases(results, metric, part, [(results.variants[0], results.find(" and ".join(last)))])
             text, phrases = part.split(" with ")
             phrases, size = phrases.split(" and "), len(next(iter(results.points.values())))
             for i in range(0, len(phrases), size):
@@ -144,17 +174,27 @@ def check_label(results, label, rest):
     if rest == "no run has a value":
         assert not means
     elif rest.startswith("from "):
-        ends = [part.split(" for ") for part in rest[5:].split(" to ")]
+        parts = re.split(r" to (?![\d,.]+\))", rest[5:])
+        ends = [without_cases(results, metric, part).split(" for ") for part in parts]
         check_groups([(names, text) for text, names in ends], means, whole=False)
         ascending = means[ends[0][1][:2]] < means[ends[1][1][:2]]
         check_value(ends[not ascending][0], min(means.values()))
         check_value(ends[ascending][0], max(means.values()))
         return "range"
     elif " for " in rest:
-        check_groups([part.split(" for ")[::-1] for part in rest.split("; ")], means)
+        parts = [without_cases(results, metric, part) for part in rest.split("; ")]
+        check_groups([part.split(" for ")[::-1] for part in parts], means, whole)
     else:
-        check_value(rest, *means.values())
+        check_value(check_cases(results, metric, rest, [(results.variants[0], results.point)]), *means.values())
     return "label"
+
+
+def check_reversal(results, sentence, before):
+    metric = LABELS[sentence.partition(":")[0].lower()] if ":" in sentence else "delivery_ratio"
+    a, b = re.findall(r"v\d", sentence)
+    there, here = results.of(metric, before), results.of(metric, results.point)
+    assert (there[a] - there[b]) * (here[a] - here[b]) < 0, "the order is not reversed"
+    seen["reversal"] += 1
 
 
 def check_sentence(results, sentence):
@@ -167,13 +207,20 @@ def check_sentence(results, sentence):
     if found := re.search(rf"at least 90 % of the {WHO} are reached with", sentence):
         check_limits(results, sentence, found[1])
         return "limits"
-    if re.fullmatch(r"(The difference in .* is not significant|No two \w+ differ .*) with 3 replications", sentence):
+    if re.fullmatch(r"(The difference in .* is not significant|No two \w+ differ .*) with 3 replications|"
+                    r"The difference in .* may be chance among so many comparisons|"
+                    r"More runs may change this", sentence):
         return "doubt"
-    if found := re.fullmatch(r"With (.*?), (.*)", sentence):
-        results.point, sentence = results.find(found[1]), found[2]
+    sentence, before, whole = sentence.removesuffix("; the run ended too early"), results.point, True
+    if found := re.fullmatch(r"With (.*?), (the order is reversed(?::| in) )?(.*)", sentence):
+        results.point, sentence, whole = results.find(found[1]), found[3], not found[2]
+        if found[2]:
+            check_reversal(results, sentence, before)
     if found := re.fullmatch(r"(.*); no value (for|with) (.*)", sentence):
         sentence = found[1]
-        metric = LABELS[sentence.partition(":")[0].lower()] if ":" in sentence else "all_messages_per_delivery"
+        label, _, condition = sentence.partition(":")[0].partition(" with ")
+        metric = LABELS[label.lower()] if ":" in sentence else "all_messages_per_delivery"
+        results.point = results.find(condition) if condition else results.point
         means = results.of(metric, results.point if found[2] == "for" else results.find(found[3]))
         assert not (set(re.findall(r"v\d", found[3])) & set(means) if found[2] == "for" else means), found[3]
     if found := re.fullmatch(rf"(?i:({VALUE})) of the {WHO} are reached", sentence):
@@ -181,14 +228,14 @@ def check_sentence(results, sentence):
         results.check_receivers(found[2], [results.point])
         return "one"
     if found := re.fullmatch(r"([^:]*): (.*)", sentence):
-        return check_label(results, found[1], found[2])
+        return check_label(results, found[1], found[2], whole)
     found = re.search(rf" (?:reach(?:es)?|sends?) ({VALUE}) (of the {WHO}|messages per node reached)", sentence)
     assert found, "no template"
     if found[3]:
         results.check_receivers(found[3], [results.point])
     rest = re.findall(rf"(v\d(?:(?:, | and )(?:v\d|\d+ more))*) ({VALUE})", sentence[found.end():])
     means = results.of("delivery_ratio" if found[3] else "all_messages_per_delivery", results.point)
-    check_groups([(sentence[:found.start()], found[1])] + rest, means)
+    check_groups([(sentence[:found.start()], found[1])] + rest, means, whole)
     return "verb"
 
 
@@ -204,7 +251,9 @@ def check(seed, directory):
         answer = done.stdout.split("\n\n")[1].replace("\n", " ")
         for sentence in answer[:-1].split(". "):
             seen[check_sentence(results, sentence)] += 1
-        assert done.stdout.count("\n") <= 24, "more than 24 lines"
+        assert done.stdout.count("\n") <= 24 or "answer = " in text, "more than 24 lines"
+        for part in answer.split(". ") + done.stdout.split("\n\n")[2:3]:
+            assert not ("±" in part and re.search(r"\([\d,.]+ to ", part)), "two notations"
     except (AssertionError, KeyError, TypeError, ValueError) as problem:
         print("\n".join("# " + line for line in f"{problem!r}\n{text}{done.stdout}".splitlines()))
         return False
@@ -217,7 +266,8 @@ def main():
         for seed in range(1, count + 1):
             print(f"{'ok' if check(seed, directory) else 'not ok'} {seed} - the answer of scenario {seed} is true")
     print(f"# {dict(seen)}")
-    complete = all(seen[name] for name in ("all", "at least", "limits", "one", "label", "range", "settings", "verb"))
+    templates = ("all", "at least", "limits", "one", "label", "range", "settings", "verb", "cases")
+    complete = all(seen[name] for name in templates)
     print(f"{'ok' if complete else 'not ok'} {count + 1} - every template was used\n1..{count + 1}")
 
 

@@ -56,6 +56,10 @@ def table(path):
     return [line.split("\t") for line in path.read_text().splitlines() if line]
 
 
+def last_digit(text):
+    return 10.0 ** -len(text.partition(".")[2])
+
+
 def agrees(text, value):
     """True if the text is the value to its last digit.  Shares may be rounded down, to stay below a round one."""
     digits = text.replace(",", "").replace("−", "-").lstrip("<>+")
@@ -131,16 +135,18 @@ class Figure:
         middle = top + height - (float(row[1]) - 0.5) * step
         lines = [item[7] for item in self.layout
                  if item[0] == "text" and item[1] > self.labels["width"] - 1 and abs(item[2] - middle) < step / 2]
-        if " ".join(lines) == "not significant":
-            return
-        found = re.fullmatch(r"(\S+)(?: ± (\S+)| \((\S+)–(\S+)\))?", " ".join(lines))
+        found = re.fullmatch(r"(\S+)(?: ± (\S+)| \((\S+) to (\S+)\))?( [*?])?", " ".join(lines).lstrip("\u200c"))
         true = agrees(found[1], mean)
+        if self.name.endswith("-difference"):
+            true &= bool(found[5]) == (float(row[3]) * float(row[4]) > 0)
         if found[2]:
             half = STUDENT * statistics.stdev(values) / 2 if len(values) == 4 and not self.share else None
-            true &= agrees(found[2], half or (float(row[4]) - float(row[3])) / 2)
+            half = half or (float(row[4]) - float(row[3])) / 2
+            true &= agrees(found[2], half) or half < last_digit(found[2]) == float(found[2])
         if found[3]:
-            true &= all(agrees(text, float(end)) or agrees(text, float(end) + 0.05)
-                        for text, end in ((found[3], row[3]), (found[4], row[4])))
+            low, high = (float(text.replace("−", "-").replace(",", "")) for text in (found[3], found[4]))
+            true &= -1e-6 < float(row[3]) - low < last_digit(found[3])
+            true &= -1e-6 < high - float(row[4]) < last_digit(found[4])
         for line in lines:
             self.explain(line, true, "row")
 
@@ -247,7 +253,7 @@ class Figure:
             self.read_frame()
             self.check_ticks()
             {"time": self.check_time, "spread": self.check_spread}.get(self.name, self.check_means)()
-        left = [text for text in self.open if not re.fullmatch(r"Significance is corrected for 3 comparisons\.", text)]
+        left = [text for text in self.open if not text.startswith("? excludes 0, but may be chance")]
         assert not left, f"nothing explains {left}"
 
 

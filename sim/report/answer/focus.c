@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Decides what the answer is about: the metrics that get a sentence, and the sweep points that it quotes. */
+#include "report/answer/answer_private.h"
+
+#include <math.h>
+#include <string.h>
+
+enum { MOST_MODEL_FACTS = 6 };
+
+static guint at(const GArray *indices, guint i) { return g_array_index(indices, guint, i); }
+
+bool answer_contains(const GArray *indices, guint index)
+{
+    for (guint i = 0; i < indices->len; i++)
+        if (at(indices, i) == index) return true;
+    return false;
+}
+
+bool answer_is(const Samples *samples, guint metric, const char *name)
+{
+    return strcmp(samples_metric(samples, metric), name) == 0;
+}
+
+const char *answer_phase(const Samples *samples, guint metric)
+{
+    static const char *const phases[] = { PHASE_BEFORE, PHASE_DURING, PHASE_AFTER };
+    for (size_t i = 0; i < G_N_ELEMENTS(phases); i++)
+        if (answer_is(samples, metric, phases[i])) return phases[i];
+    return NULL;
+}
+
+guint answer_subject(const Samples *samples, const GArray *chosen)
+{
+    g_autoptr(GArray) asked = choice_answer(samples);
+    guint first = chosen->len > 1 && answer_is(samples, at(chosen, 0), PHASE_BEFORE);
+    for (guint i = first; i < chosen->len; i++) {
+        guint metric = at(chosen, i);
+        bool allowed = i == first || !asked->len || answer_contains(asked, metric);
+        if (allowed && choice_varies(samples, metric) && (i == first || choice_differs(samples, metric))) return metric;
+    }
+    return at(chosen, first);
+}
+
+/* ---- the metrics ---- */
+
+static void add_once(GArray *facts, int metric)
+{
+    if (metric >= 0 && !answer_contains(facts, (guint)metric)) g_array_append_val(facts, metric);
+}
+
+/* True if a variant that sends clearly fewer messages than another sends clearly more bytes. */
+static bool bytes_tell_otherwise(const Samples *samples, guint point, int messages, int bytes)
+{
+    guint fewest = 0;
+    if (messages < 0 || bytes < 0) return false;
+    for (guint v = 1; v < samples->variants->len; v++)
+        if (samples_mean(samples, v, point, (guint)messages).value <
+            samples_mean(samples, fewest, point, (guint)messages).value) fewest = v;
+    double its_bytes = samples_mean(samples, fewest, point, (guint)bytes).value;
+    for (guint v = 0; v < samples->variants->len; v++)
+        if (1.1 * samples_mean(samples, v, point, (guint)bytes).value < its_bytes) return true;
+    return false;
+}
+
+/* Without `answer`: the nodes reached, the subject, and the cost. */
+static void add_usual(const Samples *samples, guint subject, guint point, GArray *wanted)
+{
+    int cost = samples_find(samples->metrics, "all_messages_per_delivery");
+    int bytes = samples_find(samples->metrics, "bytes_per_byte");
+    add_once(wanted, samples_find(samples->metrics, "delivery_ratio"));
+    if (!answer_phase(samples, subject)) add_once(wanted, (int)subject);
+    if (samples->variants->len * samples->points->len == 1 && samples_find(samples->metrics, PHASE_BEFORE) < 0)
+        add_once(wanted, samples_find(samples->metrics, "latency_p99_ms"));
+    parts_add(samples, point, true, wanted);
+    if (bytes_tell_otherwise(samples, point, cost, bytes)) add_once(wanted, bytes);
+    add_once(wanted, cost >= 0 ? cost : samples_find(samples->metrics, "messages_per_delivery"));
+}
+
+GArray *focus_facts(const Samples *samples, const GArray *chosen, guint subject, guint point)
+{
+    g_autoptr(GArray) wanted = choice_answer(samples);
+    int reach = samples_find(samples->metrics, "delivery_ratio");
+    if (wanted->len) {
+        parts_add(samples, point, false, wanted);
+    } else if (reach >= 0) {
+        add_usual(samples, subject, point, wanted);
+    } else {
+        guint most = choice_of_models(samples) ? MOST_MODEL_FACTS : 2;
+        for (guint i = 0; i < MIN(chosen->len, most); i++) add_once(wanted, (int)at(chosen, i));
+        add_once(wanted, (int)subject);
+    }
+    GArray *facts = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (guint i = 0; i < wanted->len; i++) {
+        bool split = (int)at(wanted, i) == reach && samples_find(samples->metrics, PHASE_BEFORE) >= 0;
+        if (split) add_once(facts, samples_find(samples->metrics, PHASE_DURING));
+        add_once(facts, split ? samples_find(samples->metrics, PHASE_AFTER) : (int)at(wanted, i));
+    }
+    return facts;
+}
+
+/* ---- the sweep points ---- */
+
+/* For one variant: chooses the two sweep points with the lowest and the highest mean.  Takes the two ends of the sweep
+ * instead if they differ almost as much, and in one key only. */
+static void choose_settings(const Samples *samples, AnswerFocus *focus)
+{
+    guint count = samples->points->len, low = 0, high = 0;
+    g_autofree double *values = g_new0(double, count + 1);
+    for (guint i = 0; i < count; i++) {
+        values[i] = samples_mean(samples, 0, samples->order[i], focus->subject).value;
+        if (values[i] < values[low] || isnan(values[low])) low = i;
+        if (values[i] > values[high] || isnan(values[high])) high = i;
+    }
+    bool nearly = fabs(values[count - 1] - values[0]) > 0.9 * (values[high] - values[low]);
+    bool ends = low == high || (samples->keys->len == 1 && sweep_key(samples, 0)->numeric && nearly);
+    guint first = ends ? 0 : MIN(low, high), last = ends ? count - 1 : MAX(low, high);
+    const MetricName *declared = measure_find(samples_metric(samples, focus->subject));
+    double gain = (values[last] - values[first]) * (declared && declared->better == BETTER_HIGHER ? 1 : -1);
+    focus->point = samples->order[gain > 0 ? first : last];
+    focus->other = samples->order[gain > 0 ? last : first];
+}
+
+AnswerFocus answer_focus(const Samples *samples, const GArray *chosen)
+{
+    guint subject = answer_subject(samples, chosen);
+    AnswerFocus focus = { .subject = subject, .metric = subject, .point = choice_point(samples, subject),
+                          .other = ANSWER_NO_POINT };
+    g_autoptr(GArray) sizes = choice_sizes(samples, focus.point);
+    if (samples->variants->len == 1 && samples->points->len > 1) {
+        choose_settings(samples, &focus);
+    } else if (sizes->len) {
+        focus.point = at(sizes, sizes->len - 1);
+        focus.other = at(sizes, 0);
+    }
+    g_autoptr(GArray) facts = focus_facts(samples, chosen, subject, focus.point);
+    if (facts->len) focus.metric = at(facts, 0);
+    focus.phase = answer_phase(samples, focus.metric);
+    return focus;
+}

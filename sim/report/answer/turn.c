@@ -1,0 +1,109 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Finds the sweep point that a reader of the described one must also know: where the order of the variants is reversed,
+ * or else where the sweep has changed the result. */
+#include "report/answer/answer_private.h"
+
+#include <math.h>
+
+#include "report/comparison.h"
+
+/* Returns how many values apart two sweep points are; 0 unless they differ in one key only.  Keys that are zipped count
+ * as one. */
+static guint steps_between(const Samples *samples, guint p, guint q)
+{
+    guint steps = 0, changed = 0, all = 1;
+    for (guint k = 0; k < samples->keys->len; k++) {
+        const SweepKey *key = sweep_key(samples, k);
+        guint apart = MAX(key->places[p], key->places[q]) - MIN(key->places[p], key->places[q]);
+        changed += apart > 0;
+        steps = MAX(steps, apart);
+        all = MAX(all, key->count);
+    }
+    return changed == 1 || all == samples->points->len ? steps : 0;
+}
+
+/* True if two means differ by 1 percentage point if they are shares, and else by 2 %; both `times` as much. */
+static bool matters(const char *metric, double a, double b, double times)
+{
+    return a != b && fabs(a - b) >= times * (measure_is_share(metric) ? 0.01 : 0.02 * fmax(fabs(a), fabs(b)));
+}
+
+/* The sign of a difference that is significant and large enough to matter; else 0. */
+static int clear_sign(const Finding *finding)
+{
+    if (finding_kind(finding) != FINDING_DIFFERENT) return 0;
+    if (!matters(finding->metric, finding->base.value, finding->other.value, 1)) return 0;
+    return finding->paired.difference.value > 0 ? 1 : -1;
+}
+
+static guint best_variant(const Samples *samples, guint point, guint metric)
+{
+    const MetricName *declared = measure_find(samples_metric(samples, metric));
+    double sign = declared && declared->better == BETTER_LOWER ? -1 : 1, most = -INFINITY;
+    guint best = 0;
+    for (guint v = 0; v < samples->variants->len; v++) {
+        double merit = sign * samples_mean(samples, v, point, metric).value;
+        if (!(merit > most)) continue;
+        most = merit;
+        best = v;
+    }
+    return best;
+}
+
+static Turn find_reversal(const Samples *samples, guint point, guint metric)
+{
+    guint points = samples->points->len, best = best_variant(samples, point, metric), nearest = G_MAXUINT;
+    g_autofree Finding *findings = comparison_findings(samples, best, metric);
+    Turn turn = { .point = ANSWER_NO_POINT };
+    for (guint i = 0; i < points; i++) {
+        guint p = samples->order[i], steps = steps_between(samples, point, p);
+        for (guint v = 0; steps && steps < nearest && v < samples->variants->len; v++) {
+            if (clear_sign(&findings[v * points + point]) * clear_sign(&findings[v * points + p]) >= 0) continue;
+            turn = (Turn){ .point = p, .metric = metric, .reversed = true, .variants = { best, v } };
+            nearest = steps;
+        }
+    }
+    return turn;
+}
+
+/* True if a variant has a much different result at another sweep point, and this is no chance. */
+static bool has_changed(const Samples *samples, guint point, guint other, guint metric)
+{
+    enum { MUCH = 10 };
+    for (guint v = 0; v < samples->variants->len; v++) {
+        double here = samples_mean(samples, v, point, metric).value;
+        double there = samples_mean(samples, v, other, metric).value;
+        if (!matters(samples_metric(samples, metric), here, there, MUCH)) continue;
+        Paired paired = samples_paired(samples, metric, (guint[]){ v, point }, (guint[]){ v, other });
+        if (paired.difference.count == 1 || paired.p < 1 - SAMPLES_CONFIDENCE) return true;
+    }
+    return false;
+}
+
+/* If the described point is one end of the sweep, it says nothing about the effect of the sweep.  Returns the other
+ * end, with the first fact that has changed there. */
+static Turn find_other_end(const Samples *samples, guint point, const GArray *facts)
+{
+    guint first = point, last = point;
+    bool passed = false;
+    for (guint i = 0; i < samples->points->len; i++) {
+        guint p = samples->order[i];
+        passed |= p == point;
+        if (!steps_between(samples, point, p)) continue;
+        if (passed) last = p;
+        else if (first == point) first = p;
+    }
+    guint end = first == point ? last : last == point ? first : point;
+    for (guint i = 0; end != point && i < facts->len; i++) {
+        guint metric = g_array_index(facts, guint, i);
+        if (has_changed(samples, point, end, metric)) return (Turn){ .point = end, .metric = metric };
+    }
+    return (Turn){ .point = ANSWER_NO_POINT };
+}
+
+Turn turn_find(const Samples *samples, const AnswerFocus *focus, const GArray *facts)
+{
+    if (samples->variants->len < 2 || samples->points->len < 2) return (Turn){ .point = ANSWER_NO_POINT };
+    Turn turn = find_reversal(samples, focus->point, focus->subject);
+    return turn.reversed || focus->other != ANSWER_NO_POINT ? turn : find_other_end(samples, focus->point, facts);
+}

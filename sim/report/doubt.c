@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "report/doubt.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "core/declared.h"
+#include "report/caution.h"
+#include "report/query.h"
+#include "world/remark/note.h"
+
+enum { FEWEST_EVENTS = 4, WANTED_EVENTS = 10 };         /* costly failures that all runs of a setting can expect */
+
+/* What the runs of a setting have stored in the table `risk`; the numbers are means. */
+typedef struct { double runs, trees, second, third, cut_off, cuts; } Risks;
+
+/* Returns how many costly failures one run can expect; infinity if none matters.  For a tree this is the number of
+ * equal failures that would give the damage its skewness. */
+static double events_per_run(const Risks *risks, const Estimate *reached)
+{
+    if (2 * risks->trees > risks->runs)
+        return risks->third > 0 ? pow(risks->second, 3) / (risks->third * risks->third) : INFINITY;
+    return risks->cut_off < fmax(0.001, (reached->value - reached->low) / 4) ? INFINITY : risks->cuts;
+}
+
+static double runs_needed(const Risks *risks, const Estimate *reached)
+{
+    double events = events_per_run(risks, reached);
+    if (reached->count < 2 || !(events > 0) || (double)reached->count * events >= FEWEST_EVENTS) return 0;
+    double runs = WANTED_EVENTS / events, unit = pow(10, floor(log10(runs)));
+    return ceil(runs / unit - 1e-9) * unit;
+}
+
+/* Returns the doubt of the variant and sweep point in the first two columns of a row, or NULL. */
+static Doubt *doubt_in_row(const Samples *samples, sqlite3_stmt *row, guint *variant, guint *point)
+{
+    int v = samples_find(samples->variants, query_text(row, 0)), p = samples_find(samples->points, query_text(row, 1));
+    if (v < 0 || p < 0) return NULL;
+    *variant = (guint)v;
+    *point = (guint)p;
+    return &samples->doubts[*variant * samples->points->len + *point];
+}
+
+static void find_risks(const Samples *samples)
+{
+    g_autoptr(sqlite3_stmt) row = query_of_runs(
+        samples, "SELECT variant, point, count(*), count(second), avg(second), avg(third), avg(cut_off), "
+        "avg(cut_off * tries) FROM risk JOIN run ON run.id = risk.run WHERE " QUERY_RUNS " GROUP BY variant, point",
+        NULL);
+    while (row && sqlite3_step(row) == SQLITE_ROW) {
+        guint variant, point;
+        Doubt *doubt = doubt_in_row(samples, row, &variant, &point);
+        if (!doubt) continue;
+        Risks risks = { query_number(row, 2), query_number(row, 3), query_number(row, 4), query_number(row, 5),
+                        query_number(row, 6), query_number(row, 7) };
+        Estimate reached = samples_named(samples, variant, point, "delivery_ratio");
+        doubt->runs_needed = runs_needed(&risks, &reached);
+    }
+}
+
+static void find_early_ends(const Samples *samples)
+{
+    g_autoptr(sqlite3_stmt) row = query_of_runs(
+        samples, "SELECT DISTINCT variant, point FROM remark JOIN run ON run.id = remark.run WHERE " QUERY_RUNS
+        " AND topic IN ('" REMARK_END "', '" REMARK_END_OVERLOADED "')", NULL);
+    while (row && sqlite3_step(row) == SQLITE_ROW) {
+        guint variant, point;
+        Doubt *doubt = doubt_in_row(samples, row, &variant, &point);
+        if (doubt) doubt->ended_early = true;
+    }
+}
+
+/* Returns the number of crashes in all runs of a setting.  `downs` lists the metrics that count them. */
+static double crashes_of(const Samples *samples, const GArray *downs, guint variant, guint point)
+{
+    double crashes = 0;
+    for (guint i = 0; i < downs->len; i++) {
+        guint count;
+        const Sample *list = samples_of(samples, variant, point, g_array_index(downs, guint, i), &count);
+        for (guint r = 0; r < count; r++) crashes += list[r].value;
+    }
+    return crashes;
+}
+
+static void find_few_crashes(const Samples *samples)
+{
+    g_autoptr(GArray) downs = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (guint m = 0; m < samples->metrics->len; m++)
+        if (caution_counts_crashes(samples_metric(samples, m))) g_array_append_val(downs, m);
+    for (guint i = 0; downs->len && i < samples->variants->len * samples->points->len; i++) {
+        guint v = i / samples->points->len, p = i % samples->points->len;
+        Estimate reached = samples_named(samples, v, p, "delivery_ratio");
+        double crashes = crashes_of(samples, downs, v, p);
+        if (!caution_few_crashes(&reached, crashes)) continue;
+        Doubt *doubt = &samples->doubts[i];
+        double enough = ceil(CAUTION_CRASHES * (double)reached.count / crashes / 10) * 10;
+        doubt->crashes = crashes;
+        doubt->runs_needed = fmax(doubt->runs_needed, enough);
+    }
+}
+
+const Doubt *doubt_of(const Samples *samples, guint variant, guint point)
+{
+    static const Doubt none = { 0 };
+    if (variant >= samples->variants->len || point >= samples->points->len) return &none;
+    if (!samples->doubts) {             /* set first, because the searches ask for means, and so come here again */
+        ((Samples *)samples)->doubts = g_new0(Doubt, (size_t)samples->variants->len * samples->points->len);
+        find_risks(samples);
+        find_few_crashes(samples);
+        find_early_ends(samples);
+    }
+    return &samples->doubts[variant * samples->points->len + point];
+}
+
+/* True for a time that counts only the nodes that were reached, if those still waiting would raise it. */
+static bool is_cut(const Samples *samples, guint variant, guint point, const char *metric)
+{
+    const MetricCases *cases = metric_cases(measure_find(metric));
+    if (!cases || !measure_is_time(metric) || strcmp(cases->share, "delivery_ratio") != 0) return false;
+    g_autofree char *share = g_strconcat(cases->share, strchr(metric, '['), NULL);
+    double reached = samples_named(samples, variant, point, share).value;
+    return reached < (measure_is_tail(metric) ? 1 : cases->enough);
+}
+
+void doubt_mark(const Samples *samples, guint variant, guint point, guint metric, Estimate *mean)
+{
+    const Doubt *doubt = doubt_of(samples, variant, point);
+    mean->few_runs = doubt->runs_needed > 0;
+    mean->cut = doubt->ended_early && mean->count && is_cut(samples, variant, point, samples_metric(samples, metric));
+}

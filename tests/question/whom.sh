@@ -1,0 +1,17 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# `tune` and `sensitivity` look at the nodes that `run` speaks of.
+set -u
+cases=$(realpath "$(dirname "$0")/../report/answer/claims")
+BANYAN=$(realpath "${BANYAN:-./banyan}")
+. "$(dirname "$0")/../cli/functions"
+
+joined() { "$BANYAN" "$@" 2>&1 | tr -s '\n ' ' '; return "${PIPESTATUS[0]}"; }
+
+shows 0 '^flood is the cheapest setting that meets' "a goal on a p99 needs 99 % of the nodes" joined tune "$cases/p99-goal.ini" -j 1
+shows 0 'if 90 % of the cases are enough.* note: no setting is known to meet \[expect goal\] with 99 %' "if none has them, tune says so" \
+    joined tune "$cases/p99-goal.ini" -j 1 --fresh --set protocol.kind=tree --set network.loss=1%
+shows 0 'is met, but latency_p99_ms counts only 94\.4 %' "an expectation holds, with a note" joined run "$cases/p99-goal.ini" -j 1
+shows 0 '^note: .*Nodes reached: .*timeout1 .* plumtree .*now above gossip.* other seeds' "sensitivity watches the metric of run" \
+    joined sensitivity "$cases/watched.ini" -j 1
+echo "1..$n"
