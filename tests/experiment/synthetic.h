@@ -30,7 +30,7 @@ static inline RunResult *synthetic_result(uint64_t seed)
     g_array_append_val(result->series, step);
     EventRow crash = { 5.25, result_text(result, "third"), result_text(result, "crash"), 7, NODE_NONE };
     g_array_append_val(result->events, crash);
-    NodeRow named = { 3, result_text(result, "Wien, \"Nord\"\n"), 1.5, NAN }, bare = { 4, NULL, NAN, NAN };
+    NodeRow named = { 3, result_text(result, "Wien, \"Nord\"\n"), 1.5, NAN, NULL }, bare = { 4, NULL, NAN, NAN, NULL };
     g_array_append_val(result->nodes, named);
     g_array_append_val(result->nodes, bare);
     LinkRow link = { 3, 4, 12.5 };

@@ -118,7 +118,7 @@ static void tables_have_the_documented_columns(Place *place, gconstpointer unuse
         { "histogram", "run,name,low,high,count" },
         { "series", "run,name,time_s,value" },
         { "event", "run,time_s,failure,kind,node,other" },
-        { "node", "run,node,name,x,y" },
+        { "node", "run,node,name,x,y,number" },
         { "link", "run,a,b,latency_ms" },
         { "packet", "run,model,kind,label,sender,receiver,bytes,fate,sent_s,ended_s,number" },
         { "step", "run,time_s,event,node,process,object,message,number,reason" },

@@ -49,7 +49,7 @@ static inline void made_new(Made *made, gconstpointer unused)
         "CREATE TABLE histogram(run, name, low, high, count);"
         "CREATE TABLE series(run, name, time_s, value);"
         "CREATE TABLE event(run, time_s, failure, kind, node, other);"
-        "CREATE TABLE node(run, node, name, x, y);"
+        "CREATE TABLE node(run, node, name, x, y, number);"
         "CREATE TABLE link(run, a, b, latency_ms);"
         "CREATE TABLE publication(run, workload, publication, source, published_s, size);"
         "CREATE TABLE delivery(run, workload, publication, node, sender, published_s, delivered_s, hops);"
@@ -101,7 +101,7 @@ static inline void made_runs(Made *made, char *const *variants, char *const *poi
  * goes down, comes up and goes down, so that 2, 3 and 4 are cut off. */
 static inline void made_overlay(Made *made, int run)
 {
-    made_execf(made, "INSERT INTO node SELECT %d, value, NULL, NULL, NULL FROM json_each('[0,1,2,3,4,5]')", run);
+    made_execf(made, "INSERT INTO node SELECT %d, value, NULL, NULL, NULL, NULL FROM json_each('[0,1,2,3,4,5]')", run);
     made_execf(made, "INSERT INTO link VALUES(%d,0,1,1),(%d,1,2,1),(%d,2,3,1),(%d,1,4,1),(%d,0,5,1)", run, run, run,
                run, run);
     made_execf(made, "INSERT INTO event VALUES(%d,1,'storm','down',1,NULL),(%d,2,'storm','up',1,NULL),"

@@ -329,7 +329,7 @@ static void fifty_thousand_rows_take_seconds(Made *made, gconstpointer unused)
     made_exec(made,
         "BEGIN;"
         NUMBERS(50000) "INSERT INTO histogram SELECT 0, 'latency', 1000 * i, 1000 * i + 1, 1 + i % 7 FROM n;"
-        NUMBERS(10000) "INSERT INTO node SELECT 0, i, NULL, i % 100, i / 100 FROM n;"
+        NUMBERS(10000) "INSERT INTO node SELECT 0, i, NULL, i % 100, i / 100, NULL FROM n;"
         NUMBERS(50000) "INSERT INTO link SELECT DISTINCT 0, i % 9000, 9000 + (i * 7) % 1000, 1 FROM n;"
         NUMBERS(50000) "INSERT INTO series SELECT 0, 'delivery_ratio', i, 0.5 FROM n;"
         "COMMIT");

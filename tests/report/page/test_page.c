@@ -199,7 +199,7 @@ static void a_large_run_is_reduced(Made *made, gconstpointer unused)
 {
     (void)unused;
     made_exec(made, "WITH RECURSIVE n(i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i + 1 < 9000) "
-                    "INSERT INTO node SELECT 0, i, NULL, NULL, NULL FROM n;"
+                    "INSERT INTO node SELECT 0, i, NULL, NULL, NULL, NULL FROM n;"
                     "INSERT INTO link SELECT 0, node - 1, node, 1 FROM node WHERE node > 0;"
                     "INSERT INTO publication VALUES(0, 'news', 0, 0, 0, 1000);"
                     "INSERT INTO delivery(run, workload, publication, node, published_s, delivered_s, hops) SELECT 0, 'news', 0, node, 0, 0.5, 1 FROM node WHERE node > 0");
