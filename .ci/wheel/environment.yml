@@ -14,7 +14,13 @@ dependencies:
   - json-glib
   - yaml
   - libsoup=3
+  - cairo
+  - pango
+  # Later versions print a warning whenever pango starts.
+  - fontconfig<2.16
   - zlib
+  # pkg-config reads the files of these for cairo.
+  - xorg-xorgproto
   - expat
   # Later versions need ICU, which has 39 MB.
   - libsqlite<3.50

@@ -34,15 +34,16 @@ def _licence_texts(package: dict[str, Any]) -> list[Path]:
 
 
 class Bundle:
-    """The directories bin/ and lib/ of the wheel, and its licences."""
+    """The directories bin/, fonts/ and lib/ of the wheel, and its licences."""
 
     def __init__(self, work: Path, into: Path) -> None:
         self.work, self.built, self.licences = work, into / "built", into / "licenses"
         self.packages = [json.loads(path.read_text()) for path in sorted(work.glob("tools/conda-meta/*.json"))]
         shutil.copytree(work / "parts/licenses", self.licences)
-        self.origins = {f"{path.name}: the source package of Debian" for path in self.licences.iterdir()}
+        self.origins = {f"{path.name}: from the package of Debian" for path in self.licences.iterdir()}
         for directory in "bin", "lib":
             (self.built / directory).mkdir(parents=True)
+        shutil.copytree(work / "parts/fonts", self.built / "fonts")
 
     def credit(self, name: str) -> Path:
         """Add the licence of the package that has this library, and return the library as the package has it.

@@ -27,15 +27,25 @@ static char *beside_glib(const char *name)
     return g_build_filename(libraries, "..", "bin", name, NULL);
 }
 
-/* Returns the gnuplot in PATH, or else the one beside GLib; or NULL.  A wheel always draws SVG with its own, because
- * that of the system may be old.  Free the result. */
-static char *find_gnuplot(bool for_svg)
+/* Returns the gnuplot in PATH, or else the one beside GLib; or NULL.  A wheel prefers its own, because that of the
+ * system may be old, except for GIF, which its own lacks.  Free the result. */
+static char *find_gnuplot(bool for_gif)
 {
     g_autofree char *beside = beside_glib("gnuplot"), *of_wheel = beside_glib("libbanyan.so");
     g_autofree char *own = beside ? g_find_program_in_path(beside) : NULL;
-    bool prefer_own = own && for_svg && g_file_test(of_wheel, G_FILE_TEST_EXISTS);
+    bool prefer_own = own && !for_gif && g_file_test(of_wheel, G_FILE_TEST_EXISTS);
     char *program = prefer_own ? NULL : g_find_program_in_path("gnuplot");
     return program ? program : g_steal_pointer(&own);
+}
+
+/* Returns the environment for a gnuplot.  The locale has UTF-8, because gnuplot 6 otherwise warns that it cannot write a
+ * degree sign.  The gnuplot of a wheel uses the font that the wheel has.  Free it with g_strfreev(). */
+static char **environment_for(const char *program)
+{
+    char **environment = g_environ_setenv(g_get_environ(), "LC_ALL", "C.UTF-8", TRUE);
+    g_autofree char *own = beside_glib("gnuplot"), *fonts = beside_glib("../fonts/fonts.conf");
+    if (g_strcmp0(program, own) != 0 || !g_file_test(fonts, G_FILE_TEST_EXISTS)) return environment;
+    return g_environ_setenv(environment, "FONTCONFIG_FILE", fonts, TRUE);
 }
 
 bool plot_gnuplot_ready(GError **error)
@@ -71,14 +81,13 @@ static bool save_input(const PlotSheet *sheet, const char *style, const char *di
            save(directory, labels, sheet->labels->str, (gssize)sheet->labels->len, error);
 }
 
-/* Runs gnuplot.  The option -d makes it ignore the start-up files of the system and the user.  The locale has UTF-8,
- * because gnuplot 6 otherwise warns that it cannot write a degree sign. */
+/* Runs gnuplot.  The option -d makes it ignore the start-up files of the system and the user. */
 static bool run(const PlotSheet *sheet, const char *directory, const char *image, GError **error)
 {
-    g_autofree char *output = NULL, *program = find_gnuplot(g_str_has_suffix(image, ".svg"));
+    g_autofree char *output = NULL, *program = find_gnuplot(g_str_has_suffix(image, ".gif"));
     char *columns = sheet->width > 100 ? "2" : "1";
     char *command[] = { program, "-d", "-c", (char *)sheet->script, "drawing.tsv", (char *)image, columns, NULL };
-    g_auto(GStrv) environment = g_environ_setenv(g_get_environ(), "LC_ALL", "C.UTF-8", TRUE);
+    g_auto(GStrv) environment = environment_for(program);
     g_autoptr(GError) why = NULL;
     int status = 0;
     if (!g_spawn_sync(directory, command, environment, G_SPAWN_SEARCH_PATH | G_SPAWN_STDOUT_TO_DEV_NULL, NULL, NULL,
