@@ -266,7 +266,9 @@ char *answer_quoting(const Samples *samples, const GArray *chosen, const AnswerF
     add_facts(&answer, facts, turn.reversed ? needed : facts->len, needed);
     bool compared = facts->len && at(facts, 0) == focus->subject;
     if (!turn.reversed) add_sentence(&answer, chance_text(samples, focus->point, focus->subject, compared));
-    if (add_turn(&answer, &turn)) g_array_append_val(points, turn.point);
+    char *leaders = turn.reversed ? turn_leaders(samples, focus->subject, points) : NULL;
+    if (leaders) add_sentence(&answer, leaders);
+    else if (add_turn(&answer, &turn)) g_array_append_val(points, turn.point);
     add_few_runs(&answer, points);
     return g_string_free(answer.out, FALSE);
 }

@@ -66,6 +66,10 @@ typedef struct {
 
 Turn turn_find(const Samples *samples, const AnswerFocus *focus, const GArray *facts);
 
+/* If the lead passes from variant to variant more than once along the sweep, returns a sentence that says where each
+ * one leads, and adds these points to the array of guint.  Else returns NULL.  Free it. */
+char *turn_leaders(const Samples *samples, guint metric, GArray *points);
+
 /* ---- chance.c ---- */
 
 /* Returns a sentence if the differences in a metric may be chance, else NULL.  `compared`: a sentence has compared the

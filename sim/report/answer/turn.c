@@ -6,6 +6,7 @@
 #include <math.h>
 
 #include "report/comparison.h"
+#include "report/layout.h"
 
 /* Returns how many values apart two sweep points are; 0 unless they differ in one key only.  Keys that are zipped count
  * as one. */
@@ -99,6 +100,44 @@ static Turn find_other_end(const Samples *samples, guint point, const GArray *fa
         if (has_changed(samples, point, end, metric)) return (Turn){ .point = end, .metric = metric };
     }
     return (Turn){ .point = ANSWER_NO_POINT };
+}
+
+/* True if all other variants are significantly worse at this point than the one that `findings` compares them with. */
+static bool leads(const Samples *samples, const Finding *findings, guint leader, guint point)
+{
+    for (guint v = 0; v < samples->variants->len; v++)
+        if (v != leader && finding_kind(&findings[v * samples->points->len + point]) != FINDING_DIFFERENT) return false;
+    return true;
+}
+
+char *turn_leaders(const Samples *samples, guint metric, GArray *points)
+{
+    enum { FEWEST = 3, MOST = 4 };
+    const MetricName *declared = measure_find(samples_metric(samples, metric));
+    if (samples->keys->len != 1 || samples->variants->len < FEWEST || !declared || declared->better == BETTER_NEITHER)
+        return NULL;
+    g_autoptr(GPtrArray) clauses = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GArray) quoted = g_array_new(FALSE, FALSE, sizeof(guint));
+    g_autofree Finding *findings = NULL;
+    guint compared = G_MAXUINT, last = G_MAXUINT;
+    for (guint i = 0; i < samples->points->len && clauses->len <= MOST; i++) {
+        guint point = samples->order[i], best = best_variant(samples, point, metric);
+        if (best == last) continue;
+        if (best != compared) {
+            g_free(findings);
+            findings = comparison_findings(samples, best, metric);
+            compared = best;
+        }
+        if (!leads(samples, findings, best, point)) continue;
+        g_autofree char *name = layout_variant(samples_label(samples, best), best), *where = sweep_phrase(samples, point);
+        g_ptr_array_add(clauses, g_strdup_printf("%s with %s", name, where));
+        g_array_append_val(quoted, point);
+        last = best;
+    }
+    if (clauses->len < FEWEST || clauses->len > MOST) return NULL;
+    g_array_append_vals(points, quoted->data, quoted->len);
+    g_autofree char *list = layout_list(clauses);
+    return g_strdup_printf("The order changes: the best is %s.", list);
 }
 
 Turn turn_find(const Samples *samples, const AnswerFocus *focus, const GArray *facts)

@@ -1,0 +1,46 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The answer names each leader of a sweep, and a note names sweep points that are the same after rounding.
+set -u
+# shellcheck source=tests/cli/functions
+. "$(dirname "$0")/../../cli/functions"
+
+# A copy needs t = 0.8, 24 and 800 ms on the uplink.  The last of 20 receivers has it after 100 ms + 20 t in the star, after
+# 200 ms + 8 t in the tree, and after 600 ms + 2 t in the chain, which has faster links.
+cat > three.ini << 'END'
+[scenario]
+replications = 10
+answer = latency_max_ms
+drain = 60 s
+[network]
+latency = 100 ms
+upload = 1 Mbit/s
+jitter = uniform(0 ms, 1 ms)
+[overlay]
+nodes = 21
+[protocol]
+kind = flood
+[workload w]
+kind = publish
+publications = 1
+[variant star]
+overlay.kind = star
+[variant tree]
+overlay.kind = kary-tree
+overlay.arity = 4
+[variant chain]
+overlay.kind = chain
+network.latency = 30 ms
+network.upload = 10 Mbit/s
+[sweep]
+workload.w.size = 100 B, 3 kB, 100 kB
+END
+said() { "$BANYAN" run "$@" --fresh -j 1 2>&1 | sed 's/\xc2\xa0/ /g' | tr '\n' ' '; }
+shows 0 'the best is star with [^,]*100 B, tree with [^,]*3 kB and chain with [^,]*100 kB' "three leaders" said three.ini
+
+two_variants 'replications = 2' | sed 's/^nodes = 60/nodes = 8/; s/degree = 6/degree = 4/; s/= 0 %, 30 %/= 10 %, 20 %, 30 %/' > few.ini
+shows 0 'note: with 10 % [^,]* and with 20 % [^,]*, the same number fails, 14' "10 % and 20 % of 7 nodes are both one" said few.ini
+sed -i 's/^nodes = 8/nodes = 41/' few.ini
+! said few.ini | grep -q 'same number'
+outcome $? "of 40 nodes they are not"
+echo "1..$n"
