@@ -20,7 +20,8 @@ static double events_per_run(const Risks *risks, const Estimate *reached)
 {
     if (2 * risks->trees > risks->runs)
         return risks->third > 0 ? pow(risks->second, 3) / (risks->third * risks->third) : INFINITY;
-    return risks->cut_off < fmax(0.001, (reached->value - reached->low) / 4) ? INFINITY : risks->cuts;
+    double lost = risks->cut_off * reached->value;      /* a cut loses only what would have been delivered */
+    return lost < fmax(0.001, (reached->value - reached->low) / 4) ? INFINITY : risks->cuts;
 }
 
 static double runs_needed(const Risks *risks, const Estimate *reached)
