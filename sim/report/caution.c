@@ -123,10 +123,33 @@ GPtrArray *caution_list(const Samples *samples)
     return cautions;
 }
 
+/* Adds a note if two neighboring sweep points ask for different shares of failures, but get the same.  A failure reports
+ * both, as NAME and NAME_asked (failure_note()). */
+static void add_rounded(const Samples *samples, GPtrArray *notes)
+{
+    for (guint m = 0; samples->keys->len == 1 && m < samples->metrics->len; m++) {
+        const char *asked = samples_metric(samples, m);
+        if (!g_str_has_prefix(asked, "failure_") || !g_str_has_suffix(asked, "_share_asked")) continue;
+        g_autofree char *got = g_strndup(asked, strlen(asked) - strlen("_asked"));
+        for (guint i = 1; i < samples->points->len; i++) {
+            guint p = samples->order[i - 1], q = samples->order[i];
+            Estimate first = samples_named(samples, 0, p, got), second = samples_named(samples, 0, q, got);
+            bool same = first.count && first.least > 0 && first.least == second.most && first.most == second.least;
+            if (!same || samples_mean(samples, 0, p, m).value == samples_mean(samples, 0, q, m).value) continue;
+            g_autofree char *one = sweep_phrase(samples, p), *other = sweep_phrase(samples, q);
+            g_autofree char *share = measure_value("delivery_ratio", first.least);
+            g_ptr_array_add(notes, g_strdup_printf("with %s and with %s, the same number fails, %s of all, because a "
+                                                   "share is rounded to whole nodes or links", one, other, share));
+            return;
+        }
+    }
+}
+
 GPtrArray *caution_notes(const Samples *samples)
 {
     GPtrArray *notes = g_ptr_array_new_with_free_func(g_free);
     add_remarks(samples, true, notes);
+    add_rounded(samples, notes);
     char *few_runs = caution_few_runs(samples);
     if (few_runs) g_ptr_array_add(notes, few_runs);
     return notes;
