@@ -20,6 +20,7 @@
  * overlay", Computer Networks 57(8), 2013; A. D. Peris, J. M. Hernandez, E. Huedo,
  * "Evaluation of the broadcast operation in Kademlia", HPCC 2012.
  */
+#include "protocol/family.h"
 #include "protocol/protocol.h"
 
 enum { BITS = 64, REDUNDANCY_MOST = 8 };
@@ -85,3 +86,7 @@ const Protocol protocol_bucket_broadcast = {
     .once = true, .routed = true, .copies = copies,
     .publish = publish, .receive = receive,
 };
+
+FAMILY(protocol_bucket_broadcast, "bucket-broadcast", FAMILY_PLAIN,
+    FAMILY_ROW("overlay.kind", "kademlia"),
+    FAMILY_ROW("protocol.redundancy", "*1, 2, 3, 4"))

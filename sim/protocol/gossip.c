@@ -17,6 +17,7 @@
 #include "core/memory.h"
 #include "protocol/backlog.h"
 #include "protocol/batch.h"
+#include "protocol/family.h"
 #include "protocol/repeat.h"
 #include "protocol/seen.h"
 #include "protocol/window.h"
@@ -466,3 +467,10 @@ const Protocol protocol_gossip = {
 };
 
 KIND_TRAITS(protocol_gossip, { TRAIT_LEARNS_NOTHING, NULL })
+
+FAMILY(protocol_gossip, "gossip", FAMILY_PLAIN,
+    FAMILY_ROW("overlay.kind", "complete"),
+    FAMILY_ROW("protocol.mode", "push, *push-pull, pull"),
+    FAMILY_ROW("protocol.fanout", "1, *2, 3, 4, 6, 8, 12"),
+    FAMILY_ROW("protocol.interval", "0.5 P, 1 P, *2 P, 4 P, 8 P"),
+    FAMILY_ROW("protocol.keep", "2 W"))

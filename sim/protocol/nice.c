@@ -21,6 +21,7 @@
 #include "core/condition.h"
 #include "core/facts.h"
 #include "core/memory.h"
+#include "protocol/family.h"
 #include "protocol/held.h"
 #include "protocol/measured.h"
 
@@ -282,3 +283,14 @@ const Protocol protocol_nice = {
     .state_size = sizeof(State), .clustered = true, .work = work, .copies = copies, .idle = idle, .counters = counters,
     .start = start, .publish = publish, .receive = receive, .timer = timer, .stop = stop,
 };
+
+FAMILY(protocol_nice, "nice", FAMILY_PLAIN,
+    FAMILY_ROW("overlay.kind", "nice"),
+    FAMILY_ROW("overlay.k", "*2, 3, 5"),
+    FAMILY_ROW("overlay.heartbeat", "0.5 P, 1 P, *2 P, 4 P, 8 P, 16 P, 32 P"),
+    FAMILY_ROW("overlay.timeout", "2.5 overlay.heartbeat"),
+    FAMILY_ROW("protocol.nack", "no, *yes"),
+    FAMILY_ROW("protocol.wait", "1 H"),
+    FAMILY_ROW("protocol.keep", "1 h"),
+    FAMILY_ROW("protocol.probability", "*-, 3 %, 10 %, 30 %"),
+    FAMILY_ROW("protocol.discover", "16 P"))

@@ -17,6 +17,7 @@
  * src/partisan_plumtree_broadcast.erl; n0-computer/iroh-gossip, src/proto/plumtree.rs. */
 #include "core/facts.h"
 #include "core/memory.h"
+#include "protocol/family.h"
 #include "protocol/held.h"
 #include "protocol/lazy_links.h"
 #include "protocol/measured.h"
@@ -439,3 +440,12 @@ const Protocol protocol_plumtree = {
     .start = start, .publish = publish, .receive = receive, .timer = timer,
     .neighbor_up = neighbor_up, .neighbor_down = neighbor_down, .stop = stop, .fetch = fetch,
 };
+
+FAMILY(protocol_plumtree, "plumtree", FAMILY_PLAIN,
+    FAMILY_MESHES("random-regular, *hyparview", "3, *4, 6, 8"),
+    FAMILY_ROW("protocol.timeout1", "0.5 H, 1 H, *2 H, 4 H, 8 H"),
+    FAMILY_ROW("protocol.timeout2", "protocol.timeout1"),
+    FAMILY_ROW("protocol.batch", "*-, 1 H, 2 H"),
+    FAMILY_ROW("protocol.trees", "*-, per-source"),
+    FAMILY_ROW("protocol.repeat", "*-, 2 H"),
+    FAMILY_ROW("protocol.keep", "1 h"))

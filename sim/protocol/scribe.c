@@ -13,6 +13,7 @@
  */
 #include "core/facts.h"
 #include "protocol/child_limit.h"
+#include "protocol/family.h"
 #include "protocol/group_tree.h"
 
 static const Param params[] = {
@@ -52,3 +53,7 @@ const Protocol protocol_scribe = {
 };
 
 KIND_TRAITS(protocol_scribe, { TRAIT_DEGREE_BY_UPLOAD, "max-degree = upload" })
+
+FAMILY(protocol_scribe, "scribe", FAMILY_PLAIN,
+    FAMILY_PASTRY("*1, 2, 3, 4"),
+    FAMILY_ROW("protocol.max-degree", "-, *upload, 4"))

@@ -25,6 +25,7 @@
  * "SplitStream: high-bandwidth multicast in cooperative environments", SOSP 2003.
  */
 #include "core/facts.h"
+#include "protocol/family.h"
 #include "protocol/group_tree.h"
 
 static const Param params[] = {
@@ -59,3 +60,8 @@ const Protocol protocol_splitstream = {
     },
     GROUP_PROTOCOL,
 };
+
+FAMILY(protocol_splitstream, "splitstream", FAMILY_PLAIN,
+    FAMILY_PASTRY("1, *2, 3, 4"),
+    FAMILY_ROW("protocol.stripes", "2 ^ overlay.digit-bits"),
+    FAMILY_ROW("protocol.out-degree", "protocol.stripes + 2, *4 protocol.stripes"))

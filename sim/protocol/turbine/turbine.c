@@ -6,6 +6,7 @@
  * Nodes send directly to each other, so the links of the overlay are not used. */
 #include "core/condition.h"
 #include "core/facts.h"
+#include "protocol/family.h"
 #include "protocol/turbine/plan.h"
 
 enum { RESEND_NONE, RESEND_DATA, RESEND_ALL };
@@ -173,3 +174,11 @@ const Protocol protocol_raptorcast = {
     .shared_size = sizeof(Shared), .once = true, .copies = copies, .prepare = prepare, .publish = raptorcast_publish,
     .receive = raptorcast_receive,
 };
+
+FAMILY(protocol_turbine, "turbine", FAMILY_OWN_OVERLAY | FAMILY_CODED,
+    FAMILY_ROW("overlay.kind", "complete"),
+    FAMILY_ROW("protocol.fanout", "4, *16, 200"),
+    FAMILY_ROW("protocol.resend", "no, *yes"))
+
+FAMILY(protocol_rotor, "rotor", FAMILY_OWN_OVERLAY | FAMILY_CODED, FAMILY_ROW("overlay.kind", "complete"))
+FAMILY(protocol_raptorcast, "raptorcast", FAMILY_OWN_OVERLAY | FAMILY_CODED, FAMILY_ROW("overlay.kind", "complete"))
