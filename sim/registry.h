@@ -151,6 +151,7 @@
     X(agent) \
     X(bench) \
     X(check) \
+    X(choose) \
     X(compare) \
     X(examples) \
     X(explain) \

@@ -7,6 +7,8 @@
 #include "cli/warnings.h"
 #include "experiment/budget.h"
 #include "experiment/machine.h"
+#include "report/choose/question.h"
+#include "report/layout.h"
 #include "scenario/plan.h"
 #include "world/world.h"
 
@@ -117,9 +119,32 @@ static void print_effort(const Plan *plan, const Effort *effort)
     g_print("  time          %s on %u core%s%s\n", time, cores, cores == 1 ? "" : "s", partly);
 }
 
+static void print_notes(const GPtrArray *notes)
+{
+    for (guint i = 0; i < notes->len; i++) g_print("  note          %s\n", (char *)notes->pdata[i]);
+}
+
+static bool check_question(const char *path, GError **error)
+{
+    g_autoptr(Question) question = question_read(path, (const char *const *)overrides, error);
+    if (!question || !warnings_of_plan(question->written, error)) return false;
+    const Plan *plan = question->written;
+    g_autofree char *title = error_text(plan->title), *quoted = layout_shell_path(path);
+    g_autofree char *nodes = grouped(plan->scenarios[0]->nodes);
+    g_print("%s\n  protocol      none, so this is a question for choose: banyan choose %s\n", title, quoted);
+    g_print("  overlay       %s\n", question->overlay_stays ? "stays as it is written" : "is chosen for each protocol");
+    g_print("  nodes         %s\n", nodes);
+    print_end(plan);
+    g_print("  expectations  %u\n", plan->expects->len);
+    print_notes(plan->notes);
+    print_notes(question->notes);
+    return budget_check(plan, error);
+}
+
 static bool run(char **arguments, GError **error)
 {
     if (!plugins_load(error)) return false;
+    if (question_is_open(arguments[0], (const char *const *)overrides)) return check_question(arguments[0], error);
     g_autoptr(Plan) plan = plan_read(arguments[0], (const char *const *)overrides, error);
     if (!plan || !warnings_of_plan(plan, error)) return false;
     print_plan(plan);
@@ -127,7 +152,7 @@ static bool run(char **arguments, GError **error)
     Effort effort = estimate(plan);
     print_effort(plan, &effort);
     g_print("  expectations  %u\n", plan->expects->len);
-    for (guint i = 0; i < plan->notes->len; i++) g_print("  note          %s\n", (char *)plan->notes->pdata[i]);
+    print_notes(plan->notes);
     return budget_check(plan, error);
 }
 

@@ -12,6 +12,7 @@
 #include "experiment/numbering.h"
 #include "experiment/ranks.h"
 #include "report/answer/violation.h"
+#include "report/choose/question.h"
 #include "report/export.h"
 #include "report/layout.h"
 
@@ -143,6 +144,14 @@ static bool conclude(const Plan *plan, const char *place, Outcome *outcome, GErr
     return false;
 }
 
+/* Adds a line to the errors of a scenario that leaves the protocol open. */
+static void hint_at_choose(const char *path, const char *const *overrides, GError *failure)
+{
+    if (!question_is_open(path, overrides)) return;
+    g_autofree char *errors = failure->message, *quoted = layout_shell_path(path);
+    failure->message = g_strdup_printf("%s\nTo find a protocol that meets the goal: banyan choose %s", errors, quoted);
+}
+
 static bool run(char **arguments, GError **error)
 {
     g_autoptr(GError) failure = NULL;
@@ -167,6 +176,7 @@ static bool run(char **arguments, GError **error)
         return true;
     }
     if (!plan) {
+        if (ready) hint_at_choose(arguments[0], experiment.overrides, failure);
         g_propagate_error(error, g_steal_pointer(&failure));
         return false;
     }

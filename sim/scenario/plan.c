@@ -220,14 +220,18 @@ static Plan *plan_new(const char *path, Layers *layers)
     return plan;
 }
 
+bool plan_file_read(const char *path, char **bytes, gsize *length, GError **error)
+{
+    /* banyan.run() in Python passes a text this way.  Messages and relative paths still use `path`. */
+    const char *from = g_getenv("BANYAN_SCENARIO_FROM");
+    return file_read(from && *from ? from : path, bytes, length, error);
+}
+
 Plan *plan_read(const char *path, const char *const *overrides, GError **error)
 {
     g_autofree char *bytes = NULL;
     gsize length;
-    /* banyan.run() in Python passes a text this way.  Messages and relative paths still use `path`. */
-    const char *from = g_getenv("BANYAN_SCENARIO_FROM");
-    if (!file_read(from && *from ? from : path, &bytes, &length, error)) return NULL;
-    return plan_parse(bytes, length, path, overrides, error);
+    return plan_file_read(path, &bytes, &length, error) ? plan_parse(bytes, length, path, overrides, error) : NULL;
 }
 
 Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *const *overrides, GError **error)

@@ -78,5 +78,7 @@ Plan *plan_read(const char *path, const char *const *overrides, GError **error);
 /* Like plan_read(), for a text in memory.  Error messages contain `path`, and relative paths in the text start at the
  * directory of `path`. */
 Plan *plan_parse(const char *bytes, gsize length, const char *path, const char *const *overrides, GError **error);
+/* Reads the bytes that plan_read() parses, like file_read(). */
+bool plan_file_read(const char *path, char **bytes, gsize *length, GError **error);
 void plan_free(Plan *plan);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(Plan, plan_free)

@@ -348,19 +348,25 @@ static bool is_swept(const Plan *plan, const char *key)
     return false;
 }
 
-static bool can_search(const Plan *plan, const char *metric, GError **error)
+bool tuning_check_cost(const Plan *plan, const char *metric, GError **error)
 {
     if (!metric_find(metric) && !is_swept(plan, metric)) {
         g_autoptr(GPtrArray) all = metrics_declared(true), names = g_ptr_array_new();
         for (guint i = 0; i < all->len; i++) g_ptr_array_add(names, (char *)((const MetricName *)all->pdata[i])->name);
         for (uint32_t i = 0; i < plan->axis_count; i++) g_ptr_array_add(names, plan->axes[i].key);
         g_autofree char *hint = suggest_from(metric, names);
-        return error_set(error, SIM_ERROR_UNKNOWN, "--minimize: unknown metric '%s', and no key of [sweep]%s", metric,
-                         hint);
+        return error_set(error, SIM_ERROR_UNKNOWN, "--minimize: unknown metric '%s'%s%s", metric,
+                         plan->axis_count ? ", and no key of [sweep]" : "", hint);
     }
     if (samples_measures_machine(metric))
         return error_set(error, SIM_ERROR_RANGE, "--minimize: '%s' measures this machine, not the setting; use a "
                          "metric such as messages", metric);
+    return true;
+}
+
+static bool can_search(const Plan *plan, const char *metric, GError **error)
+{
+    if (!tuning_check_cost(plan, metric, error)) return false;
     if (!plan->expects->len)
         return error_set(error, SIM_ERROR_RESULT, "%s: there is no goal to meet; add one, for example\n"
                          "  [expect goal]\n  metric = delivery_ratio\n  op = ge\n  value = 99 %%", plan->path);

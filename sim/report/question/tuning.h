@@ -67,6 +67,12 @@ char *tuning_note(const Tuning *tuning);
  * interval can prove it; it is met if no run misses it. */
 bool tuning_is_exact(const Expect *goal);
 
+/* Returns a text such as "nodes reached ≥ 99 %".  Free it. */
+char *tuning_goal_text(const Expect *goal);
+
+/* Returns false and sets *error if the value of --minimize is no metric and no swept key, or measures the machine. */
+bool tuning_check_cost(const Plan *plan, const char *metric, GError **error);
+
 /* Stores what `banyan plot` needs to draw the result.  The key `tune` of the table `meta` gets six lines: the metrics
  * of cost and benefit, the goal and its upper end, and the cost and name of the best setting.  Unknown ones are "". */
 bool tuning_store(const Tuning *tuning, const char *directory, GError **error);

@@ -33,8 +33,7 @@ static char *goal_value(const Expect *goal, double value)
     return g_strconcat(number, share || timed ? NO_BREAK : "", share ? "%" : timed ? metric->unit : "", NULL);
 }
 
-/* Returns a text such as "nodes reached ≥ 99 %". */
-static char *goal_text(const Expect *goal)
+char *tuning_goal_text(const Expect *goal)
 {
     static const char *const signs[] = { "=", "≠", "<", "≤", ">", "≥", "from" };
     g_autofree char *label = measure_label(goal->metric), *low = goal_value(goal, goal->value);
@@ -53,7 +52,7 @@ static char *goals_text(const Tuning *tuning, const Candidate *setting)
     for (guint i = 0; i < tuning->plan->expects->len; i++) {
         const Expect *goal = tuning->plan->expects->pdata[i];
         if (!setting || expectation_applies(goal, tuning->plan, setting->variant, setting->point))
-            g_ptr_array_add(texts, goal_text(goal));
+            g_ptr_array_add(texts, tuning_goal_text(goal));
     }
     if (texts->len > GOALS_NAMED) return g_strdup_printf("the %u goals", texts->len);
     g_autofree char *list = layout_list(texts);

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The question of `banyan choose`: a scenario with a goal, which needs no protocol and no kind of overlay. */
+#pragma once
+#include "scenario/ini.h"
+
+typedef struct {
+    Plan *written;              /* the file; if it has no protocol, with one that stands in for it */
+    bool has_own;               /* the variants of `written` are the user's own, and compete */
+    bool has_variants;          /* they are sections [variant], not only a [protocol] */
+    bool overlay_stays;         /* the file has a whole overlay */
+
+    Ini *common;                /* the sections that all families share, with the goals */
+    bool warmup_added;          /* `common` has a warm-up that the file and `base` do not have */
+    Plan *base;                 /* `common` with stand-ins; its [expect] sections are the goals */
+    const Expect *reach;        /* the first goal that is about the nodes reached */
+    bool reach_added;           /* the file has no such goal */
+
+    GPtrArray *notes;           /* array of char *: what the file says without an effect on the choice */
+} Question;
+
+/* Reads and checks a question.  Arguments and errors are those of plan_read(). */
+Question *question_read(const char *path, const char *const *overrides, GError **error);
+void question_free(Question *question);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Question, question_free)
+
+/* True if the file has a workload and a goal, but no protocol, so that only `choose` can answer it. */
+bool question_is_open(const char *path, const char *const *overrides);
+
+/* ---- sections.c ---- */
+
+/* Sets a key, and adds its section if this is missing.  Copies the texts.  `name` may be NULL. */
+void sections_set(Ini *sections, const char *kind, const char *name, const char *key, const char *value);
+
+/* Returns the entry of a key; NULL if it or its section is missing. */
+const Entry *sections_find(const Ini *sections, const char *kind, const char *name, const char *key);
+
+/* Appends the sections as the text of a scenario.  If `read_by` is not NULL, the input files of this plan get absolute
+ * paths, so that the text can be stored in any directory. */
+void sections_write(GString *out, const Ini *sections, const Plan *read_by);
+
+/* Likewise, but as the lines of a section [variant], such as "protocol.fanout = 4". */
+void sections_write_keys(GString *out, const Ini *sections, const Plan *read_by);
+
+/* Returns the name of a key as a [variant] writes it.  Free it. */
+char *sections_path(const Section *section, const Entry *entry);
