@@ -7,7 +7,7 @@ from ._core import Publication, Timer
 from ._figures import figures
 from .overlay import Graph, Overlay
 from .protocol import Duration, Protocol, Rate, Share, Size
-from .results import Error, load, run
+from .results import Error, choose, load, run
 
 __all__ = ["Duration", "Error", "Graph", "Overlay", "Protocol", "Publication", "Rate", "Share", "Size", "Timer",
-           "figures", "load", "run"]
+           "choose", "figures", "load", "run"]

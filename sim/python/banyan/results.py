@@ -123,35 +123,70 @@ def run(scenario: str | os.PathLike[str],
     failed [expect] section gives a warning; wrong input and a failed run raise Error.
     """
     import tempfile
+    _pandas()
+    with tempfile.TemporaryDirectory(prefix="banyan-") as scratch:
+        directory = os.fspath(output) if output is not None else f"{scratch}/results"
+        words = ["run", "--format=none", *_options(directory, jobs, fresh, force)]
+        sys.stdout.write(_ask(words, scenario, plugins, set, scratch))
+        return load(directory, table)
+
+
+def choose(scenario: str | os.PathLike[str],
+           plugins: Iterable[str | os.PathLike[str] | type] | str | os.PathLike[str] | type = (),
+           set: Mapping[str, object] | Iterable[str] = (), *, minimize: str | None = None,
+           output: str | os.PathLike[str] | None = None, jobs: int | None = None, fresh: bool = False,
+           force: bool = False) -> pandas.DataFrame:
+    """Find the protocols that meet the [expect] sections of a scenario, like `banyan choose`.  See run() for arguments.
+
+    Return one row for each family: the best first, then the others that meet the goal by their cost.  The column `keys`
+    has its setting.  `attrs` of the table has "best", "limit" and "runs".  If no family meets the goal, warn.
+    """
+    import json
+    import tempfile
+    pd = _pandas()
+    with tempfile.TemporaryDirectory(prefix="banyan-") as scratch:
+        directory = os.fspath(output) if output is not None else f"{scratch}/results"
+        words = ["choose", "--format=json", *_options(directory, jobs, fresh, force)]
+        words += [f"--minimize={minimize}"] * (minimize is not None)
+        answer = json.loads(_ask(words, scenario, plugins, set, scratch))
+    rows = sorted(answer.pop("families"), key=lambda row: (row["family"] != answer["best"], row["verdict"] != "meets"))
+    table = pd.DataFrame(rows)
+    table.attrs.update(answer)
+    return table
+
+
+def _options(directory: str, jobs: int | None, fresh: bool, force: bool) -> list[str]:
+    workers = [] if jobs is None else [f"--jobs={jobs}"]
+    return [f"--output={directory}", *workers] + ["--fresh"] * fresh + ["--force"] * force
+
+
+def _ask(words: list[str], scenario: str | os.PathLike[str], plugins: Any,
+         changes: Mapping[str, object] | Iterable[str], scratch: str) -> str:
+    """Give a scenario to a command, and return its standard output.  Pass on its notes, warnings and errors."""
     import textwrap
     import warnings
 
     from ._settings import Settings
-    _pandas()
-    settings = Settings(set)
+    settings = Settings(changes)
     text = textwrap.dedent(scenario) if isinstance(scenario, str) and "\n" in scenario else None
     path = os.fspath(scenario) if text is None else "notebook.ini"      # other files are searched next to it
-    with tempfile.TemporaryDirectory(prefix="banyan-") as scratch:
-        directory = os.fspath(output) if output is not None else f"{scratch}/results"
-        options = [f"--plugin={file}" for file in _plugin_files(plugins, scratch)]
-        options += [f"--jobs={jobs}"] * (jobs is not None) + ["--fresh"] * fresh + ["--force"] * force
-        while True:
-            source = f"{scratch}/scenario.ini" if text is not None or settings.has_sweep() else ""
-            if source:
-                with open(source, "w", encoding="utf-8", errors="surrogateescape") as file:
-                    file.write(settings.add_sweep(text or _scenario_text(path)))
-            done = call(["run", "--format=none", f"--output={directory}", *options, *settings.options(), "--", path],
-                        BANYAN_SCENARIO_FROM=source)
-            if done.returncode != 2 or not settings.adapt(done.stderr):
-                break
+    options = [f"--plugin={file}" for file in _plugin_files(plugins, scratch)]
+    while True:
+        source = f"{scratch}/scenario.ini" if text is not None or settings.has_sweep() else ""
+        if source:
+            with open(source, "w", encoding="utf-8", errors="surrogateescape") as file:
+                file.write(settings.add_sweep(text or _scenario_text(path)))
+        done = call([*words, *options, *settings.options(), "--", path], BANYAN_SCENARIO_FROM=source)
+        if done.returncode != 2 or not settings.adapt(done.stderr):
+            break
+    if done.returncode == 3:
+        warnings.warn(done.stderr.strip(), stacklevel=3)
+    elif done.returncode:
         sys.stdout.write(done.stdout)
-        if done.returncode == 3:
-            warnings.warn(done.stderr.strip(), stacklevel=2)
-        elif done.returncode:
-            raise Error(_for_notebook(done.stderr, scratch) or f"banyan ended with status {done.returncode}")
-        else:
-            sys.stderr.write(done.stderr)
-        return load(directory, table)
+        raise Error(_for_notebook(done.stderr, scratch) or f"banyan ended with status {done.returncode}")
+    else:
+        sys.stderr.write(done.stderr)
+    return done.stdout
 
 
 def _for_notebook(errors: str, scratch: str) -> str:
