@@ -53,6 +53,7 @@ works 'report.html' report results/cut
 works 'middle' why results/cut
 works 'network.jitter' sensitivity line.ini
 works 'hop-limit = 3' tune tune.ini
+works 'physical limit' choose goal.ini
 works 'nodes = 1$' worst line.ini --crash 1
 works 'diameter +3' topology ring nodes=6
 works 'scenarios' examples copied
