@@ -46,7 +46,7 @@ static const Param producer_params[] = {
     { "priority", PARAM_COUNT, offsetof(ProducerConfig, priority), "0", 0, 255,
       "message priority; higher values are delivered first", NULL },
     { "ttl", PARAM_DURATION, offsetof(ProducerConfig, ttl), "off", 0, 0x1p62,
-      "maximum time a message waits in a queue; off: no limit", NULL },
+      "maximum time a message waits in a queue; off: no limit; for flood and gossip, see `hop-limit`", NULL },
     { "mandatory", PARAM_BOOL, offsetof(ProducerConfig, options.mandatory), "no", 0, 0,
       "the broker returns messages that reach no queue", NULL },
     { "confirm", PARAM_BOOL, offsetof(ProducerConfig, options.confirm), "no", 0, 0,

@@ -33,7 +33,7 @@ typedef struct {
     bool distinct;
     int mode, infect, clock;
     Distribution interval;
-    uint32_t rounds, keep;
+    uint32_t rounds, keep, hop_limit;
     uint64_t round_bytes;
     SimTime forget_after;
 } Config;
@@ -59,6 +59,8 @@ static const Param params[] = {
       "bytes that a node sends to one neighbor in a round, as one message with at least one publication; those that "
       "it has sent least often come first, and each is sent `rounds` * `fanout` times", NULL },
     FORGET_AFTER_PARAM(forget_after),
+    { "hop-limit", PARAM_COUNT, FIELD(hop_limit), "unlimited", 1, 65535,
+      "time to live (TTL): number of hops after which nodes stop passing a publication on, also on request", NULL },
     PARAM_END
 };
 
@@ -73,7 +75,7 @@ KEY_FACTS(params,
     { "interval", KEY_PERIOD, NULL },
     { "round-bytes", KEY_CAPACITY, "unlimited" },
     { "keep", KEY_CAPACITY, "1000000000" },
-    { "fanout distinct mode infect interval clock rounds round-bytes forget-after", KEY_MAY_DIFFER, NULL })
+    { "fanout distinct mode infect interval clock rounds round-bytes forget-after hop-limit", KEY_MAY_DIFFER, NULL })
 
 typedef struct {
     Window window;              /* stored publications */
@@ -93,6 +95,9 @@ static bool has_backlog(const Config *config)
 {
     return is_limited(config) && config->mode != MODE_PULL && config->infect == INFECT_FOREVER;
 }
+
+/* True if this node may pass on a publication that it got after so many hops. */
+static bool may_travel(const Config *config, uint16_t hops) { return hops < config->hop_limit; }
 
 static void check(void *data, const Keys *keys)
 {
@@ -192,7 +197,8 @@ static Backlog *backlog_of(Node *self) { return &((LimitedState *)node_state(sel
 static void backlog_offer(Node *self, const Piece *piece)
 {
     const Config *config = node_config(self);
-    if (piece->rounds < config->rounds * config->fanout) backlog_add(self, backlog_of(self), piece);
+    if (piece->rounds < config->rounds * config->fanout && may_travel(config, piece->hops))
+        backlog_add(self, backlog_of(self), piece);
 }
 
 static void store(Node *self, const Message *message)
@@ -216,7 +222,8 @@ static void store(Node *self, const Message *message)
 static void learn(Node *self, const Message *message)
 {
     const Config *config = node_config(self);
-    if (config->mode != MODE_PULL && config->infect == INFECT_DIE) send_to_targets(self, message);
+    if (config->mode != MODE_PULL && config->infect == INFECT_DIE && may_travel(config, message->hops))
+        send_to_targets(self, message);
     if (!has_rounds(config)) return;
     store(self, message);
     tick_first(self);
@@ -298,7 +305,7 @@ static void push_round(Node *self)
     state->oldest_due = PUBLICATION_NONE;
     for (uint32_t i = first; i < window->count; i++) {
         Piece *piece = &window->pieces[i];
-        if (piece->rounds >= config->rounds) continue;
+        if (piece->rounds >= config->rounds || !may_travel(config, piece->hops)) continue;
         if (state->oldest_due == PUBLICATION_NONE) state->oldest_due = piece->publication;
         if (!in_this_round(self, piece)) continue;
         piece->rounds++;
@@ -339,7 +346,7 @@ static void answer(Node *self, NodeId from, const Message *request)
         const Piece *piece = &window->pieces[i];
         while (j < listed && list[j] != piece->publication && window_before(self, list[j], piece->publication)) j++;
         if (j < listed && list[j] == piece->publication) j++;
-        else if (in_this_round(self, piece) && (j || listed < config->keep)) {
+        else if (in_this_round(self, piece) && may_travel(config, piece->hops) && (j || listed < config->keep)) {
             Message message = node_message(self, piece->publication, piece->hops, RUMOUR);
             if (items) (void)load_add(self, &load, piece);
             else node_send(self, from, &message);
@@ -427,12 +434,20 @@ static double reached(double contacts)
     return share;
 }
 
+/* The most nodes that can push a publication once within the hop limit. */
+static double most_senders(const Config *config)
+{
+    if (config->hop_limit == PARAM_NO_COUNT) return INFINITY;
+    return config->fanout > 1 ? (pow(config->fanout, config->hop_limit) - 1) / (config->fanout - 1) : config->hop_limit;
+}
+
 static double copies(const void *data, const RunSize *run)
 {
     const Config *config = data;
     double rounds = run->after * SIM_S / distribution_mean(&config->interval);
     if (config->mode == MODE_PULL) return 1;
-    if (config->infect == INFECT_DIE) return config->fanout * reached(config->fanout * run->up);
+    if (config->infect == INFECT_DIE)
+        return config->fanout * fmin(reached(config->fanout * run->up), most_senders(config) / run->nodes);
     return config->fanout * fmin(config->rounds, rounds);
 }
 

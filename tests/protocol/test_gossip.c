@@ -51,10 +51,29 @@ static void removed_publications_are_not_sent_again(void)
     g_assert_cmpfloat(copies[1], <=, copies[0]);
 }
 
+/* In a chain of 8 nodes, every mode reaches exactly one more node with each hop. */
+static void the_hop_limit_ends_the_spread(void)
+{
+    static const char *const modes[] = { "mode = push", "infect = forever", "mode = pull", "mode = push-pull",
+                                         "infect = forever\nround-bytes = 5 kB", "mode = pull\nround-bytes = 5 kB",
+                                         "forget-after = 1 min" };
+    static const struct { const char *limit; double reached; } rows[] = { { "1", 1 }, { "3", 3 }, { "unlimited", 7 } };
+    for (size_t m = 0; m < G_N_ELEMENTS(modes); m++)
+        for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+            g_autofree char *text = g_strdup_printf("[scenario]\nduration = 30 s\n[network]\nlatency = 1 ms\n"
+                "[overlay]\nkind = chain\nnodes = 8\n[protocol]\nkind = gossip\nfanout = 2\n%s\nhop-limit = %s\n"
+                "[workload w]\nkind = publish\npublications = 2\n", modes[m], rows[i].limit);
+            g_autoptr(RunResult) result = run_text(text, 0);
+            g_assert_cmpfloat(metric_value(result, "deliveries"), ==, 2 * rows[i].reached);
+            g_assert_cmpfloat(metric_value(result, "hops_max"), ==, rows[i].reached);
+        }
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
     ADD(late_nodes_receive_the_newest_publications);
     ADD(removed_publications_are_not_sent_again);
+    ADD(the_hop_limit_ends_the_spread);
     return g_test_run();
 }
