@@ -24,7 +24,7 @@
 #include "overlay/overlay.h"
 
 typedef enum { SELECT_OLDEST, SELECT_RANDOM } Select;
-typedef enum { BOOTSTRAP_JOIN, BOOTSTRAP_CHAIN } Bootstrap;
+typedef enum { BOOTSTRAP_JOIN, BOOTSTRAP_CHAIN, BOOTSTRAP_RING, BOOTSTRAP_STAR } Bootstrap;
 
 typedef struct {
     uint32_t cache, shuffle, walk;
@@ -52,8 +52,8 @@ static const Param params[] = {
       "which neighbor a node exchanges entries with: the one with the oldest entry, or a random one", "oldest|random" },
     { "walk", PARAM_COUNT, FIELD(walk), "5", 0, 255, "hops of the random walks that introduce a joining node", NULL },
     { "bootstrap", PARAM_CHOICE, FIELD(bootstrap), "join", 0, 0,
-      "initial entries of the cache: found by random walks when the node joins, or only the node with the next lower "
-      "number", "join|chain" },
+      "initial entries of the cache: found by random walks when the node joins; chain: the node with the next lower "
+      "number; ring: that one and the next higher; star: node 0", "join|chain|ring|star" },
     PARAM_END
 };
 
@@ -230,6 +230,15 @@ static size_t list_size(const void *data)
     return config->cache * sizeof(Entry) + config->shuffle * sizeof(NodeId);
 }
 
+/* Fills the cache without a message. */
+static void bootstrap(Node *self, Bootstrap kind)
+{
+    NodeId id = node_id(self), nodes = node_count(self);
+    Entry ring[] = { { .node = (id + nodes - 1) % nodes }, { .node = (id + 1) % nodes } };
+    if (kind == BOOTSTRAP_RING) take_in(self, ring, G_N_ELEMENTS(ring), NULL, 0);
+    else if (id) entry_add(self, (Entry){ .node = kind == BOOTSTRAP_STAR ? 0 : id - 1 });
+}
+
 static void start(Node *self)
 {
     const Config *config = overlay_config(self);
@@ -238,9 +247,9 @@ static void start(Node *self)
     state->ages = state->cache + config->cache;
     state->sent = state->ages + config->cache;
     state->asked = NODE_NONE;
-    state->welcomed = config->bootstrap == BOOTSTRAP_CHAIN;
+    state->welcomed = config->bootstrap != BOOTSTRAP_JOIN;
     if (!state->welcomed) join(self);
-    else if (node_id(self)) entry_add(self, (Entry){ .node = node_id(self) - 1 });
+    else bootstrap(self, (Bootstrap)config->bootstrap);
     overlay_after_random(self, config->period, TICK);
 }
 
