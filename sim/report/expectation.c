@@ -238,7 +238,7 @@ static void add_absences(const Plan *plan, const Samples *samples, GPtrArray *no
     const GPtrArray *ratios = plan->scenarios[0]->ratios;
     for (guint i = 0; ratios && i < ratios->len; i++) {
         const Ratio *ratio = ratios->pdata[i];
-        const char *operand = has_value(samples, ratio->of) ? ratio->per : ratio->of;
+        const char *operand = has_value(samples, ratio->of) && !ratio->per_second ? ratio->per : ratio->of;
         if (!has_value(samples, operand))
             g_ptr_array_add(notes, absence_note(plan, samples, "metric", ratio->name, operand));
     }

@@ -200,7 +200,7 @@ static void make_points(Plan *plan, Faults *faults)
     plan->hash_of_keys = settings_hash(plan, settings, "");
     if (!faults_count(faults)) effects_check(plan->scenarios, settings, faults_warnings(faults));
     if (!faults_count(faults)) sets_check_requests(plan, faults);
-    if (!faults_count(faults)) guarantees_check_named(plan, faults);
+    if (!faults_count(faults)) recorded_check_named(plan, faults);
 }
 
 static Plan *plan_new(const char *path, Layers *layers)

@@ -33,6 +33,7 @@ void fits_measures(const Making *making);
 typedef struct {
     const char *name;
     char *of, *per;
+    bool per_second;            /* `per` is no metric, but the simulated time after the warm-up */
 } Ratio;
 
 /* Makes the sections [metric NAME] of a file known to metric_find(), in place of those of an earlier file. */
@@ -48,7 +49,7 @@ void ratio_fill(const Making *making, const Section *section);
  * in a [metric]. */
 void counters_follow_plots(const Plan *plan);
 
-/* ---- guarantees.c ---- */
+/* ---- recorded.c ---- */
 
 /* Like metric_find(), but only for the metrics of guarantees.  `name` may be NULL. */
 const MetricName *guarantee_find(const char *name);
@@ -56,5 +57,5 @@ const MetricName *guarantee_find(const char *name);
 /* Reports guarantees in a run on sockets. */
 void fits_guarantees(const Making *making);
 
-/* Warns if the file names the metric of a guarantee that no run checks. */
-void guarantees_check_named(const Plan *plan, Faults *faults);
+/* Warns if the file names a guarantee or a property of the shape that no run measures. */
+void recorded_check_named(const Plan *plan, Faults *faults);

@@ -12,7 +12,8 @@ enum { RATIO_RANK = 3, RATIOS_MOST = 1000 };
 const Param ratio_params[] = {
     { "of", PARAM_TEXT, offsetof(Ratio, of), NULL, 0, 0, "metric that is divided", NULL },
     { "per", PARAM_TEXT, offsetof(Ratio, per), NULL, 0, 0,
-      "metric by which it is divided; a run in which it is 0 has no value", NULL },
+      "metric by which it is divided, or `second`: the simulated time after the warm-up; a run in which it is 0 has "
+      "no value", NULL },
     PARAM_END
 };
 
@@ -41,10 +42,14 @@ static const char *text_of(const Section *section, const char *key)
     return entry ? entry->value : "";
 }
 
+/* A metric of the user may have this name too. */
+static bool is_second(const char *per) { return g_strcmp0(per, "second") == 0 && !metric_find(per); }
+
 /* A ratio is better in the same direction as its dividend, unless the divisor has this direction too. */
 static MetricBetter better_of(const char *of, const char *per)
 {
     const MetricName *dividend = metric_find(of), *divisor = metric_find(per);
+    if (dividend && is_second(per)) return dividend->better;
     return dividend && divisor && dividend->better != divisor->better ? dividend->better : BETTER_NEITHER;
 }
 
@@ -52,7 +57,7 @@ static void declare(const Section *section)
 {
     const char *of = text_of(section, "of"), *per = text_of(section, "per");
     g_autofree char *label = g_strdelimit(g_strdup(section->name), "_-", ' ');
-    g_autofree char *help = g_strdup_printf("%s divided by %s", of, per);
+    g_autofree char *help = g_strdup_printf("%s %s %s", of, is_second(per) ? "per" : "divided by", per);
     char *key = g_strconcat(section->name, " ", help, NULL);
     Declared *one = g_hash_table_lookup(all, key);
     if (!one) one = g_new(Declared, 1);
@@ -142,6 +147,14 @@ static void check_operand(const Scenario *scenario, const Keys *keys, const char
                    name);
 }
 
+/* True for what people write in place of `second`. */
+static bool means_time(const char *per)
+{
+    static const char *const words[] = { "s", "sec", "seconds", "time", "duration", "minute", "hour", NULL };
+    SimTime length;
+    return per && !metric_find(per) && (g_strv_contains(words, per) || parse_duration(per, &length, NULL));
+}
+
 static void ratio_free(gpointer ratio)
 {
     params_clear(ratio_params, ratio);
@@ -158,7 +171,10 @@ void ratio_fill(const Making *making, const Section *section)
     params_fill(ratio_params, section->keys, ratio);
     check_name(scenario, section);
     check_operand(scenario, section->keys, "of", ratio->of);
-    check_operand(scenario, section->keys, "per", ratio->per);
+    ratio->per_second = is_second(ratio->per);
+    if (means_time(ratio->per))
+        keys_fault(section->keys, "per", "'%s' is not a metric; for a rate, write per = second", ratio->per);
+    else if (!ratio->per_second) check_operand(scenario, section->keys, "per", ratio->per);
     g_ptr_array_add(scenario->ratios, ratio);
 }
 

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The sections [metric NAME]: one metric divided by another, for the run, for its parts and over time. */
+/* The sections [metric NAME]: a metric divided by another or by the time, for the run, its parts and each step. */
 #include <math.h>
 #include <string.h>
 
 #include "scenario/own/own.h"
 #include "world/measure/rows.h"
+#include "world/recorder.h"
 
 static const char *name_with(RunResult *result, const char *name, const char *part)
 {
@@ -12,8 +13,9 @@ static const char *name_with(RunResult *result, const char *name, const char *pa
     return result_text(result, full);
 }
 
-static void metrics_divide(RunResult *result, const Ratio *ratio)
+static void metrics_divide(RunResult *result, const Ratio *ratio, double seconds)
 {
+    const MetricRow time = { .value = seconds };
     g_autoptr(GHashTable) divisors = g_hash_table_new(g_str_hash, g_str_equal);     /* maps a part to its row */
     g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(MetricRow));
     MetricRow *rows = (MetricRow *)(void *)result->metrics->data;
@@ -23,7 +25,8 @@ static void metrics_divide(RunResult *result, const Ratio *ratio)
     }
     for (guint i = 0; i < result->metrics->len; i++) {
         const char *part = part_after(rows[i].name, ratio->of);
-        const MetricRow *per = part ? g_hash_table_lookup(divisors, part) : NULL;
+        if (!part) continue;
+        const MetricRow *per = ratio->per_second ? &time : g_hash_table_lookup(divisors, part);
         if (!per || !isfinite(rows[i].value / per->value)) continue;
         MetricRow row = { name_with(result, ratio->name, part), rows[i].value / per->value, rows[i].value, per->value };
         g_array_append_val(found, row);
@@ -34,8 +37,10 @@ static void metrics_divide(RunResult *result, const Ratio *ratio)
 
 static char *point_key(const char *part, const SeriesRow *row) { return g_strdup_printf("%s %a", part, row->time_s); }
 
-static void series_divide(RunResult *result, const Ratio *ratio)
+/* `seconds` is the length of a step. */
+static void series_divide(RunResult *result, const Ratio *ratio, double seconds)
 {
+    const SeriesRow time = { .value = seconds };
     g_autoptr(GHashTable) divisors = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_autoptr(GArray) found = g_array_new(FALSE, FALSE, sizeof(SeriesRow));
     SeriesRow *rows = (SeriesRow *)(void *)result->series->data;
@@ -45,8 +50,9 @@ static void series_divide(RunResult *result, const Ratio *ratio)
     }
     for (guint i = 0; i < result->series->len; i++) {
         const char *part = part_after(rows[i].name, ratio->of);
-        g_autofree char *key = part ? point_key(part, &rows[i]) : NULL;
-        const SeriesRow *per = key ? g_hash_table_lookup(divisors, key) : NULL;
+        if (!part) continue;
+        g_autofree char *key = point_key(part, &rows[i]);
+        const SeriesRow *per = ratio->per_second ? &time : g_hash_table_lookup(divisors, key);
         if (!per || !isfinite(rows[i].value / per->value)) continue;
         SeriesRow row = { name_with(result, ratio->name, part), rows[i].time_s, rows[i].value / per->value };
         g_array_append_val(found, row);
@@ -60,7 +66,7 @@ void ratios_report(World *world)
 {
     const GPtrArray *ratios = world->scenario->ratios;
     for (guint i = 0; ratios && i < ratios->len; i++) {
-        metrics_divide(world->result, ratios->pdata[i]);
-        series_divide(world->result, ratios->pdata[i]);
+        metrics_divide(world->result, ratios->pdata[i], (double)MAX(world->end - world->warmup, 0) / 1e9);
+        series_divide(world->result, ratios->pdata[i], (double)world->end / 1e9 / SERIES_STEPS);
     }
 }
