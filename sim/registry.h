@@ -142,6 +142,7 @@
     X(availability) \
     X(recovery) \
     X(detection) \
+    X(shape) \
     X(warmup) \
     X(measurement) \
     X(costs) \

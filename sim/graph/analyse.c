@@ -185,6 +185,12 @@ static Distances measure(const Graph *graph, const NodeId *sources, uint32_t cou
     return out;
 }
 
+double graph_mean_distance(const Graph *graph, const NodeId *sources, uint32_t count)
+{
+    Distances found = measure(graph, sources, count);
+    return found.pairs ? found.hops / (double)found.pairs : NAN;
+}
+
 static void analyse_distances(const Graph *graph, NodeId within, uint64_t seed, Figures *out)
 {
     double work = graph->nodes * ((double)graph->nodes + 2.0 * (double)out->links);

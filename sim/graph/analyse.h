@@ -16,6 +16,9 @@ uint32_t graph_components(const Graph *graph, uint32_t *labels);
  * graph_components().  Returns the number of this component and sets *size to its number of nodes. */
 uint32_t graph_largest(const uint32_t *labels, uint32_t nodes, uint32_t components, uint32_t *size);
 
+/* Returns the mean number of hops from the sources to the other nodes that they can reach; NaN if there is none. */
+double graph_mean_distance(const Graph *graph, const NodeId *sources, uint32_t count);
+
 /* Properties of a graph.  Distances are in hops, and only between nodes that are connected. */
 typedef struct {
     uint64_t links;

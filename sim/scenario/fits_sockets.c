@@ -50,6 +50,8 @@ void fits_sockets(const Making *making)
         refuse(making, protocol, "clock", "synchronous rounds");
     refuse_key(making, making_keys(making, "record", NULL), "trace", "off", "a trace");
     if (scenario->record.nodes) refuse(making, making_keys(making, "record", NULL), "nodes", "results per node");
+    if (scenario->record.shape)
+        refuse(making, making_keys(making, "record", NULL), "shape", "measuring the shape of the overlay");
     if (scenario->sets)
         keys_fault(making_keys(making, "nodes", scenario->sets->list[0].name), NULL,
                    "run-on = sockets does not support sets of nodes; remove this section or use run-on = simulator");

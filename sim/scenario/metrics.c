@@ -207,6 +207,17 @@ const MetricName *metric_find(const char *name)
     return found;
 }
 
+/* Finds a metric whose label begins with the words of a name such as mean_path; NULL if there is none. */
+static const char *find_by_label(const GPtrArray *declared, const char *name)
+{
+    g_autofree char *words = g_strdelimit(g_strconcat(name, " ", NULL), "_", ' ');
+    for (guint i = 0; strchr(name, '_') && i < declared->len; i++) {
+        const MetricName *metric = declared->pdata[i];
+        if (metric->label && g_str_has_prefix(metric->label, words)) return metric->name;
+    }
+    return NULL;
+}
+
 const MetricName *metric_check(const Keys *keys, const char *key, const char *name)
 {
     const MetricName *found = metric_find(name);
@@ -218,6 +229,7 @@ const MetricName *metric_check(const Keys *keys, const char *key, const char *na
         if (!longer && *name && g_str_has_prefix(known, name) && known[strlen(name)] == '_') longer = known;
         g_ptr_array_add(names, (gpointer)known);
     }
+    if (!longer) longer = find_by_label(declared, name);
     g_autofree char *hint = longer ? g_strdup_printf("; did you mean '%s'?", longer) : suggest_from(name, names);
     keys_fault(keys, key, "unknown metric '%s'%s", name, hint);
     return NULL;

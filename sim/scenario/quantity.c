@@ -21,6 +21,10 @@ static const Quantity quantities[] = {
                "only their latencies" },
     { "degree", "neighbors per node", PER_NODE, IN_HISTOGRAM, "load_mean", 1, .whole = true,
       .about = "In a live overlay, only the nodes that are up at the end of a run count." },
+    { "in_degree", "in-degree of a node", PER_NODE, IN_HISTOGRAM, "load_mean", 1, .whole = true, .yields = true,
+      .about = "The in-degree of a node is the number of nodes that have it as a neighbor; only those that are up at "
+               "the end of a run count.",
+      .needs = "shape = yes in [record]" },
     { "load", "messages sent per node", PER_NODE, IN_HISTOGRAM, "load_mean", 1, .whole = true, .most = "load_max" },
     { "expected", "publications for a node", PER_NODE, IN_NODE_RESULT, "deliveries", 1, .whole = true },
     { "delivered", "publications that a node received", PER_NODE, IN_NODE_RESULT, "deliveries", 1, .whole = true },

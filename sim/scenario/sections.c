@@ -103,6 +103,9 @@ const Param record_params[] = {
       "write one line per event to this file in the results directory", NULL },
     { "guarantees", PARAM_BOOL, offsetof(Record, guarantees), "no", 0, 0,
       "check FIFO, causal and total order, agreement and uniform agreement, and count repeated deliveries", NULL },
+    { "shape", PARAM_BOOL, offsetof(Record, shape), "no", 0, 0,
+      "measure the overlay among the nodes that are up: clustering and path_length over time and at the end, and the "
+      "distribution of in_degree at the end", NULL },
     PARAM_END
 };
 
@@ -112,7 +115,7 @@ KEY_CONDITIONS(record_params,
 
 KEY_FACTS(record_params, { "deliveries stretch stress series guarantees sequence", KEY_NEVER_VARIED, NULL })
 
-KEY_FACTS(record_params, { "nodes", KEY_NEVER_VARIED, NULL })
+KEY_FACTS(record_params, { "nodes shape", KEY_NEVER_VARIED, NULL })
 
 const Param protocol_params[] = {
     { "over", PARAM_CHOICE, offsetof(ProtocolSettings, over), "datagram", 0, 0,

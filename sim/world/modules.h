@@ -58,6 +58,7 @@ typedef struct {
     X(detection) \
     X(protocol_metrics) \
     X(measures) \
+    X(shape) \
     X(guarantees) \
     X(protocol) \
     X(witness) \

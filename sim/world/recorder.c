@@ -16,6 +16,7 @@
 #include "world/measure/courses.h"
 #include "world/measure/distributions.h"
 #include "world/measure/measures.h"
+#include "world/measure/shape.h"
 #include "world/modules.h"
 #include "world/protocol_metrics.h"
 #include "world/recording.h"
@@ -116,6 +117,7 @@ void recorder_sample(World *world)
     if (others > 0) series_add(world, "redundancy", world->now, duplicates / others);
     if (world->detector)
         increase_add(world, "detections", world->seen.detections.detections, recorder->last_detections);
+    if (world->shape) shape_sample(world, recorder->samples);
     if (connected_measure(world, recorder->samples++, &connected))
         series_add(world, "connected", world->now, connected);
     if (world->models) models_sample(world);

@@ -52,6 +52,10 @@
     X(Row, NODE, b) \
     X(Row, REAL, latency_ms)
 
+#define NEIGHBOR_COLUMNS(X, Row)        /* with [record] shape: directed links between nodes that are up at the end */ \
+    X(Row, NODE, node) \
+    X(Row, NODE, neighbor)
+
 #define PUBLICATION_COLUMNS(X, Row) \
     X(Row, TEXT, workload) \
     X(Row, COUNT, publication)          /* number of the publication in its workload */ \
@@ -167,7 +171,8 @@
     X(violation, violations, ViolationRow, VIOLATION_COLUMNS, "") \
     X(arrival, arrivals, ArrivalRow, ARRIVAL_COLUMNS, "") \
     X(side, sides, SideRow, SIDE_COLUMNS, "") \
-    X(risk, risks, RiskRow, RISK_COLUMNS, "")
+    X(risk, risks, RiskRow, RISK_COLUMNS, "") \
+    X(neighbor, neighbors, NeighborRow, NEIGHBOR_COLUMNS, "")
 
 /* The C type of the values in each type of column. */
 typedef const char *ResultTEXT;         /* a NULL pointer is stored as the SQL value NULL */

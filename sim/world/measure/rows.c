@@ -5,6 +5,7 @@
 
 #include "world/guarantee/guarantees.h"
 #include "world/measure/measures.h"
+#include "world/measure/shape.h"
 #include "world/sets/sets.h"
 
 const char *metric_in_part(const World *world, const char *name, uint32_t part)
@@ -33,5 +34,6 @@ void own_metrics_report(World *world)
 {
     if (world->guarantees) guarantees_report(world);
     if (world->measures) measures_report(world);
+    if (world->shape) shape_report(world);
     ratios_report(world);
 }
