@@ -36,6 +36,8 @@ typedef struct {
     struct { SimTime time; uint64_t received, pending, published, fresh; } instant;
     struct { uint64_t spent, calls; } timers;
     struct { uint64_t call, reads; } clock;
+    struct { SimTime time; uint64_t at_once, answers, copies; } created;
+    bool receiving;                             /* receive() is running */
     struct { GHashTable *receivers; NodeId node; uint32_t publication; uint64_t copies, sent, next; } suspect;
 } Watch;
 
@@ -55,6 +57,7 @@ typedef struct {
     bool connected;             /* the messages of an overlay use connections */
     GPtrArray *timers;          /* pending timers; the index is the tag.  Each has a reference. */
     GArray *free_tags;
+    GHashTable *created;        /* id -> PyPublication of new_publication(), until publish() is due; may be NULL */
     Watch watch;
     PyGILState_STATE lock;
     struct sigaction interrupt; /* what Ctrl-C did before the run */
@@ -104,6 +107,8 @@ typedef struct {
     NodeId sender;              /* the node from which this copy came; NODE_NONE at the source */
     uint16_t hops;
     bool held;
+    bool is_new;                /* it is in Run.created */
+    bool was_sent;              /* while it was new */
 } PyPublication;
 
 extern PyTypeObject publication_type;
@@ -112,6 +117,14 @@ extern PyTypeObject publication_type;
  * does not hold it yet.  Give the object back with publication_return() before the callback ends. */
 PyObject *publication_lend(NodeId sender, const Message *message);
 void publication_return(PyObject *publication);
+
+/* Returns the object for a publication that node_publish() has just created. */
+PyObject *publication_created(uint32_t id);
+
+/* Returns the object for publish(), to be given back with publication_return(). */
+PyObject *publication_for_source(const Message *message);
+
+void publication_note_sent(uint32_t id);
 
 /* Checks that the object is a publication of the node whose turn it is, and fills *message with it. */
 bool publication_message(PyObject *object, Message *message);

@@ -92,7 +92,7 @@ typedef struct {
     PyObject *description, *keys, *counters, *measures;
     const char *role;
     Variant variant;
-    int has_at_end, detects, publishes, connected;
+    int has_at_end, detects, publishes, creates, connected;
 } Row;
 
 enum { MEASURE_RANK = 3 };              /* the summary of a run shows the mean of each measure */
@@ -107,6 +107,7 @@ static bool define_protocol(UserClass *definition, const Row *row)
     protocol->variant = row->variant;
     protocol->variant.check = check_protocol;
     protocol->detects = row->detects;
+    protocol->publishes = row->creates;
     if (!row->has_at_end) protocol->at_end = NULL;
     if (!row->publishes) kind_traits_add(&protocol->variant, &silent, 1);
     if (row->detects) kind_traits_add(&protocol->variant, &judge, 1);
@@ -145,10 +146,10 @@ static bool define_overlay(UserClass *definition, const Row *row)
 static const Variant *define(PyObject *tuple, const char **section)
 {
     Row row = { 0 };
-    if (!PyArg_ParseTuple(tuple, "OssssO!O!O!pppp", &row.description, &row.role, &row.variant.name,
+    if (!PyArg_ParseTuple(tuple, "OssssO!O!O!ppppp", &row.description, &row.role, &row.variant.name,
                           &row.variant.summary, &row.variant.source, &PyTuple_Type, &row.keys, &PyTuple_Type,
                           &row.counters, &PyTuple_Type, &row.measures, &row.has_at_end, &row.detects, &row.publishes,
-                          &row.connected)) return NULL;
+                          &row.creates, &row.connected)) return NULL;
     size_t count = (size_t)PyTuple_GET_SIZE(row.keys);
     Param *params = g_new0(Param, count + 1);
     for (size_t i = 0; i < count; i++)

@@ -14,6 +14,7 @@ static bool send_encoded(NodeId to, const Encoded *data, long long size, Priorit
     Message message = message_list(0, 0, 0, data->bytes->data, data->bytes->len);
     uint64_t bytes = count ? 0 : CONTROL_BYTES;
     for (uint32_t i = 0; i < count; i++) bytes += node_publication(turn.node, items[i].publication)->size;
+    for (uint32_t i = 0; turn.run->created && i < count; i++) publication_note_sent(items[i].publication);
     if (size < 0 && bytes > UINT32_MAX)
         node_fail(turn.node, "the publications in one message exceed 4 GiB; send them separately");
     message.size = (uint32_t)(size >= 0 ? (uint64_t)size : MIN(bytes, UINT32_MAX));
@@ -43,6 +44,7 @@ static PyObject *py_send(FAST_ARGUMENTS)
         if (!publication_message(found[1], &message) || !watch_copy(to, message.publication) || !watch_send())
             return NULL;
         if (size >= 0) message.size = (uint32_t)size;
+        if (G_UNLIKELY(turn.run->created != NULL)) publication_note_sent(message.publication);
         return PyBool_FromLong(node_send_priority(turn.node, to, &message, (Priority)priority));
     }
     Encoded data;
@@ -64,6 +66,19 @@ static PyObject *py_deliver(PyObject *self, PyObject *publication)
     Py_RETURN_TRUE;
 }
 
+static PyObject *py_new_publication(FAST_ARGUMENTS)
+{
+    PyObject *found[2];
+    long long size = 1000, group = 0;
+    if (!READ_ARGUMENTS("new_publication", 0, found, "size", "group") || !is_turn_of(self) ||
+        (found[0] && !read_whole(found[0], "size", UINT32_MAX, &size)) ||
+        (found[1] && !read_whole(found[1], "a group", UINT32_MAX, &group)) || !watch_publication()) return NULL;
+    uint32_t id = node_publish(turn.node, (uint32_t)group, (uint32_t)size);
+    if (id != PUBLICATION_NONE) return publication_created(id);
+    turn.run->failed = true;
+    return PyErr_Format(PyExc_SystemExit, "the run has ended");
+}
+
 /* Reads a publication or its id.  Sets *id to PUBLICATION_NONE if it has not been made. */
 static bool read_id(PyObject *object, uint32_t *id)
 {
@@ -79,6 +94,8 @@ static PyObject *py_has(PyObject *self, PyObject *publication)
 {
     uint32_t id;
     if (!is_turn_of(self) || !read_id(publication, &id)) return NULL;
+    const PyPublication *object = Py_TYPE(publication) == &publication_type ? (PyPublication *)publication : NULL;
+    if (object && object->is_new) return PyBool_FromLong(object->owner == node_id(turn.node));
     return PyBool_FromLong(id != PUBLICATION_NONE && node_has(turn.node, id));
 }
 
@@ -138,7 +155,7 @@ static PyMethodDef methods[] = {
     METHOD(send, KEYWORDS), METHOD(deliver, METH_O), METHOD(has, METH_O), METHOD(in_group, KEYWORDS),
     METHOD(members, METH_O), METHOD(take_back, KEYWORDS), METHOD(waiting_bytes, METH_O),
     METHOD(waiting_messages, METH_O), METHOD(round_trip, METH_O), METHOD(opened_connection, METH_O),
-    METHOD(connection_is_up, METH_O), { 0 },
+    METHOD(connection_is_up, METH_O), METHOD(new_publication, KEYWORDS), { 0 },
 };
 
 PyTypeObject node_type = {

@@ -28,8 +28,8 @@ static void publish(Node *self, const Message *message)
     NodeTurn before = enter(self);
     turn.run->watch.published++;
     turn.run->watch.had_neighbors |= node_degree(self) > 0;
-    PyObject *publication = publication_lend(NODE_NONE, message);
-    turn_call(hooks.publish, publication, NULL, 1);
+    PyObject *publication = publication_for_source(message);
+    if (!publication || !((PyPublication *)publication)->was_sent) turn_call(hooks.publish, publication, NULL, 1);
     publication_return(publication);
     turn = before;
 }
@@ -61,6 +61,7 @@ static void receive(Node *self, NodeId from, const Message *message)
     NodeTurn before = enter(self);
     PyObject *sender = PyLong_FromLong(from);
     turn.run->watch.received++;
+    turn.run->watch.receiving = true;
     if (message->data) {
         receive_data(from, sender, message);
     } else {
@@ -68,6 +69,7 @@ static void receive(Node *self, NodeId from, const Message *message)
         turn_call(hooks.receive, sender, publication, 2);
         publication_return(publication);
     }
+    turn.run->watch.receiving = false;
     Py_XDECREF(sender);
     turn = before;
 }

@@ -17,8 +17,49 @@ PyObject *publication_lend(NodeId sender, const Message *message)
     object->owner = node_id(turn.node);
     object->sender = sender;
     object->hops = message->hops;
-    object->held = false;
+    object->held = object->is_new = object->was_sent = false;
     return (PyObject *)object;
+}
+
+static void object_drop(gpointer object) { Py_DECREF((PyObject *)object); }
+
+/* The object does not hold its publication before the node uses it, so that the simulator makes it at the same point
+ * as for a protocol in C. */
+PyObject *publication_created(uint32_t id)
+{
+    PyObject *object = publication_lend(NODE_NONE, &(Message){ .publication = id });
+    if (!object) return NULL;
+    if (!turn.run->created) turn.run->created = g_hash_table_new_full(NULL, NULL, NULL, object_drop);
+    ((PyPublication *)object)->is_new = true;
+    g_hash_table_insert(turn.run->created, GUINT_TO_POINTER(id), object);
+    Py_INCREF(object);
+    return object;
+}
+
+static PyPublication *created_find(uint32_t id)
+{
+    return turn.run->created ? g_hash_table_lookup(turn.run->created, GUINT_TO_POINTER(id)) : NULL;
+}
+
+PyObject *publication_for_source(const Message *message)
+{
+    PyPublication *object = created_find(message->publication);
+    if (!object) return publication_lend(NODE_NONE, message);
+    g_hash_table_steal(turn.run->created, GUINT_TO_POINTER(object->id));
+    object->is_new = false;
+    return (PyObject *)object;
+}
+
+void publication_note_sent(uint32_t id)
+{
+    PyPublication *object = created_find(id);
+    if (object) object->was_sent = true;
+}
+
+static void hold(PyPublication *object)
+{
+    if (!object->held) node_hold(turn.node, object->id);
+    object->held = true;
 }
 
 void publication_return(PyObject *publication)
@@ -26,9 +67,8 @@ void publication_return(PyObject *publication)
     PyPublication *object = (PyPublication *)publication;
     if (!object) return;
     if (Py_REFCNT(publication) > 1) {
-        node_hold(turn.node, object->id);
-        object->held = true;
-    } else if (!spare) {
+        hold(object);
+    } else if (!spare && !object->held) {
         spare = object;
         return;
     }
@@ -37,7 +77,7 @@ void publication_return(PyObject *publication)
 
 bool publication_message(PyObject *object, Message *message)
 {
-    const PyPublication *publication = (PyPublication *)object;
+    PyPublication *publication = (PyPublication *)object;
     if (Py_TYPE(object) != &publication_type) {
         PyErr_Format(PyExc_TypeError, "expected a banyan.Publication, not %.80s", Py_TYPE(object)->tp_name);
         return false;
@@ -51,6 +91,7 @@ bool publication_message(PyObject *object, Message *message)
                      "create lists, sets and dicts in start()", publication->owner, node_id(turn.node));
         return false;
     }
+    if (G_UNLIKELY(publication->is_new)) hold(publication);
     *message = (Message){ .publication = publication->id, .size = publication->facts.size, .hops = publication->hops,
                           .flags = MESSAGE_PAYLOAD };
     return true;
@@ -62,6 +103,11 @@ static void dealloc(PyObject *self)
     const PyPublication *object = (PyPublication *)self;
     if (object->held && turn.run && turn.run->serial == object->run) node_release(turn.node, object->id);
     PyObject_Free(self);
+}
+
+static PyObject *refuse_new(PyTypeObject *type, PyObject *arguments, PyObject *keywords)
+{
+    return PyErr_Format(PyExc_TypeError, "only Banyan creates a Publication; to publish, call self.new_publication()");
 }
 
 static Py_hash_t hash(PyObject *self) { return (Py_hash_t)((PyPublication *)self)->id; }
@@ -104,5 +150,5 @@ PyTypeObject publication_type = {
     PyVarObject_HEAD_INIT(NULL, 0)
     .tp_name = "banyan.Publication", .tp_basicsize = sizeof(PyPublication), .tp_flags = Py_TPFLAGS_DEFAULT,
     .tp_dealloc = dealloc, .tp_hash = hash, .tp_richcompare = compare, .tp_repr = describe, .tp_members = members,
-    .tp_getset = attributes, .tp_methods = methods,
+    .tp_getset = attributes, .tp_methods = methods, .tp_new = refuse_new,
 };

@@ -93,6 +93,7 @@ void run_end(void *shared)
     Run *run = shared;
     if (!run->serial) return;
     watch_end(run);
+    g_clear_pointer(&run->created, g_hash_table_unref);
     Py_XDECREF(run->class);
     Py_XDECREF(run->counters);
     Py_XDECREF(run->measures);

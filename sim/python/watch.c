@@ -72,6 +72,31 @@ bool watch_instant(void)
                 "time; stop answering, or set a latency in [network]");
 }
 
+/* Answers multiply if the copies under way have grown by half while the number of answers has doubled. */
+static bool answers_judge(Watch *watch)
+{
+    enum { PER_NODE = 4 };
+    uint64_t answers = ++watch->created.answers, before = watch->created.copies;
+    if (answers & (answers - 1)) return true;
+    uint64_t copies = watch->created.copies = node_copies_in_transit(turn.node, PUBLICATION_NONE);
+    if (copies < MANY / 4 || copies < before + before / 2 || answers < (uint64_t)PER_NODE * node_count(turn.node))
+        return true;
+    return stop("publications keep multiplying: %" G_GUINT64_FORMAT " copies are under way, because each answer is "
+                "answered by several nodes; answer only some, as in: if publication.source == 0: …", copies);
+}
+
+bool watch_publication(void)
+{
+    Watch *watch = &turn.run->watch;
+    if (*watch_forced) return true;
+    if (watch->created.time != node_now(turn.node)) watch->created.at_once = 0;
+    watch->created.time = node_now(turn.node);
+    if (++watch->created.at_once >= MANY / 10 + UINT64_C(10) * node_count(turn.node))
+        return stop("simulated time stands still: new publications are made without end; publish() is called for "
+                    "each, so do not create the next one there, but when this one is delivered or in a timer");
+    return !watch->receiving || answers_judge(watch);
+}
+
 static void suspect_drop(Watch *watch) { g_clear_pointer(&watch->suspect.receivers, g_hash_table_unref); }
 
 /* Copies multiply if their number has doubled, and one node has sent many to the same receivers.  A large flood does

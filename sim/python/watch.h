@@ -24,6 +24,7 @@ static inline bool watch_copy(NodeId to, uint32_t publication)
 }
 
 bool watch_timer(SimTime delay, PyObject *function);    /* the node is about to set a timer */
+bool watch_publication(void);                           /* the node is about to create a publication */
 bool watch_clock(void);                                 /* the node reads the time */
 
 /* Gives a note if nothing was sent, delivered or linked, and frees the memory of the watch. */

@@ -105,6 +105,13 @@ class Node(Member):
         """
         raise RuntimeError(_OUTSIDE)
 
+    def new_publication(self, size: int = 1000, group: int = 0) -> Publication:
+        """Return a new publication of this node, with `size` bytes, for a group; 0 is all nodes.
+
+        When the running method has returned, Banyan calls publish() with it, unless this node has sent it already.
+        """
+        raise RuntimeError(_OUTSIDE)
+
     def has(self, publication: Publication | int, /) -> bool:
         """Return True if this node has published or delivered a publication, or if no node keeps it any more."""
         raise RuntimeError(_OUTSIDE)

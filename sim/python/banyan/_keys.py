@@ -14,7 +14,8 @@ from ._source import BASES, OURS, Files, Mistake, Source, owner_of
 _PLAIN = {bool: "bool", int: "whole", float: "number", str: "text"}
 _UNITS = ("duration", "share", "rate", "size")
 _TAKEN = ("id", "nodes", "now", "neighbors", "random", "kind")
-LATER = ("measure", "found_down")       # methods that are newer than 0.3.0; a class may use these names otherwise
+# Methods that are newer than 0.3.0; a class may use these names otherwise.
+LATER = ("measure", "found_down", "new_publication")
 
 
 class Key(NamedTuple):
@@ -186,9 +187,11 @@ class Description:
         self.has_at_end = _has_at_end(kind, self.measures, code)
         self.detects = "found_down" not in keys and code.calls_ours("found_down")
         self.publishes = owner_of(kind, "publish") is not None
+        self.creates = self.role == "protocol" and "new_publication" not in keys and code.calls_ours("new_publication")
         self.connected = self.role == "overlay" and "connected" not in keys and bool(getattr(kind, "connected"))
         # The methods of LATER that the class must not see, because it may test for an attribute of its own.
         self.hidden = ["found_down"] * (not self.detects) + ["measure"] * (not self.measures and code.sets("measure"))
+        self.hidden += ["new_publication"] * (self.role == "protocol" and not self.creates)
         self._silences = _mistakes.silences(code)
         self._advice = _mistakes.unannotated(code, {name for base in kind.__mro__ if base not in OURS
                                                     for name in _hints(base)})
@@ -205,7 +208,7 @@ class Description:
                       "|".join(map(str, key.choices)) or None) for key in self.keys)
         file = self.path.rpartition("/")[2].encode(errors="replace").decode()
         return (self, self.role, self.name, self.summary, file, keys, _rows(self.counters), _rows(self.measures),
-                self.has_at_end, self.detects, self.publishes, self.connected)
+                self.has_at_end, self.detects, self.publishes, self.creates, self.connected)
 
     def silence(self, topic: str) -> bytes:
         return self._silences[topic].encode(errors="replace")

@@ -193,11 +193,24 @@ class _Hidden:
                              "the class, and give nothing else this name")
 
 
+def _is_quiet() -> bool:
+    """True in a run that Banyan repeats without output.  Nobody would see the prompt of a debugger there."""
+    try:
+        return os.path.samestat(os.fstat(1), os.stat(os.devnull))
+    except OSError:
+        return False
+
+
+def _no_breakpoint(*arguments: Any, **keywords: Any) -> None:
+    pass
+
+
 class Session(Plain):
     """One run of a class."""
 
     def __init__(self, description: Description, values: list[Any], seed: int) -> None:
         super().__init__()
+        sys.breakpointhook = _no_breakpoint if _is_quiet() else sys.__breakpointhook__
         self.kind = getattr(_execute(description.path, seed), description.variable)
         for name in LATER:              # that of a mix-in wins too, although it may come after Protocol
             owner = owner_of(self.kind, name)

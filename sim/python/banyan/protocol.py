@@ -28,8 +28,9 @@ class Protocol(Node):
         """The node comes up.  Create its state here."""
 
     def publish(self, publication: Publication, /) -> None:
-        """This node is the source of a new publication.  Only a scenario with a workload needs this method."""
-        raise NotImplementedError
+        """This node is the source of a new publication.  A workload and new_publication() need this method."""
+        raise NotImplementedError(f"add def publish(self, publication) to {type(self).__name__}, or send a new "
+                                  "publication at once")
 
     def receive(self, sender: int, message: Any, /) -> None:
         """A message arrives."""
