@@ -36,6 +36,7 @@ bool plugins_load(GError **error)
 {
     /* A plug-in may print.  Whole lines, and at once: the workers share the stream, and one may be ended at any time. */
     if (plugin_paths) (void)setvbuf(stdout, NULL, _IOLBF, 0);
+    inputs_plugins = (const char *const *)plugin_paths;
     for (char **path = plugin_paths; path && *path; path++) {
         if (!load(*path, error) || !declarations_check_added(error))
             return g_prefix_error(error, "--plugin %s: ", *path), false;

@@ -14,10 +14,13 @@
 #include "experiment/progress.h"
 #include "experiment/ranks.h"
 #include "experiment/statistics.h"
+#include "registry/quiet.h"
 #include "scenario/metrics.h"
 
 /* If this bit is set in a job number, the run also records the data for figures. */
 #define FOR_FIGURES ((uint64_t)1 << 63)
+/* With this bit too, the run has been done before. */
+#define DONE_BEFORE ((uint64_t)1 << 61)
 
 typedef enum { TO_DO, DONE, RESUMED, FAILED } State;
 
@@ -45,7 +48,7 @@ typedef struct {
     uint64_t group_count;
     uint64_t total;             /* largest possible number of runs */
     uint64_t next, end;         /* the runs with the numbers from `next` to `end` - 1 are not started yet */
-    uint64_t details;           /* FOR_FIGURES if the runs record the data for figures; else 0 */
+    uint64_t details;           /* FOR_FIGURES and DONE_BEFORE, if they apply to the runs */
     Run *runs;
     uint64_t only;              /* number of the run that --only selects; UINT64_MAX: do all runs */
     bool repeats;               /* true if the runs are repeated, only to record the data for figures */
@@ -74,7 +77,7 @@ static RunResult *work(void *data, uint64_t job, GError **error)
 {
     const Course *course = data;
     const Experiment *experiment = course->experiment;
-    uint64_t run = job & ~(FOR_FIGURES | JOB_REPEAT);
+    uint64_t run = job & ~(FOR_FIGURES | DONE_BEFORE | JOB_REPEAT);
     RunKey key = job & JOB_REPEAT ? numbering_key_of_id(course->plan, run) : numbering_key(course->plan, run);
     const Scenario *scenario = course->plan->scenarios[(key.id - 1) % course->group_count];
     Recording recording = world_recording(scenario, key.replication, job & FOR_FIGURES);
@@ -86,6 +89,7 @@ static RunResult *work(void *data, uint64_t job, GError **error)
     recording.trace = trace;
     recording.trace_drops = experiment->trace_drops;
     recording.threads = experiment->threads;
+    g_auto(Quiet) quiet = quiet_begin(job & (DONE_BEFORE | JOB_REPEAT));
     RunResult *result = (experiment->work ? experiment->work : world_run)(scenario, key.seed, &recording, error);
     if (result && !(job & JOB_REPEAT)) pack_result(result, course->plan->precision_metric);
     return result;
@@ -166,10 +170,10 @@ static PoolVerdict judge(Course *course, uint64_t group)
 static PoolVerdict done(void *data, uint64_t job, const RunResult *result, const GError *failure, GError **error)
 {
     Course *course = data;
-    uint64_t run = job & ~FOR_FIGURES;
+    uint64_t run = job & ~(FOR_FIGURES | DONE_BEFORE);
     RunKey key = numbering_key(course->plan, run);
     /* With MPI, a result can arrive after its job was cancelled and another kind of job has begun.  Ignore it. */
-    if ((job & FOR_FIGURES) != course->details) return POOL_CONTINUE;
+    if ((job & (FOR_FIGURES | DONE_BEFORE)) != course->details) return POOL_CONTINUE;
     if (course->repeats && !result) return POOL_CONTINUE;               /* keep the results of the first attempt */
     if (course->not_stored) return POOL_FAILED;
     bool stored = result ? store_put(course->store, &key, result, error)
@@ -305,7 +309,7 @@ static bool record_drawn(Course *course, const Pool *pool, GError **error)
     course->end = course->next + course->group_count;
     course->repeats = true;
     bool recorded = course->details != 0;
-    course->details = FOR_FIGURES;
+    course->details = FOR_FIGURES | DONE_BEFORE;
     return (recorded || run_jobs(course, pool, error)) && store_set_drawn(course->store, drawn, error);
 }
 

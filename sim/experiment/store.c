@@ -10,6 +10,7 @@
 #include "experiment/settings.h"
 #include "experiment/upgrade.h"
 #include "experiment/writer.h"
+#include "scenario/inputs.h"
 
 enum { COMMIT_US = 200000 };            /* shortest time between two commits */
 
@@ -72,10 +73,11 @@ static bool reset(Store *store, GError **error)
 static bool put_all_meta(Store *store, const Plan *plan, const char *set, GError **error)
 {
     g_autofree char *seed = g_strdup_printf("%" G_GUINT64_FORMAT, plan->seed), *libraries = version_libraries();
+    g_autofree char *plugins = inputs_plugin_paths();
     const char *const rows[][2] = {
         { "scenario", plan->text }, { "hash", plan->hash }, { "inputs", plan->inputs }, { "overrides", set },
         { "path", plan->path }, { "stem", plan->stem }, { "title", plan->title }, { "seed", seed },
-        { "details", plan->stores_deliveries ? "replications" : "figures" },
+        { "details", plan->stores_deliveries ? "replications" : "figures" }, { "plugins", plugins },
         { "version", BANYAN_VERSION }, { "schema", G_STRINGIFY(BANYAN_SCHEMA) }, { "libraries", libraries },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++)

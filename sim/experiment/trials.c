@@ -7,6 +7,7 @@
 #include "experiment/progress.h"
 #include "experiment/trial_store.h"
 #include "experiment/wire.h"
+#include "registry/quiet.h"
 
 enum { COMMIT_US = 500000 };
 
@@ -67,6 +68,7 @@ static void keep_remembered_rows(RunResult *result)
 static RunResult *work(void *data, uint64_t job, GError **error)
 {
     const Trial *trial = ((const Trials *)data)->open->pdata[job];
+    g_auto(Quiet) quiet = quiet_begin(true);
     RunResult *result = trial->work ? trial->work(trial, error)
                                     : world_run(trial->scenario, trial->seed, &trial->recording, error);
     if (result && trial->name.variant) keep_remembered_rows(result);

@@ -8,6 +8,7 @@
 #include "experiment/database.h"
 #include "experiment/settings.h"
 #include "report/layout.h"
+#include "report/plugins.h"
 #include "scenario/ini.h"
 
 void source_clear(ResultsSource *source)
@@ -92,23 +93,25 @@ bool source_find(ResultsSource *source, const char *argument, const char *result
     }
     source->results = results ? g_strdup(results) : default_results(argument);
     g_autofree char *file = layout_shell(argument), *place = layout_shell(source->results);
+    g_autofree char *plugins = plugin_options_here(NULL);
     if (!g_file_test(source->results, G_FILE_TEST_EXISTS)) {
         g_autoptr(Plan) plan = plan_read(argument, NULL, error);
-        return plan && error_set(error, SIM_ERROR_FILE, "%s has no results in %s; start 'banyan run %s' first, or name "
-                                 "their directory with --results DIR", argument, source->results, file);
+        return plan && error_set(error, SIM_ERROR_FILE, "%s has no results in %s; start 'banyan run %s%s' first, or "
+                                 "name their directory with --results DIR", argument, source->results, file, plugins);
     }
     sqlite3 *db = database_read(source->results, error);
     if (!db) return false;
     g_autofree char *set = meta_text(db, "overrides");
     g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
-    g_autoptr(Plan) plan = plan_read(argument, (const char *const *)overrides, error);
+    g_autoptr(Plan) plan = plugins_are_named(db, source->results, error)
+                           ? plan_read(argument, (const char *const *)overrides, error) : NULL;
     g_autofree char *changes = plan ? changes_of(db, plan, set) : NULL;
     sqlite3_close(db);
     if (!plan) return false;
     if (*changes)
         return error_set(error, SIM_ERROR_RESULT, "%s has results of other settings (- earlier, + now):\n%sstart "
-                         "'banyan run %s -o %s --fresh', or use %s in place of %s to see the earlier results",
-                         source->results, changes, file, place, place, file);
+                         "'banyan run %s%s -o %s --fresh', or use %s in place of %s to see the earlier results",
+                         source->results, changes, file, plugins, place, place, file);
     source->scenario = g_strdup(plan->text);
     return true;
 }

@@ -8,6 +8,8 @@
 static GHashTable *files, *plugins;     /* map the path of a file to its SHA-256 */
 static GPtrArray *notes;
 
+const char *const *inputs_plugins;
+
 static void add(GHashTable **table, const char *path, const char *data, gsize size)
 {
     if (!*table) *table = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
@@ -57,6 +59,16 @@ char *inputs_end(const char *directory)
     g_ptr_array_sort(list, by_text);
     g_ptr_array_add(list, NULL);
     return g_strjoinv("\n", (char **)list->pdata);
+}
+
+char *inputs_plugin_paths(void)
+{
+    GString *lines = g_string_new("");
+    for (const char *const *file = inputs_plugins; file && *file; file++) {
+        g_autofree char *path = g_canonicalize_filename(*file, NULL);
+        g_string_append_printf(lines, "%s%s", lines->len ? "\n" : "", path);
+    }
+    return g_string_free(lines, FALSE);
 }
 
 void inputs_add_plugin(const char *path)

@@ -10,4 +10,10 @@ void inputs_begin(GPtrArray *notes);
 /* Ends the list that inputs_begin() has started.  Returns a line "SHA-256 NAME" for each file and plug-in, sorted.
  * Names of files in `directory` are relative to this directory.  Free the result. */
 char *inputs_end(const char *directory);
-void inputs_add_plugin(const char *path);
+void inputs_add_plugin(const char *path);           /* a plug-in, or a file that it imports */
+
+/* The files of the option --plugin as the user has written them, ended by NULL; NULL if there are none. */
+extern const char *const *inputs_plugins;
+
+/* Returns their whole paths, one in each line.  Free the result. */
+char *inputs_plugin_paths(void);

@@ -7,6 +7,7 @@
 #include "report/caution.h"
 #include "report/caveat.h"
 #include "report/layout.h"
+#include "report/plugins.h"
 #include "report/table.h"
 
 enum { LONGEST_REMARKS = 7 };           /* after so many lines, further caveats are left to --all */
@@ -40,7 +41,8 @@ static void write_title(const Samples *samples, guint width, GString *out)
 /* Suggests commands that draw figures, write a report page, compare the variants, or explain misses. */
 static void write_commands(const Samples *samples, const char *results, GString *out)
 {
-    g_autofree char *clean = layout_shell_path(results);
+    g_autofree char *path = layout_shell_path(results), *plugins = plugin_options_here(samples->db);
+    g_autofree char *clean = g_strconcat(path, plugins, NULL);
     g_string_append_printf(out, "Figures: banyan plot %s\n", clean);
     g_string_append_printf(out, "Page:    banyan report %s\n", clean);
     if (samples->variants->len > 1) g_string_append_printf(out, "Details: banyan compare %s\n", clean);

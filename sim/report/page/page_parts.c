@@ -6,6 +6,7 @@
 #include "report/figure/plot_parts.h"
 #include "report/layout.h"
 #include "report/page/page_private.h"
+#include "report/plugins.h"
 
 enum { MOST_FAILURES = 100, MOST_RUNS = 12 };
 
@@ -87,9 +88,10 @@ static void add_option(GString *command, const char *option, char *quoted)
 static char *repeat_command(const Samples *samples)
 {
     g_autofree char *path = database_meta(samples->db, "path"), *set = database_meta(samples->db, "overrides");
-    g_autofree char *inputs = database_meta(samples->db, "inputs");
+    g_autofree char *directory = g_path_get_dirname(path ? path : "");
+    g_autofree char *plugins = plugin_options_in(samples->db, directory);
     g_autofree char *file = path && *path ? g_path_get_basename(path) : g_strconcat(samples->stem, ".ini", NULL);
-    g_auto(GStrv) sets = g_strsplit(set ? set : "", "\n", -1), files = g_strsplit(inputs ? inputs : "", "\n", -1);
+    g_auto(GStrv) sets = g_strsplit(set ? set : "", "\n", -1);
     /* With `precision`, the number of replications is a result, and the option would set the least number. */
     bool precise = g_key_file_has_key(samples->scenario, "scenario", "precision", NULL) ||
                    (set && strstr(set, "scenario.precision="));
@@ -100,9 +102,7 @@ static char *repeat_command(const Samples *samples)
                        (!precise && g_str_has_prefix(*line, "scenario.replications="));
         if (**line && !follows) add_option(command, "--set ", layout_shell(*line));
     }
-    for (char **line = files; *line; line++)            /* "SHA-256 NAME" */
-        if (strchr(*line, ' ') && (g_str_has_suffix(*line, ".so") || g_str_has_suffix(*line, ".py")))
-            add_option(command, "--plugin ", layout_shell_path(strchr(*line, ' ') + 1));
+    g_string_append(command, plugins);
     g_string_append_printf(command, " --seed %" G_GUINT64_FORMAT, samples->seed);
     if (!precise) g_string_append_printf(command, " --replications %u", samples->replications);
     return g_string_free(command, FALSE);

@@ -8,6 +8,7 @@
 #include "experiment/machine.h"
 #include "experiment/numbering.h"
 #include "experiment/settings.h"
+#include "report/plugins.h"
 #include "report/query.h"
 
 Plan *replay_plan(Samples *samples, GError **error)
@@ -17,6 +18,7 @@ Plan *replay_plan(Samples *samples, GError **error)
     g_autofree char *set = database_meta(samples->db, "overrides"), *inputs = database_meta(samples->db, "inputs");
     if (!text || !path || !set || !inputs)
         return error_set(error, SIM_ERROR_RESULT, "%s: the scenario is not stored; name the scenario file", file), NULL;
+    if (!plugins_are_named(samples->db, file, error)) return NULL;
     g_auto(GStrv) overrides = g_strsplit(set, "\n", -1);
     g_autoptr(GError) fault = NULL;
     g_autoptr(Plan) plan = plan_parse(text, strlen(text), path, (const char *const *)overrides, &fault);

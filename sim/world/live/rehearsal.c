@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/live/rehearsal.h"
 
+#include "registry/quiet.h"
 #include "world/host/models.h"
 #include "world/live/live_overlay.h"
 
@@ -42,6 +43,7 @@ static Topology *rehearse(const World *real, Rehearsal *rehearsal)
 {
     g_autoptr(RunResult) result = result_new();
     g_autofree World *world = g_new(World, 1);
+    g_auto(Quiet) quiet = quiet_begin(true);
     Topology *overlay = NULL;
     *world = world_prepared(real->scenario, real->seed, &(Recording){ 0 });
     world->result = result;

@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "core/error.h"
+#include "registry/quiet.h"
 #include "world/availability.h"
 #include "world/halt.h"
 #include "world/load/overload.h"
@@ -111,6 +112,7 @@ static bool warmup_find(Lab *lab, GError **error)
 {
     lab->warmup = lab->scenario->settings.warmup;
     if (lab->warmup != WARMUP_AUTO) return true;
+    g_auto(Quiet) quiet = quiet_begin(true);
     g_autoptr(RunResult) result = world_run(lab->scenario, seed_of_run(&lab->run), &(Recording){ 0 }, error);
     if (result) lab->warmup = (SimTime)llround(fmax(result_metric(result, "warmup_s"), 0) * 1e9);
     return result != NULL;
