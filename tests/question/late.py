@@ -119,7 +119,8 @@ for keys in "\nflood-publish = no", "\npreset = go\nover = connection":
     hops = [hop for v in range(1, 21) for hop in ask("why", file, "--node", v)["story"].get("hops", [])]
     asked = [hop for hop in hops if hop["requested"]]
     check(asked and all(hop["waited_at"] == 0 and "IWANT" in hop["request"] and "not in" in hop["request"] and
-                        hop["parts"]["protocol"] > 0 for hop in asked), "a copy outside the mesh answers an IWANT", hops)
+                        hop["parts"]["protocol"] > 0 for hop in asked), "a copy outside the mesh answers an IWANT",
+          hops)
 equal([hop["requested"] for hop in ask("why", scenario(protocol="mesh-pull"), "--node", 4)["story"]["hops"]],
       [True, True], "mesh-pull asks for each copy")
 equal([hop["requested"] for hop in ask("why", scenario(), "--node", 4)["story"]["hops"]], [False, False],

@@ -129,8 +129,9 @@ static void bar_draw(const Drawing *drawing, const Bar *bar, double middle)
     font.colour = INK;
     canvas_text(drawing->canvas, WIDTH - 2, middle + 3.5, &font, total);
     double before = 0;
-    for (TimePart part = 0; part < TIME_PARTS; before += bar->times->parts[part++]) {
+    for (TimePart part = 0; part < TIME_PARTS; part++) {
         double left = x_of(drawing, before), right = x_of(drawing, before + bar->times->parts[part]);
+        before += bar->times->parts[part];
         if (right <= left) continue;
         box(drawing->canvas, shades[part].fill, left, middle - 0.32 * ROW, right, middle + 0.32 * ROW);
         g_autofree char *value = value_text(drawing, bar->times->parts[part]);

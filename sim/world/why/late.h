@@ -40,4 +40,4 @@ GArray *late_suspects(const Lab *lab, const Slowest *slowest, const SlowestDetai
 /* Appends a suspect for each sort of limit that is full at many nodes, so that lifting a few cannot help. */
 void late_suspects_add_common(const Lab *lab, GArray *suspects);
 
-void late_cause_clear(gpointer cause);
+void late_cause_clear(gpointer data);           /* `data` is a LateCause */

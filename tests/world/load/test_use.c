@@ -91,13 +91,13 @@ static void a_queue_that_passes_is_no_overload(void)
     }
 }
 
-/* A burst of 50 publications on top of 200 asks an uplink with the use 6 / 6.5 for 116 %, but only at the beginning. */
+/* A burst of 60 publications on top of 200 raises the use of an uplink from 6 / 6.5 to 120 %, all at the beginning. */
 static void a_use_above_all_is_noted(void)
 {
-    g_autoptr(RunResult) result = run_text(TREE("upload = 6.5 Mbit/s", "") "[workload burst]\nkind = publish\n"
-                                           "size = 12.5 kB\ninterval = 1 ms\npublications = 50\n", 0);
+    g_autoptr(RunResult) result = run_text(TREE("", "") NODE_2("network.upload = 6.5 Mbit/s") "[workload burst]\n"
+                                           "kind = publish\nsize = 12.5 kB\ninterval = 1 ms\npublications = 60\n", 0);
     g_autofree char *remarks = remarks_of(result);
-    g_assert_nonnull(strstr(remarks, "on average, the uplink of node 0 is asked for 116 %"));
+    g_assert_nonnull(strstr(remarks, "on average, the uplink of node 2 is asked for 120 %"));
 }
 
 static void no_advice_of_a_larger_store(void)
