@@ -1,7 +1,7 @@
 # Draws curves in the panels that frame.gp has read.
 #
 # data:   a header, then a block per curve, two blank lines between: curve, x, mean, low, high, panel.  One blank line
-#         interrupts a curve.
+#         interrupts a curve.  Further columns have the numbers of the answer, and are not drawn.
 # labels: marked = 1 marks the points; bands = 1 fills from low to high; steps = 1 draws a histogram, 2 a curve in steps
 # before: `others`: draw the curves of the other panels in grey
 if (!exists("others")) { others = 0 }

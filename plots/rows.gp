@@ -3,7 +3,7 @@
 #
 # usage: gnuplot -c rows.gp DATA.tsv IMAGE.svg|pdf|png|tex
 # data:  a header, then a block per row, two blank lines between: row, y (counted from below), value, low, high, inner
-#        low, inner high; then the parts of a bar, or the share itself if the axis shows the share missed
+#        low, inner high, the value in words; then the parts of a bar, or the share itself if the axis shows the share missed
 # labels: for each panel, form: 0 marks, 1 bars, 2 boxes; stack: the number of parts of a bar; shade: their colours
 data = ARG1; image = ARG2; columns = ARGC > 2 ? int(ARG3) : 1
 here = ARG0[1:strlen(ARG0)-strlen("rows.gp")]
@@ -13,7 +13,7 @@ set grid noytics xtics back linetype 1 linecolor rgb rule linewidth 0.6
 set clip two
 end(n) = lifted(strcol(n) eq "NaN" ? column(3) : column(n))    # an unknown end of an interval lies on the mark
 shown(v) = v < left ? left : v > right ? right : v
-edge(k) = shown(sum [j_ = 1:k] column(7 + j_))
+edge(k) = shown(sum [j_ = 1:k] column(8 + j_))
 each = ", for [b = first_[p]:last_[p]] data index b using "; own = " linecolor rgb tint[look_of[b]]"
 interval = each."(shown(end(4))):2:(shown(end(5)) - shown(end(4))):(0) with vectors nohead"
 marks = interval.own." linewidth 1.2".\

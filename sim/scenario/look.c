@@ -100,7 +100,8 @@ bool look_size(const char *text, double *width, double *height, GError **error)
 static bool read_mark(const char *text, LookMark *mark)
 {
     const char *number = text;
-    while (*number && !((number == text || number[-1] == ' ') && look_value(number, &mark->value, &mark->unit))) number++;
+    while (*number && !((number == text || number[-1] == ' ') && look_value(number, &mark->value, &mark->unit)))
+        number++;
     g_autofree char *name = g_strstrip(g_strndup(text, (gsize)(number - text)));
     mark->on_x = strcmp(name, "at") == 0 || g_str_has_suffix(name, " at");
     if (mark->on_x) name[strlen(name) - 2] = '\0';
@@ -122,8 +123,8 @@ GArray *look_marks(const char *text, bool *automatic, GError **error)
         LookMark mark;
         if (strcmp(*item, "auto") == 0) *automatic = true;
         else if (read_mark(*item, &mark)) g_array_append_val(marks, mark);
-        else return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a mark; write auto, no, or a name and a value, such "
-                              "as goal 400 ms", *item), NULL;
+        else return error_set(error, SIM_ERROR_SYNTAX, "'%s' is not a mark; write auto, no, or a name and a value, "
+                              "such as goal 400 ms", *item), NULL;
     }
     if (marks->len <= MOST) return g_steal_pointer(&marks);
     return error_set(error, SIM_ERROR_RANGE, "%u marks are too many; use at most %d", marks->len, MOST), NULL;

@@ -32,8 +32,8 @@ const Param plot_params[] = {
       "key, else the point at which the variants differ most", NULL },
     { "variants", PARAM_TEXT, FIELD(variants), "", 0, 0, "variants to draw, in this order; default: all", NULL },
     { "marks", PARAM_TEXT, FIELD(marks), "auto", 0, 0,
-      "lines in the figure: auto (failures, the deadline, goals of [expect], limits), no, or names with values, such as "
-      "auto, goal 400 ms; a name that ends with 'at' marks the x axis", NULL },
+      "lines in the figure: auto (failures, the deadline, goals of [expect], limits), no, or names with values, "
+      "such as auto, goal 400 ms; a name that ends with 'at' marks the x axis", NULL },
     { "x-label", PARAM_TEXT, FIELD(x_label), "", 0, 0, "text below the x axis", NULL },
     { "y-label", PARAM_TEXT, FIELD(y_label), "", 0, 0, "text above the y axis", NULL },
     { "x-range", PARAM_TEXT, FIELD(x_range), "", 0, 0, "ends of the x axis, such as 0 ms .. 500 ms", NULL },

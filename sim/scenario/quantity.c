@@ -7,6 +7,11 @@
 #include "scenario/metrics.h"
 #include "scenario/own/own.h"
 
+#define USE(stage, words, thing) \
+    { stage "_use", words, PER_NODE, IN_DISTRIBUTION, stage "_use_mean", 1, .yields = true, .most = stage "_use_max", \
+      .limit = 1, .needs = "a limit of the " thing " in [network]", \
+      .about = "100\u00a0% is what the " thing " of the node can do; above this, its queue grows." }
+
 static const Quantity quantities[] = {
     { "latency", "latency", PER_DELIVERY, IN_HISTOGRAM, "latency_mean_ms", 1e-6, .of_expected = true,
       .along = "time since a message was sent", .median = "latency_p50_ms", .p99 = "latency_p99_ms",
@@ -26,6 +31,8 @@ static const Quantity quantities[] = {
                "the end of a run count.",
       .needs = "shape = yes in [record]" },
     { "load", "messages sent per node", PER_NODE, IN_HISTOGRAM, "load_mean", 1, .whole = true, .most = "load_max" },
+    USE("upload", "upload needed", "uplink"), USE("download", "download needed", "downlink"),
+    USE("processor", "processor time needed", "processor"),
     { "expected", "publications for a node", PER_NODE, IN_NODE_RESULT, "deliveries", 1, .whole = true },
     { "delivered", "publications that a node received", PER_NODE, IN_NODE_RESULT, "deliveries", 1, .whole = true },
     { "latency_mean_ms", "mean latency of a node", PER_NODE, IN_NODE_RESULT, "latency_mean_ms", 1,

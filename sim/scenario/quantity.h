@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What figures know about a quantity besides the declaration of its metric.  The check of [plot] and all views ask here,
- * and keep no names of their own. */
+/* What figures know about a quantity besides the declaration of its metric.  The check of [plot] and all views ask
+ * here, and keep no names of their own. */
 #pragma once
 #include <glib.h>
 #include <stdbool.h>
@@ -20,7 +20,7 @@ typedef struct {
     const char *like;           /* a metric with the unit that the values have after they are multiplied by `factor` */
     double factor;
     bool whole;
-    bool of_expected;           /* a cdf also counts the deliveries that did not happen, so it ends at the share reached */
+    bool of_expected; /* a cdf also counts the deliveries that did not happen, so it ends at the share reached */
     bool yields;                /* a measure of the user with this name comes first */
     const char *along;          /* the label on the axis of a cdf; NULL: `label` */
     const char *median, *p99, *most;    /* the metrics that give these values of a run; NULL: there is none */

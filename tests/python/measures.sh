@@ -33,6 +33,12 @@ y = error_max
 [plot hits]
 x = time
 y = hits
+[plot spread]
+x = cdf(error)
+[plot boxes]
+x = box(error)
+[plot bins]
+x = histogram(error)
 END
 ring > rows.csv
 for row in error_mean,0.75 error_min,-0.5 error_max,2 error_p50,0.75 error_p99,2 left_min,2 'each,0.090909[0-9]*'; do
@@ -44,6 +50,8 @@ shows 0 'error_p50: distance from the truth; median' "explain describes it" "$BA
 if command -v gnuplot > /dev/null; then
     shows 0 'errors.svg' "a measure over time" "$BANYAN" plot ring.ini --plugin mine.py
     shows 0 'hits' "a counter over time" ls results/ring/plots
+    shows 0 $'^-\t0.75\t54.54' "6 of 11 values of the measure are at most 0.75" cat results/ring/plots/data/spread.tsv
+    shows 0 $'^-\t1\t0.75\t-0.5\t2\t0\t1.5' "its box has the negative values" cat results/ring/plots/data/boxes.tsv
 fi
 shows 0 'Mean error: 3e-12' "a tiny value is not shown as 0" \
     "$BANYAN" run ring.ini --plugin mine.py --fresh --set protocol.scale=1e-12

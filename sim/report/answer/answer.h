@@ -34,6 +34,10 @@ typedef struct {
 /* `chosen` is the result of choice_key_metrics(), and not empty.  Call phases_add() before that. */
 AnswerFocus answer_focus(const Samples *samples, const GArray *chosen);
 
+/* Returns the metrics that get a sentence (a GArray of guint); free it.  Phases of a failure replace the nodes
+ * reached. */
+GArray *focus_facts(const Samples *samples, const GArray *chosen, guint subject, guint point);
+
 /* ---- a few sentences with one fact each (answer.c) ---- */
 
 /* Returns the sentences that sum up the results.  `chosen` holds the indices of the metrics, the most important

@@ -44,10 +44,6 @@ bool answer_is(const Samples *samples, guint metric, const char *name);
 /* Returns PHASE_BEFORE, PHASE_DURING or PHASE_AFTER if this is the metric; else NULL. */
 const char *answer_phase(const Samples *samples, guint metric);
 
-/* Returns the metrics that get a sentence (a GArray of guint); free it.  Phases of a failure replace the nodes
- * reached. */
-GArray *focus_facts(const Samples *samples, const GArray *chosen, guint subject, guint point);
-
 /* ---- parts.c ---- */
 
 /* If a set of nodes or another part differs clearly from the whole in one of the `facts`, or with `also_latency` in its

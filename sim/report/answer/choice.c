@@ -147,6 +147,19 @@ static void add_balance(const Samples *samples, GArray *chosen)
         }
 }
 
+/* If a queue passes on all messages at every point of a sweep, their numbers say little, and the wait comes first. */
+static void add_wait(const Samples *samples, GArray *chosen)
+{
+    int wait = samples_find(samples->metrics, "queue_wait_mean_ms");
+    guint points = samples->points->len;
+    if (wait < 0 || points < 2 || !choice_varies(samples, (guint)wait)) return;
+    for (guint i = 0; i < samples->variants->len * points; i++) {
+        double sent = samples_value(samples, i / points, i % points, "producer_sent");
+        if (fabs(samples_value(samples, i / points, i % points, "consumer_taken") - sent) > 0.01 * sent) return;
+    }
+    g_array_append_val(chosen, wait);
+}
+
 static void add_rank(const Samples *samples, int rank, GArray *chosen)
 {
     for (guint m = 0; m < samples->metrics->len; m++) {
@@ -173,6 +186,7 @@ GArray *choice_key_metrics(const Samples *samples)
             for (guint k = 0; k < G_N_ELEMENTS(phases); k++) choice_add_named(samples, phases[k], chosen);
         else if (!answer_contains(chosen, metric)) g_array_append_val(chosen, metric);
     }
+    if (choice_of_models(samples) && !asked->len) add_wait(samples, chosen);
     if (choice_of_models(samples)) add_balance(samples, chosen);
     else if (!split) add_rank(samples, 1, chosen);
     guint first = chosen->len + 1, next = 0;

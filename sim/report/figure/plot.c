@@ -78,9 +78,10 @@ static bool draw(const PlotOrder *order, Samples *samples, PlotAsk *ask, GPtrArr
     g_autofree char *caption = g_strjoinv(" ", paragraphs);
     for (guint i = 0; formats[i]; i++) {
         if (!plot_gnuplot_draw(sheet, directory, order->style, ask->name, formats[i], drawn, error)) return false;
+        if (ask->unlisted) g_ptr_array_set_size(drawn, (gint)drawn->len - 1);
         if (order->captions) g_ptr_array_add(order->captions, g_strdup(caption));
     }
-    for (guint i = 0; order->advice && i < sheet->advice->len; i++)
+    for (guint i = 0; order->advice && !ask->unlisted && i < sheet->advice->len; i++)
         g_ptr_array_add(order->advice, g_strdup_printf("%s: %s", ask->name, (char *)sheet->advice->pdata[i]));
     return order->animate || !*formats || write_caption(directory, ask->name, caption, error);
 }
@@ -119,6 +120,7 @@ bool plot_samples(const PlotOrder *order, Samples *samples, GPtrArray *drawn, GE
         PlotAsk *ask = requests->pdata[i];
         g_autoptr(GError) why = NULL;
         if (order->for_page && (ask->make == plot_overlay || ask->make == plot_sequence)) continue;
+        if (order->captions && ask->unlisted) continue;
         if (!draw(order, samples, ask, drawn, &why)) add_failure(&failures, why);
     }
     if (failures) g_propagate_error(error, failures);

@@ -24,9 +24,9 @@ typedef struct {
     bool for_page;              /* leave out overlays and sequence charts, which the page draws itself */
 } PlotOrder;
 
-/* Draws the figures and adds the path of each image to `drawn` (an array of char *).  If some cannot be drawn,
- * draws the others, returns false and sets *error, with a line for each reason.  Its code is that of the first:
- * SIM_ERROR_RESULT or SIM_ERROR_FILE if the results cannot be used, SIM_ERROR_UNKNOWN if a [plot] section
+/* Draws the figures and adds the path of each listed image to `drawn` (an array of char *).  If some cannot be
+ * drawn, draws the others, returns false and sets *error, with a line for each reason.  Its code is that of the
+ * first: SIM_ERROR_RESULT or SIM_ERROR_FILE if the results cannot be used, SIM_ERROR_UNKNOWN if a [plot] section
  * names something that the results do not have, SIM_ERROR_MACHINE if gnuplot is missing. */
 bool plot_results(const PlotOrder *order, GPtrArray *drawn, GError **error);
 

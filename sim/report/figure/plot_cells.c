@@ -63,6 +63,12 @@ char **plot_metric_names(char **metrics, char **subject)
     return g_steal_pointer(&labels);
 }
 
+const char *plot_value_name(const SweepKey *key, const SweepValue *value)
+{
+    g_autofree char *inner = NULL, *function = key->numeric ? parse_call(value->mark, &inner) : NULL;
+    return g_intern_string(function ? inner : value->mark);
+}
+
 const char *plot_cell_name(const PlotCell *cell, const char *name)
 {
     g_autofree char *whole = g_strconcat(name, cell->set, NULL);

@@ -108,9 +108,11 @@ static bool lacks(Samples *samples, const char *section, const char *metric, cha
                           quantity->needs);
     if (!measured) return unknown(samples, section, "y", metric, known);
     CourseKind kind = quantity_course(base).kind;
-    return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] y: the results have no values of '%s' over time%s", section, metric,
-                      kind == COURSE_COUNTED ? "; if it is a counter, run the scenario again with this section"
-                      : kind == COURSE_BY_SENDING ? "; run the scenario again with this section and --fresh" : hint);
+    return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] y: the results have no values of '%s' over time%s", section,
+                      metric,
+                      kind == COURSE_COUNTED      ? "; if it is a counter, run the scenario again with this section"
+                      : kind == COURSE_BY_SENDING ? "; run the scenario again with this section and --fresh"
+                                                  : hint);
 }
 
 /* Chooses the function that draws the figure, and checks x and y. */

@@ -19,10 +19,11 @@ PlotAsk *plot_choice_add(GPtrArray *requests, const char *name, PlotMaker *make,
  * that the results do not have, its figure gets a `fault` and no `make`. */
 void plot_choice_asked(GPtrArray *requests, Samples *samples);
 
-/* Adds the default figures, which depend on what the scenario varies; the most important figure is first. */
+/* Adds the default figures: those of the answer, of the subject of the scenario, and of the spread.  At most six are
+ * listed.  Adds the phases of a failure to `samples`. */
 void plot_choice_default(GPtrArray *requests, Samples *samples);
 
-/* Adds the default figures of release 0.4.0 that `requests` lacks, as unlisted ones. */
+/* Adds the default figures of release 0.4.0. */
 void plot_choice_earlier(GPtrArray *requests, Samples *samples);
 
 /* Returns the name of the files of a figure of `metric`, such as "nodes-reached".  Free it. */
@@ -30,9 +31,6 @@ char *plot_file_name(const Samples *samples, const char *metric, const char *suf
 
 /* Adds the figure of benefit against cost if `banyan tune` made the results. */
 void plot_choice_tune(GPtrArray *requests, Samples *samples);
-
-/* The name of a swept value next to a point or below an axis: "10 s" for "exponential(10 s)". */
-const char *plot_value_name(const SweepKey *key, const SweepValue *value);
 
 /* Sets the ends of an axis that covers the `times` that have data. */
 void plot_time_ends(const Extent *times, double *first, double *last);

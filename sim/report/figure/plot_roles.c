@@ -145,7 +145,8 @@ static void vary_one_key(Casting *casting)
 static void take_defaults(Casting *casting)
 {
     const RoleRules *rules = casting->rules;
-    if (casting->metric_names) casting->of_metrics = rules->no_curves || has_curves(casting) ? ROLE_PANELS : ROLE_CURVES;
+    if (casting->metric_names)
+        casting->of_metrics = rules->no_curves || has_curves(casting) ? ROLE_PANELS : ROLE_CURVES;
     if (casting->of_variants == ROLE_FREE && casting->variants->len > 1)
         casting->of_variants = rules->no_curves || has_curves(casting) ? ROLE_PANELS : ROLE_CURVES;
     bool open = !rules->no_curves && !has_curves(casting);
@@ -205,7 +206,7 @@ static char *words_of(const Casting *casting, Role role, const PlotCell *cell)
     if (casting->of_variants == role) g_string_append(text, samples_label(samples, cell->variant));
     for (guint k = 0; k < samples->keys->len; k++) {
         if (casting->of_keys[k] != role) continue;
-        const char *value = sweep_value(samples, cell->point, k)->mark;
+        const char *value = plot_value_name(sweep_key(samples, k), sweep_value(samples, cell->point, k));
         if (role != ROLE_CURVES) add_part(text, ", ", heading_of(sweep_key(samples, k)), ": ");
         g_string_append_printf(text, "%s%s", role == ROLE_CURVES && text->len ? ", " : "", value);
     }

@@ -20,7 +20,8 @@ static Setup setup_of(Samples *samples, const PlotAsk *ask)
 {
     g_autofree char *set = database_meta(samples->db, "overrides");
     PlotAsk shown = { .variants = ask->of && *ask->of ? ask->of : ask->variants };
-    return (Setup){ samples, plot_variants_of(samples, &shown), g_strsplit(set ? set : "", "\n", -1), g_string_new("") };
+    return (Setup){ samples, plot_variants_of(samples, &shown), g_strsplit(set ? set : "", "\n", -1),
+                    g_string_new("") };
 }
 
 static void setup_clear(Setup *setup)

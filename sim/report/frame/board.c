@@ -105,13 +105,16 @@ static bool crosses_names(const Board *board, const Line *line)
 /* Tries the eight sides of a mark, at the distance `gap`. */
 static bool name_around(Board *board, double x, double y, const char *text, int colour, double gap, bool leader)
 {
-    static const int ways[][2] = { { 1, 0 }, { -1, 0 }, { 0, -1 }, { 0, 1 }, { 1, -1 }, { -1, -1 }, { 1, 1 }, { -1, 1 } };
+    static const int ways[][2] = {
+        { 1, 0 }, { -1, 0 }, { 0, -1 }, { 0, 1 }, { 1, -1 }, { -1, -1 }, { 1, 1 }, { -1, 1 }
+    };
     double half = frame_width(text) / 2 + 0.3;
     for (size_t i = 0; i < G_N_ELEMENTS(ways); i++) {
         double dx = ways[i][0], dy = ways[i][1], rise = dx != 0 && !leader ? gap - 0.8 : gap;
         Area area = { x + dx * (half + gap), y + dy * (TEXT + rise), half, TEXT };
         Line line = { x + dx * 0.8, y + dy * 0.8, x + dx * (gap - 0.4), y + dy * (gap - 0.4) };
-        if (!is_inside(board, &area) || !is_free(board, &area, text) || (leader && crosses_names(board, &line))) continue;
+        if (!is_inside(board, &area) || !is_free(board, &area, text) || (leader && crosses_names(board, &line)))
+            continue;
         write_name(board, &area, x, text, colour);
         if (leader) frame_line(board->sheet, line.x0, line.y0, line.x1, line.y1, FRAME_FAINT);
         if (leader) g_array_append_val(board->lines, line);

@@ -38,8 +38,8 @@ void frame_small(PlotSheet *sheet, double x, double y, FrameAnchor anchor, int c
 /* Writes one line of text from the bottom to the top; its middle is at x and y. */
 void frame_upright(PlotSheet *sheet, double x, double y, const char *text);
 
-/* Declares the colour, dash and mark of a curve, and returns their number.  If `width` is above 0, the line is solid and
- * this wide, in pt. */
+/* Declares the colour, dash and mark of a curve, and returns their number.  If `width` is above 0, the line is solid
+ * and this wide, in pt. */
 int frame_look(PlotSheet *sheet, const Paint *paint, double width);
 
 /* Fills a box behind the data with the colour 0xrrggbb.  White lies in front, and hides the grid. */
@@ -106,7 +106,8 @@ typedef struct { const char *text; uint32_t rgb; } FrameSwatch;
 
 /* Writes `count` colours as a legend from `top` downwards, between `left` and `right` if they fit there in one line.
  * Returns its height. */
-double frame_swatches(PlotSheet *sheet, const FrameSwatch *swatches, guint count, double left, double right, double top);
+double frame_swatches(PlotSheet *sheet, const FrameSwatch *swatches, guint count, double left, double right,
+                      double top);
 
 /* The width that the names need to the right of a panel, and their height in this width. */
 double frame_ends_width(const PlotSheet *sheet, const GArray *names);

@@ -151,7 +151,8 @@ static double write_legend(const Placing *placing, double top, bool noticed)
     for (guint i = 0; i < guide_count(grid); i++) {
         const FrameGuide *guide = guide_at(grid, i);
         FrameName name = { .text = guide->text, .look = guide->floor ? FRAME_SOFT : FRAME_DASHED };
-        if (guide->vertical ? !noticed : !placing->guides_at_ends && !grid->named_points) g_array_append_val(names, name);
+        if (guide->vertical ? !noticed : !placing->guides_at_ends && !grid->named_points)
+            g_array_append_val(names, name);
     }
     return names->len ? 1 + frame_legend(placing->sheet, names, top + 1, grid->lines, grid->marks) : 0;
 }

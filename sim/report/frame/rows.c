@@ -22,7 +22,8 @@ static double x_of(const FrameRows *rows, const FrameBox *box, double value)
 
 PlotSheet *rows_sheet_new(double width, double height)
 {
-    return plot_sheet_new("rows.gp", width, height, "row\ty\tvalue\tlow\thigh\tinner low\tinner high\tshare or parts");
+    return plot_sheet_new("rows.gp", width, height,
+                          "row\ty\tvalue\tlow\thigh\tinner low\tinner high\tin words\tshare or parts");
 }
 
 /* Sets the left side and the width of the panel. */
@@ -31,7 +32,8 @@ static Columns divide_width(const PlotSheet *sheet, const FrameRows *rows, Frame
     Columns room = { 0, head_width(rows->heads[0]), head_width(rows->heads[1]) };
     for (guint i = 0; i < rows->rows->len; i++) {
         const FrameRow *row = row_at(rows, i);
-        if (!row->words && frame_width(row->name) < 0.3 * sheet->width) room.names = fmax(room.names, frame_width(row->name));
+        if (!row->words && frame_width(row->name) < 0.3 * sheet->width)
+            room.names = fmax(room.names, frame_width(row->name));
         if (!row->words) continue;
         room.names = fmax(room.names, frame_width(row->name));
         room.more = fmax(room.more, row->more ? frame_width(row->more) : 0);
@@ -52,11 +54,11 @@ static void write_data(PlotSheet *sheet, const FrameRows *rows, guint i)
     const FrameRow *row = row_at(rows, i);
     double low = rows->axis.log && !rows->axis.zero && row->low < rows->axis.low ? rows->axis.low : row->low;
     const double *parts = row->parts;
-    char kinds[] = "snnnnnnnnnnn";
-    kinds[7 + (rows->axis.missed ? 1 : part_count(rows))] = '\0';
-    plot_sheet_row(sheet, kinds, *row->name ? row->name : "-", (double)(rows->rows->len - i), row->value, low, row->high,
-                   row->inner_low, row->inner_high, rows->axis.missed ? row->stored : parts[0], parts[1], parts[2],
-                   parts[3], parts[4]);
+    char kinds[] = "snnnnnnsnnnnn";
+    kinds[8 + (rows->axis.missed ? 1 : part_count(rows))] = '\0';
+    plot_sheet_row(sheet, kinds, *row->name ? row->name : "-", (double)(rows->rows->len - i), row->value, low,
+                   row->high, row->inner_low, row->inner_high, row->printed ? row->printed : row->words,
+                   rows->axis.missed ? row->stored : parts[0], parts[1], parts[2], parts[3], parts[4]);
 }
 
 /* Writes its length into each part of a bar that has room for it. */

@@ -8,6 +8,7 @@ enum { ROWS_PARTS = 5 };        /* most parts of a bar */
 typedef struct {
     const char *name, *words;   /* `words` is NULL in a row that is only the title of the rows below it */
     const char *more;           /* a further number, left of `words`; NULL: none */
+    const char *printed;        /* the value as the answer has it, for the data; NULL: none */
     Paint paint;
     double value, low, high, inner_low, inner_high;     /* in the unit of the axis; NaN: not drawn */
     double stored;              /* the value itself if the axis shows the share missed */

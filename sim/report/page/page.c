@@ -19,7 +19,7 @@ enum {
 
 /* The scripts and style sheets of all pages.  Each file can use what the files before it define. */
 static const char *const common[] = { "core.js", "charts.js", "overlay.js", "timeline.js", "sequence_rows.js",
-                                      "sequence.js", "base.css", "stage.css", "sequence.css" };
+                                      "sequence.js", "save.js", "base.css", "stage.css", "sequence.css" };
 
 /* Joins the files in `common` that have this `ending` (".js" or ".css"), and appends the file `last`. */
 static char *join(const char *ending, const char *last)

@@ -24,7 +24,8 @@ bool page_figure_files(Page *page, const PageOrder *report, GError **error)
                         .format = page->format == TABLE_LATEX ? "pdf" : "svg", .captions = captions };
     page_section(page, "Figures", "");
     if (!plot_gnuplot_ready(&why)) return page_paragraph(page, why->message), true;
-    if (!plot_results(&order, drawn, &why) && !drawn->len) return g_propagate_error(error, g_steal_pointer(&why)), false;
+    if (!plot_results(&order, drawn, &why) && !drawn->len)
+        return g_propagate_error(error, g_steal_pointer(&why)), false;
     if (why) page_paragraph(page, why->message), g_printerr("note: the report lacks a figure: %s\n", why->message);
     for (guint i = 0; i < drawn->len; i++) {
         g_autofree char *name = name_of(drawn->pdata[i]);
@@ -39,6 +40,15 @@ bool page_figure_files(Page *page, const PageOrder *report, GError **error)
     return true;
 }
 
+/* Returns the data of a figure in Base64, for save.js.  Free it. */
+static char *data_of(const char *file, const char *name)
+{
+    g_autofree char *directory = g_path_get_dirname(file), *table = NULL;
+    g_autofree char *path = g_strdup_printf("%s/data/%s.tsv", directory, name);
+    gsize length = 0;
+    return g_file_get_contents(path, &table, &length, NULL) ? g_base64_encode((guchar *)table, length) : g_strdup("");
+}
+
 /* Appends an image of gnuplot as an element of the page.  Leaves out its titles, which a browser shows as tooltips,
  * and makes the names of its marks unique. */
 static void append_image(Page *page, const char *file, const char *caption, guint number)
@@ -47,28 +57,23 @@ static void append_image(Page *page, const char *file, const char *caption, guin
     const char *start = g_file_get_contents(file, &svg, NULL, NULL) ? strstr(svg, "<svg") : NULL;
     if (!start) return;
     g_autoptr(GRegex) titles = g_regex_new("<(title|desc)>[^<]*</\\1>|(?<=<g) id=\"[^\"]*\"", 0, 0, NULL);
-    g_autoptr(GRegex) names = g_regex_new("<[^<>]*?(?: id=['\"]|href=['\"]#|url\\(#)", 0, 0, NULL);
+    g_autoptr(GRegex) names = g_regex_new("(?: id=['\"]|href=['\"]#|url\\(#)(?=[^<>]*>)", 0, 0, NULL);
     g_autofree char *bare = g_regex_replace_literal(titles, start + strlen("<svg"), -1, 0, "", 0, NULL);
     g_autofree char *prefix = g_strdup_printf("\\g<0>figure-%u-", number);
     g_autofree char *plain = bare ? g_regex_replace(names, bare, -1, 0, prefix, 0, NULL) : NULL;
     g_autofree char *safe = table_escape(caption, TABLE_HTML);
     const char *box = strstr(start, "viewBox=\"0 0 ");
     int width = box ? (int)(1.4 * g_ascii_strtod(box + strlen("viewBox=\"0 0 "), NULL)) : 0;
-    g_string_append_printf(page->out, "<figure style=\"width:%dpx\"><svg font-family=\"Arial\" role=\"img\"%s"
-                           "<figcaption>%s</figcaption></figure>\n", width, plain ? plain : "></svg>", safe);
-}
-
-static bool has_plots(const Samples *samples)
-{
-    g_auto(GStrv) sections = g_key_file_get_groups(samples->scenario, NULL);
-    for (guint i = 0; sections[i]; i++)
-        if (g_str_has_prefix(sections[i], "plot ")) return true;
-    return false;
+    g_autofree char *name = name_of(file), *data = data_of(file, name);
+    g_string_append_printf(page->out,
+                           "<figure style=\"width:%dpx\" data-name=\"%s\" data-table=\"%s\">"
+                           "<svg font-family=\"Arial\" role=\"img\"%s<figcaption>%s</figcaption></figure>\n",
+                           width, name, data, plain ? plain : "></svg>", safe);
 }
 
 void page_figures_inline(Page *page)
 {
-    if (page->samples->error || (page->samples->keys->len < 2 && !has_plots(page->samples))) return;
+    if (page->samples->error) return;
     g_autoptr(GError) why = NULL;
     g_autoptr(GPtrArray) drawn = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) captions = g_ptr_array_new_with_free_func(g_free);

@@ -36,7 +36,7 @@ void page_titled_table(Page *page, Table *table, const char *title);
 /* Draws the figures into plots/ and refers to them; not for HTML. */
 bool page_figure_files(Page *page, const PageOrder *order, GError **error);
 
-/* Puts the figures of [plot] sections, or those with panels, into the HTML page. */
+/* Puts the figures that `banyan plot` lists into the HTML page. */
 void page_figures_inline(Page *page);
 
 /* Returns the style rules for the colours of the variants.  Free the text. */

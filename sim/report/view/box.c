@@ -10,7 +10,7 @@
 
 enum { LOW, QUARTER, MEDIAN, THREE_QUARTERS, HIGH, PLACES };
 
-/* Sets the ends of the axis.  One whisker that would squeeze all boxes ends at the axis; its number stands beside it. */
+/* Sets the ends of the axis.  One whisker that would squeeze all boxes ends at the axis; its number is beside it. */
 static void fit_axis(Rows *rows, const Quantity *quantity)
 {
     PlotAxis *axis = &rows->frame.axis;
@@ -29,7 +29,8 @@ static void fit_axis(Rows *rows, const Quantity *quantity)
     if (cut) plot_sheet_explain(rows->sheet, "An arrow goes on beyond the axis.");
     marks_add(rows->frame.guides, rows->samples, rows->ask, quantity->like, axis, true);
     if (!axis->wish.range_key) marks_extend(rows->frame.guides, axis, true, &shown);
-    if (log && shown.least > 0) axis_span(axis, shown.least / 1.2, shown.most * 1.2, true, &shown, rows->sheet, rows->samples);
+    if (log && shown.least > 0)
+        axis_span(axis, shown.least / 1.2, shown.most * 1.2, true, &shown, rows->sheet, rows->samples);
     else axis_fit(axis, &shown, false, rows->sheet, rows->samples);
     if (axis->log) plot_sheet_explain(rows->sheet, "The axis is logarithmic.");
 }
@@ -47,8 +48,8 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
     g_autofree double *values = g_new(double, (size_t)spreads->len * PLACES);
     Extent medians = EXTENT_EMPTY;
     for (guint i = 0; i < spreads->len * PLACES; i++) {
-        values[i] = spread_mean_quantile(samples, plot_cell(rows.roles, i / PLACES), &quantity, spreads->pdata[i / PLACES],
-                                         shares[i % PLACES]);
+        values[i] = spread_mean_quantile(samples, plot_cell(rows.roles, i / PLACES), &quantity,
+                                         spreads->pdata[i / PLACES], shares[i % PLACES]);
         if (i % PLACES == MEDIAN) extent_add(&medians, fabs(values[i]));
     }
     AxisWish wish = rows_wish(&rows, true);

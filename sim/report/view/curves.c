@@ -54,7 +54,9 @@ PlotCurve *curves_of(PlotCurves *chart, const PlotCell *cell)
 PlotCurvePoint *curve_point(PlotCurve *curve, double x, const Estimate *mean)
 {
     bool equal = mean->count > 1 && mean->least == mean->most;          /* a band would suggest that the runs differ */
-    PlotCurvePoint point = { .x = x, .value = mean->value, .low = isfinite(mean->low) && !equal ? mean->low : mean->value,
+    PlotCurvePoint point = { .x = x,
+                             .value = mean->value,
+                             .low = isfinite(mean->low) && !equal ? mean->low : mean->value,
                              .high = isfinite(mean->high) && !equal ? mean->high : mean->value };
     if (point.value >= 0 && !(mean->least < 0)) point.low = fmax(point.low, 0);         /* no run is below 0 */
     g_array_append_val(curve->points, point);
@@ -106,7 +108,7 @@ static bool needs_split(const PlotCurves *chart)
     if (chart->ask->stacked || chart->roles->subject) return false;
     if (chart->kind == CURVES_SPREAD || chart->kind == CURVES_RANK) return curves->len > PAINTS;
     if (curves->len > MOST_TOGETHER) return true;
-    if (chart->ask->width > 0 && chart->ask->width <= PLOT_ONE_COLUMN) return false;        /* they would be too narrow */
+    if (chart->ask->width > 0 && chart->ask->width <= PLOT_ONE_COLUMN) return false; /* they would be too narrow */
     for (guint a = 0; a < curves->len && curves->len > 2 && !chart->ask->at; a++)
         for (guint b = a + 1; b < curves->len; b++)
             if (covers(curves->pdata[a], curves->pdata[b], &chart->y)) return true;
@@ -126,11 +128,13 @@ bool curves_in_column(const PlotCurves *chart)
 
 PlotSheet *curves_sheet(PlotCurves *chart)
 {
-    static const char *const scripts[] = { "sweep.gp", "time.gp", "spread.gp", "panels.gp", "tradeoff.gp", "spread.gp" };
+    static const char *const scripts[] = {
+        "sweep.gp", "time.gp", "spread.gp", "panels.gp", "tradeoff.gp", "spread.gp"
+    };
     chart->split = needs_split(chart);
     bool wide = chart->split ? chart->curves->len > 2 : chart->roles->titles->len > 1 && !curves_in_column(chart);
     g_autofree char *header = g_strconcat("curve\tx\tmean\tlow\thigh\tpanel",
-                                          chart->y.missed ? "\tshare" : chart->numbers, NULL);
+                                          chart->kind == CURVES_SWEEP ? "\tin words" : chart->numbers, NULL);
     return view_sheet(chart->ask, plot_sheet_new(chart->split ? "panels.gp" : scripts[chart->kind],
                                                  view_width(chart->ask, wide), chart->ask->height, header));
 }
@@ -148,7 +152,8 @@ static void show_missed(PlotCurves *chart)
         const PlotCurve *curve = chart->curves->pdata[c];
         for (guint i = 0; i < curve->points->len; i++) {
             PlotCurvePoint *at = &g_array_index(curve->points, PlotCurvePoint, i);
-            Estimate mean = axis_estimate(&chart->y, (Estimate){ .value = at->value, .low = at->low, .high = at->high });
+            Estimate mean =
+                axis_estimate(&chart->y, (Estimate){ .value = at->value, .low = at->low, .high = at->high });
             at->value = mean.value, at->low = mean.low, at->high = mean.high;
         }
     }
@@ -161,19 +166,17 @@ static void fit_y(PlotCurves *chart, PlotSheet *sheet)
     Extent means = curves_extent(chart, EXTENT_MEANS, factor);
     Extent all = curves_extent(chart, curves_have_bands(chart) ? EXTENT_BANDS : EXTENT_MEANS, factor);
     if (chart->y.is_share && means.most <= 100) all.most = fmin(all.most, 100);
-    /* A step of time has few messages, so the interval of a share can be much wider than the whole curve moves. */
-    bool cut = chart->kind == CURVES_TIME && chart->y.is_share && !chart->y.wish.range_key && all.least < means.least;
-    double lowest = all.least;
-    if (cut) all.least = means.least;
     if (!chart->y.wish.range_key) marks_extend(chart->guides, &chart->y, false, &all);
     bool wide = means.least > 0 && means.most > WIDE_RANGE * means.least;
-    bool vast = wide && means.most > 1000 * means.least && chart->ask->y_axis.scale == AXIS_AUTO && !chart->y.is_share;
-    if (means.least > 0 && all.least <= 0 && (vast || chart->ask->y_axis.scale == AXIS_LOG)) {
+    if (means.least > 0 && all.least <= 0 && chart->ask->y_axis.scale == AXIS_LOG) {
         if (sheet) plot_sheet_explain(sheet, "A band that reaches the lower edge goes down to 0.");
         all.least = all.least_positive;
     }
     axis_fit_marks(&chart->y, &means, &all, wide, sheet, chart->samples);
-    if (cut && sheet && lowest < chart->y.low) plot_sheet_explain(sheet, "Some bands go on below the axis.");
+    if (chart->kind == CURVES_TIME && chart->y.log && !chart->y.wish.range_key) {       /* its panels are low */
+        chart->y.low = fmax(chart->y.low, all.least_positive / 1.5);
+        chart->y.high = fmin(chart->y.high, all.most * 1.5);
+    }
 }
 
 PlotSheet *curves_of_metrics(PlotCurves *chart)
@@ -181,7 +184,7 @@ PlotSheet *curves_of_metrics(PlotCurves *chart)
     const PlotRoles *roles = chart->roles;
     if (chart->kind != CURVES_TIME && !chart->ask->lines) show_missed(chart);
     marks_add(chart->guides, chart->samples, chart->ask, chart->ask->y, &chart->y, false);
-    fit_y(chart, NULL);         /* the axis decides whether the curves stay together, and this whether they have bands */
+    fit_y(chart, NULL); /* the axis decides whether the curves stay together, and this whether they have bands */
     PlotSheet *sheet = curves_sheet(chart);
     for (char **metric = roles->metrics; *metric; metric++) view_caveat(sheet, chart->samples, *metric, true);
     view_statistics(sheet, chart->samples, roles->metrics[0], curves_have_bands(chart) ? "bands" : NULL);

@@ -7,6 +7,7 @@
 typedef struct {
     double x, value, low, high;
     const char *name;           /* NULL: none */
+    const char *printed;        /* the mean as the answer has it, for the data; NULL: none */
     bool ring, mark;            /* it is the best point; it has a mark although the other points have none */
 } PlotCurvePoint;
 
@@ -16,6 +17,7 @@ typedef struct {
     const PlotCell *cell;       /* the first of its cells */
     GArray *points;             /* array of PlotCurvePoint, sorted by x */
     double numbers[CURVE_NUMBERS];      /* of the whole curve, for further columns of the data */
+    const char *printed;        /* these numbers as the answer has them */
 } PlotCurve;
 
 typedef struct {
@@ -71,6 +73,9 @@ bool curves_finish(PlotCurves *chart, PlotSheet *sheet);
 /* Marks the failures of the first curve that has some before the time `last`, and says if those of other curves differ
  * (failures.c). */
 void curves_add_failures(PlotCurves *chart, PlotSheet *sheet, double last);
+
+/* Returns the times at which these failures begin and end, in s (an array of double). */
+GArray *curves_failure_times(const PlotCurves *chart);
 
 /* Like plot_tradeoff(), with a ring around `best`, which may be NULL, and with the keys in all names (sweep.c). */
 PlotSheet *plot_tuned(Samples *samples, const PlotAsk *ask, const PlotCell *best);

@@ -55,10 +55,14 @@ static void write_row(const Writing *writing, const PlotCurve *curve, const Plot
     double f = chart->y.scale.factor, y = point->value * f;
     double lowest = chart->y.log && !chart->y.zero ? chart->y.low : -INFINITY;
     double high = chart->y.is_share && chart->y.high <= 100 && y <= 100 ? fmin(point->high * f, 100) : point->high * f;
-    plot_sheet_row(writing->sheet, chart->y.missed ? "snnnnsn" : chart->numbers ? "snnnnsnnn" : "snnnns",
-                   *name ? name : "-", point->x * chart->x.scale.factor, y, fmax(point->low * f, fmin(lowest, y)), high,
-                   chart->roles->titles->pdata[curve->cell->panel], chart->y.missed ? 100 - y : curve->numbers[0],
-                   curve->numbers[1], curve->numbers[2]);
+    double x = point->x * chart->x.scale.factor, low = fmax(point->low * f, fmin(lowest, y));
+    const char *title = chart->roles->titles->pdata[curve->cell->panel];
+    const double *numbers = curve->numbers;
+    if (!*name) name = "-";
+    if (point->printed) plot_sheet_row(writing->sheet, "snnnnss", name, x, y, low, high, title, point->printed);
+    else
+        plot_sheet_row(writing->sheet, chart->numbers ? "snnnnsnnns" : "snnnns", name, x, y, low, high, title,
+                       numbers[0], numbers[1], numbers[2], curve->printed);
 }
 
 /* Writes the points of a curve, and returns the last value; NaN if the curve does not come near the end of the axis. */
@@ -75,7 +79,7 @@ static double write_points(Writing *writing, const PlotCurve *curve, int look)
             drawn.joined = false;
             continue;
         }
-        if (!drawn.joined && !sheet->block_empty) g_string_append_c(sheet->data, '\n');         /* interrupts the line */
+        if (!drawn.joined && !sheet->block_empty) g_string_append_c(sheet->data, '\n'); /* interrupts the line */
         write_row(writing, curve, point);
         drawn.x = point->x * chart->x.scale.factor;
         drawn.mark = 0;
@@ -143,7 +147,8 @@ static bool has_marks(const Writing *writing)
 {
     const PlotCurves *chart = writing->chart;
     bool few = true;
-    for (guint c = 0; c < chart->curves->len; c++) few &= ((PlotCurve *)chart->curves->pdata[c])->points->len <= MOST_MARKED;
+    for (guint c = 0; c < chart->curves->len; c++)
+        few &= ((PlotCurve *)chart->curves->pdata[c])->points->len <= MOST_MARKED;
     return chart->kind == CURVES_TRADEOFF || (chart->kind == CURVES_SWEEP && (few || writing->gaps));
 }
 

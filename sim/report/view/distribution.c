@@ -128,6 +128,20 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const Quantity *quantity,
     plot_sheet_explain(sheet, "At most 0.2\u00a0%% of the values lie beyond the axis; the greatest is %s.", greatest);
 }
 
+/* Returns the median, the p99 and the nodes reached as the answer has them, as far as metrics give them. */
+static const char *printed_of(const Samples *samples, const PlotCell *cell, const Quantity *quantity)
+{
+    const char *const metrics[] = { quantity->median, quantity->p99, quantity->of_expected ? "delivery_ratio" : NULL };
+    g_autoptr(GString) all = g_string_new("");
+    for (size_t i = 0; i < G_N_ELEMENTS(metrics); i++) {
+        if (!metrics[i]) continue;
+        Estimate mean = samples_named(samples, cell->variant, cell->point, plot_cell_name(cell, metrics[i]));
+        g_autofree char *text = mean.count ? measure_text(metrics[i], &mean) : g_strdup("–");
+        g_string_append_printf(all, "%s%s", all->len ? "; " : "", text);
+    }
+    return g_intern_string(all->str);
+}
+
 /* Sets the numbers of the curves that the answer prints, and makes a table of them if there are few curves. */
 static void add_numbers(PlotCurves *chart, const Quantity *quantity, const GPtrArray *spreads)
 {
@@ -142,11 +156,13 @@ static void add_numbers(PlotCurves *chart, const Quantity *quantity, const GPtrA
         const char *reach = plot_cell_name(cell, "delivery_ratio");
         curve->numbers[2] = quantity->of_expected
                             ? 100 * samples_named(chart->samples, cell->variant, cell->point, reach).value : NAN;
+        curve->printed = printed_of(chart->samples, cell, quantity);
         all_reached &= !(curve->numbers[2] < 100);
     }
     if (roles->titles->len > 1 || chart->split || chart->curves->len > (roles->has_sets ? MOST_IN_TABLE : 1)) return;
     chart->table = g_array_new(FALSE, FALSE, sizeof(GridRow));
-    g_array_append_vals(chart->table, &(GridRow){ .cells = { "", "median", "p99", all_reached ? NULL : "reached" } }, 1);
+    g_array_append_vals(chart->table, &(GridRow){ .cells = { "", "median", "p99", all_reached ? NULL : "reached" } },
+                        1);
     for (guint i = 0; i < chart->curves->len; i++) {
         const PlotCurve *curve = chart->curves->pdata[i];
         GridRow row = { .cells = { roles->names->pdata[curve->cell->curve] } };
@@ -192,7 +208,8 @@ static void fit_shares(PlotCurves *chart, PlotSheet *sheet)
     PlotAxis *y = &chart->y;
     if (y->wish.scale == AXIS_LOG) shares.least = shares.least_positive;
     y->is_share = chart->kind != CURVES_HISTOGRAM;
-    if (chart->ask->form != LOOK_CCDF || y->wish.scale == AXIS_LINEAR) axis_fit(y, &shares, false, sheet, chart->samples);
+    if (chart->ask->form != LOOK_CCDF || y->wish.scale == AXIS_LINEAR)
+        axis_fit(y, &shares, false, sheet, chart->samples);
     else axis_span(y, pow(10, floor(log10(fmin(shares.least, 10)))), 100, true, &shares, sheet, chart->samples);
     y->is_share = true;
     marks_add(chart->guides, chart->samples, chart->ask, "", y, false);
@@ -203,7 +220,7 @@ PlotSheet *plot_distribution(Samples *samples, const PlotAsk *ask)
     bool bins = ask->form == LOOK_HISTOGRAM, cumulative = ask->form == LOOK_CDF;
     Quantity quantity = spread_quantity(samples, ask->x);
     g_auto(PlotCurves) chart = { .kind = bins ? CURVES_HISTOGRAM : CURVES_SPREAD, .y = share_axis(ask, &quantity),
-                                 .numbers = cumulative ? "\tmedian\tp99\treached" : NULL };
+                                 .numbers = cumulative ? "\tmedian\tp99\treached\tin words" : NULL };
     RoleRules rules = { .most_parts = bins ? 2 * PLOT_MOST_PANELS : 0, .most_settings = MOST_SETTINGS };
     g_autoptr(GPtrArray) spreads = curves_begin(&chart, samples, ask, rules)
                                    ? spreads_read(samples, chart.roles, &quantity) : NULL;

@@ -44,7 +44,8 @@ static bool count_varies(Samples *samples, const PlotCell *cell, const char *kin
     g_autoptr(sqlite3_stmt) row = plot_cell_query(
         samples, cell->variant, cell->point,
         "SELECT min(n) < max(n) FROM (SELECT count(DISTINCT coalesce(node, 0) || ' ' || coalesce(other, '')) AS n "
-        "FROM event WHERE run IN (SELECT id FROM run WHERE variant = ? AND point = ?) AND kind = ? GROUP BY run)", kind);
+        "FROM event WHERE run IN (SELECT id FROM run WHERE variant = ? AND point = ?) AND kind = ? GROUP BY run)",
+        kind);
     return query_next(samples, row) && sqlite3_column_int(row, 0);
 }
 
@@ -70,7 +71,8 @@ static GArray *spans_of(const PlotCurves *chart, const PlotCell *cell, double la
         Span span = { from, ended ? fmax(sqlite3_column_double(row, 1), from) : from,
                       g_intern_string(query_text(row, 3)), g_intern_string(section), sqlite3_column_int(row, 4) };
         if (sqlite3_column_int(row, 5) > MOST_BEGINNINGS)
-            span = (Span){ time_of(chart, &span, "at", from), time_of(chart, &span, "until", INFINITY), "", span.section, 0 };
+            span = (Span){ time_of(chart, &span, "at", from), time_of(chart, &span, "until", INFINITY), "",
+                           span.section, 0 };
         if (span.from >= 0 && span.from <= last) g_array_append_val(found, span);
     }
     const char *kind = NULL;
@@ -81,6 +83,19 @@ static GArray *spans_of(const PlotCurves *chart, const PlotCell *cell, double la
         if (varies) span->count = 0;
     }
     return found;
+}
+
+GArray *curves_failure_times(const PlotCurves *chart)
+{
+    GArray *times = g_array_new(FALSE, FALSE, sizeof(double));
+    for (guint c = 0; c < chart->roles->cells->len && !times->len; c++) {
+        g_autoptr(GArray) own = spans_of(chart, plot_cell(chart->roles, c), INFINITY);
+        for (guint i = 0; i < own->len; i++) {
+            const Span *span = &g_array_index(own, Span, i);
+            g_array_append_vals(times, (double[]){ span->from, span->until }, 2);
+        }
+    }
+    return times;
 }
 
 static char *name_of(const PlotCurves *chart, const Span *span)
@@ -134,5 +149,6 @@ void curves_add_failures(PlotCurves *chart, PlotSheet *sheet, double last)
     }
     for (guint i = 0; shown && i < shown->len; i++) add_span(chart, sheet, &g_array_index(shown, Span, i));
     if (chart->failures->len)
-        plot_sheet_explain(sheet, "Red: the failures of one run%s.", differ ? "; they are not the same for all curves" : "");
+        plot_sheet_explain(sheet, "Red: the failures of one run%s.",
+                           differ ? "; they are not the same for all curves" : "");
 }

@@ -89,7 +89,8 @@ static void fit_axis(Front *front, bool vertical, double ceiling)
             extent_add(&all, f * fmax(mean->low, mean->value / 2));
             extent_add(&all, f * fmin(mean->high, mean->value * 2));
         }
-        if (!pass) *axis = view_metric_axis(front->samples, ask, metric, means.most, vertical ? &ask->y_axis : &ask->x_axis);
+        if (!pass)
+            *axis = view_metric_axis(front->samples, ask, metric, means.most, vertical ? &ask->y_axis : &ask->x_axis);
     }
     marks_add(front->guides, front->samples, ask, metric, axis, !vertical);
     if (!axis->wish.range_key) marks_extend(front->guides, axis, !vertical, &all);
@@ -126,7 +127,8 @@ static void write_point(Front *front, const FrontPoint *point, int look, double 
     ends_of(&front->x, &point->x, across);
     ends_of(&front->y, &point->y, up);
     if (beyond) up[0] = up[1] = y;
-    double shown = beyond ? front->y.high : y, x_share = axis_share(&front->x, x), y_share = axis_share(&front->y, shown);
+    double shown = beyond ? front->y.high : y, x_share = axis_share(&front->x, x),
+           y_share = axis_share(&front->y, shown);
     if (!(x_share >= 0 && x_share <= 1 + EQUAL && y_share >= 0 && y_share <= 1 + EQUAL)) return;
     plot_sheet_row(front->sheet, "snnnnnnnn", point->name, x, y, up[0], up[1], across[0], across[1], (double)best,
                    (double)point->hollow);

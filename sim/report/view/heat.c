@@ -89,12 +89,13 @@ static void write_cells(PlotSheet *sheet, const Heat *heat, const FrameBox *box,
         double mean = mean_of(heat, cell), shown = mean * heat->value.scale.factor;
         g_autofree char *text = text_of(heat, cell);
         if (!isnan(mean))
-            plot_sheet_row(sheet, "nnnsss", x + 1.0, y + 1.0, shown, text, heat->x->values[x].mark, heat->y->values[y].mark);
+            plot_sheet_row(sheet, "nnnsss", x + 1.0, y + 1.0, shown, text, heat->x->values[x].mark,
+                           heat->y->values[y].mark);
         if (x % heat->x_stride || y % heat->y_stride) continue;
         bool dark = heat->classes ? class_of(shown) > 2 : axis_share(&heat->value, shown) > 0.55;
         frame_word(sheet, box->left + box->width * (x + 0.5) / heat->x->count,
-                   box->top + box->height * (1 - (y + 0.5) / heat->y->count), FRAME_CENTER, dark ? FRAME_WHITE : FRAME_INK,
-                   text);
+                   box->top + box->height * (1 - (y + 0.5) / heat->y->count), FRAME_CENTER,
+                   dark ? FRAME_WHITE : FRAME_INK, text);
     }
     const char *title = heat->roles->titles->pdata[panel];
     frame_text(sheet, box->left, box->top - 0.8 - frame_height(title, box->width), box->width, FRAME_LEFT,
@@ -107,7 +108,8 @@ static void place(PlotSheet *sheet, Heat *heat, const PlotAsk *ask)
     const PlotRoles *roles = heat->roles;
     guint panels = roles->titles->len;
     const char *y_label = ask->y_axis.label ? ask->y_axis.label : heat->y->label;
-    double left = FRAME_EDGE + FRAME_LINE + 1 + widest_tick(heat->y) + 1.5, needed = fmax((heat->text + 0.8) * heat->x->count, 24);
+    double left = FRAME_EDGE + FRAME_LINE + 1 + widest_tick(heat->y) + 1.5,
+           needed = fmax((heat->text + 0.8) * heat->x->count, 24);
     if (!(ask->width > 0) && panels * (needed + GAP) - GAP + left > PLOT_ONE_COLUMN - 1)
         sheet->width = PLOT_TWO_COLUMNS;
     double room = sheet->width - left - FRAME_EDGE + GAP, over = 1.5;
@@ -159,7 +161,8 @@ static void fit_values(Heat *heat, const PlotAsk *ask, PlotSheet *sheet)
     const MetricName *known = measure_find(ask->y);
     heat->classes = value->is_share && known && known->better == BETTER_HIGHER && !wish.range_key && !ask->stacked &&
                     class_of(shown.most) > MAX(class_of(shown.least), 1);
-    heat->places = value->is_share ? MAX(axis_places(value), 1) : measure_places(means, roles->cells->len, value->scale);
+    heat->places =
+        value->is_share ? MAX(axis_places(value), 1) : measure_places(means, roles->cells->len, value->scale);
     for (guint i = 0; heat->classes && i < G_N_ELEMENTS(classes); i++) {
         plot_sheet_number(sheet, "class", class_starts[i]);
         plot_sheet_number(sheet, "shade", classes[i].rgb);

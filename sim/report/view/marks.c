@@ -113,7 +113,8 @@ static void add_automatic(const Marking *marking, const char *metric)
     g_autofree char *base = measure_base(metric);
     const Quantity *quantity = quantity_of_metric(base);
     if (metric_is_time_to_deliver(measure_find(metric))) add_deadline(marking);
-    if (quantity && quantity->limit > 0) add_value(marking, &(PlotLine){ metric, quantity->limit, "limit", false }, false);
+    if (quantity && quantity->limit > 0)
+        add_value(marking, &(PlotLine){ metric, quantity->limit, "limit", false }, false);
     /* A distribution has the unit of a metric, but its values are not those that a goal is about. */
     if (marking->ask->make != plot_distribution && marking->ask->make != plot_box && marking->ask->make != plot_rank)
         add_goals(marking, metric);

@@ -49,7 +49,8 @@ static char *tell_above(const PlotCurves *chart, PlotSheet *sheet, const Quantit
     guint told = 0;
     for (guint i = 0; i < spreads->len && quantity->limit > 0; i++) {
         double above = count_above(spreads->pdata[i], quantity->limit);
-        g_autofree char *name = plot_picture_name(chart->roles, plot_cell(chart->roles, i)), *count = measure_count(above);
+        g_autofree char *name = plot_picture_name(chart->roles, plot_cell(chart->roles, i)),
+                        *count = measure_count(above);
         if (above > 0) g_string_append_printf(text, "%s%s%s%s", told++ ? ", " : "", count, *name ? " in " : "", name);
     }
     if (told > MOST_TOLD) plot_sheet_explain(sheet, "Nodes above the limit: %s.", text->str);
@@ -70,7 +71,8 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
     g_autofree char *noun = g_strdup_printf("%s, the %s first", quantity_things(&quantity),
                                             quantity.limit > 0 ? "busiest" : "highest");
     chart.x = axis_new(noun, (Scale){ .factor = 1, .unit = "", .whole = true }, &ask->x_axis);
-    Extent values = curves_extent(&chart, EXTENT_MEANS, chart.y.scale.factor), ranks = curves_extent(&chart, EXTENT_X, 1);
+    Extent values = curves_extent(&chart, EXTENT_MEANS, chart.y.scale.factor),
+           ranks = curves_extent(&chart, EXTENT_X, 1);
     marks_add(chart.guides, samples, ask, quantity.like, &chart.y, false);
     marks_add(chart.guides, samples, ask, "", &chart.x, true);
     if (!chart.y.wish.range_key) marks_extend(chart.guides, &chart.y, false, &values);
@@ -78,7 +80,8 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
     else axis_fit(&chart.y, &values, values.most > 100 * values.least, sheet, samples);
     if (!chart.y.log && !chart.y.wish.range_key && values.least == 0) chart.y.low = -0.02 * chart.y.high;
     axis_span(&chart.x, 0, ranks.most, false, &ranks, sheet, samples);
-    g_autofree char *what = g_strdup_printf("%s, with the %s in falling order", quantity.label, quantity_things(&quantity));
+    g_autofree char *what =
+        g_strdup_printf("%s, with the %s in falling order", quantity.label, quantity_things(&quantity));
     view_describe(sheet, what, NULL, chart.roles, NULL);
     spread_explain(sheet, samples, &quantity);
     g_autofree char *above = tell_above(&chart, sheet, &quantity, spreads);

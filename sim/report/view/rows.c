@@ -119,6 +119,18 @@ static void add_mean(Rows *rows, FrameRow row, const Estimate *mean)
     rows_add(rows, row);
 }
 
+/* True if two means that differ have the same text with so many decimal places. */
+static bool looks_equal(const GArray *means, const PlotAxis *axis, int places)
+{
+    double f = axis->scale.factor * pow(10, places);
+    for (guint a = 0; a < means->len; a++)
+        for (guint b = 0; b < a; b++) {
+            double x = g_array_index(means, Estimate, a).value, y = g_array_index(means, Estimate, b).value;
+            if (fabs(x - y) > 1e-9 && round(f * x) == round(f * y)) return true;
+        }
+    return false;
+}
+
 /* Sets the ends of the axis, and writes the `means` of the rows with the same decimal places. */
 static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
 {
@@ -126,19 +138,36 @@ static void finish_means(Rows *rows, const GArray *means, bool prefers_log)
     const Estimate *mean = (const Estimate *)(void *)means->data;
     Extent values = EXTENT_EMPTY;
     for (guint i = 0; i < means->len; i++) extent_add(&values, mean[i].value * axis->scale.factor);
-    for (char **metric = rows->roles->metrics; *metric; metric++) view_caveat(rows->sheet, rows->samples, *metric, true);
+    for (char **metric = rows->roles->metrics; *metric; metric++)
+        view_caveat(rows->sheet, rows->samples, *metric, true);
     view_statistics(rows->sheet, rows->samples, rows->roles->metrics[0], rows->interval ? "lines" : NULL);
     marks_add(rows->frame.guides, rows->samples, rows->ask, rows->ask->y, axis, true);
     if (!axis->wish.range_key) marks_extend(rows->frame.guides, axis, true, &rows->extent);
     if (rows->ask->bars) axis_fit(axis, &rows->extent, false, rows->sheet, rows->samples);
     else axis_fit_marks(axis, &values, &rows->extent, prefers_log, rows->sheet, rows->samples);
     view_describe(rows->sheet, axis->noun, NULL, rows->roles, axis->missed ? NULL : view_only_metric(rows->roles));
-    int places = MAX(measure_places(mean, means->len, axis->scale), values.most > values.least ? axis_places(axis) : 0);
-    measure_one_notation((Estimate *)(void *)means->data, means->len, text_scale(axis), axis->missed ? -1 : places);
+    int places = measure_places(mean, means->len, axis->scale);
+    if (looks_equal(means, axis, places)) places = MAX(places, axis_places(axis));
     for (guint i = 0; i < rows->frame.rows->len; i++) {
         FrameRow *row = &g_array_index(rows->frame.rows, FrameRow, i);
-        if (row->words) row->words = rows_keep(rows, rows_text(axis, mean++, places));
+        if (!row->words) continue;
+        Estimate alone = { .value = mean++->value, .low = NAN, .high = NAN }; /* the line shows the interval */
+        row->words = rows_keep(rows, rows_text(axis, &alone, places));
     }
+}
+
+/* Returns for each cell the text of its mean in a sentence that compares the rows of its group. */
+static GPtrArray *printed_of(const Rows *rows, const GArray *means)
+{
+    GPtrArray *texts = g_ptr_array_new();
+    for (guint first = 0, end = 0; first < means->len; first = end) {
+        const PlotCell *cell = plot_cell(rows->roles, first);
+        while (end < means->len && plot_cell(rows->roles, end)->panel == cell->panel) end++;
+        g_auto(GStrv) group =
+            measure_texts(rows->roles->metrics[cell->y], &g_array_index(means, Estimate, first), end - first);
+        for (char **text = group; *text; text++) g_ptr_array_add(texts, (gpointer)g_intern_string(*text));
+    }
+    return texts;
 }
 
 /* In a figure of received messages, draws a line at the number of sent messages.  Draws no line if this number differs
@@ -169,10 +198,13 @@ static PlotSheet *draw_means(Rows *rows)
     rows_set_axis(rows, means);
     for (guint i = 0; i < means->len; i++) g_array_append_val(shares, g_array_index(means, Estimate, i).value);
     if (!rows->ask->bars) view_show_missed(&rows->frame.axis, rows->roles, shares);
+    g_autoptr(GPtrArray) printed = printed_of(rows, means);
     for (guint i = 0; i < means->len; i++) {
         Estimate *mean = &g_array_index(means, Estimate, i);
+        FrameRow row = rows_start(rows, i);
+        row.printed = printed->pdata[i];
         *mean = axis_estimate(&rows->frame.axis, *mean);
-        add_mean(rows, rows_start(rows, i), mean);
+        add_mean(rows, row, mean);
     }
     if (strcmp(rows->ask->y, "consumer_taken") == 0 && marks_are_automatic(rows->ask)) add_sent(rows);
     finish_means(rows, means, rows->extent.most > 20 * rows->extent.least);
@@ -190,7 +222,8 @@ PlotSheet *plot_names_of_key(Samples *samples, const PlotAsk *ask, guint key)
 {
     g_auto(GStrv) metrics = parse_list(ask->y);
     RoleRules rules = { .x = { key }, .x_count = 1, .x_names_rows = true, .all = true, .of_metrics = true,
-                        .all_nodes = true, .worst_first = plot_key_is_nodes(sweep_key(samples, key)) ? *metrics : NULL };
+                        .all_nodes = true,
+                        .worst_first = plot_key_is_nodes(sweep_key(samples, key)) ? *metrics : NULL };
     g_auto(Rows) rows = { 0 };
     return rows_begin(&rows, samples, ask, rules) ? draw_means(&rows) : NULL;
 }
@@ -234,8 +267,11 @@ PlotSheet *plot_sections(Samples *samples, const PlotAsk *ask)
     for (guint i = 0; i < shown; i++) {
         const PlotCell *cell = plot_cell(rows.roles, i / found->len);
         if (i % found->len == 0) add_title(&rows, rows_keep(&rows, plot_picture_name(rows.roles, cell)));
-        add_mean(&rows, (FrameRow){ .name = rows_keep(&rows, measure_object(found->pdata[i % found->len])), .inner_low = NAN,
-                                    .inner_high = NAN, .paint = paint_of_variant(samples, cell->variant) },
+        add_mean(&rows,
+                 (FrameRow){ .name = rows_keep(&rows, measure_object(found->pdata[i % found->len])),
+                             .inner_low = NAN,
+                             .inner_high = NAN,
+                             .paint = paint_of_variant(samples, cell->variant) },
                  &g_array_index(means, Estimate, i));
     }
     if (shown < all) g_string_printf(rows.roles->omitted, "Only the first %u of %u rows are shown.", shown, all);

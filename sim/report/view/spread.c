@@ -8,7 +8,8 @@ Quantity spread_quantity(const Samples *samples, const char *name)
 {
     const Quantity *built_in = quantity_find(name);
     Quantity measure = quantity_of_measure(name);
-    bool measured = samples_find(samples->metrics, measure.p99) >= 0 && samples_find(samples->metrics, measure.median) >= 0;
+    bool measured =
+        samples_find(samples->metrics, measure.p99) >= 0 && samples_find(samples->metrics, measure.median) >= 0;
     if (built_in && !(built_in->yields && measured)) return *built_in;
     return measured ? measure : (Quantity){ 0 };
 }
@@ -116,9 +117,9 @@ GPtrArray *spreads_read(Samples *samples, const PlotRoles *roles, const Quantity
         found |= spread->runs->len > 0;
     }
     if (found) return g_steal_pointer(&spreads);
-    bool explained = quantity->needs && !roles->has_sets;
-    query_fail(samples, SIM_ERROR_RESULT, "no run recorded the values of '%s'%s%s", quantity->name,
-               roles->has_sets ? " for sets of nodes" : explained ? "; they need " : "", explained ? quantity->needs : "");
+    const char *needs = quantity->needs && !roles->has_sets ? quantity->needs : "";
+    const char *whose = roles->has_sets ? " for sets of nodes" : *needs ? "; they need " : "";
+    query_fail(samples, SIM_ERROR_RESULT, "no run recorded the values of '%s'%s%s", quantity->name, whose, needs);
     return NULL;
 }
 
@@ -133,12 +134,13 @@ double spread_quantile(const SpreadValues *values, double share)
     return NAN;
 }
 
-double spread_mean_quantile(const Samples *samples, const PlotCell *cell, const Quantity *quantity, const Spread *spread,
-                            double share)
+double spread_mean_quantile(const Samples *samples, const PlotCell *cell, const Quantity *quantity,
+                            const Spread *spread, double share)
 {
     const char *metric = share == 0.5 ? quantity->median : share == 0.99 ? quantity->p99
                          : share == 1 ? quantity->most : NULL;
-    double printed = metric ? samples_named(samples, cell->variant, cell->point, plot_cell_name(cell, metric)).value : NAN;
+    double printed =
+        metric ? samples_named(samples, cell->variant, cell->point, plot_cell_name(cell, metric)).value : NAN;
     if (!isnan(printed) || !spread->runs->len) return printed;
     double sum = 0;
     for (guint i = 0; i < spread->runs->len; i++)

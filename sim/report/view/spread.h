@@ -26,8 +26,8 @@ GPtrArray *spreads_read(Samples *samples, const PlotRoles *roles, const Quantity
 double spread_quantile(const SpreadValues *values, double share);
 
 /* The mean of this quantile over the runs.  Where a metric gives it, this is the number that the answer prints. */
-double spread_mean_quantile(const Samples *samples, const PlotCell *cell, const Quantity *quantity, const Spread *spread,
-                            double share);
+double spread_mean_quantile(const Samples *samples, const PlotCell *cell, const Quantity *quantity,
+                            const Spread *spread, double share);
 
 /* The axis of the values, with the label `noun`. */
 PlotAxis spread_axis(const Quantity *quantity, const char *noun, double most, const AxisWish *wish);

@@ -45,20 +45,17 @@ PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
     for (guint i = 0; i < chart.roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(chart.roles, i);
         Estimate mean = plot_cell_mean(samples, chart.roles, cell);
-        curve_point(curves_of(&chart, cell), sweep_value(samples, cell->point, (guint)key)->at, &mean);
+        g_autofree char *printed = measure_text(chart.roles->metrics[cell->y], &mean);
+        curve_point(curves_of(&chart, cell), sweep_value(samples, cell->point, (guint)key)->at, &mean)->printed =
+            g_intern_string(printed);
     }
     chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
     PlotSheet *sheet = curves_of_metrics(&chart);
     set_x(&chart, sheet, axis);
-    view_describe(sheet, chart.y.noun, chart.x.noun, chart.roles, chart.y.missed ? NULL : view_only_metric(chart.roles));
+    view_describe(sheet, chart.y.noun, chart.x.noun, chart.roles,
+                  chart.y.missed ? NULL : view_only_metric(chart.roles));
     curves_finish(&chart, sheet);
     return sheet;
-}
-
-const char *plot_value_name(const SweepKey *key, const SweepValue *value)
-{
-    g_autofree char *inner = NULL, *function = key->numeric ? parse_call(value->mark, &inner) : NULL;
-    return g_intern_string(function ? inner : value->mark);
 }
 
 /* ---- one metric against another ---- */
@@ -72,13 +69,22 @@ static int key_along(Samples *samples, const PlotAsk *ask)
     return along >= 0 && plot_at_read(samples, ask->at, busy, place) && place[along] >= 0 ? -1 : along;
 }
 
-/* Puts the key in front of the names of the curves, as in "neighbors 6", so that the heading needs not explain them. */
-static void name_curves(PlotRoles *roles)
+/* The last part of a key, as in the sentence of the answer. */
+static const char *short_name(const SweepKey *key)
 {
-    if (!*roles->by || roles->has_sets) return;
+    return strchr(key->key, '.') ? strrchr(key->key, '.') + 1 : key->key;
+}
+
+/* Puts the key in front of the names of the curves, as in "degree 6", so that the heading needs not explain them. */
+static void name_curves(const Samples *samples, PlotRoles *roles)
+{
+    const char *key = NULL;
+    for (guint k = 0; k < samples->keys->len; k++)
+        if (strcmp(sweep_key(samples, k)->heading, roles->by) == 0) key = short_name(sweep_key(samples, k));
+    if (!key) return;
     for (guint i = 0; i < roles->names->len; i++) {
         g_autofree char *value = roles->names->pdata[i];
-        roles->names->pdata[i] = g_strconcat(roles->by, " ", value, NULL);
+        roles->names->pdata[i] = g_strconcat(key, " ", value, NULL);
     }
     *roles->by = '\0';
 }
@@ -93,7 +99,7 @@ static void add_points(PlotCurves *chart, int along, const PlotCell *best, bool 
         double x = samples_named(samples, cell->variant, cell->point, plot_cell_name(cell, chart->ask->x)).value;
         PlotCurvePoint *point = curve_point(curves_of(chart, cell), x, &mean);
         const char *value = key ? plot_value_name(key, sweep_value(samples, cell->point, (guint)along)) : NULL;
-        g_autofree char *name = key && with_keys ? g_strconcat(key->heading, " ", value, NULL) : g_strdup(value);
+        g_autofree char *name = key && with_keys ? g_strconcat(short_name(key), " ", value, NULL) : g_strdup(value);
         point->name = g_intern_string(name);
         point->ring = best && best->variant == cell->variant && best->point == cell->point;
     }
@@ -119,7 +125,7 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
     const char *key = along >= 0 ? sweep_key(samples, (guint)along)->heading : NULL;
     g_autofree char *heading = key && !with_keys ? g_strconcat("at the points: ", key, NULL) : NULL;
     view_describe(sheet, what, key, chart.roles, NULL);
-    if (with_keys) name_curves(chart.roles);
+    if (with_keys) name_curves(samples, chart.roles);
     chart.heading = heading;
     curves_finish(&chart, sheet);
     return sheet;

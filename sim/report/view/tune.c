@@ -50,8 +50,9 @@ static PlotSheet *plot_tune(Samples *samples, const PlotAsk *ask)
     PlotCell best = best_cell(samples, ask->x, cost);
     PlotSheet *sheet = of_key ? plot_sweep(samples, &guided) : plot_tuned(samples, &guided, isnan(cost) ? NULL : &best);
     if (sheet && isnan(cost)) plot_sheet_explain(sheet, "No setting meets the goal.");
-    else if (sheet) plot_sheet_explain(sheet, "The cheapest setting that meets the goal%s: %s.", of_key ? "" : " (ring)",
-                                       lines[BEST_NAME]);
+    else if (sheet)
+        plot_sheet_explain(sheet, "The cheapest setting that meets the goal%s: %s.", of_key ? "" : " (ring)",
+                           lines[BEST_NAME]);
     return sheet;
 }
 

@@ -91,7 +91,8 @@ PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
 /* Adds the deadline to the label of the nodes reached. */
 static void name_deadline(PlotAxis *axis, Samples *samples, const PlotAsk *ask, const char *metric)
 {
-    const char *deadline = metric_is_reach(measure_find(metric)) ? plot_shared(samples, ask, "scenario", "deadline") : "";
+    const char *deadline =
+        metric_is_reach(measure_find(metric)) ? plot_shared(samples, ask, "scenario", "deadline") : "";
     SimTime time;
     if (deadline && !parse_duration(deadline, &time, NULL)) return;
     g_autofree char *noun = g_strconcat(axis->noun, deadline ? " within " : " in time", deadline, NULL);
@@ -171,6 +172,7 @@ void view_statistics(PlotSheet *sheet, const Samples *samples, const char *metri
     if (most < 2) g_string_assign(sheet->statistics, "One run.");
     else if (least < most) g_string_printf(sheet->statistics, "Means of %u to %u runs", least, most);
     else g_string_printf(sheet->statistics, "Means of %u runs", most);
-    if (most > 1 && intervals) g_string_append_printf(sheet->statistics, "; %s: 95\u00a0%% confidence intervals", intervals);
+    if (most > 1 && intervals)
+        g_string_append_printf(sheet->statistics, "; %s: 95\u00a0%% confidence intervals", intervals);
     if (most > 1) g_string_append_c(sheet->statistics, '.');
 }

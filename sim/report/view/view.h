@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What all figures with axes share: their sheet, the axis of a metric, their marks, and the sentences of the caption. */
+/* What all figures with axes share: their sheet, the axis of a metric, their marks, and their caption. */
 #pragma once
 #include "report/figure/plot_parts.h"
 #include "report/figure/plot_setup.h"
@@ -34,7 +34,8 @@ const char *view_only_metric(const PlotRoles *roles);
 void view_caveat(PlotSheet *sheet, const Samples *samples, const char *metric, bool drawn);
 
 /* Sets the last part of the caption, such as "Means of 10 runs; bands: 95 % confidence intervals."  `intervals` is
- * "bands" here, and NULL if the figure shows none.  The runs are those that have a value of `metric`, which may be NULL. */
+ * "bands" here, and NULL if the figure shows none.  The runs are those that have a value of `metric`, which may be
+ * NULL. */
 void view_statistics(PlotSheet *sheet, const Samples *samples, const char *metric, const char *intervals);
 
 /* ---- marks.c: the lines of the key `marks`, as an array of FrameGuide ---- */

@@ -105,7 +105,8 @@ void ratios_list(GPtrArray *declared)
 static bool is_of_failure(const Scenario *scenario, const char *name)
 {
     for (guint i = 0; i < scenario->failures->len; i++) {
-        g_autofree char *prefix = g_strconcat("failure_", ((const Part *)scenario->failures->pdata[i])->name, "_", NULL);
+        g_autofree char *prefix =
+            g_strconcat("failure_", ((const Part *)scenario->failures->pdata[i])->name, "_", NULL);
         if (g_str_has_prefix(name, g_strdelimit(prefix, "-", '_'))) return true;
     }
     return false;

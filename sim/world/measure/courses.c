@@ -28,7 +28,8 @@ static Deliveries *step_of(const World *world, const PublicationState *publicati
     return *cell;
 }
 
-void courses_evaluate(World *world, const PublicationState *publication, uint32_t part, const PublicationOutcome *outcome)
+void courses_evaluate(World *world, const PublicationState *publication, uint32_t part,
+                      const PublicationOutcome *outcome)
 {
     if (!world->courses) return;
     Deliveries *step = step_of(world, publication, part);
@@ -63,7 +64,8 @@ static GArray *metrics_of(World *world, const Deliveries *step, uint32_t part)
         return rows;
     }
     for (int i = 0; metrics[i]; i++)    /* who sent the messages of a publication is not kept, so sets have no costs */
-        if (metrics[i]->deliveries && !(part && metrics[i] == &metric_messages)) recorder_rows(world, metrics[i], step, rows);
+        if (metrics[i]->deliveries && !(part && metrics[i] == &metric_messages))
+            recorder_rows(world, metrics[i], step, rows);
     return rows;
 }
 
@@ -94,7 +96,8 @@ void courses_report(World *world)
         g_hash_table_add(taken, (gpointer)g_array_index(series, SeriesRow, i).name);
     for (guint i = 0; world->courses->complete && i < world->publishing->due->len; i++) {
         const PublicationState *publication = publication_due(world, i);
-        if (publication->counted && !publication->skipped) costs_add(step_of(world, publication, 0), &publication->traffic);
+        if (publication->counted && !publication->skipped)
+            costs_add(step_of(world, publication, 0), &publication->traffic);
     }
     for (uint32_t part = 0; part < world->courses->parts; part++) part_report(world, part, taken);
 }

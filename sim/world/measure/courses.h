@@ -7,7 +7,8 @@
 #include "world/deliveries.h"
 
 /* Adds the outcome of a publication.  `part` is 0 for all nodes, or 1 + the number of a set. */
-void courses_evaluate(World *world, const PublicationState *publication, uint32_t part, const PublicationOutcome *outcome);
+void courses_evaluate(World *world, const PublicationState *publication, uint32_t part,
+                      const PublicationOutcome *outcome);
 
 /* Adds a delivery.  Call it only if Record.courses is set. */
 void courses_delivered(World *world, const PublicationState *publication, const Delivery *delivery);

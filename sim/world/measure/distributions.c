@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "world/measure/distributions.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "world/deliveries.h"
@@ -18,6 +19,22 @@ static void histogram_write(World *world, const char *name, uint32_t part, const
     HistogramRow row = { .name = part ? metric_in_part(world, name, part) : name };
     while (histogram_next(histogram, &position, &row.low, &row.high, &row.count))
         g_array_append_val(world->result->histograms, row);
+}
+
+/* Adds the uses of the links and processors of the members, or of all nodes if `is_member` is NULL. */
+static void uses_write(World *world, uint32_t part, const uint64_t *is_member)
+{
+    static const char *const names[] = { "upload_use", "download_use", "processor_use" };
+    for (size_t i = 0; world->seen.uses && world->recording.series && i < G_N_ELEMENTS(names); i++) {
+        Percentiles values = { 0 };
+        for (NodeId v = 0; v < world->nodes; v++) {
+            const NodeUse *use = &world->seen.uses[v];
+            double value = i == 0 ? use->upload : i == 1 ? use->download : use->processor;
+            if (isfinite(value) && (!is_member || bit_get(is_member, v))) percentiles_add(&values, value);
+        }
+        distribution_write(world->result, metric_in_part(world, names[i], part), &values);
+        percentiles_clear(&values);
+    }
 }
 
 /* `part` is 0 for all nodes, or 1 + the number of a set. */
@@ -43,6 +60,7 @@ static void histograms_write(World *world, uint32_t part, const Deliveries *deli
         histogram_clear(&of_nodes[i]);
     }
     histogram_write(world, "stretch", part, &deliveries->stretch);
+    uses_write(world, part, is_member);
 }
 
 void distributions_report(World *world)
@@ -83,4 +101,11 @@ void distribution_write(RunResult *result, const char *name, Percentiles *values
     Thinning thinning = { result->distributions, { .name = name }, values->count, values->count };
     percentiles_visit(values, value_add, &thinning);
     if (thinning.open.count) g_array_append_val(thinning.rows, thinning.open);
+}
+
+void distribution_remove(RunResult *result, const char *name)
+{
+    for (guint i = result->distributions->len; i-- > 0;)
+        if (part_after(g_array_index(result->distributions, DistributionRow, i).name, name))
+            g_array_remove_index(result->distributions, i);
 }

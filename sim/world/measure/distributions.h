@@ -12,3 +12,6 @@ void distributions_of_set(World *world, uint32_t set, const Deliveries *part);
 
 /* Adds any numbers to the table `distribution`.  The result must own `name`. */
 void distribution_write(RunResult *result, const char *name, Percentiles *values);
+
+/* Removes the rows of `name` and of its sets, so that a measure of the user can have this name. */
+void distribution_remove(RunResult *result, const char *name);

@@ -201,6 +201,7 @@ static void measure_report(World *world, Table table, uint32_t i)
 {
     const MetricName *names = &metrics_of_measures(world->measures->tables[table])[(size_t)i * MEASURE_METRICS];
     for (int m = 0; m < MEASURE_METRICS; m++) metric_rows_remove(world->result, names[m].name);
+    distribution_remove(world->result, world->measures->tables[table][i].name);
     for (uint32_t part = 0; part < world->measures->parts; part++) {
         Quantity *measure = &parts_of(world->measures, table, i)[part];
         part_report(world, names, measure, part);

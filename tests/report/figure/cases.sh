@@ -2,21 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Scenarios whose figures are easily flat or false.
 set -u
-command -v gnuplot > /dev/null || { echo '1..0 # SKIP gnuplot is not installed'; exit; }
 here=$(realpath "$(dirname "$0")")
-BANYAN=$(realpath "${BANYAN:-./banyan}")
-. "$here/../../cli/functions"
+# shellcheck source=tests/report/figure/functions
+. "$here/functions"
 
-# draw NAME LINE...: adds the lines to NAME.ini, runs it and draws its figures
-draw() {
-    printf '%s\n' "${@:2}" >> "$1.ini"
-    plots=results/$1/plots data=results/$1/plots/data
-    "$BANYAN" run "$1.ini" -j 1 --format none 2> said && "$BANYAN" plot "$1.ini" > list 2> said
-}
-texts() { sed -n 's/.*<text[^>]*>\([^<]*\)<\/text>.*/\1/p' "$plots/$1.svg"; }
-label() { awk -F '\t' -v key="$2" '$1 == key { print $4 }' "$data/$1.labels.tsv"; }
-holds() { awk "BEGIN { exit !($1) }"; outcome $? "$2: $1"; }
-equals() { [ "$1" = "$2" ]; outcome $? "$3: $1"; }
 page() { "$BANYAN" report "$1.ini" -o page.html > /dev/null && tr -d ' \n' < page.html; }
 network=('[network]' 'latency = 10 ms')
 

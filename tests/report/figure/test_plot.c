@@ -201,7 +201,8 @@ static void what_was_varied_chooses_the_figures(Made *made, gconstpointer unused
     made_runs(made, two, swept);
     made_overlay(made, 8);                                          /* tree, last point, replication 0 */
     g_autofree char *many = draw(made, NULL);
-    g_assert_cmpstr(many, ==, "nodes-reached.svg latency-p99.svg latency-p99-difference.svg spread.svg overlay.svg");
+    g_assert_cmpstr(many, ==, "nodes-reached.svg spread.svg overlay.svg");
+    g_autofree char *unlisted = made_text(made, "latency-p99-difference.svg");
     made_clear(made);
     made_runs(made, one, plain);
     g_autofree char *few = draw(made, NULL);
@@ -210,7 +211,7 @@ static void what_was_varied_chooses_the_figures(Made *made, gconstpointer unused
     made_runs(made, two, (char *[]){ "{\"a.b\":1,\"c.d\":1}", "{\"a.b\":1,\"c.d\":2}", "{\"a.b\":2,\"c.d\":1}", NULL });
     g_autofree char *grid = draw(made, NULL), *cells = made_text(made, "data/nodes-reached.tsv");
     g_assert_true(g_str_has_prefix(grid, "nodes-reached.svg "));
-    g_assert_nonnull(strstr(cells, "\td: 2\n"));                     /* the second key gives the panels */
+    g_assert_nonnull(strstr(cells, "\td: 2\t"));                     /* the second key gives the panels */
 }
 
 static void failures_are_bands_in_time(Made *made, gconstpointer unused)

@@ -24,6 +24,7 @@ FILES = {
     "publications-that-reached-every-node": "atomic_ratio", "time-to-recover": "recovery_ms", "messages": "messages",
     "copies-per-node-reached": "messages_per_delivery", "hops": "hops_mean",
     "time-to-detect-a-crash": "detection_ms", "false-suspicions": "false_suspicions",
+    "bytes-sent-per-byte-delivered": "bytes_per_byte",
 }
 UNITS = {"%": 100, "ms": 1, "s": 1e-3, "thousand": 1e-3, None: 1}
 STUDENT = 3.182446          # the 97.5 % quantile with three degrees of freedom
@@ -52,6 +53,10 @@ def scenario(rng, number):
     return "\n".join(lines) + "\n"
 
 
+def unescaped(text):
+    return html.unescape(text.removeprefix("&zwnj;")).replace("\xa0", " ")
+
+
 def table(path):
     return [line.split("\t") for line in path.read_text().splitlines() if line]
 
@@ -76,7 +81,7 @@ class Figure:
         self.name, self.db, self.data = svg.stem, db, svg.parent / "data" / svg.stem
         self.texts = [html.unescape(text).replace("\xa0", " ")
                       for text in re.findall(r"<text[^>]*>([^<]*)</text>", svg.read_text())]
-        self.open = [text for text in self.texts if re.search(r"\d", text.replace("p99", ""))]
+        self.open = [text for text in self.texts if re.search(r"\d", re.sub("p99|p50", "", text))]
         self.points = [row[0] for row in db.execute("SELECT point FROM run GROUP BY 1 ORDER BY min(id)")]
         self.variants = [row[0] for row in db.execute("SELECT variant FROM run GROUP BY 1 ORDER BY min(id)")]
         self.point = self.points[0]
@@ -106,7 +111,7 @@ class Figure:
 
     def read_frame(self):
         self.labels = {row[0]: float(row[3]) for row in table(self.data.with_suffix(".labels.tsv")) if row[3]}
-        self.layout = [(row[0], *map(float, row[1:7]), html.unescape(row[7]).replace("\xa0", " "))
+        self.layout = [(row[0], *map(float, row[1:7]), unescaped(row[7]))
                        for row in table(self.data.with_suffix(".layout.tsv"))]
         self.header, *self.rows = (row for row in table(self.data.with_suffix(".tsv")) if len(row) > 1)
 
@@ -198,6 +203,52 @@ class Figure:
         times = [self.place("x", float(row[1])) for row in self.rows]
         assert min(times) > -1e-6 and max(times) < 1 + 1e-6 and max(times) - min(times) > 0.8, "the axis of time"
         self.check_height("y", [float(row[2]) for row in self.rows])
+        self.check_failure()
+
+    def series(self, variant, name):
+        return [row[0] for row in self.db.execute(
+            "SELECT value FROM series JOIN run ON id = run WHERE variant = ? AND point = ? AND name = ?",
+            (variant, self.point, name))]
+
+    def unit(self):
+        return UNITS[re.search(r"\((ms|s)\)", " ".join(self.texts))[1]]
+
+    def check_latency_over_time(self):
+        for name, _, value, _, _, variant in self.rows:
+            stored = self.series(variant, f"latency_{name}_ms")
+            assert min(stored) - 1e-6 <= float(value) / self.unit() <= max(stored) + 1e-6, f"{variant} {name} over time"
+        self.check_failure()
+
+    def check_phases(self):
+        for row in self.rows:
+            stored = self.series(row[0], "delivery_ratio")
+            assert min(stored) - 1e-6 <= float(row[2]) / 100 <= max(stored) + 1e-6, f"{row} is outside the series"
+            self.check_words(row, float(row[2]), [])
+
+    def explain_any(self, values, kind):
+        for text in list(self.open):
+            if re.fullmatch(r"[\d,.]+", text):
+                self.explain(text, any(agrees(text, value) for value in values), kind)
+
+    def check_bytes(self):
+        """Each message has 1 kB."""
+        factor, numbers = 1e-3 if "(kB)" in " ".join(self.texts) else 1, []
+        for row in self.rows:
+            total, control, deliveries = (self.runs(row[0], self.point, name)
+                                          for name in ("bytes", "control_bytes", "deliveries"))
+            total, control = (factor * statistics.fmean(a / b for a, b in zip(values, deliveries))
+                              for values in (total, control))
+            wanted = [total, 1000 * factor, total - control - 1000 * factor, control]
+            drawn = [float(text) for text in (row[2], *row[8:])]
+            assert all(math.isclose(a, b, abs_tol=1e-6) for a, b in zip(drawn, wanted)), f"{drawn} is not {wanted}"
+            numbers += wanted
+        self.explain_any(numbers, "bar")
+
+    def check_boxes(self):
+        self.explain_any([self.unit() * statistics.fmean(self.runs(variant, self.point, metric))
+                          for variant in self.variants for metric in ("latency_p50_ms", "latency_p99_ms")], "box")
+
+    def check_failure(self):
         crashed = {row[0] for row in self.db.execute(
             "SELECT count(DISTINCT node) FROM event JOIN run ON id = run WHERE point = ? AND kind = 'down' "
             "GROUP BY run", (self.point,))}
@@ -252,7 +303,9 @@ class Figure:
         else:
             self.read_frame()
             self.check_ticks()
-            {"time": self.check_time, "spread": self.check_spread}.get(self.name, self.check_means)()
+            checks = {"time": self.check_time, "spread": self.check_spread, "bytes": self.check_bytes,
+                      "latency-over-time": self.check_latency_over_time, "latency-boxes": self.check_boxes}
+            (self.check_phases if "before" in self.texts else checks.get(self.name, self.check_means))()
         left = [text for text in self.open if not text.startswith("? excludes 0, but may be chance")]
         assert not left, f"nothing explains {left}"
 
@@ -265,9 +318,9 @@ def faults_of(text, work):
             return [done.stderr]
     db = sqlite3.connect(work / "results/s/results.db")
     faults = []
-    for path in done.stdout.split():
+    for path in sorted((work / "results/s/plots").glob("*.svg")):
         try:
-            Figure(work / path, db).check()
+            Figure(path, db).check()
         except AssertionError as fault:
             faults.append(f"{path}: {fault}")
     db.close()
@@ -283,9 +336,10 @@ def main():
         for line in "\n".join([*faults, text] if faults else []).splitlines():
             print("#", line)
         print("not ok" if faults else "ok", number + 1, "- scenario", number)
-    kinds = ("tick", "row", "mean", "height", "failure", "spread", "count")
+    kinds = ("tick", "row", "mean", "height", "failure", "spread", "count", "bar")
     print("ok" if all(seen[kind] for kind in kinds) else "not ok", count + 1, "- every rule was used:", dict(seen))
     print(f"1..{count + 1}")
 
 
-main()
+if __name__ == "__main__":
+    main()

@@ -65,7 +65,7 @@ static void other_formats_have_the_same_parts(Made *made, gconstpointer unused)
     g_assert_nonnull(strstr(markdown, "![nodes-reached.svg](plots/nodes-reached.svg)"));
     g_assert_nonnull(strstr(markdown, "    banyan run storms.ini --seed 7 --replications "));
     g_assert_nonnull(strstr(tex, "\\section{Storms}\n\nWho is reached?\n\n\\subsection{Answer}\n\n"));
-    g_assert_nonnull(strstr(tex, "\\includegraphics{plots/nodes-reached.pdf}}\n\\caption{Who is reached? Nodes"));
+    g_assert_nonnull(strstr(tex, "\\includegraphics{plots/nodes-reached.pdf}}\n\\caption{Nodes reached"));
 }
 
 static void texts_are_escaped(void)
