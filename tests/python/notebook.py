@@ -87,6 +87,11 @@ assert "def start(self): 1 / 0" in said and "repeat:" not in said, said''',
 assert "your own subclass" in refused(text, [banyan.Protocol])
 waits = Wrapped(None)
 assert "uses the variable waits" in refused(text, [Slow, Line])''',
+    "a figure saves itself and its data": '''
+figure = banyan.figures("results/gossip")[0]
+for ending, start in {"svg": b"<?xml", "pdf": b"%PDF", "png": b"\\x89PNG", "tsv": b"curve"}.items():
+    figure.save(f"saved.{ending}")
+    assert pathlib.Path(f"saved.{ending}").read_bytes().startswith(start), ending''',
     "a wrong value stays an error":
         'assert "unit missing" in refused(text, Line, set={"network.upload": 5})',
 }

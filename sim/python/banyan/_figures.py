@@ -11,10 +11,30 @@ from .results import Error, call
 class Figure:
     """One figure of `banyan plot`."""
 
-    def __init__(self, name: str, svg: str, caption: str) -> None:
+    def __init__(self, name: str, svg: str, caption: str, results: str = "") -> None:
         self.name = name        # that of its [plot] section
         self.svg = svg
         self.caption = caption  # in Markdown
+        self._results = results
+
+    def save(self, path: str | os.PathLike[str]) -> None:
+        """Write the figure to a file that ends with .svg, .pdf or .png, or its data to one that ends with .tsv."""
+        import pathlib
+        import tempfile
+        file = pathlib.Path(path)
+        ending = file.suffix.lower()
+        if ending not in (".svg", ".pdf", ".png", ".tsv"):
+            raise Error(f"cannot save a figure as '{file.name}'; use a name that ends with .svg, .pdf, .png or .tsv")
+        if ending == ".svg":
+            file.write_text(self.svg, "utf-8")
+            return
+        with tempfile.TemporaryDirectory(prefix="banyan-") as scratch:
+            _draw(self._results, scratch, "svg" if ending == ".tsv" else f"svg,{ending[1:]}")
+            again = pathlib.Path(scratch, f"{self.name}.svg")
+            if not again.exists() or again.read_text("utf-8") != self.svg:
+                raise Error(f"the results in {self._results} have changed; call figures() again")
+            drawn = pathlib.Path(scratch, "data" if ending == ".tsv" else "", self.name + ending)
+            file.write_bytes(drawn.read_bytes())
 
     def _repr_svg_(self) -> str:
         return self.svg
@@ -24,12 +44,14 @@ class Figure:
 
 
 class Figures(List[Figure]):
-    """A list of figures.  The name of a figure also works as an index."""
+    """A list of figures.  The name of a figure also works as an index, also for those that `plot` does not list."""
+
+    _unlisted: tuple[Figure, ...] = ()
 
     def __getitem__(self, index: Any) -> Any:
         if not isinstance(index, str):
             return super().__getitem__(index)
-        for figure in self:
+        for figure in (*self, *self._unlisted):
             if figure.name == index:
                 return figure
         raise KeyError(f"no figure is called {index}; use one of: {', '.join(figure.name for figure in self)}")
@@ -46,10 +68,18 @@ class Figures(List[Figure]):
         return "".join(f'<img src="data:image/svg+xml;base64,{image}">' for image in images)
 
 
+def _draw(results: str, directory: str, ending: str) -> tuple[str, str]:
+    """Run `banyan plot`, and return its list of files and its notes."""
+    done = call(["plot", f"--output={directory}", f"--format={ending}", "--", results])
+    if done.returncode:
+        raise Error(done.stderr.strip() or f"banyan ended with status {done.returncode}")
+    return done.stdout, done.stderr
+
+
 def figures(directory: str | os.PathLike[str]) -> Figures:
     """Draw the figures of stored results, such as those of run(…, output=directory).
 
-    The [plot] sections of the scenario choose them.  To get files for a paper, use `banyan plot`.
+    The [plot] sections of the scenario choose them.  For a paper, a figure has save("NAME.pdf").
     """
     import pathlib
     import sys
@@ -58,13 +88,15 @@ def figures(directory: str | os.PathLike[str]) -> Figures:
         raise Error('figures() needs the directory of the results; use run(…, output="results"), and then '
                     'figures("results")')
     with tempfile.TemporaryDirectory(prefix="banyan-") as scratch:
-        done = call(["plot", f"--output={scratch}", "--", os.fspath(directory)])
-        if done.returncode:
-            raise Error(done.stderr.strip() or f"banyan ended with status {done.returncode}")
-        sys.stderr.write(done.stderr)
+        listed, notes = _draw(os.fspath(directory), scratch, "svg")
+        sys.stderr.write(notes)
         found = Figures()
-        for path in sorted(pathlib.Path(scratch).glob("*.svg"), key=lambda path: (done.stdout.find(str(path)), path)):
+        for path in sorted(pathlib.Path(scratch).glob("*.svg"), key=lambda path: (listed.find(str(path)), path)):
             caption = path.with_suffix(".caption.md")
             text = caption.read_text("utf-8") if caption.exists() else ""
-            found.append(Figure(path.stem, path.read_text("utf-8"), text))
+            figure = Figure(path.stem, path.read_text("utf-8"), text, os.path.abspath(directory))
+            if str(path) in listed:
+                found.append(figure)
+            else:
+                found._unlisted += (figure,)
         return found

@@ -178,11 +178,23 @@ async function talk() {
     result(/host down/.test(await text("#talk .sequence")), "sequence chart: it shows the failure", "");
 }
 
+/* Each button of a figure hands the browser a file. */
+async function saves() {
+    const files = await browser.ask("POST", "/execute/async", { args: [], script: `const done = arguments[0], blobs = [], names = [];
+        URL.createObjectURL = (blob) => { blobs.push(blob); return "blob:none"; };
+        HTMLAnchorElement.prototype.click = async function () {
+            if (names.push(this.download) === 3) done(await Promise.all(blobs.map(async (b, i) => names[i] + " " + (await b.text()).slice(0, 400))));
+        };
+        for (const button of document.querySelector("#figures figure").querySelectorAll("button")) button.click();` });
+    const kinds = [/^nodes-reached\.svg <svg[^>]* xmlns=/, /^nodes-reached\.png .PNG/, /^nodes-reached\.tsv curve\tx\tmean[^]*\ntree\t0\t100\t/];
+    result(kinds.every((kind) => files.some((file) => kind.test(file))), "a figure can be saved as SVG, as PNG, and as data", files.join("\n"));
+}
+
 (async () => {
     const page = (name) => path.join(directory, `${name}.html`);
     await browser.start(path.join(directory, "profile"));
     try {
-        for (const [name, checks] of Object.entries({ variants: [variants], single: [], talk: [talk], sweep: [slider, replay, nodes, hostile, themes] })) {
+        for (const [name, checks] of Object.entries({ variants: [variants], single: [], talk: [talk], sweep: [slider, replay, nodes, hostile, themes, saves] })) {
             const bytes = fs.statSync(page(name)).size;
             result(bytes < MOST_BYTES, `${name}: the file is smaller than 1.5 MB`, bytes);
             await browser.size(1280);
