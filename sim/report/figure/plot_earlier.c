@@ -82,7 +82,7 @@ static void add_metrics(GPtrArray *requests, Samples *samples, const GPtrArray *
 {
     int x = plot_default_x(samples, &(PlotAsk){ 0 });
     const SweepKey *first = x < 0 ? NULL : sweep_key(samples, (guint)x);
-    const SweepKey *second = samples->keys->len == 2 ? sweep_key(samples, (guint)(1 - x)) : NULL;
+    const SweepKey *second = first && samples->keys->len == 2 ? sweep_key(samples, (guint)(1 - x)) : NULL;
     /* One variant at many values of two keys would be too many curves. */
     bool crowded = second && samples->variants->len == 1 && second->count > MOST_CURVES &&
                    samples->points->len == first->count * second->count;

@@ -65,13 +65,14 @@ static void write_data(PlotSheet *sheet, const FrameRows *rows, guint i)
 static void name_parts(PlotSheet *sheet, const FrameRows *rows, const FrameRow *row, const FrameBox *line)
 {
     double start = 0;
-    for (guint k = 0; k < part_count(rows); start += row->parts[k++]) {
+    for (guint k = 0; k < part_count(rows); k++) {
         g_autofree char *text = digits_fixed(row->parts[k], rows->axis.high > 50 ? 0 : rows->axis.high > 1 ? 1 : 2);
         double left = fmax(x_of(rows, line, start), line->left);
         double right = fmin(x_of(rows, line, start + row->parts[k]), line->left + line->width);
         if (right - left >= FRAME_SMALL * frame_width(text) + 0.4 && line->height > 4.2)
             frame_small(sheet, (left + right) / 2, line->top + line->height / 2, FRAME_CENTER,
                         shades[k].dark ? FRAME_WHITE : FRAME_INK, text);
+        start += row->parts[k];
     }
 }
 

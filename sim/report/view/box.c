@@ -45,7 +45,7 @@ PlotSheet *plot_box(Samples *samples, const PlotAsk *ask)
     /* A single node or link can be the bottleneck, so none is left out. */
     bool all = quantity.per == PER_NODE || quantity.per == PER_LINK;
     const double shares[PLACES] = { all ? 0 : 0.01, 0.25, 0.5, 0.75, all ? 1 : 0.99 };
-    g_autofree double *values = g_new(double, (size_t)spreads->len * PLACES);
+    g_autofree double *values = g_new0(double, (size_t)spreads->len * PLACES);
     Extent medians = EXTENT_EMPTY;
     for (guint i = 0; i < spreads->len * PLACES; i++) {
         values[i] = spread_mean_quantile(samples, plot_cell(rows.roles, i / PLACES), &quantity,
