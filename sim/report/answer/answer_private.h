@@ -91,6 +91,9 @@ char *proviso_overload(const Samples *samples, const guint *points, guint count)
 /* Returns the metrics of `[scenario] answer` that the results have (a GArray of guint); free it. */
 GArray *choice_answer(const Samples *samples);
 
+/* Gives the copies a place in `chosen`, where a count of messages would be read as one of copies. */
+void choice_add_copies(const Samples *samples, GArray *chosen);
+
 /* True if the metric is not 0 in at least one run. */
 bool choice_any_value(const Samples *samples, guint metric);
 

@@ -174,6 +174,7 @@ char *overview_text(const Samples *samples, const GArray *verdicts, const Overvi
         g_string_append(head, "No run has a result.\n");
         return layout_print(head->str, screen->colored);
     }
+    choice_add_copies(samples, chosen);
     AnswerFocus focus = answer_focus(samples, chosen);
     g_autofree char *answer = answer_quoting(samples, chosen, &focus, quoted);
     layout_paragraph(head, answer, MIN(screen->width, WIDEST_TEXT));

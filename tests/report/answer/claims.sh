@@ -43,6 +43,14 @@ shows 0 '2 delay: the run ended' "why finds that it does" joined why "$cases/hel
 says held 'All nodes are reached' "and the advice helps" --plugin "$cases/held.py" --fresh --set scenario.drain=100s
 lacks 'note:' "without a note"
 
+# The root must send 4 copies of 5 kB ten times per second: 1.6 Mbit/s.
+write 'upload = 1 Mbit/s' '[scenario]' 'replications = 1' 'drain = 60 s' '[overlay]' 'kind = kary-tree' 'nodes = 13' \
+    '[protocol]' 'kind = tree' '[variant narrow]' 'overlay.arity = 2' '[variant wide]' 'overlay.arity = 4'
+printf '%s\n' 'publications = 100' 'interval = 100 ms' 'size = 5 kB' >> s.ini
+shows 0 'All nodes are reached, but wide is overloaded\.' "the first sentence names an overload" joined run s.ini --fresh
+says copies-in-a-batch 'Payload messages per node reached: 0\.6.* copies per node reached 1\.0 ' "a batch has several copies"
+says memberlist-copies ' copies per node reached 8\.1 ' "and so has a packet of memberlist"
+
 # ---- intervals ----
 says wide-interval '94 % \(87 to 97\) of the nodes' "a wide interval near 100 % is printed"
 write '[overlay]' 'kind = ring' 'nodes = 20' '[protocol]' 'kind = flood'
