@@ -100,9 +100,9 @@ static Scale text_scale(const PlotAxis *axis)
 
 char *rows_text(const PlotAxis *axis, const Estimate *mean, int places)
 {
-    g_autofree char *half = NULL, *number = measure_aligned(mean, text_scale(axis), axis->missed ? -1 : places, &half);
-    bool negative = *number == '-';
-    return g_strdup_printf("%s%s%s%s", negative ? "−" : "", number + negative, *half ? " " : "", half);
+    g_auto(Printed) printed = measure_printed(mean, text_scale(axis), axis->missed ? -1 : places);
+    g_autofree char *text = printed_text(&printed, false);
+    return *text == '-' ? g_strconcat("−", text + 1, NULL) : g_steal_pointer(&text);
 }
 
 /* Adds a row with the mean of a metric.  Its confidence interval is not drawn below 0, unless a run is negative.

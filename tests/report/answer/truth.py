@@ -21,7 +21,7 @@ LABELS = {
     "latency p99": "latency_p99_ms",
     "latency p50": "latency_p50_ms", "messages": "messages", "hops": "hops_mean", "time to recover": "recovery_ms",
     "publications that reached every node": "atomic_ratio", "longest time to reach all nodes": "reach_all_max_ms",
-    "control messages per node per second": "control_per_node_s",
+    "control messages per node per second": "control_per_node_s", "bytes sent per byte delivered": "bytes_per_byte",
 }
 UNITS = {"%": 0.01, "ms": 1, "s": 1000, "k": 1000, None: 1}
 SWEEPS = {

@@ -138,9 +138,9 @@ class Figure:
         _, _, top, _, height, *_ = next(item for item in self.layout if item[0] == "panel")
         step = height / (self.labels["ymax"] - 0.5)
         middle = top + height - (float(row[1]) - 0.5) * step
-        lines = [item[7] for item in self.layout
+        lines = [item[7].lstrip("\u200c") for item in self.layout
                  if item[0] == "text" and item[1] > self.labels["width"] - 1 and abs(item[2] - middle) < step / 2]
-        found = re.fullmatch(r"(\S+)(?: ± (\S+)| \((\S+) to (\S+)\))?( [*?])?", " ".join(lines).lstrip("\u200c"))
+        found = re.fullmatch(r"(\S+)(?: ± (\S+)| \((\S+) to (\S+)\))?( [*?])?", " ".join(lines))
         true = agrees(found[1], mean)
         if self.name.endswith("-difference"):
             true &= bool(found[5]) == (float(row[3]) * float(row[4]) > 0)
