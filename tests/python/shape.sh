@@ -77,6 +77,6 @@ else
     run cyclon.ini --set overlay.nodes=1000 --set overlay.bootstrap=ring --set record.series=no > /dev/null
     shows 0 '^equal; [01]\.' "1,000 nodes: within 3 %, and at most twice the clustering of a random graph" \
         "$python" "$here/shape.py" out 0.03
-    echo "# ${output//$'\n'/; }"
+    echo "# $(xargs <<< "${output:?}")"
 fi
 echo "1..${n:?}"
