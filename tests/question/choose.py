@@ -142,8 +142,10 @@ def in_a_notebook():
 
 def full_size():
     shipped, held, verdicts = f"{HERE}/../../scenarios/questions", 0, 0
-    for path, most, least in ((f"{shipped}/stream-churn.ini", 1.06, 7), (f"{HERE}/choose/updates-loss.ini", 1.75, 11),
-                              (f"{shipped}/block-crashes.ini", 1.07, 7), (f"{HERE}/choose/datacentre-file.ini", 1.11, 9),
+    for path, most, least in ((f"{shipped}/stream-churn.ini", 1.06, 7),
+                              (f"{HERE}/choose/updates-loss.ini", 1.75, 11),
+                              (f"{shipped}/block-crashes.ini", 1.07, 7),
+                              (f"{HERE}/choose/datacentre-file.ini", 1.11, 9),
                               (f"{shipped}/unequal-uplinks.ini", 1.15, 1)):
         answer = ask("choose", path, "-o", "full")
         meeting = [name for name, row in rows_of(answer).items() if row["verdict"] == "meets"]
