@@ -31,7 +31,7 @@ text("plot", "out")
 
 with open(glob.glob("out/plots/tune.svg")[0], encoding="utf-8") as figure:
     drawing = figure.read()
-check("goal" in drawing and "fanout = 5" in drawing, "the figure marks the goal and the winner")
+check("goal" in drawing and "fanout 5" in drawing, "the figure marks the goal and the winner")
 
 done = banyan("tune", write("low.ini", GOSSIP.replace(", 5, 6, 7, 8, 9, 10", "") + GOAL), "--format", "json")
 check(done.returncode == 3 and '"best":null' in done.stdout, "no setting meets the goal", done)

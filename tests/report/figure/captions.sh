@@ -52,7 +52,7 @@ has "$plots/o.svg" 'not taking part' "relays outside a group are explained"
 # The ends of this sweep differ almost as much as its extremes.  Ten publications reach at most 40 nodes each.
 draw corners 'kind = chain' '[scenario]' 'answer = deliveries' '[sweep]' 'overlay.nodes = 40, 41' \
     'network.loss = 0 %, 100 %'
-has answer '400 with nodes = 41 and 0 %' "with two keys, the answer has the extremes"
+has answer '400 with nodes = 41 and no messages lost' "with two keys, the answer has the extremes"
 
 draw absent 'kind = ring' '[nodes a]' 'members = 3' '[metric m]' 'of = deliveries[group.unknown]' 'per = messages' \
     '[metric fine]' 'of = bytes' 'per = messages' '[expect e]' 'metric = events[nodes.a]' 'op = gt' 'value = 0'
