@@ -110,8 +110,10 @@ const BenchLoad bench_loads[] = {
     { "live", LATENCY "[overlay]\nkind = hyparview\n[protocol]\nkind = plumtree\n" CHURN PUBLISH,
       .publications = { 1000, 200, 20, 5, 1 } },
     { "stream", TREE PUBLISH "interval = 100 ms\n", .publications = { 100000, 10000, 1000, 100, 10 } },
-    { "static-stream", UPLINKS "[overlay]\nkind = kary-tree\narity = 4\n[protocol]\nkind = tree\n" VIDEO, STREAM_SIZES },
-    { "live-stream", "[scenario]\ndeadline = 3 s\ndrain = 4 s\n" UPLINKS "[overlay]\nkind = random-regular\ndegree = 8\n"
+    { "static-stream", UPLINKS "[overlay]\nkind = kary-tree\narity = 4\n[protocol]\nkind = tree\n" VIDEO,
+      STREAM_SIZES },
+    { "live-stream", "[scenario]\ndeadline = 3 s\ndrain = 4 s\n" UPLINKS
+      "[overlay]\nkind = random-regular\ndegree = 8\n"
       FLOOD "[failure sessions]\nkind = churn\nsession = exponential(10 min)\ndowntime = exponential(1 min)\n"
       "spare = source\n"
       VARIANT("tree") ON_TREE "protocol.repair = backup\nprotocol.max-degree = 6\nprotocol.recover = yes\n"

@@ -38,8 +38,9 @@ static G_GNUC_NO_INLINE void uplink_keep(World *world, const Station *station, c
         return;
     }
     world->bodies.list[body].copies++;
+    Waiting waiting = { .other = hop->to, .link = hop->link, .body = body };
     if (station->last == world->end) world->parked++;
-    else station_append(world, STAGE_UPLOAD, hop->from, &(Waiting){ .other = hop->to, .link = hop->link, .body = body });
+    else station_append(world, STAGE_UPLOAD, hop->from, &waiting);
 }
 
 static inline uint64_t bytes_of(const World *world, uint32_t body)

@@ -7,11 +7,12 @@
 #include "run_text.h"
 
 #define MESH "random-regular\ndegree = 6"
-#define CHURN "[failure churn]\nkind = churn\nsession = exponential(4 s)\nspare = source\ndowntime = exponential(500 ms)\n"
+#define CHURN \
+    "[failure churn]\nkind = churn\nsession = exponential(4 s)\nspare = source\ndowntime = exponential(500 ms)\n"
 
 static const struct { const char *overlay, *protocol; } kinds[] = {
-    { MESH, "flood" }, { MESH, "mesh-pull" }, { MESH, "gossipsub" }, { "hyparview", "plumtree" }, { "pastry", "scribe" },
-    { "kary-tree\narity = 3", "tree\nrepair = backup\nrecover = yes" },
+    { MESH, "flood" }, { MESH, "mesh-pull" }, { MESH, "gossipsub" }, { "hyparview", "plumtree" },
+    { "pastry", "scribe" }, { "kary-tree\narity = 3", "tree\nrepair = backup\nrecover = yes" },
 };
 
 static const struct { const char *name, *scenario, *network, *churn; } cases[] = {
@@ -66,7 +67,7 @@ static double memory_of(const char *scenario, const char *workload, uint32_t thr
     return (double)usage.ru_maxrss * 1024;
 }
 
-/* The histograms of a publication take more than 6 kB.  Only its record may remain, in each thread and for each packet. */
+/* The histograms of a publication take more than 6 kB.  Only its record may remain, for each thread and packet. */
 static void an_old_publication_keeps_only_its_record(void)
 {
 #if SANITIZED

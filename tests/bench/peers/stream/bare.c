@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* bare GRAPH PUBLICATIONS: a stream down a static tree, and nothing else.  There is one event per delivery, in the order
- * of time, from a calendar queue.  The only metrics are the mean and the largest latency. */
+/* bare GRAPH PUBLICATIONS: a stream down a static tree, and nothing else.  There is one event per delivery, in the
+ * order of time, from a calendar queue.  The only metrics are the mean and the largest latency. */
 #include "stream.h"
 
 enum { WIDTH_BITS = 17, BUCKETS = 4096 };       /* 131 us per bucket; the ring covers 537 ms */
