@@ -38,7 +38,7 @@ static void errors(void)
         { GOSSIP "[scenario]\nrun-on = sockets\n[record]\nnodes = yes\n", "14: [record] nodes: run-on = sockets does" },
         { GOSSIP SET "[scenario]\nanswer = bytes[nodes.y]\n", "14: [scenario] answer: unknown set of nodes 'y'" },
         { GOSSIP "[plot p]\nx = cdf(bytes)\n", "12: [plot p] x: 'bytes' is a result per node; add nodes = yes" },
-        { GOSSIP "[plot p]\ncurves = sets\n", "[plot p] curves: this scenario has no sets of nodes" },
+        { GOSSIP "[plot p]\ncurves = sets\n", "12: [plot p] curves: this scenario has no sets of nodes" },
     };
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree char *faults = NULL;

@@ -74,7 +74,7 @@ def faults_of(text, work):
 
     (work / "s.ini").write_text(text)
     answer = " ".join(call(BANYAN, "run", "s.ini", "-j", "1").split("\n\n")[1].split())
-    sentence = re.split(r"(?<=\.) (?=[A-Z])", answer)[0]
+    sentence = re.split(r"(?<=\.) (?=[A-Za-z])", answer)[0]
     figures = [work / path for path in call(BANYAN, "plot", "s.ini", "--columns", "1").split()]
     assert 0 < len(figures) <= 6, f"{len(figures)} figures are listed"
     call(TEXTS, *figures)
