@@ -9,6 +9,7 @@
 #include "experiment/machine.h"
 #include "report/choose/question.h"
 #include "report/layout.h"
+#include "report/plugins.h"
 #include "scenario/plan.h"
 #include "world/world.h"
 
@@ -130,8 +131,9 @@ static bool check_question(const char *path, GError **error)
     if (!question || !warnings_of_plan(question->written, error)) return false;
     const Plan *plan = question->written;
     g_autofree char *title = error_text(plan->title), *quoted = layout_shell_path(path);
-    g_autofree char *nodes = grouped(plan->scenarios[0]->nodes);
-    g_print("%s\n  protocol      none, so this is a question for choose: banyan choose %s\n", title, quoted);
+    g_autofree char *nodes = grouped(plan->scenarios[0]->nodes), *plugins = plugin_options_here(NULL);
+    g_print("%s\n  protocol      none, so this is a question for choose: banyan choose %s%s\n", title, quoted,
+            plugins);
     g_print("  overlay       %s\n", question->overlay_stays ? "stays as it is written" : "is chosen for each protocol");
     g_print("  nodes         %s\n", nodes);
     print_end(plan);

@@ -15,6 +15,7 @@
 #include "report/choose/question.h"
 #include "report/export.h"
 #include "report/layout.h"
+#include "report/plugins.h"
 
 static char **sets, *seed, *replications, *directory, *only, *trace, *jobs, *threads;
 static gboolean trace_drops;
@@ -149,7 +150,9 @@ static void hint_at_choose(const char *path, const char *const *overrides, GErro
 {
     if (!question_is_open(path, overrides)) return;
     g_autofree char *errors = failure->message, *quoted = layout_shell_path(path);
-    failure->message = g_strdup_printf("%s\nTo find a protocol that meets the goal: banyan choose %s", errors, quoted);
+    g_autofree char *plugins = plugin_options_here(NULL);
+    failure->message = g_strdup_printf("%s\nTo find a protocol that meets the goal: banyan choose %s%s", errors, quoted,
+                                       plugins);
 }
 
 static bool run(char **arguments, GError **error)
