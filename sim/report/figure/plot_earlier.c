@@ -6,7 +6,7 @@
 #include "report/figure/plot_parts.h"
 #include "scenario/metrics.h"
 
-enum { MOST_METRICS = 3, MOST_RANK = 100, MOST_DRAWN_NODES = 2000, MOST_SEQUENCES = 12, MOST_ROWS = 12 };
+enum { MOST_METRICS = 3, MOST_RANK = 100, MOST_SEQUENCES = 12, MOST_ROWS = 12 };
 enum { MOST_CURVES = 5 };
 
 /* True if a figure of the metric is useful: its mean differs between variants or sweep points, and at least 90 % of the
@@ -99,12 +99,12 @@ static void add_metrics(GPtrArray *requests, Samples *samples, const GPtrArray *
         add(requests, samples, chosen->pdata[1], "-difference", plot_differences, "difference");
 }
 
-/* True if some run recorded a publication, and an overlay that is small enough to be drawn. */
+/* True if some run recorded a publication and its overlay. */
 static bool has_overlay(Samples *samples)
 {
     g_autoptr(sqlite3_stmt) rows = query_new(
-        samples, "SELECT count(*) FROM node WHERE run IN (SELECT run FROM publication) GROUP BY run LIMIT 1", "");
-    return query_next(samples, rows) && sqlite3_column_int64(rows, 0) <= MOST_DRAWN_NODES;
+        samples, "SELECT 1 FROM node WHERE run IN (SELECT run FROM publication) LIMIT 1", "");
+    return query_next(samples, rows);
 }
 
 /* True if the values of the series change, and a failure begins or ends while the series is recorded. */
