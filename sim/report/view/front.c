@@ -163,7 +163,7 @@ static void write_stairs(Front *front)
     add_corner(front, &last, front->sign[0] * INFINITY, last.y);
 }
 
-static PlotSheet *draw(Front *front, const char *where, const char *hollow_means)
+static PlotSheet *draw(Front *front, const char *where, const char *hollow_means, bool *named)
 {
     PlotSheet *sheet = front->sheet;
     double ceiling = ceiling_of(front);
@@ -192,12 +192,13 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
     g_array_append_vals(panels, &(GridPanel){ "", FRAME_INK, 1, 2 }, 1);
     Grid grid = { .x = &front->x, .y = &front->y, .where = where, .panels = panels, .names = names,
                   .guides = front->guides, .points = front->drawn, .named_points = true, .height = HEIGHT };
-    if (!grid_place(sheet, &grid)) plot_sheet_note(sheet, "Only some points have room for their name.");
+    *named = grid_place(sheet, &grid);
+    if (!*named) plot_sheet_note(sheet, "Only some points have room for their name.");
     return sheet;
 }
 
 static PlotSheet *front_of(Samples *samples, const PlotAsk *ask, const FrontPoint *points, guint count,
-                           const char *where, const char *hollow_means)
+                           const char *where, const char *hollow_means, bool *named)
 {
     g_autoptr(GArray) known = g_array_new(FALSE, FALSE, sizeof(FrontPoint)), guides = marks_new();
     g_autoptr(GArray) drawn = g_array_new(FALSE, FALSE, sizeof(GridPoint));
@@ -215,13 +216,14 @@ static PlotSheet *front_of(Samples *samples, const PlotAsk *ask, const FrontPoin
     front.sheet = plot_sheet_new("front.gp", view_width(ask, false), ask->height,
                                  "name\tx\ty\tlow\thigh\tlow x\thigh x\ton the front\thollow");
     if (missing->len) plot_sheet_note(front.sheet, "Without a value: %s.", missing->str);
-    return draw(&front, where, hollow_means);
+    return draw(&front, where, hollow_means, named);
 }
 
 PlotSheet *plot_front(Samples *samples, const PlotAsk *ask, const FrontPoint *points, guint count,
                       const char *hollow_means)
 {
-    return front_of(samples, ask, points, count, "", hollow_means);
+    bool named;
+    return front_of(samples, ask, points, count, "", hollow_means, &named);
 }
 
 bool plot_front_suits(const PlotAsk *ask, const PlotRoles *roles)
@@ -231,7 +233,7 @@ bool plot_front_suits(const PlotAsk *ask, const PlotRoles *roles)
            y->better != BETTER_NEITHER;
 }
 
-PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotRoles *roles)
+PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotRoles *roles, bool *named)
 {
     g_autofree FrontPoint *points = g_new(FrontPoint, roles->cells->len);
     bool shows_reach = metric_is_reach(measure_find(ask->x)) || metric_is_reach(measure_find(ask->y));
@@ -244,7 +246,7 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
     }
     g_autofree char *heading = plot_roles_heading(roles);
     PlotSheet *sheet = front_of(samples, ask, points, roles->cells->len, heading,
-                                "reaches less than 99\u00a0% of the nodes");
+                                "reaches less than 99\u00a0% of the nodes", named);
     if (sheet) plot_roles_tell(roles, sheet);
     return sheet;
 }

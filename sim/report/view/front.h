@@ -18,5 +18,6 @@ PlotSheet *plot_front(Samples *samples, const PlotAsk *ask, const FrontPoint *po
 /* True if several curves are compared, and both metrics say which values are better. */
 bool plot_front_suits(const PlotAsk *ask, const PlotRoles *roles);
 
-/* Draws a point for each cell; those that reach less than 99 % of the nodes are hollow. */
-PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotRoles *roles);
+/* Draws a point for each cell; those that reach less than 99 % of the nodes are hollow.  *named tells whether all
+ * points have room for their name. */
+PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotRoles *roles, bool *named);

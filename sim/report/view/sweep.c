@@ -111,8 +111,13 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
     g_auto(PlotCurves) chart = { .kind = CURVES_TRADEOFF };
     if (plot_metric(samples, ask->x) < 0 || !view_has_metrics(samples, ask) ||
         !curves_begin(&chart, samples, ask, rules_along(along))) return NULL;
-    if (along < 0 && chart.roles->titles->len == 1 && !with_keys && !ask->stacked && plot_front_suits(ask, chart.roles))
-        return plot_front_of_roles(samples, ask, chart.roles);
+    bool plain = along < 0 && chart.roles->titles->len == 1 && !with_keys && !ask->stacked;
+    if (plain && plot_front_suits(ask, chart.roles)) {
+        bool named = true;
+        PlotSheet *front = plot_front_of_roles(samples, ask, chart.roles, &named);
+        if (named) return front;
+        plot_sheet_free(front);         /* a legend can name marks that crowd each other */
+    }
     add_points(&chart, along, best, with_keys);
     chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
     PlotSheet *sheet = curves_of_metrics(&chart);
