@@ -13,6 +13,12 @@
 #define HEIGHT 52.0             /* of the panel, mm */
 
 typedef struct {
+    const char *name;
+    Estimate x, y;              /* in the units of the database */
+    bool hollow;                /* it fails in another way, and is on the front only if all are hollow */
+} FrontPoint;
+
+typedef struct {
     Samples *samples;
     const PlotAsk *ask;
     PlotSheet *sheet;
@@ -217,13 +223,6 @@ static PlotSheet *front_of(Samples *samples, const PlotAsk *ask, const FrontPoin
                                  "name\tx\ty\tlow\thigh\tlow x\thigh x\ton the front\thollow");
     if (missing->len) plot_sheet_note(front.sheet, "Without a value: %s.", missing->str);
     return draw(&front, where, hollow_means, named);
-}
-
-PlotSheet *plot_front(Samples *samples, const PlotAsk *ask, const FrontPoint *points, guint count,
-                      const char *hollow_means)
-{
-    bool named;
-    return front_of(samples, ask, points, count, "", hollow_means, &named);
 }
 
 bool plot_front_suits(const PlotAsk *ask, const PlotRoles *roles)
