@@ -3,7 +3,7 @@
  * every protocol.
  *
  * Trials show which suspects matter (lab.h): the run is repeated without each of them, with each alone, and with none.
- * The copies that the real run dropped show where they did harm (blame.h).  sim/docs/why.md has the whole rule.  Code
+ * The copies that the real run dropped show where they did harm (blame.h).  sim/docs/methods.md has the whole rule.  Code
  * outside world/ includes only this header.
  */
 #pragma once
