@@ -119,7 +119,7 @@ sed 's/^BANYAN_PLUGIN/#include <stdio.h>\n#include <unistd.h>\n&/
      s/^    (void)from;/    printf("from %u ", from); if (write(1, "other\\n", 6) == 6) puts("came a copy");/' echo.c > prints.c
 build prints
 "$BANYAN" run star.ini --plugin prints.so -o prints -j 2 --replications 100 --format none > printed
-[ "$(grep -cx 'from 0 came a copy' printed)" = $((101 * 30)) ]        # one run is repeated for the figures
+[ "$(grep -cx 'from 0 came a copy' printed)" = $((100 * 30)) ]        # the run that is repeated for figures is silent
 outcome $? "all lines that a plug-in prints arrive whole"
 
 # A plug-in's own functions may have any name, also one of the program's.

@@ -23,7 +23,9 @@ static void shares_are_shares(const RunResult *result)
         const MetricRow *row = &g_array_index(result->metrics, MetricRow, i);
         g_autofree char *name = g_strndup(row->name, strcspn(row->name, "["));
         const MetricName *metric = metric_find(name);
-        if (!metric || strcmp(metric->unit, "%") != 0 || (row->value >= 0 && row->value <= 1 + 1e-12)) continue;
+        if (!metric || strcmp(metric->unit, "%") != 0) continue;
+        double most = strstr(metric->help, "can exceed 100 %") ? G_MAXDOUBLE : 1 + 1e-12;      /* the use of a link */
+        if (row->value >= 0 && row->value <= most) continue;
         g_error("%s is %g", row->name, row->value);
     }
     for (guint i = 0; i < result->publications->len; i++) {

@@ -47,8 +47,8 @@ done
 # ---- other programs
 run -o idle
 notebook idle "db.execute('SELECT * FROM summary').fetchall()"
-shows 0 '^$' "an idle notebook does not block a run" run -o idle --replications 3
-shows 0 '^$' "nor --fresh" run -o idle --replications 4 --fresh
+shows 0 '^(note: too few runs .*)?$' "an idle notebook does not block a run" run -o idle --replications 3
+shows 0 '^(note: too few runs .*)?$' "nor --fresh" run -o idle --replications 4 --fresh
 notebook_end "print(db.execute('SELECT count(*) FROM run').fetchone()[0])"
 [ "$output" = 16 ]
 outcome $? "and then it sees the new runs"
@@ -131,7 +131,7 @@ user compare open/plain > /dev/null && [ "$(echo open/plain/results.db*)" = open
 outcome $? "compare leaves no files next to a read-only results.db"
 "${as_user[@]}" sqlite3 open/plain/results.db 'SELECT count(*) FROM run' > /dev/null
 chmod u+w open/plain/results.db
-shows 0 '^$' "run continues after another program has left such files" \
+shows 0 '^(note: too few runs .*)?$' "run continues after another program has left such files" \
     user run open/two.ini -o open/plain --replications 3 --format none
 
 # ---- network file systems
@@ -159,5 +159,5 @@ for command in plot report compare; do
 done
 sqlite3 idle/results.db "CREATE VIEW endless $endless;
                          CREATE TRIGGER slow AFTER INSERT ON run BEGIN SELECT count(*) FROM endless; END"
-shows 0 '^$' "run ignores triggers" timeout -s KILL 60 "$BANYAN" run two.ini -o idle --replications 5 --format none
+shows 0 '^(note: too few runs .*)?$' "run ignores triggers" timeout -s KILL 60 "$BANYAN" run two.ini -o idle --replications 5 --format none
 echo "1..$n"

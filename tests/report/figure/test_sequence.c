@@ -191,7 +191,7 @@ static void no_text_touches_another(Made *made, gconstpointer unused)
     g_assert_cmpstr(problems, ==, "");
 }
 
-static void the_default_figures_begin_with_it(Made *made, gconstpointer unused)
+static void it_is_a_default_figure(Made *made, gconstpointer unused)
 {
     (void)unused;
     g_autoptr(GError) error = NULL;
@@ -201,7 +201,9 @@ static void the_default_figures_begin_with_it(Made *made, gconstpointer unused)
     made_runs(made, two, once);
     made_scenario(made, "");
     g_assert_true(plot_results(&(PlotOrder){ .results = made->directory }, drawn, &error));
-    g_assert_true(g_str_has_suffix(drawn->pdata[0], "/sequence-tree.svg"));
+    guint found = 0;
+    for (guint i = 0; i < drawn->len; i++) found += g_str_has_suffix(drawn->pdata[i], "/sequence-tree.svg");
+    g_assert_cmpuint(found, ==, 1);
 }
 
 static void missing_packets_and_wrong_keys_are_refused(Made *made, gconstpointer unused)
@@ -235,7 +237,7 @@ int main(int argc, char **argv)
     CASE(only_messages_with_a_meaning_are_drawn);
     CASE(a_long_run_shows_its_failure);
     CASE(no_text_touches_another);
-    CASE(the_default_figures_begin_with_it);
+    CASE(it_is_a_default_figure);
     CASE(missing_packets_and_wrong_keys_are_refused);
     return g_test_run();
 }

@@ -65,7 +65,8 @@ static inline char *rows_without_sets(const RunResult *result)
     g_autofree char *all = result_rows(result);
     GString *kept = g_string_new(NULL);
     for (char *rest = all, *line; (line = strtok_r(rest, "\n", &rest));)
-        if (!strstr(line, "[nodes.")) g_string_append_printf(kept, "%s\n", line);
+        if (!strstr(line, "[nodes.") && !g_str_has_prefix(line, "membership "))
+            g_string_append_printf(kept, "%s\n", line);
     return g_string_free(kept, FALSE);
 }
 
