@@ -225,7 +225,7 @@ static guint facts_needed(const Samples *samples, const GArray *facts, guint sub
 }
 
 /* Adds the sentence about a reversal, or about the other end of the sweep if there is room.  Returns true if it did. */
-static bool add_turn(Answer *answer, const Turn *turn)
+static bool add_turn(Answer *answer, const OtherPoint *turn)
 {
     if (turn->point == ANSWER_NO_POINT) return false;
     g_autofree char *sentence = sentence_elsewhere(answer, turn->point, turn->metric,
@@ -249,7 +249,7 @@ char *answer_quoting(const Samples *samples, const GArray *chosen, const AnswerF
 {
     Answer answer = { .samples = samples, .points = { focus->point }, .point_count = 1, .out = g_string_new("") };
     g_autoptr(GArray) facts = focus_facts(samples, chosen, focus->subject, focus->point);
-    Turn turn = turn_find(samples, focus, facts);
+    OtherPoint turn = turn_find(samples, focus, facts);
     bool two = focus->other != ANSWER_NO_POINT;
     g_array_append_val(points, focus->point);
     if (two) g_array_append_val(points, focus->other);

@@ -58,9 +58,9 @@ typedef struct {
     guint metric;
     bool reversed;              /* true: the two `variants` have the other order there */
     guint variants[2];
-} Turn;
+} OtherPoint;
 
-Turn turn_find(const Samples *samples, const AnswerFocus *focus, const GArray *facts);
+OtherPoint turn_find(const Samples *samples, const AnswerFocus *focus, const GArray *facts);
 
 /* If the lead passes from variant to variant more than once along the sweep, returns a sentence that says where each
  * one leads, and adds these points to the array of guint.  Else returns NULL.  Free it. */

@@ -23,7 +23,7 @@ typedef struct {
 /* Sorts variants: the better one in the first metric in which they differ comes first. */
 static int better_first(const void *a, const void *b, void *data)
 {
-    const Sheet *sheet = data;
+    const CellGrid *sheet = data;
     for (guint i = 0; i < sheet->chosen->len; i++) {
         guint metric = sheet_metric(sheet, i);
         const MetricName *declared = measure_find(samples_metric(sheet->samples, metric));
@@ -38,7 +38,7 @@ static int better_first(const void *a, const void *b, void *data)
 /* Sorts sweep points that are names, such as the nodes that crash: the worst comes first. */
 static int worse_first(const void *a, const void *b, void *data)
 {
-    const Sheet *sheet = data;
+    const CellGrid *sheet = data;
     guint metric = sheet_metric(sheet, sheet->subject);
     const MetricName *declared = measure_find(samples_metric(sheet->samples, metric));
     double x = samples_mean(sheet->samples, 0, *(const guint *)a, metric).value;
@@ -55,7 +55,7 @@ static guint widest_line(const char *text)
 }
 
 /* The number of metrics at the start of `chosen` up to the last one that `answer` names. */
-static guint metrics_asked(const Sheet *sheet)
+static guint metrics_asked(const CellGrid *sheet)
 {
     g_autoptr(GArray) asked = choice_answer(sheet->samples);
     int reach = samples_find(sheet->samples->metrics, "delivery_ratio");
@@ -67,14 +67,14 @@ static guint metrics_asked(const Sheet *sheet)
     return count;
 }
 
-static guint rows_needed(const Sheet *sheet, SheetForm *form, guint all_rows)
+static guint rows_needed(const CellGrid *sheet, SheetForm *form, guint all_rows)
 {
     if (form == sheet_metric_rows) return MAX(metrics_asked(sheet), 2);
     if (form == sheet_variant_rows || form == sheet_setting_columns) return 2;
     return all_rows <= WHOLE_SWEEP ? all_rows : MAX(sheet->quoted->len, 2);
 }
 
-static guint metrics_in(const Sheet *sheet, SheetForm *form, const Table *table)
+static guint metrics_in(const CellGrid *sheet, SheetForm *form, const Table *table)
 {
     if (form == sheet_metric_rows) return table_rows(table);
     if (form == sheet_two_keys) return sheet->subject + 1;
@@ -84,7 +84,7 @@ static guint metrics_in(const Sheet *sheet, SheetForm *form, const Table *table)
 }
 
 /* Makes the table with as many of its rows as have room.  Free the text. */
-static Draft draft_of(const Sheet *sheet, SheetForm *form, guint all_rows)
+static Draft draft_of(const CellGrid *sheet, SheetForm *form, guint all_rows)
 {
     guint needed = MIN(rows_needed(sheet, form, all_rows), all_rows);
     for (guint rows = MAX(MIN(all_rows, sheet->lines), needed); ; rows--) {
@@ -98,7 +98,7 @@ static Draft draft_of(const Sheet *sheet, SheetForm *form, guint all_rows)
     }
 }
 
-static void redraft(Draft *draft, const Sheet *sheet, SheetForm *form, guint all_rows)
+static void redraft(Draft *draft, const CellGrid *sheet, SheetForm *form, guint all_rows)
 {
     g_free(draft->text);
     *draft = draft_of(sheet, form, all_rows);
@@ -106,7 +106,7 @@ static void redraft(Draft *draft, const Sheet *sheet, SheetForm *form, guint all
 
 /* Tries a table with all variants at all sizes.  The other swept keys keep the values that the answer describes, unless
  * all their values have room. */
-static void draft_sizes(Sheet *sheet, Draft *draft)
+static void draft_sizes(CellGrid *sheet, Draft *draft)
 {
     g_autoptr(GArray) sizes = choice_sizes(sheet->samples, sheet->point);
     redraft(draft, sheet, sheet_setting_rows, sheet->point_count);
@@ -119,7 +119,7 @@ static void draft_sizes(Sheet *sheet, Draft *draft)
 }
 
 /* Tries a table with all variants at the sweep points that the sentences quote. */
-static void draft_quoted(Sheet *sheet, Draft *draft)
+static void draft_quoted(CellGrid *sheet, Draft *draft)
 {
     sheet->point_count = 0;
     for (guint i = 0; i < sheet->samples->points->len; i++) {
@@ -129,7 +129,7 @@ static void draft_quoted(Sheet *sheet, Draft *draft)
     redraft(draft, sheet, sheet_setting_columns, sheet->samples->variants->len);
 }
 
-static Draft best_draft(Sheet *sheet)
+static Draft best_draft(CellGrid *sheet)
 {
     const Samples *samples = sheet->samples;
     guint variants = samples->variants->len, points = samples->points->len;
@@ -150,14 +150,14 @@ static Draft best_draft(Sheet *sheet)
 }
 
 /* Returns tables in the form and with the rows of `draft`, for the metrics of `answer` that it does not show. */
-static char *further_tables(const Sheet *whole, const Draft *draft)
+static char *further_tables(const CellGrid *whole, const Draft *draft)
 {
     GString *out = g_string_new("");
     guint asked = metrics_asked(whole), next = draft->form == sheet_two_keys ? 0 : draft->metrics;
     while (next < asked) {
         if (draft->form == sheet_two_keys && next == whole->subject && ++next == asked) break;
         g_autoptr(GArray) rest = g_array_new(FALSE, FALSE, sizeof(guint));
-        Sheet sheet = *whole;
+        CellGrid sheet = *whole;
         sheet.chosen = g_array_append_vals(rest, &g_array_index(whole->chosen, guint, next), asked - next);
         sheet.scales += next;
         sheet.places += next;
@@ -172,7 +172,7 @@ static char *further_tables(const Sheet *whole, const Draft *draft)
 }
 
 /* Names the variants after the first `shown` rows. */
-static char *hidden_names(const Sheet *sheet, guint shown)
+static char *hidden_names(const CellGrid *sheet, guint shown)
 {
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     guint count = sheet->samples->variants->len, i = shown;
@@ -185,7 +185,7 @@ static char *hidden_names(const Sheet *sheet, guint shown)
 }
 
 /* Returns a note on what the table leaves out, such as "3 more settings: add --all."; "" if it is complete. */
-static char *omission(const Sheet *sheet, guint variants, guint points)
+static char *omission(const CellGrid *sheet, guint variants, guint points)
 {
     const Samples *samples = sheet->samples;
     GString *out = g_string_new("");
@@ -203,7 +203,7 @@ static char *omission(const Sheet *sheet, guint variants, guint points)
     return g_string_free(out, FALSE);
 }
 
-static char *omission_of(const Sheet *sheet, const Draft *draft)
+static char *omission_of(const CellGrid *sheet, const Draft *draft)
 {
     guint variants = sheet->samples->variants->len, points = sheet->samples->points->len;
     if (draft->form == sheet_metric_rows) return omission(sheet, 1, 1);
@@ -238,7 +238,7 @@ static AnswerTable section_tables(const TableOrder *order, guint lines)
 }
 
 /* Gives each metric one unit and one number of decimal places. */
-static void measure_columns(Sheet *sheet)
+static void measure_columns(CellGrid *sheet)
 {
     guint points = sheet->samples->points->len, count = sheet->samples->variants->len * points;
     g_autofree Estimate *means = g_new(Estimate, count + 1);
@@ -266,7 +266,7 @@ AnswerTable answer_table(const TableOrder *order, guint lines)
     g_autofree Scale *scales = g_new(Scale, chosen->len);
     g_autofree int *places = g_new(int, chosen->len);
     g_autofree guint *rows = g_new(guint, variants), *settings = g_memdup2(samples->order, points * sizeof(guint));
-    Sheet sheet = { .samples = samples, .chosen = chosen, .quoted = order->quoted, .width = order->width,
+    CellGrid sheet = { .samples = samples, .chosen = chosen, .quoted = order->quoted, .width = order->width,
                     .lines = lines, .point = order->focus.point, .scales = scales, .places = places,
                     .variants = rows, .points = settings, .point_count = points };
     while (sheet_metric(&sheet, sheet.subject) != order->focus.subject) sheet.subject++;

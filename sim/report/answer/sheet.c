@@ -6,7 +6,7 @@
 #include "report/layout.h"
 
 /* `i` is a position in `chosen`. */
-static void add_value(const Sheet *sheet, Table *table, guint variant, guint point, guint i)
+static void add_value(const CellGrid *sheet, Table *table, guint variant, guint point, guint i)
 {
     Estimate mean = samples_mean(sheet->samples, variant, point, sheet_metric(sheet, i));
     table_printed(table, measure_printed(&mean, sheet->scales[i], sheet->places[i]), "");
@@ -33,13 +33,13 @@ static bool *rows_chosen(const bool *pinned, guint count, guint rows)
     return chosen;
 }
 
-static char *heading_of(const Sheet *sheet, guint i)
+static char *heading_of(const CellGrid *sheet, guint i)
 {
     return measure_heading(samples_metric(sheet->samples, sheet_metric(sheet, i)), sheet->scales[i]);
 }
 
 /* True if the table also shows this metric with brackets, such as "delivery_ratio[before]" for "delivery_ratio". */
-static bool has_parts(const Sheet *sheet, const char *metric)
+static bool has_parts(const CellGrid *sheet, const char *metric)
 {
     size_t length = strlen(metric);
     for (guint i = 0; i < sheet->chosen->len; i++) {
@@ -51,7 +51,7 @@ static bool has_parts(const Sheet *sheet, const char *metric)
 
 /* Adds one column per metric.  The columns for "delivery_ratio", "delivery_ratio[before]" and "delivery_ratio[after]"
  * share a heading; below it, they are called "overall", "before" and "after". */
-static void add_metric_columns(const Sheet *sheet, Table *table)
+static void add_metric_columns(const CellGrid *sheet, Table *table)
 {
     for (guint i = 0; i < sheet->chosen->len; i++) {
         const char *metric = samples_metric(sheet->samples, sheet_metric(sheet, i));
@@ -61,7 +61,7 @@ static void add_metric_columns(const Sheet *sheet, Table *table)
     }
 }
 
-void sheet_metric_rows(const Sheet *sheet, Table *table, guint rows)
+void sheet_metric_rows(const CellGrid *sheet, Table *table, guint rows)
 {
     table_column(table, 'l', "", "");
     table_column(table, 'r', "", "");
@@ -79,7 +79,7 @@ void sheet_metric_rows(const Sheet *sheet, Table *table, guint rows)
     }
 }
 
-void sheet_variant_rows(const Sheet *sheet, Table *table, guint rows)
+void sheet_variant_rows(const CellGrid *sheet, Table *table, guint rows)
 {
     table_column(table, 'l', "", "");
     add_metric_columns(sheet, table);
@@ -101,7 +101,7 @@ static char *setting_name(const Samples *samples, int point)
     return g_string_free(name, FALSE);
 }
 
-void sheet_setting_rows(const Sheet *sheet, Table *table, guint rows)
+void sheet_setting_rows(const CellGrid *sheet, Table *table, guint rows)
 {
     guint variants = sheet->samples->variants->len, points = sheet->point_count;
     g_autofree char *keys = setting_name(sheet->samples, -1);
@@ -125,7 +125,7 @@ void sheet_setting_rows(const Sheet *sheet, Table *table, guint rows)
     }
 }
 
-void sheet_setting_columns(const Sheet *sheet, Table *table, guint rows)
+void sheet_setting_columns(const CellGrid *sheet, Table *table, guint rows)
 {
     g_autofree char *keys = setting_name(sheet->samples, -1);
     table_column(table, 'l', "", keys);
@@ -144,7 +144,7 @@ void sheet_setting_columns(const Sheet *sheet, Table *table, guint rows)
     }
 }
 
-void sheet_two_keys(const Sheet *sheet, Table *table, guint rows)
+void sheet_two_keys(const CellGrid *sheet, Table *table, guint rows)
 {
     const SweepKey *first = sweep_key(sheet->samples, 0), *second = sweep_key(sheet->samples, 1);
     bool turned = first->count > second->count;

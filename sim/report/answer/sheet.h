@@ -14,12 +14,12 @@ typedef struct {
     int *places;
     guint *variants, *points;   /* the variants and the sweep points, in the order of the rows */
     guint point_count;          /* length of `points` */
-} Sheet;
+} CellGrid;
 
-static inline guint sheet_metric(const Sheet *sheet, guint i) { return g_array_index(sheet->chosen, guint, i); }
+static inline guint sheet_metric(const CellGrid *sheet, guint i) { return g_array_index(sheet->chosen, guint, i); }
 
 /* Fills an empty table with `rows` rows. */
-typedef void SheetForm(const Sheet *sheet, Table *table, guint rows);
+typedef void SheetForm(const CellGrid *sheet, Table *table, guint rows);
 
 SheetForm sheet_metric_rows;        /* for one variant without a sweep: a row per metric */
 SheetForm sheet_variant_rows;       /* for one sweep point: a row per variant, a column per metric */

@@ -51,16 +51,16 @@ static guint best_variant(const Samples *samples, guint point, guint metric)
     return best;
 }
 
-static Turn find_reversal(const Samples *samples, guint point, guint metric)
+static OtherPoint find_reversal(const Samples *samples, guint point, guint metric)
 {
     guint points = samples->points->len, best = best_variant(samples, point, metric), nearest = G_MAXUINT;
     g_autofree Finding *findings = comparison_findings(samples, best, metric);
-    Turn turn = { .point = ANSWER_NO_POINT };
+    OtherPoint turn = { .point = ANSWER_NO_POINT };
     for (guint i = 0; i < points; i++) {
         guint p = samples->order[i], steps = steps_between(samples, point, p);
         for (guint v = 0; steps && steps < nearest && v < samples->variants->len; v++) {
             if (clear_sign(&findings[v * points + point]) * clear_sign(&findings[v * points + p]) >= 0) continue;
-            turn = (Turn){ .point = p, .metric = metric, .reversed = true, .variants = { best, v } };
+            turn = (OtherPoint){ .point = p, .metric = metric, .reversed = true, .variants = { best, v } };
             nearest = steps;
         }
     }
@@ -83,7 +83,7 @@ static bool has_changed(const Samples *samples, guint point, guint other, guint 
 
 /* If the described point is one end of the sweep, it says nothing about the effect of the sweep.  Returns the other
  * end, with the first fact that has changed there. */
-static Turn find_other_end(const Samples *samples, guint point, const GArray *facts)
+static OtherPoint find_other_end(const Samples *samples, guint point, const GArray *facts)
 {
     guint first = point, last = point;
     bool passed = false;
@@ -97,9 +97,9 @@ static Turn find_other_end(const Samples *samples, guint point, const GArray *fa
     guint end = first == point ? last : last == point ? first : point;
     for (guint i = 0; end != point && i < facts->len; i++) {
         guint metric = g_array_index(facts, guint, i);
-        if (has_changed(samples, point, end, metric)) return (Turn){ .point = end, .metric = metric };
+        if (has_changed(samples, point, end, metric)) return (OtherPoint){ .point = end, .metric = metric };
     }
-    return (Turn){ .point = ANSWER_NO_POINT };
+    return (OtherPoint){ .point = ANSWER_NO_POINT };
 }
 
 /* True if all other variants are significantly worse at this point than the one that `findings` compares them with. */
@@ -140,9 +140,9 @@ char *turn_leaders(const Samples *samples, guint metric, GArray *points)
     return g_strdup_printf("The order changes: the best is %s.", list);
 }
 
-Turn turn_find(const Samples *samples, const AnswerFocus *focus, const GArray *facts)
+OtherPoint turn_find(const Samples *samples, const AnswerFocus *focus, const GArray *facts)
 {
-    if (samples->variants->len < 2 || samples->points->len < 2) return (Turn){ .point = ANSWER_NO_POINT };
-    Turn turn = find_reversal(samples, focus->point, focus->subject);
+    if (samples->variants->len < 2 || samples->points->len < 2) return (OtherPoint){ .point = ANSWER_NO_POINT };
+    OtherPoint turn = find_reversal(samples, focus->point, focus->subject);
     return turn.reversed || focus->other != ANSWER_NO_POINT ? turn : find_other_end(samples, focus->point, facts);
 }

@@ -59,17 +59,17 @@ static const char recorded[] =
     "FROM publication p LEFT JOIN copies c ON c.publication = p.publication AND c.workload IS p.workload "
     "WHERE p.run = ?1 AND (last IS NOT NULL OR delivered = 0) ORDER BY published_s, p.workload, p.publication";
 
-static void candidate_clear(gpointer candidate) { g_free(((Candidate *)candidate)->workload); }
+static void candidate_clear(gpointer candidate) { g_free(((Recorded *)candidate)->workload); }
 
 GArray *candidates_read(Samples *samples, gint64 run)
 {
-    GArray *candidates = g_array_new(FALSE, FALSE, sizeof(Candidate));
+    GArray *candidates = g_array_new(FALSE, FALSE, sizeof(Recorded));
     g_array_set_clear_func(candidates, candidate_clear);
     g_autoptr(GArray) spans = failed_spans(samples, run);
     g_autoptr(GHashTable) means = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     g_autoptr(sqlite3_stmt) rows = query_new(samples, recorded, "i", run);
     for (guint next = 0; query_next(samples, rows);) {
-        Candidate one = { query_copy(rows, 0), sqlite3_column_int64(rows, 1), sqlite3_column_double(rows, 2),
+        Recorded one = { query_copy(rows, 0), sqlite3_column_int64(rows, 1), sqlite3_column_double(rows, 2),
                           .reach = sqlite3_column_double(rows, 4), .duration = sqlite3_column_double(rows, 3) };
         while (next < spans->len && g_array_index(spans, FailedSpan, next).end <= one.published) next++;
         const FailedSpan *span = next < spans->len ? &g_array_index(spans, FailedSpan, next) : NULL;
@@ -88,10 +88,10 @@ GArray *candidates_read(Samples *samples, gint64 run)
     return candidates;
 }
 
-const Candidate *candidates_find(const GArray *candidates, const Picture *like)
+const Recorded *candidates_find(const GArray *candidates, const Picture *like)
 {
     for (guint i = 0; like && i < candidates->len; i++) {
-        const Candidate *one = &g_array_index(candidates, Candidate, i);
+        const Recorded *one = &g_array_index(candidates, Recorded, i);
         if (one->number == like->number && g_strcmp0(one->workload, like->workload) == 0) return one;
     }
     return NULL;
@@ -99,7 +99,7 @@ const Candidate *candidates_find(const GArray *candidates, const Picture *like)
 
 /* How well one publication stands for all runs. */
 typedef struct {
-    const Candidate *first;
+    const Recorded *first;
     guint runs;                 /* number of the runs that have recorded it */
     bool has_copies, during;    /* in any of them */
     double reach_off, duration_off;
@@ -108,7 +108,7 @@ typedef struct {
 static double usual_duration(const GArray *candidates)
 {
     g_autofree double *sorted = g_new0(double, candidates->len + 1);
-    for (guint i = 0; i < candidates->len; i++) sorted[i] = g_array_index(candidates, Candidate, i).duration;
+    for (guint i = 0; i < candidates->len; i++) sorted[i] = g_array_index(candidates, Recorded, i).duration;
     qsort(sorted, candidates->len, sizeof *sorted, compare_doubles);
     return sorted[candidates->len / 2];
 }
@@ -118,7 +118,7 @@ static void scores_add(GArray *scores, GHashTable *places, const GArray *candida
 {
     double usual = fmax(usual_duration(candidates), 1e-6);
     for (guint i = 0; i < candidates->len; i++) {
-        const Candidate *one = &g_array_index(candidates, Candidate, i);
+        const Recorded *one = &g_array_index(candidates, Recorded, i);
         char *name = g_strdup_printf("%" G_GINT64_FORMAT " %s", one->number, one->workload ? one->workload : "");
         guint place = GPOINTER_TO_UINT(g_hash_table_lookup(places, name));
         if (!place) place = g_array_append_vals(scores, &(Score){ .first = one }, 1)->len;

@@ -12,10 +12,10 @@ typedef struct {
     double duration;            /* s until its last first copy; 0: none came */
     double failure_end;         /* s; NaN: it was not made during a failure; infinite: the failure does not end */
     bool after_others;          /* earlier publications were made before that failure */
-} Candidate;
+} Recorded;
 
-/* Returns the publications whose first copies the run has recorded, in the order of time (an array of Candidate). */
+/* Returns the publications whose first copies the run has recorded, in the order of time (an array of Recorded). */
 GArray *candidates_read(Samples *samples, gint64 run);
 
 /* Returns the candidate with the workload and number of `like`; NULL if there is none. */
-const Candidate *candidates_find(const GArray *candidates, const Picture *like);
+const Recorded *candidates_find(const GArray *candidates, const Picture *like);

@@ -60,7 +60,7 @@ static void read_links(Reader *reader)
     }
 }
 
-static void read_publication(Reader *reader, const Candidate *chosen)
+static void read_publication(Reader *reader, const Recorded *chosen)
 {
     Picture *picture = reader->picture;
     g_autoptr(sqlite3_stmt) row = query_new(
@@ -83,7 +83,7 @@ static void choose_publication(Reader *reader, const Picture *like)
 {
     Samples *samples = reader->samples;
     g_autoptr(GArray) candidates = candidates_read(samples, reader->run);
-    const Candidate *chosen = candidates_find(candidates, like);
+    const Recorded *chosen = candidates_find(candidates, like);
     g_autoptr(Picture) typical = chosen ? NULL : plot_picture_typical(samples, &reader->run, 1);
     if (!chosen) chosen = candidates_find(candidates, typical);
     if (chosen) {

@@ -203,7 +203,7 @@ static void facts_of(const Skeleton *skeleton, char *facts[FACTS])
     if (isfinite(picture->copies)) facts[4] = digits_format("%.1f copies/node", picture->copies / (skeleton->with_copy - 1));
 }
 
-static double facts_width(const Spread *spread)
+static double facts_width(const Drawing *spread)
 {
     double widest = 0;
     for (guint p = 0; p < spread->order->count; p++) {
@@ -288,7 +288,7 @@ static void axis_draw(const Cascade *cascade, double top)
 /* ---- the panels ---- */
 
 /* Sets slow[p] for the panels of the second axis, and returns the number of axes. */
-static guint axes_assign(const Spread *spread, bool *slow)
+static guint axes_assign(const Drawing *spread, bool *slow)
 {
     double fastest = INFINITY;
     guint axes = 1;
@@ -305,7 +305,7 @@ static guint axes_assign(const Spread *spread, bool *slow)
 
 /* The axis ends after the last copy, but the last 5 % of the nodes do not stretch it much.  It grows by up to half to
  * show the deadline. */
-static double span_of(const Spread *spread, const bool *slow, bool of_slow)
+static double span_of(const Drawing *spread, const bool *slow, bool of_slow)
 {
     double last = 0, bulk = 0, deadline = NAN;
     for (guint p = 0; p < spread->order->count; p++) {
@@ -318,7 +318,7 @@ static double span_of(const Spread *spread, const bool *slow, bool of_slow)
     return 1.04 * (deadline < 1.5 * span ? fmax(span, deadline) : span);
 }
 
-static double height_of(const Spread *spread, guint axes)
+static double height_of(const Drawing *spread, guint axes)
 {
     const SpreadOrder *order = spread->order;
     double room = SPREAD_PAGE - 4 - axes * AXIS_HEIGHT;
@@ -327,7 +327,7 @@ static double height_of(const Spread *spread, guint axes)
     return CLAMP(room / order->count, 9, order->count < 3 ? 32 : order->count < 5 ? 24 : 19);
 }
 
-static void title_draw(const Spread *spread)
+static void title_draw(const Drawing *spread)
 {
     bool any_down = false, grouped = false;
     for (guint p = 0; p < spread->order->count; p++) {
@@ -341,7 +341,7 @@ static void title_draw(const Spread *spread)
              (Place){ SPREAD_MARGIN, spread->order->top + 2.5 }, title);
 }
 
-static void key_write(const Spread *spread, const Used *used)
+static void key_write(const Drawing *spread, const Used *used)
 {
     bool unknown = false;
     for (guint p = 0; p < spread->order->count; p++) unknown |= spread->skeletons[p]->sender_unknown;
@@ -354,7 +354,7 @@ static void key_write(const Spread *spread, const Used *used)
     if (used->failure_end) g_string_append(spread->key, " Dashed red line: the failure ends.");
 }
 
-double cascade_draw(const Spread *spread)
+double cascade_draw(const Drawing *spread)
 {
     const SpreadOrder *order = spread->order;
     bool slow[SPREAD_PANELS_MOST] = { false };

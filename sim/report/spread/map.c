@@ -23,7 +23,7 @@ typedef struct {
 } MapPanel;
 
 typedef struct {
-    const Spread *spread;
+    const Drawing *spread;
     MapPanel panels[SPREAD_PANELS_MOST];
     guint across;
     bool few, named;            /* the nodes are large; they have room for names */
@@ -324,7 +324,7 @@ static void names_draw(Maps *maps, guint index)
     maps->nameless += map_names_draw(maps->spread->pen, &map);
 }
 
-double map_draw(const Spread *spread)
+double map_draw(const Drawing *spread)
 {
     const SpreadOrder *order = spread->order;
     Maps maps = { .spread = spread };

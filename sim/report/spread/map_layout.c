@@ -23,7 +23,7 @@ static bool share_graph(const Picture *a, const Picture *b)
 }
 
 /* Of the panels that share their graph with this one, returns the first that has the most copies. */
-static const Skeleton *model_of(const Spread *spread, guint panel)
+static const Skeleton *model_of(const Drawing *spread, guint panel)
 {
     const Skeleton *own = spread->skeletons[panel], *model = NULL;
     for (guint i = 0; i < spread->order->count; i++) {
@@ -33,7 +33,7 @@ static const Skeleton *model_of(const Spread *spread, guint panel)
     return model ? model : own;
 }
 
-bool map_fits_rows(const Spread *spread, guint panel)
+bool map_fits_rows(const Drawing *spread, guint panel)
 {
     const Skeleton *own = spread->skeletons[panel], *model = model_of(spread, panel);
     const Picture *picture = own->picture;
@@ -66,7 +66,7 @@ static bool copies_follow_links(const Skeleton *skeleton)
     return true;
 }
 
-bool map_is_readable(const Spread *spread)
+bool map_is_readable(const Drawing *spread)
 {
     bool readable = spread->order->count <= PANELS_MOST;
     for (guint i = 0; readable && i < spread->order->count; i++) {
@@ -94,7 +94,7 @@ static void tidy(const Skeleton *tree, NodeId node, Place *at, guint *leaves)
     at[node].y = (double)tree->depth[node] / MAX(tree->deepest, 1);
 }
 
-MapLayout map_layout(const Spread *spread, guint panel)
+MapLayout map_layout(const Drawing *spread, guint panel)
 {
     const Picture *picture = spread->skeletons[panel]->picture;
     MapLayout layout = { .at = g_new0(Place, picture->nodes) };

@@ -40,7 +40,7 @@ static char *reach_of(const Skeleton *skeleton)
     return g_strdup_printf("%s %% %s (mean %s %%)", own, verb, mean);
 }
 
-double spread_heading(const Spread *spread, Pen *pen, guint panel, Place at, double room)
+double spread_heading(const Drawing *spread, Pen *pen, guint panel, Place at, double room)
 {
     const SpreadPanel *own = &spread->order->panels[panel];
     bool counts = spread->order->shade != SPREAD_TOPOLOGY && spread->order->shade != SPREAD_DEGREE;
@@ -64,7 +64,7 @@ double spread_heading(const Spread *spread, Pen *pen, guint panel, Place at, dou
     return of_reach.y - at.y + 2.4;
 }
 
-static void skeletons_make(Spread *spread)
+static void skeletons_make(Drawing *spread)
 {
     for (guint i = 0; i < spread->order->count; i++) {
         g_clear_pointer(&spread->skeletons[i], skeleton_free);
@@ -81,7 +81,7 @@ static bool needs_map(const SpreadOrder *order)
 }
 
 /* Gives coordinates to the pictures that have none and are too large for rows. */
-static void place_all(Spread *spread)
+static void place_all(Drawing *spread)
 {
     const SpreadOrder *order = spread->order;
     bool in_rows = true, sampled = false;
@@ -98,7 +98,7 @@ static void place_all(Spread *spread)
 double spread_draw(Canvas *canvas, const SpreadOrder *order, GString *key)
 {
     g_assert(order->count >= 1 && order->count <= SPREAD_PANELS_MOST);
-    Spread spread = { .order = order, .pen = pen_new(), .key = key };
+    Drawing spread = { .order = order, .pen = pen_new(), .key = key };
     skeletons_make(&spread);
     if (needs_map(order)) place_all(&spread);
     double bottom = needs_map(order) || map_is_readable(&spread) ? map_draw(&spread) : cascade_draw(&spread);

@@ -39,23 +39,23 @@ typedef struct {
     Skeleton *skeletons[SPREAD_PANELS_MOST];
     Pen *pen;
     GString *key;
-} Spread;
+} Drawing;
 
 /* Draws the name of a panel and its reach, below `at`.  Returns their height.  Without a pen, only
  * measures. */
-double spread_heading(const Spread *spread, Pen *pen, guint panel, Place at, double room);
+double spread_heading(const Drawing *spread, Pen *pen, guint panel, Place at, double room);
 
 /* Both return where the drawing ends. */
-double cascade_draw(const Spread *spread);
-double map_draw(const Spread *spread);
+double cascade_draw(const Drawing *spread);
+double map_draw(const Drawing *spread);
 
 /* ---- the places of the nodes on a map (map_layout.c) ---- */
 
 /* True if all panels can be read as maps. */
-bool map_is_readable(const Spread *spread);
+bool map_is_readable(const Drawing *spread);
 
 /* True if the panel can be drawn with a row for each hop. */
-bool map_fits_rows(const Spread *spread, guint panel);
+bool map_fits_rows(const Drawing *spread, guint panel);
 
 typedef struct {
     Place *at;                  /* from 0 to 1, y downwards; free it */
@@ -64,7 +64,7 @@ typedef struct {
 } MapLayout;
 
 /* Panels that share a graph and a source get the same layout. */
-MapLayout map_layout(const Spread *spread, guint panel);
+MapLayout map_layout(const Drawing *spread, guint panel);
 
 /* ---- the names of the nodes on a map (map_names.c) ---- */
 

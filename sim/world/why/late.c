@@ -167,7 +167,7 @@ bool late_explain(Lab *lab, Late **out, GError **error)
 {
     const World *world = &lab->real->world;
     if (!lab->slow_count) return true;
-    g_autofree Held *held = g_new0(Held, (size_t)STAGES * world->nodes);
+    g_autofree Waited *held = g_new0(Waited, (size_t)STAGES * world->nodes);
     g_autofree uint64_t *by_workload = g_new0(uint64_t, world->scenario->workloads->len + 1);
     SlowestDetails details = { held, by_workload };
     Late *late = *out = g_new(Late, 1);

@@ -144,17 +144,17 @@ static size_t largest_take(double *scores, size_t count)
 }
 
 /* Scores the limits of one sort that have a tenth of the time, and hold a copy twice as long as those of the others. */
-static void times_score(const Held *held, uint32_t nodes, double total, double *scores)
+static void times_score(const Waited *held, uint32_t nodes, double total, double *scores)
 {
-    Held all = { 0 };
-    for (NodeId v = 0; v < nodes; v++) all = (Held){ all.time + held[v].time, all.visits + held[v].visits };
+    Waited all = { 0 };
+    for (NodeId v = 0; v < nodes; v++) all = (Waited){ all.time + held[v].time, all.visits + held[v].visits };
     for (NodeId v = 0; v < nodes; v++) {
         double others = (all.time - held[v].time) / fmax(all.visits - held[v].visits, 1);
         if (held[v].time >= total / 10 && held[v].time >= 2 * others * held[v].visits) scores[v] = held[v].time;
     }
 }
 
-static void limits_add(const World *world, const Slowest *slowest, const Held *held, GArray *suspects)
+static void limits_add(const World *world, const Slowest *slowest, const Waited *held, GArray *suspects)
 {
     size_t count = (size_t)STAGES * world->nodes;
     g_autofree double *by_time = g_new0(double, count), *by_use = g_new0(double, count);

@@ -12,7 +12,7 @@ typedef struct { SimTime protocol, pause; } LastWait;
 static LastWait last_wait(const World *world, uint32_t publication, NodeId node)
 {
     const Timing *timing = world->witness->timing;
-    const Spot *spot = &timing_spots(timing, publication)[node];
+    const WaitSpot *spot = &timing_spots(timing, publication)[node];
     SimTime since = spot->hop ? timing_hop(timing, spot->hop)->arrived
                               : world->publications[publication].public.published;
     SimTime pause = pause_overlap(world, node, since, spot->delivered - 1);
@@ -24,7 +24,7 @@ static LastWait last_wait(const World *world, uint32_t publication, NodeId node)
 /* Like the latency metrics, this leaves out a node that was down in between, unless it has missed the deadline. */
 static void arrivals_add(GArray *arrivals, const World *world, uint32_t index)
 {
-    const Spot *spots = timing_spots(world->witness->timing, index);
+    const WaitSpot *spots = timing_spots(world->witness->timing, index);
     SimTime published = world->publications[index].public.published, deadline = world->scenario->settings.deadline;
     for (NodeId v = 0; spots && v < world->nodes; v++) {
         if (!spots[v].delivered || !up_at(world, v, published)) continue;
@@ -58,7 +58,7 @@ typedef struct {
     const World *world;
     Slowest *slowest;           /* has sums instead of means */
     double *at_nodes;           /* for each part and node */
-    Held *held;                 /* may be NULL */
+    Waited *held;                 /* may be NULL */
 } Sums;
 
 static void time_add(const Sums *sums, TimePart part, NodeId node, double time)
@@ -75,7 +75,7 @@ static void hop_add(const Sums *sums, const TimedHop *hop, double passes)
         double time = (double)hop->spells[spell] * passes;
         if (time > 0) time_add(sums, kind->part, spell_node(hop, spell), time);
         if (!sums->held || kind->limit == STAGES) continue;
-        Held *held = &sums->held[held_index(sums->world, kind->limit, spell_node(hop, spell))];
+        Waited *held = &sums->held[held_index(sums->world, kind->limit, spell_node(hop, spell))];
         held->time += time;
         held->visits += passes;
     }
@@ -133,17 +133,17 @@ Slowest slowest_of(const Lab *lab, const World *world, Selection selection, cons
 
 /* ---- one delivery ---- */
 
-static const Spot *delivery_of(const World *world, uint32_t publication, NodeId node)
+static const WaitSpot *delivery_of(const World *world, uint32_t publication, NodeId node)
 {
     const Timing *timing = world->witness->timing;
-    const Spot *spots = timing_is_complete(timing) ? timing_spots(timing, publication) : NULL;
+    const WaitSpot *spots = timing_is_complete(timing) ? timing_spots(timing, publication) : NULL;
     return spots && spots[node].delivered && spots[node].hop ? &spots[node] : NULL;
 }
 
 void slowest_place(const World *world, uint32_t publication, NodeId node, Blame *blame)
 {
     const Timing *timing = world->witness->timing;
-    const Spot *spot = delivery_of(world, publication, node);
+    const WaitSpot *spot = delivery_of(world, publication, node);
     if (!spot) return;
     const TimedHop *hop = timing_hop(timing, timing_hop(timing, spot->hop)->longest);
     Spell spell = spell_longest(hop);
@@ -163,7 +163,7 @@ static void story_time_add(StoryHop *hop, TimePart part, NodeId node, SimTime ti
 GArray *slowest_hops(const World *world, uint32_t publication, NodeId node)
 {
     const Timing *timing = world->witness->timing;
-    const Spot *spot = delivery_of(world, publication, node);
+    const WaitSpot *spot = delivery_of(world, publication, node);
     if (!spot) return NULL;
     guint count = 0;
     for (uint32_t number = spot->hop; number; number = timing_hop(timing, number)->before) count++;

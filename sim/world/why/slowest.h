@@ -11,7 +11,7 @@ typedef struct {
 } Selection;
 
 /* For each link or processor and node: the time that the slowest deliveries spent in it, and how many passed it. */
-typedef struct { double time, visits; } Held;
+typedef struct { double time, visits; } Waited;
 
 static inline size_t held_index(const World *world, Stage limit, NodeId node)
 {
@@ -19,7 +19,7 @@ static inline size_t held_index(const World *world, Stage limit, NodeId node)
 }
 
 typedef struct {
-    Held *held;                 /* (optional) STAGES items for each node, all zero; receives the sums */
+    Waited *held;                 /* (optional) STAGES items for each node, all zero; receives the sums */
     uint64_t *by_workload;      /* (optional) for each workload: receives the number of its slowest deliveries */
 } SlowestDetails;
 

@@ -9,7 +9,7 @@
 typedef struct { SimTime total, until; } Busy;
 
 struct Timing {
-    GPtrArray *spots;           /* for each publication: an array of Spot, or NULL */
+    GPtrArray *spots;           /* for each publication: an array of WaitSpot, or NULL */
     GArray *hops;               /* array of TimedHop, in the order of their arrival */
     GArray *flights;            /* array of Flight; the unused ones form a list that begins with `unused` */
     uint32_t unused;
@@ -45,7 +45,7 @@ const TimedHop *timing_hop(const Timing *timing, uint32_t number)
     return &g_array_index(timing->hops, TimedHop, number - 1);
 }
 
-const Spot *timing_spots(const Timing *timing, uint32_t publication)
+const WaitSpot *timing_spots(const Timing *timing, uint32_t publication)
 {
     return publication < timing->spots->len ? timing->spots->pdata[publication] : NULL;
 }
@@ -62,16 +62,16 @@ static void memory_take(Timing *timing, uint64_t bytes)
     timing->memory -= MIN(bytes, timing->memory);
 }
 
-static Spot *spot_of(const World *world, uint32_t publication, NodeId node)
+static WaitSpot *spot_of(const World *world, uint32_t publication, NodeId node)
 {
     Timing *timing = world->witness->timing;
     if (publication >= timing->spots->len) g_ptr_array_set_size(timing->spots, (gint)publication + 1);
     if (!timing->spots->pdata[publication]) {
-        Spot *spots = timing->spots->pdata[publication] = g_new0(Spot, world->nodes);
+        WaitSpot *spots = timing->spots->pdata[publication] = g_new0(WaitSpot, world->nodes);
         spots[world->publications[publication].public.source].settled = true;
-        memory_take(timing, (uint64_t)world->nodes * sizeof(Spot));
+        memory_take(timing, (uint64_t)world->nodes * sizeof(WaitSpot));
     }
-    return (Spot *)timing->spots->pdata[publication] + node;
+    return (WaitSpot *)timing->spots->pdata[publication] + node;
 }
 
 /* ---- the copies on their way ---- */
@@ -81,7 +81,7 @@ static Flight *flight_at(const Timing *timing, uint32_t number)
     return &g_array_index(timing->flights, Flight, number - 1);
 }
 
-static void flight_add(Timing *timing, Spot *spot, const Flight *flight)
+static void flight_add(Timing *timing, WaitSpot *spot, const Flight *flight)
 {
     if (!timing->unused) {
         g_array_append_vals(timing->flights, &(Flight){ 0 }, 1);
@@ -96,7 +96,7 @@ static void flight_add(Timing *timing, Spot *spot, const Flight *flight)
     else spot->flights = number;
 }
 
-static void flight_remove(Timing *timing, Spot *spot, uint32_t number)
+static void flight_remove(Timing *timing, WaitSpot *spot, uint32_t number)
 {
     Flight *flight = flight_at(timing, number);
     uint32_t before = spot->flights;
@@ -109,7 +109,7 @@ static void flight_remove(Timing *timing, Spot *spot, uint32_t number)
 
 /* Copies of one hop are alike.  Returns index + 1 of the oldest that lacks a stamp, or of any if `stamp` is STAMPS;
  * 0 if there is none. */
-static uint32_t flight_lacking(const Timing *timing, const Spot *spot, NodeId from, Stamp stamp)
+static uint32_t flight_lacking(const Timing *timing, const WaitSpot *spot, NodeId from, Stamp stamp)
 {
     uint32_t number = spot->flights;
     for (const Flight *flight; number; number = flight->next) {
@@ -170,7 +170,7 @@ static uint32_t hop_before(const World *world, uint32_t publication, NodeId node
 void timing_sent(World *world, const Hop *hop, uint32_t publication)
 {
     Timing *timing = timing_of(world);
-    Spot *spot = timing ? spot_of(world, publication, hop->to) : NULL;
+    WaitSpot *spot = timing ? spot_of(world, publication, hop->to) : NULL;
     if (!spot || spot->settled) return;
     Flight flight = {
         .at = { world->now, -1, -1, -1, -1 }, .travelled = world_latency(world, hop->from, hop->to),
@@ -221,7 +221,7 @@ void timing_dropped(World *world, const Hop *hop, uint32_t publication)
 {
     Timing *timing = timing_of(world);
     if (!timing) return;
-    Spot *spot = spot_of(world, publication, hop->to);
+    WaitSpot *spot = spot_of(world, publication, hop->to);
     uint32_t dropped = flight_lacking(timing, spot, hop->from, STAMPS);
     for (uint32_t number = dropped; number; number = flight_at(timing, number)->next) {
         const Flight *flight = flight_at(timing, number);
@@ -249,7 +249,7 @@ static uint32_t hop_add(World *world, const Flight *flight, NodeId to, const Mes
     return timing->hops->len;
 }
 
-static void settle(Timing *timing, Spot *spot)
+static void settle(Timing *timing, WaitSpot *spot)
 {
     spot->settled = true;
     while (spot->flights) flight_remove(timing, spot, spot->flights);
@@ -259,14 +259,14 @@ static void settle(Timing *timing, Spot *spot)
 void timing_arrived(World *world, const Hop *hop, const Message *message, uint32_t publication)
 {
     Timing *timing = timing_of(world);
-    Spot *spot = timing ? spot_of(world, publication, hop->to) : NULL;
+    WaitSpot *spot = timing ? spot_of(world, publication, hop->to) : NULL;
     uint32_t number = spot ? flight_lacking(timing, spot, hop->from, STAMPS) : 0;
     if (!number) return;
     spot->hop = hop_add(world, flight_at(timing, number), hop->to, message, publication);
     flight_remove(timing, spot, number);
     if (!(message->flags & MESSAGE_ROUTED)) settle(timing, spot);
     uint32_t block = world->publications[publication].block;
-    Spot *whole = block ? spot_of(world, block - 1, hop->to) : NULL;
+    WaitSpot *whole = block ? spot_of(world, block - 1, hop->to) : NULL;
     if (whole && !whole->settled) whole->hop = spot->hop;
 }
 
@@ -278,7 +278,7 @@ void timing_discarded(World *world, NodeId node, uint32_t publication)
 void timing_delivered(World *world, NodeId node, uint32_t publication)
 {
     Timing *timing = timing_of(world);
-    Spot *spot = timing ? spot_of(world, publication, node) : NULL;
+    WaitSpot *spot = timing ? spot_of(world, publication, node) : NULL;
     if (!spot || spot->delivered) return;
     spot->delivered = world->now + 1;
     settle(timing, spot);

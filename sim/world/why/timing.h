@@ -46,7 +46,7 @@ typedef struct {
     uint32_t hop;               /* index + 1 of the hop that brought it, or its latest packet; 0: none */
     uint32_t flights : 31;      /* index + 1 of the oldest copy that is on its way */
     uint32_t settled : 1;       /* the protocol has got it, so later copies do not matter */
-} Spot;
+} WaitSpot;
 
 typedef struct Timing Timing;
 
@@ -59,7 +59,7 @@ bool timing_is_complete(const Timing *timing);
 
 uint32_t timing_hops(const Timing *timing);
 const TimedHop *timing_hop(const Timing *timing, uint32_t number);      /* `number` is an index + 1 */
-const Spot *timing_spots(const Timing *timing, uint32_t publication);   /* one for each node; NULL: nothing happened */
+const WaitSpot *timing_spots(const Timing *timing, uint32_t publication);   /* one for each node; NULL: nothing happened */
 
 /* The world calls these functions if World.witness is not NULL.  They do nothing if the witness takes no times. */
 void timing_stamp(World *world, Stamp stamp, NodeId from, NodeId to, uint32_t body);
