@@ -59,7 +59,7 @@ STATISTICS := %/combinations/test_keys %/overlay/test_narada %/overlay/test_scam
 # each file format.  WHICH is quick, slow or all.
 SLOW_SECONDS := 3
 EACH_KIND  := %/cli/each_command.sh %/graph/format/test_formats
-SLOW       := $(filter-out $(EACH_KIND),$(shell awk '/^[0-9]/ && $$1 >= $(SLOW_SECONDS) { print "%/" $$2 }' tests/times))
+SLOW       := $(filter-out $(EACH_KIND),$(shell awk '/^[0-9]/ && $$1 >= $(SLOW_SECONDS) { print "%/" $$2 }' tests/times 2>/dev/null))
 chosen      = $(if $(filter quick,$(WHICH)),$(filter-out $(SLOW),$1),$(if $(filter slow,$(WHICH)),$(filter $(SLOW),$1),$1))
 RUN_TESTS  := $(call chosen,$(filter-out $(LEAVE_OUT),$(TESTS)))
 # The scripts that `make asan` runs, in addition to the tests in C.
