@@ -37,13 +37,6 @@ typedef struct { uint64_t sent, arrived, dropped, in_flight; } Ledger;
 /* What one node has sent since the end of the warm-up.  `payload` counts the messages that carry a publication. */
 typedef struct { uint32_t messages, payload; uint64_t bytes; } NodeLoad;
 
-/* The use of the links and the processor of one node, from the first to the last publication; NaN: it has no limit. */
-typedef struct {
-    double upload, download, processor;
-    bool overloaded;                    /* one of them is full, and deliveries fall behind */
-    bool overflowing;                   /* one of them is full, and its queue drops messages */
-} NodeUse;
-
 enum { REACH_50, REACH_90, REACH_99, REACHES };
 
 /* Deliveries and costs of publications.  A run has one such struct for its totals, and one for each group, workload,
@@ -162,7 +155,7 @@ typedef struct {
     uint32_t false_victims;             /* number of nodes that were declared failed while they were up */
     /* The sums of `weights` for publications whose receivers are too light for its unit, in ever smaller units. */
     struct { unsigned __int128 expected, delivered; } light[47];
-    const NodeUse *uses;                /* one element per node; NULL without limits, or with too few publications */
+    const struct NodeUse *uses;         /* per node (metric/use.h); NULL without limits or with too few publications */
     uint64_t segment_bytes;             /* bytes that connections have added to the messages: 80 for each segment */
     double copies;                      /* copies of publications that were sent; a packet is a part of one */
 } Observation;

@@ -4,6 +4,7 @@
 
 #include "core/facts.h"
 #include "metric/metric.h"
+#include "metric/use.h"
 
 #define USE_HELP(what, which) \
     "what is asked of " what " from the first to the last publication, divided by what it can do; " which \

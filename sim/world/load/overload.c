@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "metric/use.h"
 #include "scenario/node_names.h"
 #include "world/availability.h"
 #include "world/load/use.h"

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "metric/use.h"
 #include "world/deliveries.h"
 #include "world/measure/rows.h"
 #include "world/sets/sets.h"

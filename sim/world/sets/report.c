@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/declared.h"
+#include "metric/use.h"
 #include "world/availability.h"
 #include "world/deliveries.h"
 #include "world/live/detection.h"

@@ -58,7 +58,7 @@ typedef struct {
     const World *world;
     Slowest *slowest;           /* has sums instead of means */
     double *at_nodes;           /* for each part and node */
-    Waited *held;                 /* may be NULL */
+    Waited *held;               /* may be NULL */
 } Sums;
 
 static void time_add(const Sums *sums, TimePart part, NodeId node, double time)

@@ -19,7 +19,7 @@ static inline size_t held_index(const World *world, Stage limit, NodeId node)
 }
 
 typedef struct {
-    Waited *held;                 /* (optional) STAGES items for each node, all zero; receives the sums */
+    Waited *held;               /* (optional) STAGES items for each node, all zero; receives the sums */
     uint64_t *by_workload;      /* (optional) for each workload: receives the number of its slowest deliveries */
 } SlowestDetails;
 

@@ -59,7 +59,7 @@ bool timing_is_complete(const Timing *timing);
 
 uint32_t timing_hops(const Timing *timing);
 const TimedHop *timing_hop(const Timing *timing, uint32_t number);      /* `number` is an index + 1 */
-const WaitSpot *timing_spots(const Timing *timing, uint32_t publication);   /* one for each node; NULL: nothing happened */
+const WaitSpot *timing_spots(const Timing *timing, uint32_t publication);   /* per node; NULL: nothing happened */
 
 /* The world calls these functions if World.witness is not NULL.  They do nothing if the witness takes no times. */
 void timing_stamp(World *world, Stamp stamp, NodeId from, NodeId to, uint32_t body);
