@@ -150,8 +150,8 @@ bool quantity_is_only_course(const char *name) { return strcmp(quantity_course(n
 
 /* ---- metrics ---- */
 
-#define COPIES(first, payload, all) { { "first copy", first }, { "duplicates", payload }, { "control", all } }, \
-    "The parts are the first copy for each node, further copies (also lost ones), and control messages."
+#define COPIES(first, payload, all) { { "first copy", first }, { "other copies", payload }, { "control", all } }, \
+    "The parts are the first copy for each node, other copies (duplicates, lost and late ones), and control messages."
 
 static const MetricParts totals[] = {
     { "bytes", "deliveries", "bytes per node reached", COPIES("useful_ratio", "payload_bytes", "bytes") },
