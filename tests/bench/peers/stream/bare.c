@@ -32,6 +32,7 @@ static inline void forward(int32_t node, int32_t publication, int64_t now)
 {
     int64_t leaves = busy[node] > now ? busy[node] : now;
     for (int32_t i = tree.off[node]; i < tree.off[node + 1]; i++) {
+        // NOLINTNEXTLINE(clang-analyzer-core.UndefinedBinaryOperatorResult): graph_load() has filled all links
         if (tree.nbr[i].v < node) continue;
         leaves += SEND_NS;
         event_add((Event){ leaves + tree.nbr[i].lat * INT64_C(1000), tree.nbr[i].v, publication });
