@@ -33,8 +33,8 @@ static const char *const statements[STATEMENTS] = {
     [FIND] = "SELECT result FROM changed_run JOIN changed_result ON run = id WHERE (version, variant, point, key, "
              "changed_to, replication) = (?, ?, ?, ?, ?, ?) AND (budget_events IS NULL OR "
              "(budget_events, budget_bytes) = (?, ?))",
-    [ADD_RUN] = "REPLACE INTO changed_run VALUES((SELECT id FROM changed_run WHERE (version, variant, point, key, "
-                "changed_to, replication) = (?1, ?2, ?3, ?4, ?5, ?6)), ?1, ?2, ?3, ?4, ?5, ?6, ?7)",
+    [ADD_RUN] = ("REPLACE INTO changed_run VALUES((SELECT id FROM changed_run WHERE (version, variant, point, key, "
+                 "changed_to, replication) = (?1, ?2, ?3, ?4, ?5, ?6)), ?1, ?2, ?3, ?4, ?5, ?6, ?7)"),
     [ADD_METRIC] = "REPLACE INTO changed_metric VALUES(?, ?, ?)",
     [ADD_RESULT] = "REPLACE INTO changed_result VALUES(?, ?, ?, ?)",
 };

@@ -309,5 +309,5 @@ KIND_TRAITS(failure_churn, { TRAIT_KEEPS_STRIKING, NULL })
 ChurnTrace churn_trace(const Variant *kind, const void *data)
 {
     const Config *config = kind == &failure_churn.variant ? data : NULL;
-    return config ? (ChurnTrace){ config->trace, config->path, (Mapping)config->mapping } : (ChurnTrace){ NULL };
+    return config ? (ChurnTrace){ config->trace, config->path, (Mapping)config->mapping } : (ChurnTrace){ 0 };
 }
