@@ -49,7 +49,7 @@ static void events_give_the_same_rows(gconstpointer number)
 }
 
 /* The peak memory of a process that runs this stream, in bytes. */
-static double memory_of(const char *scenario, const char *workload, uint32_t threads, int publications)
+static G_GNUC_UNUSED double memory_of(const char *scenario, const char *workload, uint32_t threads, int publications)
 {
     pid_t child = fork();
     if (child == 0) {
