@@ -48,6 +48,8 @@ KEY_FACTS(params, { "heartbeat improve", KEY_PERIOD, NULL }, { "buffer", KEY_CAP
 void tree_check(void *data, const Keys *keys)
 {
     TreeConfig *config = data;
+    /* 3.5 heartbeats of more than 81 years are no time; with repair, the check below then refuses the timeout. */
+    if (config->timeout < 0 && config->heartbeat > (SimTime)(9e18 / 3.5)) config->timeout = config->heartbeat;
     if (config->timeout < 0) config->timeout = config->heartbeat / 2 * 7 + config->heartbeat % 2 * 7 / 2;
     if (config->join == TREE_JOIN_LATENCY && config->repair == REPAIR_NONE)
         keys_fault(keys, "join", "'latency' needs repair, because nodes must detect a lost parent; use for example "
