@@ -166,7 +166,10 @@ def holds(name, *words):
     with open("full/chosen.ini", encoding="utf-8") as file:
         common, *variants = file.read().split("[variant ")
     one = write("one.ini", common + "[variant " + next(part for part in variants if part.startswith(name + "]")))
-    return not banyan("run", one, "--fresh", "--seed", 77, "--replications", 20, *words).returncode
+    done = banyan("run", one, "--fresh", "--seed", 77, "--replications", 20, *words)
+    if done.returncode:
+        print(f"# {name} {' '.join(words)} fails:", *done.stdout.splitlines()[2:4], flush=True)
+    return not done.returncode
 
 
 a_stream()
