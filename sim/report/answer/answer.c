@@ -9,7 +9,6 @@
 #include "report/layout.h"
 
 enum { LONGEST = 290 };         /* a fact is left to the table if the answer would get more characters than this */
-enum { MOST_LIMITS = 4 };
 
 typedef struct {
     const Samples *samples;
@@ -18,6 +17,10 @@ typedef struct {
     const guint *pair;          /* the only two variants to compare; NULL: all */
     bool placed;                /* the last sentence has named the sweep point */
     bool timed;                 /* a sentence has named the deadline */
+    bool warned;                /* a sentence has named the overload, if there is one */
+    const char *opening;        /* the clause with which the next sentence begins; may be NULL */
+    const AnswerFocus *optimum; /* the focus, if focus_has_optimum() */
+    guint reserved;             /* the characters of a sentence that must follow */
     GString *out;
 } Answer;
 
@@ -41,7 +44,7 @@ static void value_clear(void *data)
 /* Takes `name`. */
 static void add_value(const Samples *samples, Fact *fact, char *name, guint variant, guint point, guint metric)
 {
-    FactValue value = { name, samples_mean(samples, variant, point, metric), NULL };
+    FactValue value = { name, samples_mean(samples, variant, point, metric), NULL, false };
     if (!value.mean.cut) value.cases = proviso_cases(samples, variant, point, metric, fact->deadline);
     bool unfinished = strcmp(fact->metric, "delivery_ratio") == 0 && doubt_of(samples, variant, point)->ended_early;
     fact->ended_early |= value.mean.cut || unfinished;
@@ -53,8 +56,11 @@ static void add_values(const Answer *answer, Fact *fact, const guint *metrics, g
     const Samples *samples = answer->samples;
     for (guint i = 0; fact->of == FACT_SECTIONS && i < count; i++)
         add_value(samples, fact, measure_object(samples_metric(samples, metrics[i])), 0, 0, metrics[i]);
-    for (guint i = 0; fact->of == FACT_SETTINGS && i < answer->point_count; i++)
+    for (guint i = 0; fact->of == FACT_SETTINGS && i < answer->point_count; i++) {
         add_value(samples, fact, sweep_phrase(samples, answer->points[i]), 0, answer->points[i], *metrics);
+        g_array_index(fact->values, FactValue, i).best =
+            answer->optimum && *metrics == answer->optimum->subject && answer->points[i] == answer->optimum->other;
+    }
     for (guint v = 0; fact->of == FACT_VARIANTS && v < samples->variants->len; v++) {
         if (answer->pair && v != answer->pair[0] && v != answer->pair[1]) continue;
         char *name = samples->variants->len > 1 ? layout_variant(samples_label(samples, v), v) : NULL;
@@ -80,17 +86,20 @@ static char *sentence_of(Answer *answer, const guint *metric, guint count)
     g_array_set_clear_func(values, value_clear);
     g_autofree char *phrase = answer->placed || settings ? g_strdup("") : sweep_phrase(samples, point);
     g_autofree char *deadline = proviso_deadline(samples, point);
-    Fact fact = { .phase = phase_words(samples, *metric), .condition = phrase, .reversed = answer->pair != NULL,
-                  .receivers = proviso_receivers(samples, point), .values = values,
+    Fact fact = { .opening = answer->opening, .phase = phase_words(samples, *metric), .condition = phrase,
+                  .reversed = answer->pair != NULL, .receivers = proviso_receivers(samples, point), .values = values,
                   .deadline = answer->timed && *deadline ? " in time" : deadline,
                   .of = count > 1 ? FACT_SECTIONS : settings ? FACT_SETTINGS : FACT_VARIANTS };
     fact.metric = fact.phase ? "delivery_ratio" : samples_metric(samples, *metric);
     add_values(answer, &fact, metric, count);
     g_autofree char *text = fact_text(&fact);
     answer->timed |= fact_has_deadline(&fact);
-    g_autofree char *overload = answer->out->len && !answer->pair
-        ? g_strdup("") : proviso_overload(samples, answer->points, answer->point_count);
-    bool early = fact.ended_early && !answer->out->len && !*overload;
+    g_autofree char *overload = answer->warned && !answer->pair ? g_strdup("")
+                              : answer->opening ? proviso_overload(samples, samples->order, samples->points->len)
+                                                : proviso_overload(samples, answer->points, answer->point_count);
+    bool early = fact.ended_early && !answer->warned && !*overload;
+    answer->warned = true;
+    answer->opening = NULL;
     return g_strconcat(text, overload, early ? "; the run ended too early" : "", ".", NULL);
 }
 
@@ -108,7 +117,7 @@ static guint sections_from(const Samples *samples, const GArray *facts, guint fi
 
 static bool has_room(const Answer *answer, const char *sentence)
 {
-    return layout_width(answer->out->str) + layout_width(sentence) <= LONGEST;
+    return layout_width(answer->out->str) + layout_width(sentence) + answer->reserved <= LONGEST;
 }
 
 /* Adds the sentences of the facts before `end`; after the first `needed` facts, only while there is room. */
@@ -132,68 +141,83 @@ static char *sentence_elsewhere(Answer *answer, guint point, guint metric, const
     there.placed = answer->placed = false;
     char *sentence = sentence_of(&there, &metric, 1);
     answer->timed = there.timed;
+    answer->warned = there.warned;
+    answer->opening = there.opening;
     return sentence;
 }
 
 /* ---- sentences about all sweep points ---- */
 
-/* "All nodes are reached", or "At least 98.6 % of the nodes are reached", for all variants and sweep points. */
-static char *least_reached(const Samples *samples, double least)
+/* Returns "All nodes are reached" or "At least 98.6 % of the nodes are reached", if this says it for all variants and
+ * sweep points; else NULL. */
+static char *overall_text(const Samples *samples, guint reach)
 {
-    const char *receivers = proviso_receivers(samples, ANSWER_NO_POINT);
-    g_autofree char *deadline = proviso_deadline(samples, ANSWER_NO_POINT);
-    if (least == 1) return g_strdup_printf("All %s are reached%s", receivers, deadline);
-    g_autofree char *number = digits_format("%.1f", fmin(floor(least * 1000 + 1e-9), 999) / 10);
-    return g_strdup_printf("At least %s" NO_BREAK "%% of the %s are reached%s", number, receivers, deadline);
+    double least, most;
+    if (!samples_extremes(samples, reach, &least, &most)) return NULL;
+    bool alike = samples->variants->len * samples->points->len > 1 && least >= THRESHOLD_MOST &&
+                 !choice_varies(samples, reach);
+    if (least < 1 && !alike) return NULL;
+    g_autofree char *amount = proviso_least(samples, least), *deadline = proviso_deadline(samples, ANSWER_NO_POINT);
+    *amount = g_ascii_toupper(*amount);
+    return g_strconcat(amount, " are reached", deadline, NULL);
 }
 
-/* For one variant and two swept keys: says which values of the second key reach 90 %, for each value of the first.
- * Returns NULL unless these are always the lowest values, or always the highest. */
-static char *limits_text(const Samples *samples, guint metric)
-{
-    const SweepKey *outer = sweep_key(samples, 0), *inner = sweep_key(samples, 1);
-    if (outer->count > MOST_LIMITS || outer->count * inner->count != samples->points->len) return NULL;
-    g_autoptr(GString) out = g_string_new("");
-    g_autofree char *deadline = proviso_deadline(samples, ANSWER_NO_POINT);
-    for (guint i = 0; i < outer->count; i++) {
-        const guint *points = &samples->order[(size_t)i * inner->count];
-        guint first = G_MAXUINT, last = 0, count = 0;
-        for (guint k = 0; k < inner->count; k++) {
-            if (isnan(sweep_value(samples, points[k], 1)->value)) return NULL;
-            if (!(samples_mean(samples, 0, points[k], metric).value >= 0.9)) continue;
-            first = MIN(first, k), last = k, count++;
-        }
-        bool low = first == 0, high = last + 1 == inner->count, only = low && last == 0 && inner->values[0].at == 0;
-        if (!count || last - first + 1 != count || low == high) return NULL;
-        g_autofree char *given = sweep_phrase_of(samples, *points, 0);
-        g_autofree char *limit = sweep_phrase_of(samples, points[low ? last : first], 1);
-        if (i) g_string_append_printf(out, "; with %s, ", given);
-        else g_string_printf(out, "With %s, at least 90" NO_BREAK "%% of the %s are reached%s ", given,
-                             proviso_receivers(samples, ANSWER_NO_POINT), deadline);
-        if (only) g_string_append_printf(out, "only with %s", limit);
-        else g_string_append_printf(out, "with %s or %s", limit, low ? "less" : "more");
-    }
-    return g_strdup(out->str);
-}
-
-/* Replaces the fact of the nodes reached by a sentence about all sweep points, if one says it better. */
-static void add_overall(Answer *answer, GArray *facts)
+/* Replaces the first fact by `text`.  Unless the user has asked for the nodes reached, that rarely answers the question,
+ * so the same sentence goes on with the metric that does. */
+static void add_overall(Answer *answer, const char *text, GArray *facts, guint subject)
 {
     const Samples *samples = answer->samples;
-    guint variants = samples->variants->len, points = samples->points->len;
-    double least, most;
-    if (!facts->len || !answer_is(samples, at(facts, 0), "delivery_ratio") ||
-        !samples_extremes(samples, at(facts, 0), &least, &most)) return;
-    g_autofree char *text = NULL;
-    bool alike = variants * points > 1 && least >= 0.9 && !choice_varies(samples, at(facts, 0));
-    if (least == 1 || alike) text = least_reached(samples, least);
-    else if (variants == 1 && samples->keys->len == 2 && (text = limits_text(samples, at(facts, 0))))
-        g_array_set_size(facts, 1);
-    if (!text) return;
-    g_autofree char *overload = proviso_overload(samples, samples->order, points);
-    add_sentence(answer, g_strconcat(text, overload, ".", NULL));
-    answer->timed = true;
+    g_autoptr(GArray) asked = choice_answer(samples);
     g_array_remove_index(facts, 0);
+    answer->timed = true;
+    bool alone = samples->variants->len * samples->points->len == 1;
+    if (facts->len && !asked->len && (at(facts, 0) == subject || alone)) {
+        g_autofree char *whole = alone && facts->len > 1 ? measure_base(samples_metric(samples, at(facts, 1))) : NULL;
+        if (whole && answer_is(samples, at(facts, 0), whole)) g_array_remove_index(facts, 0);       /* its parts say more */
+        answer->opening = text;
+        return;
+    }
+    g_autofree char *overload = proviso_overload(samples, samples->order, samples->points->len);
+    add_sentence(answer, g_strconcat(text, overload, ".", NULL));
+    answer->warned = true;
+}
+
+/* True if no variant reaches nearly all nodes at this sweep point, so that comparing them there is only half the answer. */
+static bool all_fall_short(const Samples *samples, guint point, guint reach)
+{
+    for (guint v = 0; v < samples->variants->len; v++)
+        if (samples_mean(samples, v, point, reach).value >= THRESHOLD_NEARLY_ALL) return false;
+    return true;
+}
+
+/* Begins with the threshold of the nodes reached, if there is one.  For the only variant, the next sentence is about the
+ * values beyond it, and the other facts are about the last good value. */
+static void add_threshold(Answer *answer, GArray *facts, GArray *points)
+{
+    const Samples *samples = answer->samples;
+    guint reach = at(facts, 0);
+    if (samples->variants->len > 1 && !all_fall_short(samples, answer->points[0], reach)) return;
+    g_auto(Threshold) found = threshold_find(samples, reach);
+    if (!found.text) return;
+    g_autofree char *overload = proviso_overload(samples, &g_array_index(found.good, guint, 0), found.good->len);
+    add_sentence(answer, g_strconcat(found.text, overload, ".", NULL));
+    answer->timed = true;
+    answer->warned = *overload;
+    if (samples->variants->len == 1) g_array_set_size(points, 0);
+    g_array_append_val(points, found.inside);
+    if (samples->variants->len > 1) return;
+    if (samples->keys->len > 1) {
+        g_array_set_size(facts, 0);
+        return;
+    }
+    answer->points[0] = found.outside;
+    answer->points[1] = found.farthest;
+    answer->point_count = found.outside == found.farthest ? 1 : 2;
+    g_array_append_vals(points, answer->points, answer->point_count);
+    add_sentence(answer, sentence_of(answer, &reach, 1));
+    g_array_remove_index(facts, 0);
+    answer->points[0] = found.inside;
+    answer->point_count = 1;
 }
 
 /* ---- the answer ---- */
@@ -259,13 +283,20 @@ char *answer_quoting(const Samples *samples, const GArray *chosen, const AnswerF
         answer.points[first] = focus->other;
         answer.point_count = 2;
     }
-    add_overall(&answer, facts);
-    if (two && answer.point_count == 1 && facts->len)
+    if (focus_has_optimum(samples, focus)) answer.optimum = focus;
+    bool of_reach = facts->len && answer_is(samples, at(facts, 0), "delivery_ratio");
+    g_autofree char *overall = of_reach ? overall_text(samples, at(facts, 0)) : NULL;
+    if (overall) add_overall(&answer, overall, facts, focus->subject);
+    else if (of_reach && !turn.reversed) add_threshold(&answer, facts, points);
+    if (two && samples->variants->len > 1 && facts->len)
         add_sentence(&answer, sentence_elsewhere(&answer, focus->other, at(facts, 0), NULL));
     guint needed = facts_needed(samples, facts, focus->subject);
-    add_facts(&answer, facts, turn.reversed ? needed : facts->len, needed);
     bool compared = facts->len && at(facts, 0) == focus->subject;
-    if (!turn.reversed) add_sentence(&answer, chance_text(samples, focus->point, focus->subject, compared));
+    char *chance = turn.reversed ? NULL : chance_text(samples, focus->point, focus->subject, compared);
+    answer.reserved = chance ? layout_width(chance) : 0;
+    add_facts(&answer, facts, turn.reversed ? needed : facts->len, needed);
+    add_sentence(&answer, chance);
+    answer.reserved = 0;
     char *leaders = turn.reversed ? turn_leaders(samples, focus->subject, points) : NULL;
     if (leaders) add_sentence(&answer, leaders);
     else if (add_turn(&answer, &turn)) g_array_append_val(points, turn.point);

@@ -10,11 +10,13 @@ typedef struct {
     char *name;
     Estimate mean;
     char *cases;                /* the result of proviso_cases() */
+    bool best;                  /* a value inside a sweep that is better than those at both ends */
 } FactValue;
 
 /* One metric, and the values that a sentence compares. */
 typedef struct {
     const char *metric;
+    const char *opening;        /* a clause that the sentence continues, such as "All nodes are reached"; may be NULL */
     const char *phase;          /* such as "During the failure"; may be NULL */
     const char *condition;      /* such as "fanout = 1", to follow "with"; "" if there is none */
     const char *receivers;      /* such as "nodes that are up" */
@@ -44,6 +46,9 @@ bool answer_is(const Samples *samples, guint metric, const char *name);
 /* Returns PHASE_BEFORE, PHASE_DURING or PHASE_AFTER if this is the metric; else NULL. */
 const char *answer_phase(const Samples *samples, guint metric);
 
+/* True if the only variant has its best value of the subject inside the sweep, and both ends are significantly worse. */
+bool focus_has_optimum(const Samples *samples, const AnswerFocus *focus);
+
 /* ---- parts.c ---- */
 
 /* If a set of nodes or another part differs clearly from the whole in one of the `facts`, or with `also_latency` in its
@@ -66,6 +71,25 @@ OtherPoint turn_find(const Samples *samples, const AnswerFocus *focus, const GAr
  * one leads, and adds these points to the array of guint.  Else returns NULL.  Free it. */
 char *turn_leaders(const Samples *samples, guint metric, GArray *points);
 
+/* ---- threshold.c ---- */
+
+#define THRESHOLD_NEARLY_ALL 0.99
+#define THRESHOLD_MOST 0.9
+
+/* The values of a swept key with which nearly all nodes are reached, or else most. */
+typedef struct {
+    char *text;                 /* the sentence, without its full stop; NULL: there is no such threshold */
+    GArray *good;               /* the sweep points at which some variant reaches so many (guint) */
+    guint inside, outside;      /* the sweep points on both sides of the first threshold of the sentence */
+    guint farthest;             /* the end of the sweep beyond `outside` */
+} Threshold;
+
+/* `metric` is the delivery ratio. */
+Threshold threshold_find(const Samples *samples, guint metric);
+
+void threshold_clear(Threshold *threshold);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Threshold, threshold_clear)
+
 /* ---- chance.c ---- */
 
 /* Returns a sentence if the differences in a metric may be chance, else NULL.  `compared`: a sentence has compared the
@@ -76,6 +100,9 @@ char *chance_text(const Samples *samples, guint point, guint metric, bool compar
 
 /* Returns words such as "nodes that are up". */
 const char *proviso_receivers(const Samples *samples, guint point);
+
+/* Returns "all nodes", or words such as "at least 98.6 % of the nodes", for all sweep points. */
+char *proviso_least(const Samples *samples, double least);
 
 /* Returns words to follow "reached", such as " within the deadline of 2 s"; "" if there is no deadline. */
 char *proviso_deadline(const Samples *samples, guint point);

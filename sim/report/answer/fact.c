@@ -6,7 +6,8 @@
  *     45 % of the nodes are reached.
  *     Latency p99: 230 ms for mesh; 391 ms for tree.           any other metric
  *     Latency p99 with degree = 4: 230 ms for mesh; 391 ms for tree (of the 45 % reached).
- *     Latency p99: from 230 ms for mesh to 2.1 s for ring.     too many different values */
+ *     Latency p99: from 230 ms for mesh to 2.1 s for ring.     too many different values
+ *     All nodes are reached, and the latency p99 is 230 ms for mesh, and 391 ms for tree.      a time after an opening */
 #include <string.h>
 
 #include "core/compare.h"
@@ -42,7 +43,8 @@ static GArray *groups_of(const Fact *fact)
     for (guint i = 0; i < count; i++) {
         g_autofree char *text = texts[i];
         Group *last = i ? &g_array_index(groups, Group, groups->len - 1) : NULL;
-        bool alike = last && g_strcmp0(value_at(fact, last->first)->cases, value_at(fact, i)->cases) == 0;
+        bool alike = last && !value_at(fact, last->first)->best && !value_at(fact, i)->best &&
+                     g_strcmp0(value_at(fact, last->first)->cases, value_at(fact, i)->cases) == 0;
         if (alike && strcmp(last->text, text) == 0) last->count++;
         else g_array_append_vals(groups, &(Group){ g_steal_pointer(&text), i, 1 }, 1);
     }
@@ -100,18 +102,21 @@ static void add_label(const Fact *fact, const char *condition, GString *out)
     if (*condition) g_string_append_printf(out, " with %s", condition);
 }
 
-/* "230 ms for mesh; 391 ms for tree" */
-static void add_list(const Fact *fact, const GArray *groups, GString *out)
+/* "230 ms for mesh; 391 ms for tree".  In `prose`, commas and "and" join the values if there are no lists of names. */
+static void add_list(const Fact *fact, const GArray *groups, bool prose, GString *out)
 {
-    bool range = groups->len > MOST_GROUPS;
+    bool range = groups->len > MOST_GROUPS, commas = prose && groups->len == fact->values->len;
     g_string_append(out, !groups->len ? "no run has a value" : range ? "from " : "");
     for (guint i = 0; i < groups->len; i += range ? groups->len - 1 : 1) {
         const Group *group = &g_array_index(groups, Group, i);
         const FactValue *first = value_at(fact, group->first);
-        g_string_append_printf(out, "%s%s", !i ? "" : range ? " to " : "; ", group->text);
+        const char *link = range ? " to " : !commas ? "; " : i + 1 < groups->len ? ", " : ", and ";
+        g_string_append_printf(out, "%s%s", i ? link : "", group->text);
         if (!first->name) continue;
         g_autofree char *names = names_of(fact, group);
-        g_string_append_printf(out, " %s %s", fact->of == FACT_SETTINGS ? "with" : "for", names);
+        if (fact->of == FACT_SETTINGS && group->count > 1) g_string_append(out, " in both settings");
+        else g_string_append_printf(out, " %s %s", fact->of == FACT_SETTINGS ? "with" : "for", names);
+        if (first->best) g_string_append(out, " (the best value)");
         if (first->cases) g_string_append_printf(out, " (%s)", first->cases);
     }
 }
@@ -135,9 +140,13 @@ char *fact_text(const Fact *fact)
     bool few = groups->len && groups->len <= MOST_GROUPS, named = value_at(fact, 0)->name != NULL;
     bool verb = few && ((reach && !named) || ((reach || cost) && named && fact->of == FACT_VARIANTS));
     bool opens = *fact->condition && (verb || fact->reversed);
-    GString *out = g_string_new("");
-    if (fact->phase) g_string_printf(out, "%s, ", fact->phase);
-    if (opens) g_string_printf(out, "With %s, %s", fact->condition, fact->reversed ? "the order is reversed" : "");
+    bool prose = fact->opening && groups->len && measure_is_time(fact->metric);
+    GString *out = g_string_new(fact->opening);
+    if (fact->opening) g_string_append(out, prose ? ", and the " : "; ");
+    if (fact->phase) g_string_append_printf(out, "%s, ", fact->phase);
+    if (opens)
+        g_string_append_printf(out, "%s %s, %s", out->len ? "with" : "With", fact->condition,
+                               fact->reversed ? "the order is reversed" : "");
     if (opens && fact->reversed) g_string_append(out, verb ? ": " : " in ");
     if (verb && named) {
         g_autofree char *object = reach ? g_strconcat("of the ", fact->receivers, fact->deadline, NULL)
@@ -150,8 +159,8 @@ char *fact_text(const Fact *fact)
         *out->str = g_ascii_toupper(*out->str);
     } else {
         add_label(fact, opens ? "" : fact->condition, out);
-        g_string_append(out, ": ");
-        add_list(fact, groups, out);
+        g_string_append(out, !prose ? ": " : few ? " is " : " ranges ");
+        add_list(fact, groups, prose, out);
     }
     add_missing(fact, groups, out);
     return g_string_free(out, FALSE);

@@ -62,6 +62,15 @@ static bool bytes_tell_otherwise(const Samples *samples, guint point, int messag
     return false;
 }
 
+/* True if some variant misses so many deadlines that its cost per node reached says more about them than about it. */
+static bool is_often_late(const Samples *samples, guint point)
+{
+    g_autofree char *deadline = proviso_deadline(samples, point);
+    for (guint v = 0; *deadline && v < samples->variants->len; v++)
+        if (samples_value(samples, v, point, "delivery_ratio") < THRESHOLD_MOST) return true;
+    return false;
+}
+
 /* Without `answer`: the nodes reached, the subject, and the cost. */
 static void add_usual(const Samples *samples, guint subject, guint point, GArray *wanted)
 {
@@ -72,6 +81,7 @@ static void add_usual(const Samples *samples, guint subject, guint point, GArray
     if (samples->variants->len * samples->points->len == 1 && samples_find(samples->metrics, PHASE_BEFORE) < 0)
         add_once(wanted, samples_find(samples->metrics, "latency_p99_ms"));
     parts_add(samples, point, true, wanted);
+    if (is_often_late(samples, point)) return;
     if (bytes_tell_otherwise(samples, point, cost, bytes)) add_once(wanted, bytes);
     add_once(wanted, cost >= 0 ? cost : samples_find(samples->metrics, "messages_per_delivery"));
 }
@@ -118,6 +128,19 @@ static void choose_settings(const Samples *samples, AnswerFocus *focus)
     double gain = (values[last] - values[first]) * (declared && declared->better == BETTER_HIGHER ? 1 : -1);
     focus->point = samples->order[gain > 0 ? first : last];
     focus->other = samples->order[gain > 0 ? last : first];
+}
+
+bool focus_has_optimum(const Samples *samples, const AnswerFocus *focus)
+{
+    const MetricName *declared = measure_find(samples_metric(samples, focus->subject));
+    if (samples->variants->len > 1 || samples->keys->len != 1 || !sweep_key(samples, 0)->numeric ||
+        focus->other == ANSWER_NO_POINT || !declared || declared->better == BETTER_NEITHER) return false;
+    for (guint i = 0; i < 2; i++) {
+        guint end = samples->order[i ? samples->points->len - 1 : 0];
+        Paired paired = samples_paired(samples, focus->subject, (guint[]){ 0, focus->other }, (guint[]){ 0, end });
+        if (end == focus->other || !(paired.p < 1 - SAMPLES_CONFIDENCE)) return false;
+    }
+    return true;
 }
 
 AnswerFocus answer_focus(const Samples *samples, const GArray *chosen)

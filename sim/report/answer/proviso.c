@@ -29,6 +29,14 @@ const char *proviso_receivers(const Samples *samples, guint point)
     return members ? (down ? "members that are up" : "members") : down ? "nodes that are up" : "nodes";
 }
 
+char *proviso_least(const Samples *samples, double least)
+{
+    const char *receivers = proviso_receivers(samples, ANSWER_NO_POINT);
+    if (least == 1) return g_strconcat("all ", receivers, NULL);
+    g_autofree char *number = digits_format("%.1f", fmin(floor(least * 1000 + 1e-9), 999) / 10);
+    return g_strdup_printf("at least %s" NO_BREAK "%% of the %s", number, receivers);
+}
+
 /* ---- the deadline ---- */
 
 #define DEADLINE "scenario.deadline"
@@ -62,8 +70,8 @@ char *proviso_deadline(const Samples *samples, guint point)
             most = fmax(most, deadline);
         }
     if (isnan(least)) return g_strdup("");
-    if (!all) return g_strdup(" in time");
-    if (least < most || isinf(least) || sweep_find(samples, DEADLINE) >= 0) return g_strdup(" within the deadline");
+    if (!all || sweep_find(samples, DEADLINE) >= 0) return g_strdup(" in time");
+    if (least < most || isinf(least)) return g_strdup(" within the deadline");
     g_autofree char *time = measure_duration(least / 1e9);
     return g_strconcat(" within the deadline of ", time, NULL);
 }
@@ -121,6 +129,23 @@ static char *overload_at(const Samples *samples, guint point, bool *good)
     return g_strdup_printf("%s %s overloaded", list, count == 1 ? "is" : "are");
 }
 
+/* Returns words such as "upload = 3 Mbit/s or less" if overload_at() gives `clause` at one end of the sweep, and nothing
+ * elsewhere.  Else returns NULL. */
+static char *overloaded_range(const Samples *samples, const char *clause)
+{
+    guint count = samples->points->len;
+    if (samples->keys->len != 1 || !sweep_key(samples, 0)->numeric || sweep_key(samples, 0)->count != count) return NULL;
+    g_autofree bool *holds = g_new(bool, count);
+    for (guint i = 0; i < count; i++) {
+        bool good = false;
+        g_autofree char *here = overload_at(samples, samples->order[i], &good);
+        if (here && strcmp(here, clause) != 0) return NULL;
+        holds[i] = here != NULL;
+    }
+    SweepRange range;
+    return sweep_range_find(holds, count, &range) ? sweep_range_phrase(samples, 0, range) : NULL;
+}
+
 char *proviso_overload(const Samples *samples, const guint *points, guint count)
 {
     g_autofree char *clause = NULL, *phrase = NULL;
@@ -137,5 +162,7 @@ char *proviso_overload(const Samples *samples, const guint *points, guint count)
     if (!clause) return g_strdup("");
     const char *link = good ? ", but" : ";";
     if (alike) return g_strdup_printf("%s %s", link, clause);
+    g_autofree char *range = overloaded_range(samples, clause);
+    if (range) return g_strdup_printf("%s %s with %s", link, clause, range);
     return g_strdup_printf("%s %s%s with %s", link, clause, overloaded > 1 ? ", for example" : "", phrase);
 }

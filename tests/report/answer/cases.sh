@@ -20,7 +20,7 @@ says all-nodes-again 'After the failure, 99.2 % of the nodes are reached' "8 of 
 says at-least-rounds-up 'At least 98.6 % of the nodes' "14 of 1,000 nodes are deaf"
 says members-of-unused-group 'of the nodes are reached' "an unused group has no members to reach"
 says number-as-percent 'with fanout = 0.5; .* with fanout = 1\.' "a number below 1 is no share"
-says threshold-reversed 'at least 90 % of the nodes are reached with fanout = 4 or more' "a limit has a direction"
+says threshold-reversed 'at least 9[0-9.]+ % of the nodes are reached (only )?with fanout = (4 or more|6)' "a limit has a direction"
 says duplicates-sentence 'sent: 3\. .* received: 9\. Duplicates: 8\. .*delivered: 0\.' "one message comes nine times"
 says with-cleo-nodes '50 % with crashed node = Cleo.* Cleo +50 .* Finn +67 .* Ben +83 ' "names are sorted by damage"
 says 99-is-98.9 ' 5 +98\.9 ' "98.93 % is not 99 %"

@@ -47,9 +47,33 @@ lacks 'note:' "without a note"
 write 'upload = 1 Mbit/s' '[scenario]' 'replications = 1' 'drain = 60 s' '[overlay]' 'kind = kary-tree' 'nodes = 13' \
     '[protocol]' 'kind = tree' '[variant narrow]' 'overlay.arity = 2' '[variant wide]' 'overlay.arity = 4'
 printf '%s\n' 'publications = 100' 'interval = 100 ms' 'size = 5 kB' >> s.ini
-shows 0 'All nodes are reached, but wide is overloaded\.' "the first sentence names an overload" joined run s.ini --fresh
+shows 0 'All nodes are reached, [^.]*, but wide is overloaded\.' "the first sentence names an overload" joined run s.ini --fresh
 says copies-in-a-batch 'Payload messages per node reached: 0\.6.* copies per node reached 1\.0 ' "a batch has several copies"
 says memberlist-copies ' copies per node reached 8\.1 ' "and so has a packet of memberlist"
+
+# ---- thresholds and optima ----
+# The last node of a chain of 11 is 10 hops from the first; in a ring it is 5.
+write '[scenario]' 'replications = 2' '[overlay]' 'kind = chain' 'nodes = 11' '[protocol]' 'kind = flood' '[sweep]' \
+    'protocol.hop-limit = 2, 4, 8, 10, 12'
+shows 0 'runs All nodes are reached with hop-limit = 10 or more\. Nodes reached: 80 % with hop-limit = 8; 20 % with' \
+    "a sweep begins with its threshold" joined run s.ini --fresh
+printf '%s\n' '[variant chain]' '[variant ring]' 'overlay.kind = ring' >> s.ini
+shows 0 'runs ring reaches all nodes with hop-limit = 8 or more; chain with hop-limit = 10 or more\.' \
+    "and so do variants that are compared where none works" joined run s.ini --fresh
+# A copy needs 8 ms to leave a node, and 10 ms to travel.  To 20 nodes: 20 hops of 18 ms, 2 hops of 42 ms, or 1 of 170 ms.
+write 'upload = 1 Mbit/s' '[scenario]' 'replications = 2' '[overlay]' 'kind = kary-tree' 'nodes = 21' '[protocol]' \
+    'kind = tree' '[sweep]' 'overlay.arity = 1, 4, 20'
+printf '%s\n' 'publications = 1' 'size = 1 kB' >> s.ini
+shows 0 'runs All nodes are reached, and the latency p99 is 3[56][0-9] ms with arity = 1, and 8[34] ms with arity = 4 \(the best value\)\.' \
+    "an optimum is named, in the first sentence" joined run s.ini --fresh
+write '[scenario]' 'replications = 1' 'drain = 60 s' '[overlay]' 'kind = kary-tree' 'arity = 4' 'nodes = 13' '[protocol]' \
+    'kind = tree' '[sweep]' 'network.upload = 500 kbit/s, 1 Mbit/s, 2 Mbit/s'
+printf '%s\n' 'publications = 100' 'interval = 100 ms' 'size = 5 kB' >> s.ini
+shows 0 'overloaded with upload = 1 Mbit/s or less\.' "an overload has its range: the root must send 1.6 Mbit/s" \
+    joined run s.ini --fresh
+shows 0 'within the deadline of 1 s only with upload = 2 Mbit/s\.' "with a deadline, that is the threshold" \
+    joined run s.ini --fresh --set scenario.deadline=1s
+lacks '\. Messages per node reached' "and late copies do not inflate a cost in the sentences"
 
 # ---- intervals ----
 says wide-interval '94 % \(87 to 97\) of the nodes' "a wide interval near 100 % is printed"

@@ -30,7 +30,8 @@ SWEEPS = {
 }
 VALUE = r"(?:more than |less than )?[\d,.]*\d(?: ± [\d,.]*\d)?(?: (?:%|ms|s|k)\b| %)?(?: \([\d,.]*\d to [\d,.]*\d\))?"
 WHO = r"(nodes that are up|nodes|members that are up|members)"
-CASES = r" \(?(?:of the (.*?) reached|counting (.*?) of the cases)\)?"
+CASES = r" \(?(?:of the ([^()]*?) reached|counting (.*?) of the cases)\)?"
+RANGE = r"in (?:no|every) setting|(?:only )?with [^<>]*"
 SHARES = {"latency_p99_ms": ("delivery_ratio", 0.99), "latency_p50_ms": ("delivery_ratio", 0.9),
           "hops_mean": ("delivery_ratio", 0.9), "reach_all_max_ms": ("reach_all_share", 1),
           "recovery_ms": ("recovered_share", 1)}
@@ -70,6 +71,7 @@ class Results:
         self.means = {key: statistics.fmean(runs) for key, runs in values.items()}
         self.variants = sorted({key[0] for key in values})
         self.points = {key[1]: json.loads(key[1]) for key in values}
+        self.quoted = []        # the two sweep points of the last sentence that named two
         self.members = "group = fans" in text
         self.point = next(iter(self.points)) if len(self.points) == 1 else None
 
@@ -124,17 +126,46 @@ def check_groups(groups, means, whole=True):
     assert not whole or count == len(means), "variants are missing"
 
 
-def check_limits(results, sentence, receivers):
-    results.check_receivers(receivers, results.points)
-    clauses = re.sub(r"at least 90 % of the .* are reached ", "", sentence).split("; ")
-    for clause in clauses:
-        clause = re.sub(r"only with (.*)", r"with \1 or less", clause)
-        given, limit, way = re.fullmatch(r"[Ww]ith (.*), with (.*) or (less|more)", clause).groups()
-        (outer, fixed), (inner, border) = setting(given), setting(limit)
-        for point, values in results.points.items():
-            if values[outer] == fixed:
-                inside = values[inner] <= border if way == "less" else values[inner] >= border
-                assert (min(results.of("delivery_ratio", point).values()) >= 0.9) == inside, clause
+def values_in(words, values):
+    """Returns a function that tells whether `words` cover a sweep point."""
+    if words.startswith("in "):
+        return lambda point: words == "in every setting"
+    found = re.fullmatch(r"(only )?with (up to |at least )?(.*?)(?: or (less|more))?", words)
+    only, before, phrase, after = found.groups()
+    key, border = setting(phrase)
+    assert bool(only) != bool(before or after), words
+    less = before == "up to " or after == "less"
+    return lambda point: values[point][key] == border if only else (
+        values[point][key] <= border if less else values[point][key] >= border)
+
+
+def check_threshold(results, sentence):
+    """Inside the ranges, the lowest mean is the printed one.  Outside, every mean is below 99 %, or below 90 %."""
+    found = re.search(rf"(?i:all|at least ([\d.]+) % of the) {WHO}(?: are reached)?", sentence)
+    results.check_receivers(found[2], results.points)
+    inside, outside, named = [], [], 0
+    for clause in (sentence[:found.start()] + sentence[found.end():]).split("; "):
+        subject, words = re.fullmatch(rf"(.*?) *({RANGE})", re.sub(r"^[Ww]ith (.*?),", r"<\1>", clause)).groups()
+        covers = values_in(words, results.points)
+        given = dict([setting(subject[1:-1])]) if subject.startswith("<") else {}
+        for variant in re.findall(r"v\d", subject) or results.variants:
+            named += 1
+            for point, values in results.points.items():
+                if given.items() <= values.items():
+                    (inside if covers(point) else outside).append(results.means[variant, point, "delivery_ratio"])
+    assert named == len(results.variants) or given, "variants are missing"
+    assert 0 <= round(min(inside) * 100 - float(found[1]), 9) <= 0.1 if found[1] else min(inside) == 1
+    assert any(max(outside) < level <= min(inside) for level in (0.9, 0.99)), "no threshold"
+
+
+def in_two(sentence):
+    """Splits "All nodes are reached, and the latency is 1 ms for a, and 2 ms for b" into two plain sentences."""
+    found = re.fullmatch(r"(A[lt][^,;]* are reached)(?:, and the (.*?) (?:is|ranges) (.*)|; (?!the run)(.*))", sentence)
+    if not found:
+        return [sentence]
+    seen["joined"] += 1
+    rest = found[4] or f"{found[2]}: {re.sub(r', (?:and )?(?=[0-9]|more than)', '; ', found[3])}"
+    return [found[1], re.sub(r"^with ", "With ", rest)]
 
 
 def check_cases(results, metric, part, cells):
@@ -161,14 +192,22 @@ def check_label(results, label, rest, whole):
     if found := re.search(CASES, label):
         label, rest = label[:found.start()], rest + found[0]
     metric = LABELS[label.lower()]
+    if " in both settings" in rest:
+        text = re.sub(CASES, "", rest).removesuffix(" in both settings")
+        for point in results.quoted:
+            check_value(text, *results.of(metric, point).values())
+        return "both"
     if " with " in rest:
+        results.quoted = []
+        rest = rest.replace(" (the best value)", "")
         for part in rest.split("; "):
             last = re.sub(CASES, "", part).split(" with ")[1].split(" and ")[-len(next(iter(results.points.values()))):]
             part = check_cases(results, metric, part, [(results.variants[0], results.find(" and ".join(last)))])
             text, phrases = part.split(" with ")
             phrases, size = phrases.split(" and "), len(next(iter(results.points.values())))
             for i in range(0, len(phrases), size):
-                check_value(text, *results.of(metric, results.find(" and ".join(phrases[i:i + size]))).values())
+                results.quoted.append(results.find(" and ".join(phrases[i:i + size])))
+                check_value(text, *results.of(metric, results.quoted[-1]).values())
         return "settings"
     means = results.of(metric, results.point) if results.point else {}
     if rest == "no run has a value":
@@ -204,9 +243,9 @@ def check_sentence(results, sentence):
         assert 0 <= round(least * 100 - float(found[1]), 9) <= 0.1 if found[1] else least == 1
         results.check_receivers(found[2], results.points)
         return "at least" if found[1] else "all"
-    if found := re.search(rf"at least 90 % of the {WHO} are reached with", sentence):
-        check_limits(results, sentence, found[1])
-        return "limits"
+    if re.search(rf"(?:are reached|v\d reach(?:es)? (?:all|at least [\d.]+ % of the) {WHO}) (?:{RANGE})", sentence):
+        check_threshold(results, sentence)
+        return "threshold"
     if re.fullmatch(r"(The difference in .* is not significant|No two \w+ differ .*) with 3 replications|"
                     r"The difference in .* may be chance among so many comparisons|"
                     r"More runs may change this", sentence):
@@ -250,7 +289,8 @@ def check(seed, directory):
         results = Results(os.path.join(directory, "r", "results.db"), text)
         answer = done.stdout.split("\n\n")[1].replace("\n", " ")
         for sentence in answer[:-1].split(". "):
-            seen[check_sentence(results, sentence)] += 1
+            for part in in_two(sentence):
+                seen[check_sentence(results, part)] += 1
         assert done.stdout.count("\n") <= 24 or "answer = " in text, "more than 24 lines"
         for part in answer.split(". ") + done.stdout.split("\n\n")[2:3]:
             assert not ("±" in part and re.search(r"\([\d,.]+ to ", part)), "two notations"
@@ -266,7 +306,7 @@ def main():
         for seed in range(1, count + 1):
             print(f"{'ok' if check(seed, directory) else 'not ok'} {seed} - the answer of scenario {seed} is true")
     print(f"# {dict(seen)}")
-    templates = ("all", "at least", "limits", "one", "label", "range", "settings", "verb", "cases")
+    templates = ("all", "at least", "threshold", "joined", "one", "label", "range", "settings", "verb", "cases")
     complete = all(seen[name] for name in templates)
     print(f"{'ok' if complete else 'not ok'} {count + 1} - every template was used\n1..{count + 1}")
 
