@@ -5,6 +5,7 @@
 #include "report/view/view.h"
 
 #define GROWTH 1.5              /* an axis grows by at most this factor to show a line that nobody has asked for */
+#define GROWTH_TO_CUT 5.0       /* the same, if the values beyond the line are left out */
 
 enum { MOST_GOALS = 2 };        /* more expectations on a metric are checks of its values, not goals */
 
@@ -55,10 +56,12 @@ static void add(const Marking *marking, FrameGuide guide)
 static void add_deadline(const Marking *marking)
 {
     const char *deadline = plot_shared(marking->samples, marking->ask, "scenario", "deadline");
+    bool cuts = marking->ask->make == plot_time && view_misses_nodes(marking->samples);
     SimTime time;
     if (deadline && parse_duration(deadline, &time, NULL))
         add(marking, (FrameGuide){ .at = axis_value(marking->axis, (double)time, UNIT_TIME), .word = "deadline",
-                                   .text = text_of("deadline", deadline), .about = "Later copies do not count." });
+                                   .text = text_of("deadline", deadline), .about = "Later copies do not count.",
+                                   .cuts = cuts });
 }
 
 /* Reads an [expect] that sets a bound on the metric for all variants and sweep points. */
@@ -147,7 +150,7 @@ void marks_extend(const GArray *guides, const PlotAxis *axis, bool vertical, Ext
     for (guint i = 0; i < guides->len; i++) {
         const FrameGuide *guide = guide_at(guides, i);
         bool near_all = axis->is_share && !axis->missed && data.most <= 100;
-        bool above = guide->at <= GROWTH * data.most || (near_all && data.most > 40);
+        bool above = guide->at <= (guide->cuts ? GROWTH_TO_CUT : GROWTH) * data.most || (near_all && data.most > 40);
         bool below = near_all ? 100 - guide->at <= GROWTH * fmax(100 - data.least, 5) : guide->at >= data.least / 10;
         if (guide->vertical == vertical && (guide->asked || (above && below))) extent_add(values, guide->at);
     }

@@ -86,10 +86,34 @@ static bool is_apart(const Timing *timing, const Reading *first, const Reading *
     return false;
 }
 
+/* Sets lengths[step], in s, for the steps in which messages were sent. */
+static void find_sending(Samples *samples, const PlotCell *cell, const char *metric, double lengths[STEPS + 1])
+{
+    g_autofree char *reach = g_strconcat("delivery_ratio", strchr(metric, '['), NULL);
+    g_autoptr(sqlite3_stmt) rows = plot_cell_query(samples, cell->variant, cell->point, in_steps, reach);
+    while (query_next(samples, rows)) lengths[sqlite3_column_int(rows, 0)] = sqlite3_column_double(rows, 3) / STEPS;
+}
+
+/* Interrupts the curve if messages were sent after the readings and before the step `next`.  They have no value, for
+ * example because all copies were late, and the stairs must not go on as if nothing had happened. */
+static void add_gap(PlotCurve *curve, Timing *timing, GArray *readings, const double *sending, int next)
+{
+    int first = readings->len ? g_array_index(readings, Reading, readings->len - 1).step + 1 : next, last = next - 1;
+    while (first <= last && sending[first] == 0) first++;
+    while (first <= last && sending[last] == 0) last--;
+    if (first > last) return;
+    add_steps(curve, timing, readings);
+    g_array_index(curve->points, PlotCurvePoint, curve->points->len - 1).x = (first - 1) * sending[first];
+    curve_point(curve, last * sending[last], &(Estimate){ .value = NAN, .low = NAN, .high = NAN });
+    timing->last = fmax(timing->last, last * sending[last]);
+}
+
 static void add_curve(PlotCurves *chart, Timing *timing, const PlotCell *cell)
 {
     Samples *samples = chart->samples;
     const char *name = plot_cell_metric(chart->roles, cell);
+    double sending[STEPS + 1] = { 0 };
+    if (timing->stairs && timing->course.kind == COURSE_BY_SENDING) find_sending(samples, cell, name, sending);
     g_autoptr(sqlite3_stmt) rows = plot_cell_query(samples, cell->variant, cell->point, in_steps, name);
     g_autoptr(GArray) readings = g_array_new(FALSE, FALSE, sizeof(Reading));
     PlotCurve *curve = curves_of(chart, cell);
@@ -98,10 +122,12 @@ static void add_curve(PlotCurves *chart, Timing *timing, const PlotCell *cell)
                          sqlite3_column_double(rows, 3) / STEPS, query_number(rows, 2) };
         if (timing->course.kind == COURSE_COUNTED) next.value /= next.length;
         if (!isfinite(next.value)) continue;
+        add_gap(curve, timing, readings, sending, next.step);
         if (readings->len && is_apart(timing, &g_array_index(readings, Reading, 0), &next))
             add_steps(curve, timing, readings);
         g_array_append_val(readings, next);
     }
+    add_gap(curve, timing, readings, sending, STEPS + 1);
     if (readings->len) add_steps(curve, timing, readings);
 }
 
@@ -115,7 +141,7 @@ static int steps_to_join(const PlotCurves *chart, const Timing *timing)
         const PlotCurve *curve = chart->curves->pdata[c];
         double own = 0;
         for (guint i = 1; i < curve->points->len; i++)
-            own += fabs(curve_at(curve, i)->value - curve_at(curve, i - 1)->value);
+            own += fmax(fabs(curve_at(curve, i)->value - curve_at(curve, i - 1)->value), 0);    /* a gap is NaN */
         way = fmax(way, own);
         points = MAX(points, curve->points->len / (timing->stairs ? 2 : 1));
     }

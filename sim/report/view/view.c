@@ -88,21 +88,35 @@ PlotSheet *plot_parts(Samples *samples, const PlotAsk *ask)
 
 /* ---- axes ---- */
 
-/* Adds the deadline to the label of the nodes reached. */
-static void name_deadline(PlotAxis *axis, Samples *samples, const PlotAsk *ask, const char *metric)
+bool view_misses_nodes(const Samples *samples)
 {
-    const char *deadline =
-        metric_is_reach(measure_find(metric)) ? plot_shared(samples, ask, "scenario", "deadline") : "";
+    int reach = samples_find(samples->metrics, "delivery_ratio");
+    double least, most;
+    return reach >= 0 && samples_extremes(samples, (guint)reach, &least, &most) && least < 1;
+}
+
+/* Returns what stands between the label of a metric and the deadline that limits it; NULL if none does. */
+static const char *limited_as(const Samples *samples, const char *metric)
+{
+    const MetricName *known = measure_find(metric);
+    if (metric_is_reach(known)) return "";
+    return metric_is_time_to_deliver(known) && view_misses_nodes(samples) ? " of copies" : NULL;
+}
+
+/* Adds the deadline to the label, as in "nodes reached within 2 s".  `words` are those of limited_as(). */
+static void name_deadline(PlotAxis *axis, Samples *samples, const PlotAsk *ask, const char *words)
+{
+    const char *deadline = words ? plot_shared(samples, ask, "scenario", "deadline") : "";
     SimTime time;
     if (deadline && !parse_duration(deadline, &time, NULL)) return;
-    g_autofree char *noun = g_strconcat(axis->noun, deadline ? " within " : " in time", deadline, NULL);
+    g_autofree char *noun = g_strconcat(axis->noun, words, deadline ? " within " : " in time", deadline, NULL);
     axis_rename(axis, noun);
 }
 
 PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metric, double most, const AxisWish *wish)
 {
     PlotAxis axis = axis_of_metric(metric, most, wish);
-    name_deadline(&axis, samples, ask, metric);
+    name_deadline(&axis, samples, ask, limited_as(samples, metric));
     return axis;
 }
 
@@ -110,8 +124,10 @@ PlotAxis view_axis(Samples *samples, const PlotAsk *ask, const PlotRoles *roles,
 {
     if (!roles->subject) return view_metric_axis(samples, ask, roles->metrics[0], most, wish);
     PlotAxis axis = axis_new(roles->subject, measure_scale(roles->metrics[0], most), wish);
-    if (measure_find(roles->metrics[0]) == measure_find(roles->metrics[1]))
-        name_deadline(&axis, samples, ask, roles->metrics[0]);
+    const char *words = limited_as(samples, roles->metrics[0]);
+    for (char **metric = roles->metrics; *metric; metric++)
+        if (g_strcmp0(limited_as(samples, *metric), words) != 0) return axis;
+    name_deadline(&axis, samples, ask, words);
     return axis;
 }
 

@@ -16,6 +16,9 @@ double view_width(const PlotAsk *ask, bool wide);
 /* True if runs have a value of each metric of ask->y.  Otherwise sets samples->error. */
 bool view_has_metrics(Samples *samples, const PlotAsk *ask);
 
+/* True if some run has missed a node, so that a deadline may have left out late copies. */
+bool view_misses_nodes(const Samples *samples);
+
 /* The axis of one metric, and that of the metrics of the roles.  `most` is the greatest value. */
 PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metric, double most, const AxisWish *wish);
 PlotAxis view_axis(Samples *samples, const PlotAsk *ask, const PlotRoles *roles, double most, const AxisWish *wish);
@@ -50,7 +53,7 @@ bool marks_are_automatic(const PlotAsk *ask);
 void marks_add(GArray *guides, Samples *samples, const PlotAsk *ask, const char *metrics, const PlotAxis *axis,
                bool vertical);
 
-/* Adds the lines across this axis to `values`, if the scenario names them or the axis grows by at most a half. */
+/* Adds the lines across this axis to `values`, if the scenario names them or the axis grows only a little. */
 void marks_extend(const GArray *guides, const PlotAxis *axis, bool vertical, Extent *values);
 
 /* Removes the lines that are outside their axes, and names all in the caption.  `y` may be NULL. */
