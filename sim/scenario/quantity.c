@@ -102,15 +102,22 @@ const char *quantity_things(const Quantity *quantity)
 
 /* ---- over time ---- */
 
-/* The series that a run samples from its counters. */
+#define UPLINK_QUEUE(which) \
+    { COURSE_SAMPLED, "latency_mean_ms", which " queue of an uplink", \
+      "A queue is measured by the time that its uplink needs to send it; nodes that are down do not count.", \
+      "a limit of the upload in [network], and this section in the file when it runs; use --fresh" }
+
+/* The series that a run samples from its counters and queues. */
 static const struct { const char *name; Course course; } courses[] = {
-    { "available", { COURSE_SAMPLED, "available_mean", "nodes up", NULL } },
-    { "connected", { COURSE_SAMPLED, "connected_mean", "nodes in the largest connected part", NULL } },
-    { "messages", { COURSE_COUNTED, "messages", NULL, NULL } },
-    { "control_messages", { COURSE_COUNTED, "control_messages", NULL, NULL } },
-    { "deliveries", { COURSE_COUNTED, "deliveries", NULL, NULL } },
-    { "detections", { COURSE_COUNTED, "detections", NULL, NULL } },
-    { "redundancy", { COURSE_SAMPLED, "redundancy", NULL, NULL } },
+    { "available", { COURSE_SAMPLED, "available_mean", .label = "nodes up" } },
+    { "connected", { COURSE_SAMPLED, "connected_mean", .label = "nodes in the largest connected part" } },
+    { "messages", { COURSE_COUNTED, .like = "messages" } },
+    { "control_messages", { COURSE_COUNTED, .like = "control_messages" } },
+    { "deliveries", { COURSE_COUNTED, .like = "deliveries" } },
+    { "detections", { COURSE_COUNTED, .like = "detections" } },
+    { "redundancy", { COURSE_SAMPLED, .like = "redundancy" } },
+    { "upload_queue_max_ms", UPLINK_QUEUE("longest") },
+    { "upload_queue_mean_ms", UPLINK_QUEUE("mean") },
 };
 
 static bool is_of_deliveries(const MetricName *declared)
@@ -134,7 +141,7 @@ Course quantity_course(const char *name)
     for (size_t i = 0; i < G_N_ELEMENTS(courses); i++)
         if (strcmp(courses[i].name, name) == 0) return courses[i].course;
     g_autofree char *counted_by = metric_protocols(name);
-    Course course = { COURSE_SAMPLED, g_intern_string(name), NULL, NULL };
+    Course course = { COURSE_SAMPLED, .like = g_intern_string(name) };
     if (metric_of_communication(name)) {
         course.label = strcmp(metric_of_communication(name)->unit, "B") == 0 ? "bytes waiting" : "messages waiting";
         course.about = "They have entered a queue or a socket, and no receiver has taken them yet.";

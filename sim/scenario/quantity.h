@@ -57,6 +57,7 @@ typedef struct {
     const char *like;           /* a metric with its unit */
     const char *label;          /* NULL: that of the metric */
     const char *about;          /* a sentence for the caption in place of the definition of the metric, or NULL */
+    const char *needs;          /* what a run needs to have this series, or NULL */
 } Course;
 
 /* Describes the series `name`, which has no brackets. */

@@ -11,6 +11,7 @@
 #include "world/breakdown.h"
 #include "world/deliveries.h"
 #include "world/host/models.h"
+#include "world/load/backlog.h"
 #include "world/load/costs.h"
 #include "world/load/overload.h"
 #include "world/measure/courses.h"
@@ -121,6 +122,7 @@ void recorder_sample(World *world)
     if (connected_measure(world, recorder->samples++, &connected))
         series_add(world, "connected", world->now, connected);
     if (world->models) models_sample(world);
+    backlog_sample(world);
     recorder->last = *now;
     recorder->last_deliveries = recorder->deliveries;
     recorder->last_detections = world->seen.detections.detections;

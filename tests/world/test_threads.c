@@ -10,6 +10,8 @@
 #define PUBLICATIONS "[workload w]\nkind = publish\nsource = random\ninterval = 20 ms\npublications = 40\n"
 #define CHURN "[failure churn]\nkind = churn\nsession = exponential(3 s)\ndowntime = exponential(1 s)\n"
 
+#define QUEUES "[plot queues]\nx = time\ny = upload_queue_max_ms\n"
+
 #define CONNECTED(protocol) \
     "[scenario]\nduration = 5 s\n[network]\nlatency = uniform(20 ms, 60 ms)\nloss = 1 %\nupload = 4 Mbit/s\n" \
     "[overlay]\nkind = random-regular\ndegree = 8\nnodes = 200\n[protocol]\nover = connection\nkind = " protocol \
@@ -34,10 +36,11 @@ static const Case cases[] = {
       "[workload w]\nkind = publish\nrate = 200 kbit/s\npublications = 60\n" CHURN },
     { "sharing", "[network]\nlatency = 20 ms\naccess = uniform(1 ms, 5 ms)\nsharing = equal\nupload = 1 Mbit/s\n" FLOOD
       PUBLICATIONS
-      "size = 2 kB\n" },
+      "size = 2 kB\n" QUEUES },
+    { "uplinks", "[network]\nlatency = 20 ms\nupload = 1 Mbit/s\n" FLOOD PUBLICATIONS "size = 2 kB\n" CHURN QUEUES },
     { "churn", "[network]\nlatency = uniform(10 ms, 100 ms)\n" FLOOD PUBLICATIONS CHURN },
     { "churn_queues", "[network]\nlatency = uniform(10 ms, 100 ms)\nupload = 2 Mbit/s\ndownload = 5 Mbit/s\n"
-      "processing = exponential(1 ms)\nqueue = 20 kB\n" FLOOD PUBLICATIONS "size = 2 kB\n" CHURN },
+      "processing = exponential(1 ms)\nqueue = 20 kB\n" FLOOD PUBLICATIONS "size = 2 kB\n" CHURN QUEUES },
     /* Nodes restart when an answer arrives, and begin a round at the same instant, which is also that of a sample. */
     { "instant", "[scenario]\nduration = 20 s\n[network]\nlatency = 1 s\n[overlay]\nkind = random-regular\n"
       "degree = 6\nnodes = 300\n[protocol]\nkind = gossip\nmode = pull\nclock = synchronous\ninterval = 1 s\n"
@@ -48,7 +51,7 @@ static const Case cases[] = {
       "[failure slow]\nkind = slow\nfraction = 20 %\nfactor = 3\nat = 1 s\n"
       "[failure cut]\nkind = link-cut\nat = 1100 ms\nuntil = 2 s\nfraction = 10 %\n"
       "[failure spam]\nkind = spammer\nrate = 20 /s\nfraction = 10 %\nat = 1 s\n" },
-    { "connections", CONNECTED("flood") },
+    { "connections", CONNECTED("flood") QUEUES },
     { "preset_rust", CONNECTED("gossipsub\npreset = rust\nvalidation = 2 ms") },
     { "preset_ethereum", CONNECTED("gossipsub\npreset = ethereum") },
 };

@@ -103,9 +103,10 @@ static bool lacks(Samples *samples, const char *section, const char *metric, cha
 {
     g_autofree char *base = measure_base(metric), *hint = suggest(metric, (const char *const *)known);
     const Quantity *quantity = quantity_of_metric(base);
-    if (!measured && quantity && quantity->needs)
+    const char *needs = quantity ? quantity->needs : quantity_course(metric).needs;
+    if (!measured && needs)
         return query_fail(samples, SIM_ERROR_RESULT, "[%s] y: no run has a value of '%s'; it needs %s", section, metric,
-                          quantity->needs);
+                          needs);
     if (!measured) return unknown(samples, section, "y", metric, known);
     CourseKind kind = quantity_course(base).kind;
     return query_fail(samples, SIM_ERROR_UNKNOWN, "[%s] y: the results have no values of '%s' over time%s", section,

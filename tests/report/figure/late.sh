@@ -25,4 +25,21 @@ draw ever "${base[@]}" 'deadline = 60 ms' "${chain[@]}" 'extra = 100 ms'
 holds "$(label t xmax) > 9" "the axis has the messages that are late until the end"
 draw early "${base[@]}" 'deadline = 60 ms' "${chain[@]}" 'extra = 5 ms'
 has t "if no copy is missing, the title is plain" 'latency (ms)'
+
+# The source of a star gets 200 ms of work each 100 ms, from 0.05 s to 3.95 s.  At 2 s, it has got 4 s and done 1.95 s.
+# A connection adds 80 bytes to each 1,000.
+star=("${news[@]}" 'interval = 100 ms' 'publications = 40' '[overlay]' 'kind = star' 'nodes = 5')
+queues=('[plot most]' 'x = time' 'y = upload_queue_max_ms' '[plot mean]' 'x = time' 'y = upload_queue_mean_ms')
+draw queues "${base[@]}" "${star[@]}" "${queues[@]}" 'curves = variant' '[sweep]' 'network.upload = 160 kbit/s' \
+    '[variant plain]' '[variant bounded]' 'network.queue = 1 MB' '[variant shared]' 'network.sharing = equal' \
+    '[variant connected]' 'protocol.over = connection'
+readable
+has most "the queues of uplinks over time" 'longest queue of an uplink (s)'
+for kind in plain bounded shared; do
+    equals "$(cells most "\$1 == \"$kind\" && \$2 ~ /^[2469]\$/" '$3 + 0')" "2.05 4.05 2.05 0" "a $kind queue fills and empties"
+done
+equals "$(cells most '$1 == "connected" && $2 == 2' '$3') $(cells mean '$1 == "plain" && $2 == 2' '$3')" "2.37 410" \
+    "that of connections, and the mean of five nodes"
+draw free "${base[@]}" "${star[@]}" "${queues[@]}"
+equals "$? $(grep -c 'needs a limit of the upload' said)" "2 2" "without a limit, the reason is given"
 echo "1..$n"
