@@ -9,7 +9,7 @@
 
 #define USE(stage, words, thing) \
     { stage "_use", words, PER_NODE, IN_DISTRIBUTION, stage "_use_mean", 1, .yields = true, .most = stage "_use_max", \
-      .limit = 1, .needs = "a limit of the " thing " in [network]", \
+      .limit = 1, .share_of = "the " thing, .needs = "a limit of the " thing " in [network]", \
       .about = "100\u00a0% is what the " thing " of the node can do; above this, its queue grows." }
 
 static const Quantity quantities[] = {

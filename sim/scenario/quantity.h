@@ -25,6 +25,7 @@ typedef struct {
     const char *along;          /* the label on the axis of a cdf; NULL: `label` */
     const char *median, *p99, *most;    /* the metrics that give these values of a run; NULL: there is none */
     double limit;               /* nothing can keep up with a greater value; 0: there is no such limit */
+    const char *share_of;       /* what 100 % are, such as "the uplink"; NULL: the values are no shares */
     const char *about;          /* a sentence for the caption, or NULL */
     const char *needs;          /* what a scenario needs to have values, or NULL */
 } Quantity;

@@ -18,6 +18,9 @@ if command -v gnuplot > /dev/null; then
     shows 0 'error.svg' "the error of push-sum is drawn" "$BANYAN" plot results/average
     # The error falls by more than four powers of ten, so a logarithmic axis has ticks far below 1.
     shows 0 '>(0\.00*1|1e-0?[2-9]|10.*[-−⁻])' "on a logarithmic axis" cat results/average/plots/error.svg
+    sed '/^\[plot/,$d' "$course/average.ini" > plain.ini
+    "$BANYAN" run plain.ini --plugin "$course/solutions/average.py" --replications 1 --format none
+    shows 0 'error-over-time.svg' "a measure is drawn over time by default" "$BANYAN" plot results/plain
     "$BANYAN" plot results/shuffle > /dev/null
     shows 0 'clustering.svg.*in-degree.svg.*paths.svg' "shuffling has its three figures" echo results/shuffle/plots/*.svg
 fi

@@ -226,6 +226,7 @@ PlotSheet *plot_distribution(Samples *samples, const PlotAsk *ask)
                                    ? spreads_read(samples, chart.roles, &quantity) : NULL;
     if (!spreads) return NULL;
     for (guint i = 0; i < spreads->len; i++) curves_of(&chart, plot_cell(chart.roles, i));
+    if (chart.roles->has_sets) view_name_whole(&chart.y, "the set");
     chart.bands = cumulative && chart.roles->has_sets && chart.roles->names->len <= MOST_IN_TABLE;
     PlotSheet *sheet = curves_sheet(&chart);
     set_x(&chart, sheet, &quantity, spreads);

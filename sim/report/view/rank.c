@@ -5,7 +5,7 @@
 #include "report/view/curves.h"
 #include "report/view/spread.h"
 
-enum { MOST_SETTINGS = 8, EVEN_RANKS = 300, MOST_TOLD = 2 };
+enum { MOST_SETTINGS = 8, EVEN_RANKS = 300, MOST_TOLD = 3 };
 
 /* Adds the mean over the runs of the greatest value, of the second greatest, and so on.  Of many ranks, the first ones
  * all get a point, because a few values may be far above the others. */
@@ -42,19 +42,27 @@ static double count_above(const Spread *spread, double limit)
     return above / MAX(spread->runs->len, 1);
 }
 
-/* Says how many values are above the limit: next to the title for few curves, else in the caption.  Free the text. */
+/* Says how many values are above the limit: in the caption, and for few curves in the figure.  Returns a text for the
+ * heading if there is only one curve and nothing else stands there; else NULL.  Free it. */
 static char *tell_above(const PlotCurves *chart, PlotSheet *sheet, const Quantity *quantity, const GPtrArray *spreads)
 {
     g_autoptr(GString) text = g_string_new("");
+    g_autofree char *heading = plot_roles_heading(chart->roles);
     guint told = 0;
     for (guint i = 0; i < spreads->len && quantity->limit > 0; i++) {
         double above = count_above(spreads->pdata[i], quantity->limit);
+        if (above == 0) continue;
         g_autofree char *name = plot_picture_name(chart->roles, plot_cell(chart->roles, i)),
                         *count = measure_count(above);
-        if (above > 0) g_string_append_printf(text, "%s%s%s%s", told++ ? ", " : "", count, *name ? " in " : "", name);
+        g_string_append_printf(text, "%s%s", told++ ? ", " : "", count);
+        if (spreads->len > 1) g_string_append_printf(text, " (%s)", name);
     }
-    if (told > MOST_TOLD) plot_sheet_explain(sheet, "Nodes above the limit: %s.", text->str);
-    return told && told <= MOST_TOLD ? g_strconcat("nodes above the limit: ", text->str, NULL) : NULL;
+    if (!told) return NULL;
+    plot_sheet_explain(sheet, "Nodes above the limit: %s.", text->str);
+    if (spreads->len == 1 && !*heading) return g_strconcat("nodes above the limit: ", text->str, NULL);
+    if (told <= MOST_TOLD)
+        g_string_append_printf(sheet->omitted, "%sNodes above the limit: %s.", sheet->omitted->len ? " " : "", text->str);
+    return NULL;
 }
 
 PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
@@ -80,8 +88,8 @@ PlotSheet *plot_rank(Samples *samples, const PlotAsk *ask)
     else axis_fit(&chart.y, &values, values.most > 100 * values.least, sheet, samples);
     if (!chart.y.log && !chart.y.wish.range_key && values.least == 0) chart.y.low = -0.02 * chart.y.high;
     axis_span(&chart.x, 0, ranks.most, false, &ranks, sheet, samples);
-    g_autofree char *what =
-        g_strdup_printf("%s, with the %s in falling order", quantity.label, quantity_things(&quantity));
+    g_autofree char *what = g_strdup_printf("%s, with the %s in falling order%s", quantity.label,
+                                            quantity_things(&quantity), *chart.roles->by ? "," : "");
     view_describe(sheet, what, NULL, chart.roles, NULL);
     spread_explain(sheet, samples, &quantity);
     g_autofree char *above = tell_above(&chart, sheet, &quantity, spreads);

@@ -152,6 +152,7 @@ PlotAxis spread_axis(const Quantity *quantity, const char *noun, double most, co
 {
     PlotAxis axis = axis_new(noun, measure_scale(quantity->like, most), wish);
     axis.scale.whole = quantity->whole && axis.scale.factor == 1;
+    if (quantity->share_of) view_name_whole(&axis, quantity->share_of);
     return axis;
 }
 

@@ -23,6 +23,9 @@ bool view_misses_nodes(const Samples *samples);
 PlotAxis view_metric_axis(Samples *samples, const PlotAsk *ask, const char *metric, double most, const AxisWish *wish);
 PlotAxis view_axis(Samples *samples, const PlotAsk *ask, const PlotRoles *roles, double most, const AxisWish *wish);
 
+/* Says in the title of an axis of shares what 100 % are, as in "nodes reached (% of the set)". */
+void view_name_whole(PlotAxis *axis, const char *whole);
+
 /* Like axis_show_missed(), for the metrics of the roles. */
 bool view_show_missed(PlotAxis *axis, const PlotRoles *roles, const GArray *shares);
 

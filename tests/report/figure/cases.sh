@@ -89,6 +89,25 @@ draw sizes '[scenario]' 'replications = 1' 'answer = reach_90_ms' "${network[@]}
     '[protocol]' 'kind = flood' '[workload w]' 'kind = publish' '[sweep]' 'overlay.nodes = 10, 20'
 [ -s "$plots/time-to-reach-90-of-the-nodes.svg" ]; outcome $? "the name of a file has single hyphens"
 
+routers=('[scenario]' 'replications = 1' '[workload w]' 'kind = publish' '[overlay]' 'kind = star' 'nodes = 20' '[protocol]'
+         'kind = flood' '[plot most]' 'y = stress_max' '[plot all]' 'x = cdf(stress)' '[plot stretch]' 'x = cdf(stretch)'
+         '[network]')
+draw waxman "${routers[@]}" 'latency = waxman(50, 20 ms)'
+equals "$(cells all '$3 == 100' '$2' | cut -d ' ' -f 1)" "$(cells most 1 '$3')" "the cdf of the stress ends at its maximum"
+! draw stub "${routers[@]}" 'latency = transit-stub(domains = 2, stubs = 2)'
+equals "$? $(grep -c 'transit-stub keeps only' said)" "0 2" "without paths, the reason is given"
+
+# In a chain of eleven, the median is 50 ms and the p99 100 ms.  A lossy star has runs that differ.
+draw rows '[scenario]' 'replications = 3' "${network[@]}" '[overlay]' 'kind = chain' 'nodes = 11' '[protocol]' \
+    'kind = flood' '[workload w]' 'kind = publish' '[variant chain]' '[variant star]' 'overlay.kind = star' \
+    'network.loss = 20 %' '[plot box]' 'x = box(latency)' 'variants = chain' '[plot marks]' 'y = delivery_ratio'
+# lines FIGURE COLOUR: prints x, y, x, y of each straight line of this colour
+lines() { sed -n "s/.*<path stroke='rgb( *$2)' *d='M\([0-9.]*\),\([0-9.]*\) L\([0-9.]*\),\([0-9.]*\) *'.*/\1 \2 \3 \4/p" "$plots/$1.svg"; }
+read -r median _ <<< "$(lines box '20,  24,  29' | awk '$1 == $3')"
+read -r p1 p99 <<< "$(lines box '43,  95, 174' | awk '$1 == $3 { print $1 }' | xargs)"
+holds "((${median:-0} - $p1) / ($p99 - $p1) - 40 / 90) ^ 2 < 1e-4" "a box has a black line at its median"
+equals "$(lines marks '18, 160, 143' | awk '{ print $2 == $4 ? "along" : "across" }' | xargs)" along "an interval has no caps"
+
 "$BANYAN" live --no-browser "$here/cases/churn.ini" > said 2>&1 &
 for _ in $(seq 600); do grep -q 'http\|libsoup' said && break; sleep 0.1; done
 kill $! 2> /dev/null; wait

@@ -42,4 +42,11 @@ equals "$(cells most '$1 == "connected" && $2 == 2' '$3') $(cells mean '$1 == "p
     "that of connections, and the mean of five nodes"
 draw free "${base[@]}" "${star[@]}" "${queues[@]}"
 equals "$? $(grep -c 'needs a limit of the upload' said)" "2 2" "without a limit, the reason is given"
+
+draw swept "${base[@]}" "${star[@]}" '[sweep]' 'network.upload = 100 kbit/s, 160 kbit/s, 1 Mbit/s'
+readable
+has uplinks "the uplinks of a sweep" 'upload needed (% of the uplink)' 'by upload' limit
+says uplinks 'Nodes above the limit: 1 \(100 kbit/s\), 1 \(160 kbit/s\)\.' "have their overloaded nodes in the caption"
+equals "$(sqlite3 results/swept/results.db "SELECT count(*) FROM series WHERE name LIKE 'upload%'")" 0 \
+    "queues are sampled only for a [plot]"
 echo "1..$n"

@@ -54,6 +54,7 @@ has rate "counts are rates" 'messages per second'
 area='{ for (i = 3; i < NF; i += 2) sum += ($i - $(i - 2)) * $(i + 1); printf "%.6f", sum }'
 equals "$(cells rate 1 '$2, $3' | awk "$area")" 20.000000 "the area below the averaged steps is the number of messages"
 equals "$(cells sets '$3 == 100' '$1, $7, $8' | xargs -n 3 | uniq | xargs)" "far 20 80 others 10 40" "the cdf of sets"
+has sets "has shares of each set" 'nodes reached (% of the set)'
 equals "$(cells nodes 1 '$5')" "0 10" "results per node, for each set"
 equals "$(cells rows 1 '$1, $3')" "all nodes 80 far 80 others 40" "rows of sets"
 
@@ -70,13 +71,6 @@ draw map "${base[@]}" "${news[@]}" 'publications = 1' '[overlay]' 'kind = comple
 equals "$(texts p | grep -m 1 .)" 'nodes reached (%)' "the title of a map names its values"
 has p "its keys have their names, and its colours classes" fanout 'messages lost (%)' 'from 99.9' 100.0
 equals "$(cells p '$4 !~ /^>?[0-9]+\.[0-9]\*?$/' '$4')" "" "all cells have one decimal"
-
-routers=('[scenario]' 'replications = 1' "${news[@]}" '[overlay]' 'kind = star' 'nodes = 20' '[protocol]' 'kind = flood'
-         '[plot most]' 'y = stress_max' '[plot all]' 'x = cdf(stress)' '[network]')
-draw waxman "${routers[@]}" 'latency = waxman(50, 20 ms)'
-equals "$(cells all '$3 == 100' '$2' | cut -d ' ' -f 1)" "$(cells most 1 '$3')" "the cdf of the stress ends at its maximum"
-! draw stub "${routers[@]}" 'latency = transit-stub(domains = 2, stubs = 2)'
-equals "$? $(grep -c 'transit-stub keeps only' said)" "0 2" "without paths, the reason is given"
 
 for wrong in 'y = bars(bytes)|x = time|bars need' 'marks = goal||not a mark' 'y = hops_mean, hops_mean||listed twice' \
              'x = rank(sleep)||unknown value' 'x = cdf(latency)|panels = sets|no sets of nodes'; do
