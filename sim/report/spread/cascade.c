@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Draws the spread of a publication over time.  A node is a bar from its sender's time to its own, as high as all the
- * nodes that it leads to.  Nodes that were not reached are blocks on top. */
+ * nodes that it leads to.  The paths to late nodes lie above those to the others, so a relay can have a bar in both.
+ * Nodes that were not reached are blocks on top. */
 #include <math.h>
 #include <stdlib.h>
 
@@ -61,16 +62,20 @@ static guint most_hops(const Skeleton *skeleton)
 /* The rows of a branch: a node itself, if it counts, and then the branches of its children in the order of time. */
 typedef struct { guint first, size, filled; bool slowest; } Branch;
 
-static Branch *branches_of(const Skeleton *skeleton)
+/* Gives rows to the nodes that are late, or to those in time. */
+static Branch *branches_of(const Skeleton *skeleton, bool late)
 {
     Branch *branches = g_new0(Branch, skeleton->picture->nodes);
+    bool last = true;
+    branches[skeleton->order[0]].first = late ? skeleton->in_time : 0;
     for (guint i = skeleton->with_copy; i-- > 1;) {
         NodeId v = skeleton->order[i];
         PictureState state = skeleton->picture->node[v].state;
         Branch *branch = &branches[v], *parent = &branches[skeleton->above[v]];
-        branch->filled = state == PICTURE_REACHED || state == PICTURE_CUT_OFF;
+        branch->filled = state == (late ? PICTURE_CUT_OFF : PICTURE_REACHED);
         branch->size += branch->filled;
-        branch->slowest |= i + 1 == skeleton->with_copy;
+        branch->slowest |= last && branch->filled;
+        last &= !branch->filled;
         parent->size += branch->size;
         parent->slowest |= branch->slowest;
     }
@@ -91,7 +96,7 @@ static void arrow_draw(const Cascade *cascade, const char *colour, Place from)
     cascade->used->arrows = true;
 }
 
-static void bar_draw(const Cascade *cascade, NodeId v, const Branch *branch, guint hops)
+static void bar_draw(const Cascade *cascade, NodeId v, const Branch *branch, guint hops, bool late)
 {
     const Skeleton *skeleton = cascade->skeleton;
     const PictureNode *node = &skeleton->picture->node[v];
@@ -99,7 +104,6 @@ static void bar_draw(const Cascade *cascade, NodeId v, const Branch *branch, gui
     double low = round(branch->first / grain) * grain, high = round((branch->first + branch->size) / grain) * grain;
     if (low == high && branch->slowest) high += grain;          /* the path to the last node is never left out */
     if (low == high || !branch->size) return;
-    bool late = node->state == PICTURE_CUT_OFF;
     const char *colour = late ? PEN_ORANGE : cascade->colour;
     Place begin = { x_of(cascade, skeleton_time(skeleton, skeleton->above[v])), y_of(cascade, low) };
     Place end = { x_of(cascade, skeleton_time(skeleton, v)), y_of(cascade, high) };
@@ -117,10 +121,12 @@ static void bar_draw(const Cascade *cascade, NodeId v, const Branch *branch, gui
 static void bars_draw(const Cascade *cascade)
 {
     const Skeleton *skeleton = cascade->skeleton;
-    g_autofree Branch *branches = branches_of(skeleton);
     guint hops = most_hops(skeleton);
-    for (guint i = 1; i < skeleton->with_copy; i++)
-        bar_draw(cascade, skeleton->order[i], &branches[skeleton->order[i]], hops);
+    for (int late = 0; late < 2 && skeleton->with_copy; late++) {
+        g_autofree Branch *branches = branches_of(skeleton, late);
+        for (guint i = 1; i < skeleton->with_copy; i++)
+            bar_draw(cascade, skeleton->order[i], &branches[skeleton->order[i]], hops, late);
+    }
 }
 
 /* ---- the nodes that were not reached ---- */
@@ -348,7 +354,7 @@ static void key_write(const Drawing *spread, const Used *used)
     g_string_append(spread->key, " A bar is the first copy to a node: it begins when the sender had the message, and is "
                                  "as high as the branch that it feeds.");
     if (unknown) g_string_append(spread->key, " Where that time is not known, the bar begins at 0.");
-    if (used->late) g_string_append(spread->key, " Orange bars: copies after the deadline.");
+    if (used->late) g_string_append(spread->key, " Orange bars: the paths to the nodes that got it after the deadline.");
     if (used->arrows) g_string_append(spread->key, " Arrows: copies that arrive later.");
     if (used->deadline) g_string_append(spread->key, " Dashed black line: the deadline.");
     if (used->failure_end) g_string_append(spread->key, " Dashed red line: the failure ends.");

@@ -49,4 +49,13 @@ has uplinks "the uplinks of a sweep" 'upload needed (% of the uplink)' 'by uploa
 says uplinks 'Nodes above the limit: 1 \(100 kbit/s\), 1 \(160 kbit/s\)\.' "have their overloaded nodes in the caption"
 equals "$(sqlite3 results/swept/results.db "SELECT count(*) FROM series WHERE name LIKE 'upload%'")" 0 \
     "queues are sampled only for a [plot]"
+
+# The source of a tree with two children each reaches 2 + 4 + 8 + 16 of the 126 others within 45 ms.
+draw tree "${base[@]}" 'deadline = 45 ms' "${news[@]}" '[overlay]' 'kind = kary-tree' 'arity = 2' 'nodes = 127' \
+    '[plot o]' 'x = overlay'
+# ends COLOUR: prints the top and the bottom of the bars of the first hop
+ends() { grep -o "fill=\"#$1\" d=\"[^\"]*" "$plots/o.svg" | grep -o ',[0-9.]*' | tr -d , | sort -n | sed -n '1p; $p' | xargs; }
+read -r top _ <<< "$(ends e8890c)"
+read -r middle bottom <<< "$(ends 2b5fae)"
+holds "(($bottom - $middle) / ($bottom - $top) - 30 / 126) ^ 2 < 1e-4" "the blue of a cascade is as high as the share in time"
 echo "1..$n"
