@@ -3,8 +3,10 @@
 #include <stdio.h>
 
 #include "cli/question.h"
+#include "experiment/store.h"
 #include "report/choose/choice.h"
 #include "report/layout.h"
+#include "report/view/front.h"
 
 static char *metric, *directory;
 static gboolean fresh;
@@ -40,7 +42,9 @@ static bool answer(Choice *choice, const Experiment *experiment, GError **error)
     if (!chosen_may_replace(experiment, choice->question, error)) return false;
     if (searches && limit->beyond) g_printerr("note: %s\n", limit->beyond);
     if (searches && !choice_search(choice, experiment, error)) return false;
-    return chosen_store(choice, experiment->directory, error);
+    if (!chosen_store(choice, experiment->directory, error)) return false;
+    return !choice->meeting ||
+           store_set_meta(experiment->directory, FRONT_WINNER, choice->standings[0].contender->name, error);
 }
 
 static bool run(char **arguments, GError **error)

@@ -22,7 +22,7 @@ static const Spelling in_math[] = {
     { U'↔', "\\leftrightarrow" }, { U'≥', "\\geq" }, { U'≤', "\\leq" }, { U'≠', "\\neq" }, { U'≈', "\\approx" },
     { U'µ', "\\mu" }, { U'·', "\\cdot" }, { U'•', "\\bullet" }, { U'∞', "\\infty" }, { U'✓', "\\surd" },
     { U'✗', "\\times" }, { U'«', "\\ll" }, { U'»', "\\gg" }, { U'÷', "\\div" }, { U'√', "\\surd" },
-    { U'†', "\\dagger" },
+    { U'†', "\\dagger" }, { U'↑', "\\uparrow" },
 };
 
 /* From α and from Α, in the order of Unicode. */

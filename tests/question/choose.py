@@ -2,6 +2,7 @@
 """`banyan choose` on small questions whose answers are known.  With "slow", also on five of full size."""
 import csv
 import json
+import math
 import os
 import signal
 import subprocess
@@ -58,6 +59,12 @@ def a_stream():
     with open("out/plots/front.svg", encoding="utf-8") as figure:
         drawing = figure.read()
     check(answer["best"] in drawing and "physical limit" in drawing, "the figure has the winner and the limit")
+    with open("out/plots/data/front.layout.tsv", encoding="utf-8") as file:
+        layout = [line.split("\t") for line in file]
+    rings = [(float(row[1]), float(row[2])) for row in layout if row[0] == "ring"]
+    names = [(float(row[1]), float(row[2]), row[7]) for row in layout if row[0] == "text" and row[7] in meeting]
+    equal([min(names, key=lambda name: math.dist(name[:2], ring))[2] for ring in rings], [answer["best"]],
+          "the winner has a ring")
 
     search = subprocess.Popen([BANYAN, "choose", stream, "-o", "one", "-j", "1"], stderr=subprocess.DEVNULL)
     while search.poll() is None and not os.path.exists("one/search/results.db"):

@@ -22,7 +22,7 @@ static const unsigned short bold[] = {
 
 /* Widths of characters outside ASCII that differ from the usual width. */
 static const struct { gunichar character; unsigned short regular, bold; } others[] = {
-    { U'…', 1000, 1000 }, { U'→', 1000, 1000 }, { U'×', 838, 838 }, { U'±', 838, 838 },
+    { U'…', 1000, 1000 }, { U'→', 1000, 1000 }, { U'↑', 838, 838 }, { U'×', 838, 838 }, { U'±', 838, 838 },
     { 0x2212, 838, 838 },       /* minus sign */
     { 0x2013, 556, 556 },       /* en dash */
     { 0xa0, 318, 348 },         /* no-break space */

@@ -16,6 +16,7 @@ typedef struct {
     const char *name;
     Estimate x, y;              /* in the units of the database */
     bool hollow;                /* it fails in another way, and is on the front only if all are hollow */
+    bool winner;
 } FrontPoint;
 
 typedef struct {
@@ -139,11 +140,13 @@ static void write_point(Front *front, const FrontPoint *point, int look, double 
     plot_sheet_row(front->sheet, "snnnnnnnn", point->name, x, y, up[0], up[1], across[0], across[1], (double)best,
                    (double)point->hollow);
     g_autofree char *value = measure_value(front->ask->y, point->y.value);
-    g_autofree char *name = beyond ? g_strconcat(point->name, ": ", value, NULL) : g_strdup(point->name);
+    g_autofree char *name = beyond ? g_strconcat(point->name, ": ", value, " ↑", NULL) : g_strdup(point->name);
     if (beyond) plot_sheet_explain(front->sheet, "The mark of %s lies beyond the axis.", point->name);
     else add_line(front, x, up[0], x, up[1]);
     add_line(front, across[0], shown, across[1], shown);
-    GridPoint mark = { x, shown, g_intern_string(name), .block = 1, .colour = best ? look : FRAME_SOFT };
+    if (point->winner) plot_front_tell_winner(front->sheet, point->name);
+    GridPoint mark = { x, shown, g_intern_string(name), .block = 1, .ring = point->winner,
+                       .colour = best ? look : FRAME_SOFT };
     g_array_append_val(front->drawn, mark);
 }
 
@@ -190,7 +193,7 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
     frame_block(sheet, look, false);
     write_stairs(front);
     if (hollow) plot_sheet_explain(sheet, "Hollow: %s.", hollow_means);
-    if (hollow) g_string_append_printf(sheet->omitted, "Hollow: %s.", hollow_means);
+    if (hollow) g_string_append_printf(sheet->omitted, "%sHollow: %s.", sheet->omitted->len ? " " : "", hollow_means);
     marks_finish(front->guides, front->ask, &front->x, &front->y, sheet);
     view_statistics(sheet, front->samples, front->ask->y, "lines");
     g_autoptr(GArray) panels = g_array_new(FALSE, FALSE, sizeof(GridPanel));
@@ -225,6 +228,20 @@ static PlotSheet *front_of(Samples *samples, const PlotAsk *ask, const FrontPoin
     return draw(&front, where, hollow_means, named);
 }
 
+const PlotCell *plot_front_winner(Samples *samples, const PlotRoles *roles)
+{
+    g_autofree char *name = database_meta(samples->db, FRONT_WINNER);
+    for (guint i = 0; name && i < roles->cells->len; i++)
+        if (strcmp(samples_variant(samples, plot_cell(roles, i)->variant), name) == 0) return plot_cell(roles, i);
+    return NULL;
+}
+
+void plot_front_tell_winner(PlotSheet *sheet, const char *name)
+{
+    plot_sheet_explain(sheet, "Ring: %s, the best choice for the goal.", name);
+    g_string_append_printf(sheet->omitted, "%sRing: the best choice for the goal.", sheet->omitted->len ? " " : "");
+}
+
 bool plot_front_suits(const PlotAsk *ask, const PlotRoles *roles)
 {
     const MetricName *x = measure_find(ask->x), *y = measure_find(ask->y);
@@ -236,12 +253,14 @@ PlotSheet *plot_front_of_roles(Samples *samples, const PlotAsk *ask, const PlotR
 {
     g_autofree FrontPoint *points = g_new(FrontPoint, roles->cells->len);
     bool shows_reach = metric_is_reach(measure_find(ask->x)) || metric_is_reach(measure_find(ask->y));
+    const PlotCell *winner = plot_front_winner(samples, roles);
     for (guint i = 0; i < roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(roles, i);
         double reached = samples_named(samples, cell->variant, cell->point, "delivery_ratio").value;
         points[i] = (FrontPoint){ roles->names->pdata[cell->curve],
                                   samples_named(samples, cell->variant, cell->point, ask->x),
-                                  plot_cell_mean(samples, roles, cell), !shows_reach && reached < ENOUGH };
+                                  plot_cell_mean(samples, roles, cell), !shows_reach && reached < ENOUGH,
+                                  cell == winner };
     }
     g_autofree char *heading = plot_roles_heading(roles);
     PlotSheet *sheet = front_of(samples, ask, points, roles->cells->len, heading,

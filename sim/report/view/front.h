@@ -3,6 +3,14 @@
 #pragma once
 #include "report/figure/plot_roles.h"
 
+#define FRONT_WINNER "winner"   /* the key of the table `meta` with the name of the variant that `choose` has chosen */
+
+/* Returns the cell of that variant, which gets a ring; NULL if there is none. */
+const PlotCell *plot_front_winner(Samples *samples, const PlotRoles *roles);
+
+/* Explains this ring in the caption. */
+void plot_front_tell_winner(PlotSheet *sheet, const char *name);
+
 /* True if several curves are compared, and both metrics say which values are better. */
 bool plot_front_suits(const PlotAsk *ask, const PlotRoles *roles);
 

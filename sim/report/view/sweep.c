@@ -118,7 +118,8 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
         if (named) return front;
         plot_sheet_free(front);         /* a legend can name marks that crowd each other */
     }
-    add_points(&chart, along, best, with_keys);
+    const PlotCell *winner = plain ? plot_front_winner(samples, chart.roles) : NULL;
+    add_points(&chart, along, winner ? winner : best, with_keys);
     chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
     PlotSheet *sheet = curves_of_metrics(&chart);
     chart.x = view_metric_axis(samples, ask, ask->x, curves_extent(&chart, EXTENT_X, 1).most, &ask->x_axis);
@@ -130,6 +131,7 @@ static PlotSheet *draw_tradeoff(Samples *samples, const PlotAsk *ask, const Plot
     const char *key = along >= 0 ? sweep_key(samples, (guint)along)->heading : NULL;
     g_autofree char *heading = key && !with_keys ? g_strconcat("at the points: ", key, NULL) : NULL;
     view_describe(sheet, what, key, chart.roles, NULL);
+    if (winner) plot_front_tell_winner(sheet, chart.roles->names->pdata[winner->curve]);
     if (with_keys) name_curves(samples, chart.roles);
     chart.heading = heading;
     curves_finish(&chart, sheet);
