@@ -25,6 +25,8 @@ typedef struct {
     const Config *config;
     Routers *transit;
     SimTime *within;                            /* latencies within each stub domain: size * size values per domain */
+    uint8_t *next;                              /* for each of these paths: its second router, within the domain */
+    uint8_t *gateways;                          /* for each stub domain: its router with the uplink */
     SimTime *out;                               /* latency from each stub router to its transit router */
 } Internet;
 
@@ -112,12 +114,15 @@ static bool draw_transit(Internet *net, Random random, Edges *pairs, GError **er
 }
 
 /* Floyd-Warshall algorithm for the shortest paths of a stub domain, which has at most 100 routers. */
-static void close_paths(SimTime *d, uint32_t size)
+static void close_paths(SimTime *d, uint8_t *next, uint32_t size)
 {
+    for (uint32_t i = 0; i < size * size; i++) next[i] = (uint8_t)(i % size);
     for (uint32_t k = 0; k < size; k++)
         for (uint32_t i = 0; i < size; i++)
-            for (uint32_t j = 0; j < size; j++)
-                d[i * size + j] = MIN(d[i * size + j], d[i * size + k] + d[k * size + j]);
+            for (uint32_t j = 0; j < size; j++) {
+                SimTime through = d[i * size + k] + d[k * size + j];
+                if (through < d[i * size + j]) d[i * size + j] = through, next[i * size + j] = next[i * size + k];
+            }
 }
 
 static bool draw_stub(Internet *net, uint64_t stub, Random random, Edges *pairs, GError **error)
@@ -131,8 +136,9 @@ static bool draw_stub(Internet *net, uint64_t stub, Random random, Edges *pairs,
         SimTime time = routers_draw_latency(&config->local, &random, PATHS_NONE);
         within[pairs->a[p] * size + pairs->b[p]] = within[pairs->b[p] * size + pairs->a[p]] = time;
     }
-    close_paths(within, size);
+    close_paths(within, net->next + stub * size * size, size);
     uint32_t gateway = (uint32_t)random_below(&random, size);
+    net->gateways[stub] = (uint8_t)gateway;
     SimTime up = routers_draw_latency(&config->uplink, &random, PATHS_NONE);
     for (uint32_t i = 0; i < size; i++) net->out[stub * size + i] = within[i * size + gateway] + up;
     return true;
@@ -143,6 +149,8 @@ static void unbuild(void *network)
     Internet *net = network;
     routers_free(net->transit);
     g_free(net->within);
+    g_free(net->next);
+    g_free(net->gateways);
     g_free(net->out);
     g_free(net);
 }
@@ -154,6 +162,8 @@ static void *build(const void *data, const NetworkScope *scope, GError **error)
     uint64_t stubs = stub_count(data), key = random_key(scope->seed, "network/transit-stub/stub");
     uint32_t size = net->config->size;
     net->within = g_new(SimTime, stubs * size * size);
+    net->next = g_new(uint8_t, stubs * size * size);
+    net->gateways = g_new(uint8_t, stubs);
     net->out = g_new(SimTime, stubs * size);
     g_auto(Edges) pairs = { 0 };
     bool ok = draw_transit(net, random_stream(scope->seed, "network/transit-stub/transit", 0), &pairs, error);
@@ -171,6 +181,60 @@ static SimTime latency(const void *network, uint32_t from, uint32_t to)
     return net->out[from] + routers_latency(net->transit, stub_a / stubs, stub_b / stubs) + net->out[to];
 }
 
+/* ---- physical links ----
+ *
+ * Those between transit routers come first.  Then each stub domain has size * size numbers: a * size + b for the link
+ * between its routers a < b, and 0 for its uplink. */
+
+typedef void Visit(void *data, uint32_t link);
+
+static uint32_t first_link(const Internet *net, uint64_t stub)
+{
+    return routers_links(net->transit) + (uint32_t)(stub * net->config->size * net->config->size);
+}
+
+static uint32_t links(const void *network)
+{
+    const Internet *net = network;
+    return first_link(net, stub_count(net->config));
+}
+
+/* The numbers of links per stub router, also those that no link has. */
+static double degree(const void *data)
+{
+    const Config *config = data;
+    double transit = config->domains * (config->domains * config->domain_links) +
+                     transit_count(config) * (config->routers * config->transit_links);
+    return config->size + transit / places(config);
+}
+
+/* Visits the path between the routers a and b of a stub domain. */
+static void stub_path(const Internet *net, uint32_t stub, uint32_t a, uint32_t b, Visit *visit, void *data)
+{
+    uint32_t size = net->config->size;
+    const uint8_t *next = net->next + (size_t)stub * size * size;
+    while (a != b) {
+        uint32_t after = next[a * size + b];
+        visit(data, first_link(net, stub) + MIN(a, after) * size + MAX(a, after));
+        a = after;
+    }
+}
+
+static void path(const void *network, uint32_t from, uint32_t to, Visit *visit, void *data)
+{
+    const Internet *net = network;
+    uint32_t size = net->config->size, stub_a = from / size, stub_b = to / size;
+    if (stub_a == stub_b) {
+        stub_path(net, stub_a, from % size, to % size, visit, data);
+        return;
+    }
+    stub_path(net, stub_a, from % size, net->gateways[stub_a], visit, data);
+    visit(data, first_link(net, stub_a));
+    routers_path(net->transit, stub_a / net->config->stubs, stub_b / net->config->stubs, visit, data);
+    visit(data, first_link(net, stub_b));
+    stub_path(net, stub_b, net->gateways[stub_b], to % size, visit, data);
+}
+
 const Network network_transit_stub = {
     .variant = {
         .name = "transit-stub",
@@ -179,4 +243,5 @@ const Network network_transit_stub = {
         .params = params, .config_size = sizeof(Config), .check = check,
     },
     .build = build, .free = unbuild, .latency = latency, .places = places,
+    .path = path, .links = links, .degree = degree, .paths_on_request = true,
 };

@@ -22,8 +22,8 @@ static const Quantity quantities[] = {
       .needs = "latencies above 0, and stretch = yes in [record] for more than 10,000 nodes" },
     { "stress", "copies on a physical link", PER_LINK, IN_HISTOGRAM, "stress_mean", 1, .whole = true, .yields = true,
       .most = "stress_max", .about = "A link counts once for each message of which it carries a copy.",
-      .needs = "a network that keeps the paths between its routers, such as latency = waxman(…); transit-stub keeps "
-               "only their latencies" },
+      .needs = "a network of routers, such as latency = waxman(…), and stress = yes in [record] for transit-stub or "
+               "more than 10,000 nodes" },
     { "degree", "neighbors per node", PER_NODE, IN_HISTOGRAM, "load_mean", 1, .whole = true,
       .about = "In a live overlay, only the nodes that are up at the end of a run count." },
     { "in_degree", "in-degree of a node", PER_NODE, IN_HISTOGRAM, "load_mean", 1, .whole = true, .yields = true,

@@ -90,7 +90,7 @@ const Param record_params[] = {
       "nodes", "auto|yes|no" },
     { "stress", PARAM_CHOICE, offsetof(Record, stress), "auto", 0, 0,
       "count the copies of a publication on each physical link, if the network has such links; auto: only if there are "
-      "at most 10,000 nodes",
+      "at most 10,000 nodes, and not for transit-stub",
       "auto|yes|no" },
     { "series", PARAM_BOOL, offsetof(Record, series), "yes", 0, 0, "store values over time: 100 points per run", NULL },
     { "nodes", PARAM_BOOL, offsetof(Record, nodes), "no", 0, 0,

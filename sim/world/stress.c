@@ -10,6 +10,14 @@ bool stress_recorded(const Scenario *scenario, int when)
     return when == RECORD_ALWAYS || (when == RECORD_SMALL && scenario->nodes <= SMALL);
 }
 
+bool stress_is_counted(const Scenario *scenario)
+{
+    const Network *network = scenario_network(scenario);
+    if (!network || !network->path) return false;
+    int when = scenario->record.stress;
+    return network->paths_on_request ? when == RECORD_ALWAYS : stress_recorded(scenario, when);
+}
+
 static void stress_prepare(World *world)
 {
     const Record *record = &world->scenario->record;
@@ -18,8 +26,7 @@ static void stress_prepare(World *world)
         stress->direct = big_new(world->nodes, sizeof(SimTime *));
         stress->free = (uint32_t)(STRETCH_MEMORY / sizeof(SimTime) / world->nodes);
     }
-    if (stress_recorded(world->scenario, record->stress) && world->network->path)
-        stress->physical_links = world->network->links(world->network_state);
+    if (stress_is_counted(world->scenario)) stress->physical_links = world->network->links(world->network_state);
 }
 
 static void stress_free(World *world)

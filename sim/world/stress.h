@@ -21,6 +21,9 @@ typedef struct Stress {
 /* Returns true if stretch or stress is measured.  `when` is the value of the key `stretch` or `stress` in [record]. */
 bool stress_recorded(const Scenario *scenario, int when);
 
+/* Returns true if, in addition, the network has physical links on which stress is counted. */
+bool stress_is_counted(const Scenario *scenario);
+
 /* Records the stretch of a delivery: `latency` divided by the direct latency from `source` to `node`. */
 void stretch_count(World *world, Deliveries *part, NodeId source, NodeId node, SimTime latency);
 

@@ -129,6 +129,37 @@ static void domains_without_enough_links_are_refused(void)
     }
 }
 
+static void note_link(void *path, uint32_t link) { g_array_append_val((GArray *)path, link); }
+
+/* Returns how many different links the paths between all places have.  Each link must take 3 ms. */
+static guint links_of_paths(const char *text, uint32_t places)
+{
+    Fixture *f = fixture_new(text, places, 7, PLACEMENT_IN_ORDER);
+    g_autoptr(GArray) path = g_array_new(FALSE, FALSE, sizeof(uint32_t));
+    uint32_t numbers = f->variant->links(f->network), count = 0;
+    g_autofree bool *used = g_new0(bool, numbers);
+    for (uint32_t pair = 0; pair < places * places; pair++) {
+        f->variant->path(f->network, pair / places, pair % places, note_link, g_array_set_size(path, 0));
+        g_assert_cmpint(fixture_latency(f, pair / places, pair % places), ==, path->len * 3 * SIM_MS);
+        for (guint i = 0; i < path->len; i++) {
+            uint32_t link = g_array_index(path, uint32_t, i);
+            g_assert_cmpuint(link, <, numbers);
+            count += !used[link];
+            used[link] = true;
+        }
+    }
+    fixture_free(f);
+    return count;
+}
+
+/* Complete domains have 3 links between the transit routers, 6 uplinks, and 6 links in each of the 6 stub domains. */
+static void paths_have_the_latency_and_each_link_one_number(void)
+{
+    g_assert_cmpuint(links_of_paths("transit-stub(1, 3, 2, 4, 3 ms, 3 ms, 3 ms, 3 ms, 1, 1, 1)", 24), ==, 3 + 6 + 6 * 6);
+    g_assert_cmpuint(links_of_paths("transit-stub(3, 2, 2, 9, 3 ms, 3 ms, 3 ms, 3 ms, stub-links = 0.3)", 108), >=,
+                     5 + 12 + 12 * 8);                  /* a spanning tree */
+}
+
 int main(int argc, char **argv)
 {
     g_test_init(&argc, &argv, NULL);
@@ -137,6 +168,7 @@ int main(int argc, char **argv)
     CASE(latencies_are_symmetric_shortest_paths);
     CASE(stub_domains_are_connected_random_graphs);
     CASE(every_stub_router_can_be_the_gateway);
+    CASE(paths_have_the_latency_and_each_link_one_number);
     CASE(the_network_depends_only_on_the_seed);
     CASE(wrong_arguments_are_refused);
     CASE(domains_without_enough_links_are_refused);

@@ -33,7 +33,8 @@ static void short_latencies(void *data, uint32_t begin, uint32_t end)
 void latencies_compute(const World *world, Graph *graph)
 {
     /* Networks of routers search their paths under one lock, so more threads would only wait. */
-    bool alone = world->network->path || registry_is_added(&world->network->variant);
+    const Network *network = world->network;
+    bool alone = (network->path && !network->paths_on_request) || registry_is_added(&network->variant);
     uint32_t threads = alone ? 1 : parallel_threads(graph->first[graph->nodes]);
     if (threads > 1) {
         Task task = { .world = world, .graph = graph };

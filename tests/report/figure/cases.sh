@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Scenarios whose figures are easily flat or false.
+# shellcheck disable=SC2016
 set -u
 here=$(realpath "$(dirname "$0")")
 # shellcheck source=tests/report/figure/functions
@@ -95,7 +96,11 @@ routers=('[scenario]' 'replications = 1' '[workload w]' 'kind = publish' '[overl
 draw waxman "${routers[@]}" 'latency = waxman(50, 20 ms)'
 equals "$(cells all '$3 == 100' '$2' | cut -d ' ' -f 1)" "$(cells most 1 '$3')" "the cdf of the stress ends at its maximum"
 ! draw stub "${routers[@]}" 'latency = transit-stub(domains = 2, stubs = 2)'
-equals "$? $(grep -c 'transit-stub keeps only' said)" "0 2" "without paths, the reason is given"
+equals "$? $(grep -c 'stress = yes in .record. for transit-stub' said)" "0 2" "transit-stub counts stress only on request"
+# Each of the 20 nodes has a stub domain of its own.  The uplink of the source carries 19 copies, and 19 others one.
+draw asked "${routers[@]}" 'latency = transit-stub(1, 1, 20, 1)' 'placement = in-order' '[record]' 'stress = yes'
+equals "$(cells most 1 '$3') $(cells all '$2 == 1' '$3' | awk '{ print $NF }')" "19 95" "and then has its distribution"
+equals "$(cells stretch '$3 == 100' 'int($2 + 0.5)' | cut -d ' ' -f 1)" 1 "and that of the stretch"
 
 # In a chain of eleven, the median is 50 ms and the p99 100 ms.  A lossy star has runs that differ.
 draw rows '[scenario]' 'replications = 3' "${network[@]}" '[overlay]' 'kind = chain' 'nodes = 11' '[protocol]' \
