@@ -76,6 +76,7 @@ function makeHero() {
     const spec = { lines: curves(main), unit: main.unit, scale: main.scale, big: true,
         title: `${titleOf(main)}: the table below has the numbers`, runs: runsOf };
     $("#hero-title").textContent = titleOf(main), $("#hero-note").textContent = runs + leftOut(main);
+    if (kind !== "facts") addChartSaving($(".hero"), titleOf(main));
     if (kind === "sweep") {
         makeSlider();
         hero = sweepChart($("#hero"), { ...spec, axis, pick: (place) => choose(place), placed: placeSlider });
@@ -122,6 +123,7 @@ function makeMultiples() {
         const chart = kind === "sweep" ? sweepChart(place, { ...spec, axis, pick: (i) => choose(i) })
             : rowChart(place, { ...spec, pick: (i) => choose(0, { picked: i }) });
         multiples.push({ chart, metric, values, verdict: el(box, "p", { class: "verdict" }) });
+        addChartSaving(box, headingOf(metric));
     }
 }
 
@@ -132,8 +134,9 @@ function makeSeries() {
         if (!box) return;
         $("#over").hidden = false;
         el(box, "h3", { class: "t" }, line.name === "default" ? "" : line.name);
-        timeChart(el(box, "div", { class: "chart" }), { points, frame: data.frame, failure: data.failure,
-            title: `${line.name}: nodes reached over time (%)` });
+        const title = `${line.name === "default" ? "Nodes" : `${line.name}: nodes`} reached over time (%)`;
+        timeChart(el(box, "div", { class: "chart" }), { points, frame: data.frame, failure: data.failure, title });
+        addChartSaving(box, title);
     });
 }
 

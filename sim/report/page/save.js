@@ -1,4 +1,4 @@
-/* Buttons that save a figure of `banyan plot`, or its data, from a page. */
+/* Buttons that save a chart, or a figure of `banyan plot` and its data, from a page. */
 "use strict";
 
 function download(name, blob) {
@@ -18,15 +18,55 @@ function savePng(name, svg, text) {
     image.src = `data:image/svg+xml,${encodeURIComponent(text)}`;
 }
 
-for (const figure of document.querySelectorAll("figure[data-table]")) {
-    const { name, table } = figure.dataset, svg = $("svg", figure), box = el(figure, "p", { class: "save" }, "Save: ");
-    const text = () => new XMLSerializer().serializeToString(svg);
-    const bytes = () => Uint8Array.from(atob(table), (c) => c.charCodeAt(0));
+/* Adds the buttons below a figure.  picture() returns its SVG element, and `more` has further buttons. */
+function addSaving(figure, name, picture, more = {}) {
+    const box = el(figure, "p", { class: "save" }, "Save: "), text = (svg) => new XMLSerializer().serializeToString(svg);
     const ways = {
-        SVG: () => download(`${name}.svg`, new Blob([text()], { type: "image/svg+xml" })),
-        PNG: () => savePng(`${name}.png`, svg, text()),
-        data: () => download(`${name}.tsv`, new Blob([bytes()], { type: "text/tab-separated-values" })),
+        SVG: () => download(`${name}.svg`, new Blob([text(picture())], { type: "image/svg+xml" })),
+        PNG: () => { const svg = picture(); savePng(`${name}.png`, svg, text(svg)); },
+        ...more,
     };
     for (const [word, save] of Object.entries(ways))
         el(box, "button", { type: "button", "aria-label": `save ${name}: ${word}` }, word).addEventListener("click", save);
+}
+
+/* Gives `copy` the look of `original` as attributes, because a file has no style sheet. */
+function copyLook(original, copy) {
+    const style = getComputedStyle(original), ofText = ["font-family", "font-size", "font-weight", "paint-order"];
+    copy.removeAttribute("style"), copy.removeAttribute("class");
+    for (const key of ["fill", "stroke", "stroke-width", "stroke-linejoin", ...copy.matches("text") ? ofText : []])
+        copy.setAttribute(key, style.getPropertyValue(key).replace("rgba(0, 0, 0, 0)", "none"));
+    [...original.children].forEach((child, i) => copyLook(child, copy.children[i]));
+}
+
+/* Returns the chart of a figure as it is now, with a title and the texts of its slider, as an SVG of its own. */
+function chartPicture(figure, title) {
+    const EDGE = 12, HEAD = 36, chart = $(".chart > svg", figure), frame = chart.getBoundingClientRect();
+    const below = [...figure.querySelectorAll(".axis span, .what")].filter((e) => e.textContent && e.style.visibility !== "hidden");
+    const width = frame.width + 2 * EDGE, page = getComputedStyle(document.body);
+    const height = Math.max(frame.bottom, ...below.map((e) => e.getBoundingClientRect().bottom)) - frame.top + HEAD + EDGE;
+    const svg = el(null, "svg", { width, height, viewBox: `0 0 ${width} ${height}`, "font-family": page.fontFamily });
+    el(svg, "rect", { width, height, fill: page.getPropertyValue("--paper") });
+    el(svg, "text", { x: EDGE, y: 2 * EDGE, "font-size": Math.min(15, 1.8 * frame.width / title.length), "font-weight": 640,
+        fill: page.color }, title);
+    const copy = svg.appendChild(chart.cloneNode(true));
+    copyLook(chart, copy);
+    for (const [key, value] of Object.entries({ x: EDGE, y: HEAD, overflow: "visible" })) copy.setAttribute(key, value);
+    for (const text of below) {
+        const box = text.getBoundingClientRect(), { color, fontSize } = getComputedStyle(text);
+        el(svg, "text", { x: box.left + box.width / 2 - frame.left + EDGE, y: box.bottom - 6 - frame.top + HEAD,
+            "text-anchor": "middle", "font-size": fontSize, fill: color }, text.textContent);
+    }
+    return svg;
+}
+
+function addChartSaving(figure, title) {
+    const name = title.toLowerCase().match(/[\p{L}\p{N}]+/gu)?.join("-") ?? "chart";
+    addSaving(figure, name, () => chartPicture(figure, title));
+}
+
+for (const figure of document.querySelectorAll("figure[data-table]")) {
+    const { name, table } = figure.dataset, bytes = () => Uint8Array.from(atob(table), (c) => c.charCodeAt(0));
+    addSaving(figure, name, () => $("svg", figure),
+        { data: () => download(`${name}.tsv`, new Blob([bytes()], { type: "text/tab-separated-values" })) });
 }

@@ -191,11 +191,28 @@ async function saves() {
     result(kinds.every((kind) => files.some((file) => kind.test(file))), "a figure can be saved as SVG, as PNG, and as data", files.join("\n"));
 }
 
+/* A saved chart needs no style sheet, and has the texts that the page shows in it and around it. */
+async function savesCharts() {
+    const [svg, png, shown, colour] = await browser.ask("POST", "/execute/async", { args: [], script: `const done = arguments[0], blobs = [];
+        const shown = [...document.querySelectorAll("#hero-title, #hero text, #what, #axis .on")].map((e) => e.textContent);
+        URL.createObjectURL = (blob) => { blobs.push(blob); return "blob:none"; };
+        HTMLAnchorElement.prototype.click = async () => {
+            if (blobs.length === 2) done([...await Promise.all(blobs.map((b) => b.text())), shown,
+                getComputedStyle(document.querySelector("#hero path[stroke-dasharray]")).stroke]);
+        };
+        const buttons = document.querySelectorAll(".hero .save button");
+        if (!buttons.length) done(["", "", [], ""]);
+        for (const button of buttons) button.click();` });
+    result(shown.every((text) => svg.includes(`>${text}<`)) && svg.includes(`stroke="${colour}"`) && !/var\(|class=/.test(svg)
+        && /^.PNG/.test(png), "a chart can be saved with its texts and colours", svg.slice(0, 2000));
+    if (process.env.KEEP) fs.writeFileSync(path.join(process.env.KEEP, "chart.svg"), svg);
+}
+
 (async () => {
     const page = (name) => path.join(directory, `${name}.html`);
     await browser.start(path.join(directory, "profile"));
     try {
-        for (const [name, checks] of Object.entries({ variants: [variants], single: [], talk: [talk], sweep: [slider, replay, nodes, hostile, themes, saves] })) {
+        for (const [name, checks] of Object.entries({ variants: [variants], single: [], talk: [talk], sweep: [slider, replay, nodes, hostile, themes, saves, savesCharts] })) {
             const bytes = fs.statSync(page(name)).size;
             result(bytes < MOST_BYTES, `${name}: the file is smaller than 1.5 MB`, bytes);
             await browser.size(1280);
