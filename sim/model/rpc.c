@@ -144,7 +144,7 @@ static const Variant *const sections[] = { &server.variant, &model_rpc_client.va
 static const MetricName metrics[] = {
     { "rpc_executions", "executions", "executions", BETTER_NEITHER, 5, "calls that a server finished" },
     { "rpc_executions_begun", "executions", "executions started", BETTER_NEITHER, 6, "calls that a server started" },
-    { "rpc_repeated_effects", "executions", "work done again", BETTER_LOWER, 5,
+    { "rpc_repeated_effects", "executions", "work done again", BETTER_LOWER, 2,
       "executions of calls that had been executed before, such as a second payment; always 0 for idempotent calls" },
     { "rpc_copies_filtered", "calls", "copies not executed", BETTER_NEITHER, 6,
       "duplicate calls that the server recognized and did not execute" },

@@ -292,7 +292,7 @@ static const MetricName metrics[] = {
     { "socket_refused", "connections", "connections refused", BETTER_LOWER, 5, "connections that were refused" },
     { "socket_unreachable", "connections", "connections without an answer", BETTER_LOWER, 5,
       "connection attempts that timed out" },
-    { "socket_connect_mean_ms", "ms", "time to connect", BETTER_LOWER, 0,
+    { "socket_connect_mean_ms", "ms", "time to connect", BETTER_LOWER, 2,
       "mean time to establish a connection" },
     { "socket_connect_p50_ms", "ms", "time to connect, p50", BETTER_LOWER, 0,
       "median time to establish a connection" },

@@ -70,7 +70,6 @@ static void add_values(const Answer *answer, Fact *fact, const guint *metrics, g
 
 static const char *phase_words(const Samples *samples, guint metric)
 {
-    if (answer_is(samples, metric, PHASE_DURING)) return "During the failure";
     if (!answer_is(samples, metric, PHASE_AFTER)) return NULL;
     return samples_find(samples->metrics, PHASE_DURING) >= 0 ? "After the failure" : "Once the failure has begun";
 }
@@ -90,7 +89,8 @@ static char *sentence_of(Answer *answer, const guint *metric, guint count)
                   .reversed = answer->pair != NULL, .receivers = proviso_receivers(samples, point), .values = values,
                   .deadline = answer->timed && *deadline ? " in time" : deadline,
                   .of = count > 1 ? FACT_SECTIONS : settings ? FACT_SETTINGS : FACT_VARIANTS };
-    fact.metric = fact.phase ? "delivery_ratio" : samples_metric(samples, *metric);
+    fact.during = answer_is(samples, *metric, PHASE_DURING);
+    fact.metric = fact.phase || fact.during ? "delivery_ratio" : samples_metric(samples, *metric);
     add_values(answer, &fact, metric, count);
     g_autofree char *text = fact_text(&fact);
     answer->timed |= fact_has_deadline(&fact);
@@ -288,7 +288,8 @@ char *answer_quoting(const Samples *samples, const GArray *chosen, const AnswerF
     g_autofree char *overall = of_reach ? overall_text(samples, at(facts, 0)) : NULL;
     if (overall) add_overall(&answer, overall, facts, focus->subject);
     else if (of_reach && !turn.reversed) add_threshold(&answer, facts, points);
-    if (two && samples->variants->len > 1 && facts->len)
+    bool told_later = turn.reversed && turn.point == focus->other;
+    if (two && samples->variants->len > 1 && facts->len && !told_later)
         add_sentence(&answer, sentence_elsewhere(&answer, focus->other, at(facts, 0), NULL));
     guint needed = facts_needed(samples, facts, focus->subject);
     bool compared = facts->len && at(facts, 0) == focus->subject;

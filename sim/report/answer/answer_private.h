@@ -17,7 +17,8 @@ typedef struct {
 typedef struct {
     const char *metric;
     const char *opening;        /* a clause that the sentence continues, such as "All nodes are reached"; may be NULL */
-    const char *phase;          /* such as "During the failure"; may be NULL */
+    const char *phase;          /* such as "After the failure"; may be NULL */
+    bool during;                /* the metric counts the publications that were sent during a failure */
     const char *condition;      /* such as "fanout = 1", to follow "with"; "" if there is none */
     const char *receivers;      /* such as "nodes that are up" */
     const char *deadline;       /* the result of proviso_deadline() */
@@ -120,6 +121,9 @@ GArray *choice_answer(const Samples *samples);
 
 /* Gives the copies a place in `chosen`, where a count of messages would be read as one of copies. */
 void choice_add_copies(const Samples *samples, GArray *chosen);
+
+/* True if the variant that sends the fewest messages at this sweep point sends clearly more bytes than another. */
+bool choice_needs_bytes(const Samples *samples, guint point);
 
 /* True if the metric is not 0 in at least one run. */
 bool choice_any_value(const Samples *samples, guint metric);

@@ -171,6 +171,26 @@ static void add_rank(const Samples *samples, int rank, GArray *chosen)
     }
 }
 
+bool choice_needs_bytes(const Samples *samples, guint point)
+{
+    guint fewest = 0;
+    for (guint v = 1; v < samples->variants->len; v++)
+        if (samples_value(samples, v, point, "all_messages_per_delivery") <
+            samples_value(samples, fewest, point, "all_messages_per_delivery")) fewest = v;
+    double its_bytes = samples_value(samples, fewest, point, "bytes_per_byte");
+    for (guint v = 0; v < samples->variants->len; v++)
+        if (1.1 * samples_value(samples, v, point, "bytes_per_byte") < its_bytes) return true;
+    return false;
+}
+
+/* Puts the bytes before the messages, if these would mislead at some sweep point. */
+static void add_bytes(const Samples *samples, GArray *chosen)
+{
+    int bytes = samples_find(samples->metrics, "bytes_per_byte");
+    for (guint p = 0; bytes >= 0 && p < samples->points->len && !answer_contains(chosen, (guint)bytes); p++)
+        if (choice_needs_bytes(samples, p)) g_array_append_val(chosen, bytes);
+}
+
 GArray *choice_key_metrics(const Samples *samples)
 {
     enum { RANKS = 9 };
@@ -192,7 +212,9 @@ GArray *choice_key_metrics(const Samples *samples)
     guint first = chosen->len + 1, next = 0;
     while (next < named->len && chosen->len < first)
         add_metric(samples, g_array_index(named, guint, next++), chosen);
-    for (int rank = 2; rank <= 3; rank++) add_rank(samples, rank, chosen);
+    add_rank(samples, 2, chosen);
+    if (!asked->len) add_bytes(samples, chosen);
+    add_rank(samples, 3, chosen);
     for (; next < named->len; next++) add_metric(samples, g_array_index(named, guint, next), chosen);
     for (int rank = 4; rank <= RANKS; rank++) add_rank(samples, rank, chosen);
     /* If nothing was chosen so far, choose the first metric that is not always 0. */

@@ -4,6 +4,7 @@
  *     mesh reaches 100 % of the nodes, and tree 45 %.          the two metrics that have a verb
  *     mesh sends 7.0 messages per node reached, and tree 1.2.
  *     45 % of the nodes are reached.
+ *     Publications sent during the failure reach 100 % of the nodes with mesh, and 45 % with tree.
  *     Latency p99: 230 ms for mesh; 391 ms for tree.           any other metric
  *     Latency p99 with degree = 4: 230 ms for mesh; 391 ms for tree (of the 45 % reached).
  *     Latency p99: from 230 ms for mesh to 2.1 s for ring.     too many different values
@@ -75,6 +76,21 @@ static void with_verb(const Fact *fact, const GArray *groups, const char *const 
     }
 }
 
+/* They may arrive after the failure, so it would be wrong to say that nodes are reached during it. */
+static void with_publications(const Fact *fact, const GArray *groups, GString *out)
+{
+    bool range = groups->len > MOST_GROUPS, lists = groups->len < fact->values->len;
+    g_string_append_printf(out, "Publications sent during the failure reach %s", range ? "from " : "");
+    for (guint i = 0; i < groups->len; i += range ? groups->len - 1 : 1) {
+        const Group *group = &g_array_index(groups, Group, i);
+        const char *link = range ? " to " : lists ? "; " : i + 1 < groups->len ? ", " : ", and ";
+        g_string_append_printf(out, "%s%s", i ? link : "", group->text);
+        if (!i) g_string_append_printf(out, " of the %s%s", fact->receivers, fact->deadline);
+        g_autofree char *names = value_at(fact, 0)->name ? names_of(fact, group) : NULL;
+        if (names) g_string_append_printf(out, " with %s", names);
+    }
+}
+
 static bool is_reach(const Fact *fact)
 {
     g_autofree char *base = measure_base(fact->metric);
@@ -114,9 +130,9 @@ static void add_list(const Fact *fact, const GArray *groups, bool prose, GString
         g_string_append_printf(out, "%s%s", i ? link : "", group->text);
         if (!first->name) continue;
         g_autofree char *names = names_of(fact, group);
-        if (fact->of == FACT_SETTINGS && group->count > 1) g_string_append(out, " in both settings");
+        if (fact->of == FACT_SETTINGS && group->count > 1) g_string_append(out, " in both cases");
         else g_string_append_printf(out, " %s %s", fact->of == FACT_SETTINGS ? "with" : "for", names);
-        if (first->best) g_string_append(out, " (the best value)");
+        if (first->best) g_string_append(out, " (the best mean)");
         if (first->cases) g_string_append_printf(out, " (%s)", first->cases);
     }
 }
@@ -148,7 +164,9 @@ char *fact_text(const Fact *fact)
         g_string_append_printf(out, "%s %s, %s", out->len ? "with" : "With", fact->condition,
                                fact->reversed ? "the order is reversed" : "");
     if (opens && fact->reversed) g_string_append(out, verb ? ": " : " in ");
-    if (verb && named) {
+    if (fact->during && groups->len) {
+        with_publications(fact, groups, out);
+    } else if (verb && named) {
         g_autofree char *object = reach ? g_strconcat("of the ", fact->receivers, fact->deadline, NULL)
                                         : measure_label(fact->metric);
         with_verb(fact, groups, reach ? (const char *[]){ "reaches", "reach" } : (const char *[]){ "sends", "send" },

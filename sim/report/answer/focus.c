@@ -29,6 +29,14 @@ const char *answer_phase(const Samples *samples, guint metric)
     return NULL;
 }
 
+/* False if only the sweep moves a metric, while the variants stay within 2 % of each other. */
+static bool tells_variants_apart(const Samples *samples, guint metric)
+{
+    for (guint p = 0; samples->variants->len > 1 && p < samples->points->len; p++)
+        if (!(samples_spread(samples, p, metric) < 0.02 * fabs(samples_mean(samples, 0, p, metric).value))) return true;
+    return samples->variants->len == 1 || samples->points->len == 1;
+}
+
 guint answer_subject(const Samples *samples, const GArray *chosen)
 {
     g_autoptr(GArray) asked = choice_answer(samples);
@@ -36,7 +44,8 @@ guint answer_subject(const Samples *samples, const GArray *chosen)
     for (guint i = first; i < chosen->len; i++) {
         guint metric = at(chosen, i);
         bool allowed = i == first || !asked->len || answer_contains(asked, metric);
-        if (allowed && choice_varies(samples, metric) && (i == first || choice_differs(samples, metric))) return metric;
+        if (!allowed || !choice_varies(samples, metric)) continue;
+        if (i == first || (tells_variants_apart(samples, metric) && choice_differs(samples, metric))) return metric;
     }
     return at(chosen, first);
 }
@@ -46,20 +55,6 @@ guint answer_subject(const Samples *samples, const GArray *chosen)
 static void add_once(GArray *facts, int metric)
 {
     if (metric >= 0 && !answer_contains(facts, (guint)metric)) g_array_append_val(facts, metric);
-}
-
-/* True if a variant that sends clearly fewer messages than another sends clearly more bytes. */
-static bool bytes_tell_otherwise(const Samples *samples, guint point, int messages, int bytes)
-{
-    guint fewest = 0;
-    if (messages < 0 || bytes < 0) return false;
-    for (guint v = 1; v < samples->variants->len; v++)
-        if (samples_mean(samples, v, point, (guint)messages).value <
-            samples_mean(samples, fewest, point, (guint)messages).value) fewest = v;
-    double its_bytes = samples_mean(samples, fewest, point, (guint)bytes).value;
-    for (guint v = 0; v < samples->variants->len; v++)
-        if (1.1 * samples_mean(samples, v, point, (guint)bytes).value < its_bytes) return true;
-    return false;
 }
 
 /* True if some variant misses so many deadlines that its cost per node reached says more about them than about it. */
@@ -82,7 +77,7 @@ static void add_usual(const Samples *samples, guint subject, guint point, GArray
         add_once(wanted, samples_find(samples->metrics, "latency_p99_ms"));
     parts_add(samples, point, true, wanted);
     if (is_often_late(samples, point)) return;
-    if (bytes_tell_otherwise(samples, point, cost, bytes)) add_once(wanted, bytes);
+    if (choice_needs_bytes(samples, point)) add_once(wanted, bytes);
     add_once(wanted, cost >= 0 ? cost : samples_find(samples->metrics, "messages_per_delivery"));
 }
 
@@ -96,6 +91,7 @@ GArray *focus_facts(const Samples *samples, const GArray *chosen, guint subject,
         add_usual(samples, subject, point, wanted);
     } else {
         guint most = choice_of_models(samples) ? MOST_MODEL_FACTS : 2;
+        if (samples->variants->len == 1 && samples->points->len > 1) add_once(wanted, (int)subject);
         for (guint i = 0; i < MIN(chosen->len, most); i++) add_once(wanted, (int)at(chosen, i));
         add_once(wanted, (int)subject);
     }

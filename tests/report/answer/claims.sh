@@ -64,7 +64,7 @@ shows 0 'runs ring reaches all nodes with hop-limit = 8 or more; chain with hop-
 write 'upload = 1 Mbit/s' '[scenario]' 'replications = 2' '[overlay]' 'kind = kary-tree' 'nodes = 21' '[protocol]' \
     'kind = tree' '[sweep]' 'overlay.arity = 1, 4, 20'
 printf '%s\n' 'publications = 1' 'size = 1 kB' >> s.ini
-shows 0 'runs All nodes are reached, and the latency p99 is 3[56][0-9] ms with arity = 1, and 8[34] ms with arity = 4 \(the best value\)\.' \
+shows 0 'runs All nodes are reached, and the latency p99 is 3[56][0-9] ms with arity = 1, and 8[34] ms with arity = 4 \(the best mean\)\.' \
     "an optimum is named, in the first sentence" joined run s.ini --fresh
 write '[scenario]' 'replications = 1' 'drain = 60 s' '[overlay]' 'kind = kary-tree' 'arity = 4' 'nodes = 13' '[protocol]' \
     'kind = tree' '[sweep]' 'network.upload = 500 kbit/s, 1 Mbit/s, 2 Mbit/s'
@@ -74,6 +74,14 @@ shows 0 'overloaded with upload = 1 Mbit/s or less\.' "an overload has its range
 shows 0 'within the deadline of 1 s only with upload = 2 Mbit/s\.' "with a deadline, that is the threshold" \
     joined run s.ini --fresh --set scenario.deadline=1s
 lacks '\. Messages per node reached' "and late copies do not inflate a cost in the sentences"
+
+# ---- the subject ----
+# In a complete graph of 10, a flood sends 81 copies for 9 deliveries, and the latency is equal for all protocols.
+write '[overlay]' 'kind = complete' 'nodes = 10' '[variant flood]' 'protocol.kind = flood' '[variant plumtree]' \
+    'protocol.kind = plumtree'
+printf '%s\n' 'publications = 50' 'size = 100 kB' >> s.ini
+shows 0 'All nodes are reached; bytes sent per byte delivered: 1\.[0-9] for plumtree; 9\.0 for flood' \
+    "bytes come first if the messages would mislead" joined run s.ini --fresh --replications 2
 
 # ---- intervals ----
 says wide-interval '94 % \(87 to 97\) of the nodes' "a wide interval near 100 % is printed"

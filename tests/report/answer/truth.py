@@ -192,14 +192,14 @@ def check_label(results, label, rest, whole):
     if found := re.search(CASES, label):
         label, rest = label[:found.start()], rest + found[0]
     metric = LABELS[label.lower()]
-    if " in both settings" in rest:
-        text = re.sub(CASES, "", rest).removesuffix(" in both settings")
+    if " in both cases" in rest:
+        text = re.sub(CASES, "", rest).removesuffix(" in both cases")
         for point in results.quoted:
             check_value(text, *results.of(metric, point).values())
         return "both"
     if " with " in rest:
         results.quoted = []
-        rest = rest.replace(" (the best value)", "")
+        rest = rest.replace(" (the best mean)", "")
         for part in rest.split("; "):
             last = re.sub(CASES, "", part).split(" with ")[1].split(" and ")[-len(next(iter(results.points.values()))):]
             part = check_cases(results, metric, part, [(results.variants[0], results.find(" and ".join(last)))])
