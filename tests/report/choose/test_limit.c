@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The physical limit: values computed by hand, and no delivery of any family in random scenarios beats it. */
+/* The physical limit: values computed by hand, and no delivery of any protocol in random scenarios beats it. */
 #include <glib/gstdio.h>
 #include <math.h>
 #include <stdlib.h>
@@ -67,6 +67,11 @@ static void by_hand(void)
 #define PICK(random, ...) \
     ((const char *[]){ __VA_ARGS__ })[g_rand_int_range(random, 0, G_N_ELEMENTS(((const char *[]){ __VA_ARGS__ })))]
 
+/* The built-in protocols that `choose` does not search. */
+#define VARIANT(protocol, overlay) "[variant " protocol "]\nprotocol.kind = " protocol "\noverlay.kind = " overlay "\n"
+#define NO_FAMILIES \
+    VARIANT("lookup", "chord") VARIANT("reverse-path", "ring") VARIANT("memberlist", "complete") VARIANT("rumour", "complete")
+
 static char *random_question(GRand *random)
 {
     GString *text = g_string_new(GOAL "[scenario]\ndrain = 3 s\n");
@@ -83,6 +88,7 @@ static char *random_question(GRand *random)
     g_string_append_printf(text, "source = %s\n", PICK(random, "0", "3", "random"));
     g_string_append(text, PICK(random, "", "", "[failure f]\nkind = crash\nfraction = 20 %\nat = 2.1 s\n",
                                "[failure f]\nkind = churn\nsession = exponential(10 s)\ndowntime = 1 s\n"));
+    g_string_append(text, NO_FAMILIES);
     return g_string_free(text, FALSE);
 }
 
@@ -123,7 +129,7 @@ static const Scenario *random_setting(GRand *random, Contender *contender)
 static void no_delivery_beats_the_bounds(void)
 {
     Tally tally = { 0 };
-    guint scenarios = g_test_slow() ? 1000 : 200;
+    guint scenarios = g_test_slow() ? 1000 : 240;
     for (guint n = 0; n < scenarios; n++) {
         GRand *random = g_rand_new_with_seed(n);
         g_autofree char *text = random_question(random);
