@@ -147,7 +147,8 @@ static void add_alone(const Choice *choice, const GArray *facts, guint i)
         if (known && strcmp(known->unit, first->unit) == 0 && !strstr(known->label, " per ") && !strchr(other, '['))
             g_string_append_printf(list, ", %s", other);
     }
-    add(choice, name, plot_variants, list->str, "variant")->bars = true;
+    const MetricParts *parts = metric_parts(list->str);         /* their bars may show the metric per delivery */
+    add(choice, name, plot_variants, list->str, "variant")->bars = !parts || !parts->per;
 }
 
 static void add_fact(const Choice *choice, const GArray *facts, guint i)

@@ -60,10 +60,12 @@ def numbers_of(text):
     return [found.replace(",", "") for found in re.findall(NUMBER, text)]
 
 
-def is_among(number, values):
-    """True if a value has these digits, in this unit or in one that is 1,000 times as large or small."""
+def is_among(number, values, sentence):
+    """True if a value has these digits, in this unit or in one that is 1,000 times as large or small.  The upper end of
+    an interval is rounded up."""
     step = 10.0 ** -len(number.partition(".")[2])
-    return any(-0.5001 * step <= value * factor - float(number) < step for value in values for factor in (1, 1e3, 1e-3))
+    below = step if f" to {number})" in sentence.replace(",", "") else 0.5001 * step
+    return any(-below <= value * factor - float(number) < step for value in values for factor in (1, 1e3, 1e-3))
 
 
 def faults_of(text, work):
@@ -86,7 +88,7 @@ def faults_of(text, work):
         if figure.stem != "overlay" and not figure.stem.startswith("sequence"):
             values += map(float, numbers_of((figure.parent / "data" / f"{figure.stem}.tsv").read_text()))
     results = re.sub(r"the deadline of \S+ \w+", "", sentence)       # this number is no result
-    lacking = [number for number in numbers_of(results) if not is_among(number, values)]
+    lacking = [number for number in numbers_of(results) if not is_among(number, values, results)]
     assert not lacking, f"{lacking} of '{sentence}' are in none of {[figure.stem for figure in figures]}"
     if earlier := os.environ.get("EARLIER"):
         call(earlier, "run", "s.ini", "-j", "1", "-o", "then")

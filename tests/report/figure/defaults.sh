@@ -47,6 +47,11 @@ holds "$(cells waiting-over-time '$1 == "100 ms"' '$3' | tr ' ' '\n' | sort -n |
     "the queue grows to half of the messages"
 equals "$(listed | grep -cw received)" 0 "equal curves are listed once"
 
+# Two copies of 1 kB cross a chain of three.
+draw volume "${base[@]}" "${news[@]}" 'publications = 1' 'size = 1 kB' "${flood[@]}" '[overlay]' 'kind = chain' 'nodes = 3' \
+    '[scenario]' 'answer = bytes'
+holds "$(cells bytes-sent 'NF > 2' '$3' | xargs | cut -d ' ' -f 1) == 2" "the bytes of the answer are drawn whole, not per delivery"
+
 draw sizes "${base[@]}" "${news[@]}" 'publications = 1' '[overlay]' 'kind = ring' '[variant a]' 'protocol.kind = flood' \
     '[variant b]' 'protocol.kind = tree' '[variant c]' 'protocol.kind = flood' 'protocol.hop-limit = 20' '[sweep]' \
     'overlay.nodes = 10, 30, 100, 300, 1000'
