@@ -144,7 +144,8 @@ Course quantity_course(const char *name)
     Course course = { COURSE_SAMPLED, .like = g_intern_string(name) };
     if (metric_of_communication(name)) {
         course.label = strcmp(metric_of_communication(name)->unit, "B") == 0 ? "bytes waiting" : "messages waiting";
-        course.about = "They have entered a queue or a socket, and no receiver has taken them yet.";
+        course.about = "They have entered a queue or a socket, and have not left it.  A queue keeps a message until it is "
+                       "acknowledged.";
     } else if (is_of_deliveries(metric_find(name))) {
         course.kind = COURSE_BY_SENDING;
     } else if (counted_by || is_overlay_counter(name)) {

@@ -2,6 +2,8 @@
 /* The RPC library: creates protocol messages, and passes arriving ones to clients and servers. */
 #include "ipc/rpc/rpc_private.h"
 
+#include <string.h>
+
 static const Library rpc_library;
 
 static const char *const kinds[PDU_KINDS] = {
@@ -14,7 +16,7 @@ void pdu_label(const void *content, GString *words)
     g_string_append(words, kinds[pdu->kind]);
     if (pdu->kind == PDU_REPLY && pdu->status != RPC_OK)
         g_string_append_printf(words, " %s", rpc_status_name(pdu->status));
-    else if (pdu->method) g_string_append_printf(words, " %s", pdu->method);
+    else if (pdu->method && strcmp(pdu->method, kinds[pdu->kind]) != 0) g_string_append_printf(words, " %s", pdu->method);
 }
 
 static void packet_label(void *state, const Packet *packet, GString *words) { pdu_label(packet->content, words); }

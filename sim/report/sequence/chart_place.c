@@ -237,7 +237,7 @@ static void clear_text(gpointer text) { g_free(((ChartText *)text)->text); }
 ChartPlan *chart_plan_new(Chart *chart, double width, double top, double widest_time)
 {
     ChartPlan *plan = g_new(ChartPlan, 1);
-    *plan = (ChartPlan){ .chart = chart, .width = width, .top = top, .gutter = widest_time + 8 };
+    *plan = (ChartPlan){ .chart = chart, .width = width, .top = top, .gutter = widest_time + 10 };
     guint columns = chart->columns->len;
     separate_arrows(chart);
     plan->x = g_new(double, columns);
