@@ -8,6 +8,7 @@
 #include "core/compare.h"
 
 #define TIE 0.005               /* publications whose reach is this near to the best one are equally typical */
+#define FIRST 1.0               /* the handicap of the first publication, from which a protocol may still be learning */
 
 typedef struct { double begin, end; } FailedSpan;       /* s; a node is down, a link cut, or the network partitioned */
 
@@ -128,6 +129,7 @@ static void scores_add(GArray *scores, GHashTable *places, const GArray *candida
         score->has_copies |= one->duration > 0 || one->reach > 0;
         score->during |= !isnan(one->failure_end);
         score->reach_off += isnan(one->mean) ? 0 : fabs(one->reach - one->mean);
+        score->duration_off += i ? 0 : FIRST;
         score->duration_off += fabs(log(fmax(one->duration, 1e-6) / usual));
     }
 }
