@@ -14,3 +14,6 @@ const Doubt *doubt_of(const Samples *samples, guint variant, guint point);
 
 /* Sets `few_runs` and `cut` in the mean of a metric. */
 void doubt_mark(const Samples *samples, guint variant, guint point, guint metric, Estimate *mean);
+
+/* True if most runs have a node that cannot keep up, so that the result depends on the length of the run. */
+bool doubt_overloaded(const Samples *samples, guint variant, guint point);

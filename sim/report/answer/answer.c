@@ -19,6 +19,8 @@ typedef struct {
     bool timed;                 /* a sentence has named the deadline */
     bool warned;                /* a sentence has named the overload, if there is one */
     const char *opening;        /* the clause with which the next sentence begins; may be NULL */
+    bool again;                 /* `opening` has given the same metric at another sweep point */
+    bool goes_on;               /* the next sentence is only the opening of another */
     const AnswerFocus *optimum; /* the focus, if focus_has_optimum() */
     guint reserved;             /* the characters of a sentence that must follow */
     GString *out;
@@ -85,8 +87,9 @@ static char *sentence_of(Answer *answer, const guint *metric, guint count)
     g_array_set_clear_func(values, value_clear);
     g_autofree char *phrase = answer->placed || settings ? g_strdup("") : sweep_phrase(samples, point);
     g_autofree char *deadline = proviso_deadline(samples, point);
-    Fact fact = { .opening = answer->opening, .phase = phase_words(samples, *metric), .condition = phrase,
-                  .reversed = answer->pair != NULL, .receivers = proviso_receivers(samples, point), .values = values,
+    Fact fact = { .opening = answer->opening, .again = answer->again, .phase = phase_words(samples, *metric),
+                  .condition = phrase, .reversed = answer->pair != NULL, .receivers = proviso_receivers(samples, point),
+                  .values = values, .goes_on = answer->goes_on,
                   .deadline = answer->timed && *deadline ? " in time" : deadline,
                   .of = count > 1 ? FACT_SECTIONS : settings ? FACT_SETTINGS : FACT_VARIANTS };
     fact.during = answer_is(samples, *metric, PHASE_DURING);
@@ -94,12 +97,14 @@ static char *sentence_of(Answer *answer, const guint *metric, guint count)
     add_values(answer, &fact, metric, count);
     g_autofree char *text = fact_text(&fact);
     answer->timed |= fact_has_deadline(&fact);
+    if (answer->goes_on) return g_steal_pointer(&text);
     g_autofree char *overload = answer->warned && !answer->pair ? g_strdup("")
                               : answer->opening ? proviso_overload(samples, samples->order, samples->points->len)
                                                 : proviso_overload(samples, answer->points, answer->point_count);
     bool early = fact.ended_early && !answer->warned && !*overload;
     answer->warned = true;
     answer->opening = NULL;
+    answer->again = false;
     return g_strconcat(text, overload, early ? "; the run ended too early" : "", ".", NULL);
 }
 
@@ -142,7 +147,6 @@ static char *sentence_elsewhere(Answer *answer, guint point, guint metric, const
     char *sentence = sentence_of(&there, &metric, 1);
     answer->timed = there.timed;
     answer->warned = there.warned;
-    answer->opening = there.opening;
     return sentence;
 }
 
@@ -182,11 +186,12 @@ static void add_overall(Answer *answer, const char *text, GArray *facts, guint s
     answer->warned = true;
 }
 
-/* True if no variant reaches nearly all nodes at this sweep point, so that comparing them there is only half the answer. */
+/* True if no variant works at this sweep point, so that comparing them there is only half the answer. */
 static bool all_fall_short(const Samples *samples, guint point, guint reach)
 {
     for (guint v = 0; v < samples->variants->len; v++)
-        if (samples_mean(samples, v, point, reach).value >= THRESHOLD_NEARLY_ALL) return false;
+        if (samples_mean(samples, v, point, reach).value >= THRESHOLD_NEARLY_ALL && !doubt_overloaded(samples, v, point))
+            return false;
     return true;
 }
 
@@ -197,12 +202,11 @@ static void add_threshold(Answer *answer, GArray *facts, GArray *points)
     const Samples *samples = answer->samples;
     guint reach = at(facts, 0);
     if (samples->variants->len > 1 && !all_fall_short(samples, answer->points[0], reach)) return;
-    g_auto(Threshold) found = threshold_find(samples, reach);
+    Threshold found = threshold_find(samples, reach);
     if (!found.text) return;
-    g_autofree char *overload = proviso_overload(samples, &g_array_index(found.good, guint, 0), found.good->len);
-    add_sentence(answer, g_strconcat(found.text, overload, ".", NULL));
+    add_sentence(answer, g_strconcat(found.text, ".", NULL));
+    g_free(found.text);
     answer->timed = true;
-    answer->warned = *overload;
     if (samples->variants->len == 1) g_array_set_size(points, 0);
     g_array_append_val(points, found.inside);
     if (samples->variants->len > 1) return;
@@ -289,8 +293,13 @@ char *answer_quoting(const Samples *samples, const GArray *chosen, const AnswerF
     if (overall) add_overall(&answer, overall, facts, focus->subject);
     else if (of_reach && !turn.reversed) add_threshold(&answer, facts, points);
     bool told_later = turn.reversed && turn.point == focus->other;
-    if (two && samples->variants->len > 1 && facts->len && !told_later)
-        add_sentence(&answer, sentence_elsewhere(&answer, focus->other, at(facts, 0), NULL));
+    g_autofree char *smallest = NULL;
+    if (two && samples->variants->len > 1 && facts->len && !told_later) {
+        answer.goes_on = true;
+        answer.opening = smallest = sentence_elsewhere(&answer, focus->other, at(facts, 0), NULL);
+        answer.goes_on = false;
+        answer.again = true;
+    }
     guint needed = facts_needed(samples, facts, focus->subject);
     bool compared = facts->len && at(facts, 0) == focus->subject;
     char *chance = turn.reversed ? NULL : chance_text(samples, focus->point, focus->subject, compared);

@@ -17,6 +17,8 @@ typedef struct {
 typedef struct {
     const char *metric;
     const char *opening;        /* a clause that the sentence continues, such as "All nodes are reached"; may be NULL */
+    bool again;                 /* the opening has named the metric */
+    bool goes_on;               /* the text will be the opening of another */
     const char *phase;          /* such as "After the failure"; may be NULL */
     bool during;                /* the metric counts the publications that were sent during a failure */
     const char *condition;      /* such as "fanout = 1", to follow "with"; "" if there is none */
@@ -80,16 +82,12 @@ char *turn_leaders(const Samples *samples, guint metric, GArray *points);
 /* The values of a swept key with which nearly all nodes are reached, or else most. */
 typedef struct {
     char *text;                 /* the sentence, without its full stop; NULL: there is no such threshold */
-    GArray *good;               /* the sweep points at which some variant reaches so many (guint) */
     guint inside, outside;      /* the sweep points on both sides of the first threshold of the sentence */
     guint farthest;             /* the end of the sweep beyond `outside` */
 } Threshold;
 
-/* `metric` is the delivery ratio. */
+/* `metric` is the delivery ratio.  Free the text. */
 Threshold threshold_find(const Samples *samples, guint metric);
-
-void threshold_clear(Threshold *threshold);
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Threshold, threshold_clear)
 
 /* ---- chance.c ---- */
 

@@ -147,16 +147,19 @@ static void add_balance(const Samples *samples, GArray *chosen)
         }
 }
 
-/* If a queue passes on all messages at every point of a sweep, their numbers say little, and the wait comes first. */
+/* If a queue passes on all messages at every point of a sweep, their numbers say little, and the wait comes first.
+ * The latency tells it best, because the time in the queue includes the work of the consumer. */
 static void add_wait(const Samples *samples, GArray *chosen)
 {
     int wait = samples_find(samples->metrics, "queue_wait_mean_ms");
+    int latency = samples_find(samples->metrics, "consumer_latency_mean_ms");
     guint points = samples->points->len;
     if (wait < 0 || points < 2 || !choice_varies(samples, (guint)wait)) return;
     for (guint i = 0; i < samples->variants->len * points; i++) {
         double sent = samples_value(samples, i / points, i % points, "producer_sent");
         if (fabs(samples_value(samples, i / points, i % points, "consumer_taken") - sent) > 0.01 * sent) return;
     }
+    if (latency >= 0 && choice_varies(samples, (guint)latency)) wait = latency;
     g_array_append_val(chosen, wait);
 }
 

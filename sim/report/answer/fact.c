@@ -155,10 +155,10 @@ char *fact_text(const Fact *fact)
     g_autoptr(GArray) groups = groups_of(fact);
     bool few = groups->len && groups->len <= MOST_GROUPS, named = value_at(fact, 0)->name != NULL;
     bool verb = few && ((reach && !named) || ((reach || cost) && named && fact->of == FACT_VARIANTS));
-    bool opens = *fact->condition && (verb || fact->reversed);
+    bool opens = *fact->condition && (verb || fact->reversed || fact->again);
     bool prose = fact->opening && groups->len && measure_is_time(fact->metric);
     GString *out = g_string_new(fact->opening);
-    if (fact->opening) g_string_append(out, prose ? ", and the " : "; ");
+    if (fact->opening) g_string_append(out, prose && !fact->again ? ", and the " : "; ");
     if (fact->phase) g_string_append_printf(out, "%s, ", fact->phase);
     if (opens)
         g_string_append_printf(out, "%s %s, %s", out->len ? "with" : "With", fact->condition,
@@ -175,10 +175,13 @@ char *fact_text(const Fact *fact)
         g_string_append_printf(out, "%s of the %s are reached%s", g_array_index(groups, Group, 0).text, fact->receivers,
                                fact->deadline);
         *out->str = g_ascii_toupper(*out->str);
+    } else if (fact->again) {
+        g_string_append(out, few ? "it is " : groups->len ? "it ranges " : "");
+        add_list(fact, groups, true, out);
     } else {
         add_label(fact, opens ? "" : fact->condition, out);
         g_string_append(out, !prose ? ": " : few ? " is " : " ranges ");
-        add_list(fact, groups, prose, out);
+        add_list(fact, groups, prose || fact->goes_on, out);
     }
     add_missing(fact, groups, out);
     return g_string_free(out, FALSE);

@@ -75,6 +75,9 @@ static void add_usual(const Samples *samples, guint subject, guint point, GArray
     if (!answer_phase(samples, subject)) add_once(wanted, (int)subject);
     if (samples->variants->len * samples->points->len == 1 && samples_find(samples->metrics, PHASE_BEFORE) < 0)
         add_once(wanted, samples_find(samples->metrics, "latency_p99_ms"));
+    int recovery = samples_find(samples->metrics, "recovery_ms");
+    if (samples_find(samples->metrics, PHASE_BEFORE) >= 0 && recovery >= 0 && choice_any_value(samples, (guint)recovery))
+        add_once(wanted, recovery);
     parts_add(samples, point, true, wanted);
     if (is_often_late(samples, point)) return;
     if (choice_needs_bytes(samples, point)) add_once(wanted, bytes);

@@ -165,6 +165,16 @@ static char *fitted_text(const Overview *overview)
     }
 }
 
+/* Without `answer`, removes the metrics before the subject if they leave it no room in the table. */
+static void make_room_for_subject(const TableOrder *order, GArray *chosen)
+{
+    g_autoptr(GArray) asked = choice_answer(order->samples);
+    g_auto(AnswerTable) table = answer_table(order, MOST_LINES);
+    guint place = 0;
+    while (g_array_index(chosen, guint, place) != order->focus.subject) place++;
+    if (!asked->len && table.shown <= place) g_array_remove_range(chosen, 0, place);
+}
+
 char *overview_text(const Samples *samples, const GArray *verdicts, const OverviewScreen *screen)
 {
     g_autoptr(GArray) chosen = choice_key_metrics(samples), quoted = g_array_new(FALSE, FALSE, sizeof(guint));
@@ -182,6 +192,7 @@ char *overview_text(const Samples *samples, const GArray *verdicts, const Overvi
     g_autoptr(GPtrArray) remarks = remark_list(samples, focus.subject);
     Overview overview = { { samples, chosen, focus, quoted, screen->width }, verdicts, screen->results, head->str,
                           remarks };
+    make_room_for_subject(&overview.order, chosen);
     g_autofree char *text = fitted_text(&overview);
     return layout_print(text, screen->colored);
 }

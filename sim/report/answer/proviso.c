@@ -8,8 +8,8 @@
 #include "core/declared.h"
 #include "experiment/database.h"
 #include "report/caveat.h"
+#include "report/doubt.h"
 #include "report/layout.h"
-#include "scenario/metrics.h"
 
 enum { MOST_NAMES = 3 };
 
@@ -95,21 +95,6 @@ char *proviso_cases(const Samples *samples, guint variant, guint point, guint me
 
 /* ---- overload ---- */
 
-static bool has_in_most_runs(const Samples *samples, guint variant, guint point, const char *name)
-{
-    int metric = metric_is_added(name) ? -1 : samples_find(samples->metrics, name);
-    guint count = 0, positive = 0;
-    const Sample *list = metric < 0 ? NULL : samples_of(samples, variant, point, (guint)metric, &count);
-    for (guint i = 0; i < count; i++) positive += list[i].value > 0;
-    return 2 * positive > count;
-}
-
-static bool is_overloaded(const Samples *samples, guint variant, guint point)
-{
-    return has_in_most_runs(samples, variant, point, "overloaded_nodes") ||
-           has_in_most_runs(samples, variant, point, "overflowing_nodes");
-}
-
 /* Returns "tree is overloaded" or "some nodes are overloaded"; NULL if nothing is at this sweep point.  Sets *good if
  * an overloaded variant still reaches most nodes. */
 static char *overload_at(const Samples *samples, guint point, bool *good)
@@ -117,7 +102,7 @@ static char *overload_at(const Samples *samples, guint point, bool *good)
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     guint count = 0;
     for (guint v = 0; v < samples->variants->len; v++) {
-        if (!is_overloaded(samples, v, point)) continue;
+        if (!doubt_overloaded(samples, v, point)) continue;
         *good |= samples_value(samples, v, point, "delivery_ratio") >= 0.9;
         if (count++ < MOST_NAMES) g_ptr_array_add(names, layout_variant(samples_label(samples, v), v));
     }

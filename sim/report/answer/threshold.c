@@ -8,6 +8,7 @@
 
 #include <math.h>
 
+#include "report/doubt.h"
 #include "report/layout.h"
 
 enum { FEWEST_VALUES = 3, MOST_CLAUSES = 4 };
@@ -16,7 +17,7 @@ enum { FEWEST_VALUES = 3, MOST_CLAUSES = 4 };
 typedef struct {
     guint variant;
     guint start, step;          /* the positions of the points in `samples->order` */
-    SweepRange good;            /* the values with which enough nodes are reached */
+    SweepRange good;            /* the values with which enough nodes are reached, without an overload */
 } Line;
 
 typedef struct {
@@ -47,8 +48,9 @@ static bool find_ranges(Search *search, double level)
     search->least = 1;
     for (Line *line = search->lines; line < search->lines + search->count; line++) {
         for (guint i = 0; i < search->values; i++) {
-            double mean = samples_mean(search->samples, line->variant, point_of(search, line, i), search->metric).value;
-            good[i] = mean >= level;
+            guint point = point_of(search, line, i);
+            double mean = samples_mean(search->samples, line->variant, point, search->metric).value;
+            good[i] = mean >= level && !doubt_overloaded(search->samples, line->variant, point);
             if (good[i]) search->least = fmin(search->least, mean);
         }
         if (!sweep_range_find(good, search->values, &line->good)) return false;
@@ -126,21 +128,14 @@ static char *text_of(Search *search)
     return g_strdup_printf("%s are reached%s %s", amount, deadline, range);
 }
 
-/* Sets all but the text. */
 static void set_points(const Search *search, Threshold *found)
 {
-    found->good = g_array_new(FALSE, FALSE, sizeof(guint));
-    for (const Line *line = search->lines; line < search->lines + search->count; line++) {
-        for (guint i = 0; i < line->good.count; i++) {
-            guint point = point_of(search, line, line->good.first + i);
-            if (!answer_contains(found->good, point)) g_array_append_val(found->good, point);
-        }
-        if (found->inside != ANSWER_NO_POINT || !is_telling(search, line)) continue;
-        bool low = line->good.first == 0;
-        found->inside = point_of(search, line, low ? line->good.count - 1 : line->good.first);
-        found->outside = point_of(search, line, low ? line->good.count : line->good.first - 1);
-        found->farthest = point_of(search, line, low ? search->values - 1 : 0);
-    }
+    const Line *line = search->lines;
+    while (!is_telling(search, line)) line++;
+    bool low = line->good.first == 0;
+    found->inside = point_of(search, line, low ? line->good.count - 1 : line->good.first);
+    found->outside = point_of(search, line, low ? line->good.count : line->good.first - 1);
+    found->farthest = point_of(search, line, low ? search->values - 1 : 0);
 }
 
 static void search_along(const Samples *samples, guint metric, guint key, double level, Threshold *found)
@@ -173,16 +168,10 @@ static bool is_grid(const Samples *samples)
 Threshold threshold_find(const Samples *samples, guint metric)
 {
     static const double levels[] = { THRESHOLD_NEARLY_ALL, THRESHOLD_MOST };
-    Threshold found = { .inside = ANSWER_NO_POINT };
+    Threshold found = { 0 };
     guint keys = is_grid(samples) ? samples->keys->len : 0;
     for (guint i = 0; !found.text && i < keys * G_N_ELEMENTS(levels); i++)
         search_along(samples, metric, (first_key(samples) + i / G_N_ELEMENTS(levels)) % keys,
                      levels[i % G_N_ELEMENTS(levels)], &found);
     return found;
-}
-
-void threshold_clear(Threshold *threshold)
-{
-    g_free(threshold->text);
-    if (threshold->good) g_array_unref(threshold->good);
 }

@@ -95,6 +95,15 @@ void plot_sheet_row(PlotSheet *sheet, const char *kinds, ...)
     sheet->block_empty = false;
 }
 
+void plot_sheet_remark(PlotSheet *sheet, const char *format, ...)
+{
+    va_list values;
+    va_start(values, format);
+    if (sheet->omitted->len) g_string_append_c(sheet->omitted, ' ');
+    g_string_append_vprintf(sheet->omitted, format, values);
+    va_end(values);
+}
+
 void plot_sheet_explain(PlotSheet *sheet, const char *format, ...)
 {
     va_list values;

@@ -105,7 +105,7 @@ PlotSheet *plot_differences(Samples *samples, const PlotAsk *ask)
         g_string_append_printf(rows.sheet->statistics,
                                " The test has Holm's correction for %u comparisons; the intervals do not.", tests);
     if (doubtful)
-        g_string_append_printf(rows.sheet->omitted, "%s" FINDING_CHANCE_LEGEND, rows.sheet->omitted->len ? " " : "");
+        plot_sheet_remark(rows.sheet, FINDING_CHANCE_LEGEND);
     double least = fmin(rows.extent.least, 0), most = fmax(rows.extent.most, 0);
     double room = most > least ? 0.08 * (most - least) : 1;
     axis_span(&rows.frame.axis, least - room, most + room, false, &rows.extent, rows.sheet, samples);

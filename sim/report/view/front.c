@@ -193,7 +193,7 @@ static PlotSheet *draw(Front *front, const char *where, const char *hollow_means
     frame_block(sheet, look, false);
     write_stairs(front);
     if (hollow) plot_sheet_explain(sheet, "Hollow: %s.", hollow_means);
-    if (hollow) g_string_append_printf(sheet->omitted, "%sHollow: %s.", sheet->omitted->len ? " " : "", hollow_means);
+    if (hollow) plot_sheet_remark(sheet, "Hollow: %s.", hollow_means);
     marks_finish(front->guides, front->ask, &front->x, &front->y, sheet);
     view_statistics(sheet, front->samples, front->ask->y, "lines");
     g_autoptr(GArray) panels = g_array_new(FALSE, FALSE, sizeof(GridPanel));
@@ -239,7 +239,7 @@ const PlotCell *plot_front_winner(Samples *samples, const PlotRoles *roles)
 void plot_front_tell_winner(PlotSheet *sheet, const char *name)
 {
     plot_sheet_explain(sheet, "Ring: %s, the best choice for the goal.", name);
-    g_string_append_printf(sheet->omitted, "%sRing: the best choice for the goal.", sheet->omitted->len ? " " : "");
+    plot_sheet_remark(sheet, "Ring: the best choice for the goal.");
 }
 
 bool plot_front_suits(const PlotAsk *ask, const PlotRoles *roles)

@@ -61,7 +61,7 @@ static char *tell_above(const PlotCurves *chart, PlotSheet *sheet, const Quantit
     plot_sheet_explain(sheet, "Nodes above the limit: %s.", text->str);
     if (spreads->len == 1 && !*heading) return g_strconcat("nodes above the limit: ", text->str, NULL);
     if (told <= MOST_TOLD)
-        g_string_append_printf(sheet->omitted, "%sNodes above the limit: %s.", sheet->omitted->len ? " " : "", text->str);
+        plot_sheet_remark(sheet, "Nodes above the limit: %s.", text->str);
     return NULL;
 }
 

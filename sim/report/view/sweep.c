@@ -3,6 +3,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "report/caveat.h"
+#include "report/doubt.h"
 #include "report/view/curves.h"
 #include "report/view/front.h"
 #include "report/view/rows.h"
@@ -28,6 +30,27 @@ static void set_x(PlotCurves *chart, PlotSheet *sheet, const SweepKey *key)
     axis_span(&chart->x, first, last, log, &x, sheet, chart->samples);
 }
 
+/* Names the points that look good only because the run is short. */
+static void tell_overloads(const PlotCurves *chart, PlotSheet *sheet)
+{
+    enum { MOST_NAMES = 2 };
+    const Samples *samples = chart->samples;
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    guint count = 0;
+    for (guint i = 0; i < chart->roles->cells->len; i++) {
+        const PlotCell *cell = plot_cell(chart->roles, i);
+        const MetricName *metric = measure_find(chart->roles->metrics[cell->y]);
+        if (*cell->set || !metric || !metric_is_reach(metric) || !doubt_overloaded(samples, cell->variant, cell->point) ||
+            !(plot_cell_mean(samples, chart->roles, cell).value >= 0.9) || count++ >= MOST_NAMES) continue;
+        g_ptr_array_add(names, caveat_setting(samples, cell->variant, cell->point, "for"));
+    }
+    if (!count) return;
+    g_ptr_array_add(names, NULL);
+    g_autofree char *list = g_strjoinv(", and", (char **)names->pdata);
+    plot_sheet_remark(sheet, "Nodes are overloaded%s%s, so a longer run can reach fewer.", list,
+                      count > MOST_NAMES ? ", and in more settings" : "");
+}
+
 PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
 {
     int key = sweep_find(samples, ask->x);
@@ -51,6 +74,7 @@ PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
     }
     chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
     PlotSheet *sheet = curves_of_metrics(&chart);
+    tell_overloads(&chart, sheet);
     set_x(&chart, sheet, axis);
     view_describe(sheet, chart.y.noun, chart.x.noun, chart.roles,
                   chart.y.missed ? NULL : view_only_metric(chart.roles));

@@ -179,7 +179,7 @@ void view_caveat(PlotSheet *sheet, const Samples *samples, const char *metric, b
     if (!caveat) return;
     plot_sheet_explain(sheet, "%s", caveat);
     if (drawn && !strstr(sheet->omitted->str, caveat))
-        g_string_append_printf(sheet->omitted, "%s%s", sheet->omitted->len ? " " : "", caveat);
+        plot_sheet_remark(sheet, "%s", caveat);
 }
 
 void view_statistics(PlotSheet *sheet, const Samples *samples, const char *metric, const char *intervals)

@@ -83,6 +83,12 @@ printf '%s\n' 'publications = 50' 'size = 100 kB' >> s.ini
 shows 0 'All nodes are reached; bytes sent per byte delivered: 1\.[0-9] for plumtree; 9\.0 for flood' \
     "bytes come first if the messages would mislead" joined run s.ini --fresh --replications 2
 
+# The last node of a chain is 10 ms per hop away.
+write '[scenario]' 'replications = 2' '[overlay]' 'kind = chain' '[protocol]' 'kind = flood' '[variant chain]' '[variant star]' \
+    'overlay.kind = star' '[sweep]' 'overlay.nodes = 5, 10, 20'
+shows 0 'with nodes = 5 is 10 ms for star, and 40 ms for chain; with nodes = 20, it is 10 ms for star, and 190 ms for chain\.' \
+    "one sentence tells the growth" joined run s.ini --fresh
+
 # ---- intervals ----
 says wide-interval '94 % \(87 to 97\) of the nodes' "a wide interval near 100 % is printed"
 write '[overlay]' 'kind = ring' 'nodes = 20' '[protocol]' 'kind = flood'

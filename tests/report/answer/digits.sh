@@ -25,7 +25,7 @@ shows 0 'between (a and b|b and a) is not significant' "a tie at the top is name
 printf '%s\n' "${base[@]}" '[scenario]' 'replications = 1' 'answer = reach_all_max_ms' 'drain = 20 s' \
     '[variant full]' 'overlay.kind = star' '[variant line]' 'overlay.kind = chain' '[variant ring]' \
     'overlay.kind = ring' '[sweep]' 'overlay.nodes = 10, 100, 300, 1200' > sizes.ini
-shows 0 'nodes = 10: .* 90 ms for line.* nodes = 1,?200: .* 12 s for line' "the smallest and the largest size" \
+shows 0 'nodes = 10: .* 90 ms for line.* nodes = 1,?200, it is .* 12 s for line' "the smallest and the largest size" \
     joined run sizes.ini
 has ' 10 +10 +90 +50 .* 100 +10 +990 +500 .* 300 +10 +2,990 +1,500 .* 1,?200 +10 +11,990 +6,000 ' \
     "a row for each size, in the unit of the smallest value"

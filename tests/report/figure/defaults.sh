@@ -42,15 +42,27 @@ draw queue "${base[@]}" 'duration = 20 s' '[overlay]' 'kind = star' 'nodes = 2' 
     '[process clerk]' 'node = 0' '[queue orders]' 'node = 0' '[producer selling]' 'processes = shop' 'to = orders' \
     'count = 20' '[consumer office]' 'processes = clerk' 'from = orders' 'mode = get' 'service-time = 200 ms' '[sweep]' \
     'producer.selling.arrivals = 100 ms, 300 ms'
-has "$(listed | cut -d ' ' -f 1)" "the wait comes first" 'time in the queue (ms)' 'mean time between arrivals (ms)'
+has "$(listed | cut -d ' ' -f 1)" "the wait comes first" 'message latency (ms)' 'mean time between arrivals (ms)'
 holds "$(cells waiting-over-time '$1 == "100 ms"' '$3' | tr ' ' '\n' | sort -n | tail -1) >= 9" \
     "the queue grows to half of the messages"
 equals "$(listed | grep -cw received)" 0 "equal curves are listed once"
 
 # Two copies of 1 kB cross a chain of three.
-draw volume "${base[@]}" "${news[@]}" 'publications = 1' 'size = 1 kB' "${flood[@]}" '[overlay]' 'kind = chain' 'nodes = 3' \
-    '[scenario]' 'answer = bytes'
+draw volume "${base[@]}" 'answer = bytes' "${news[@]}" 'publications = 1' 'size = 1 kB' "${flood[@]}" '[overlay]' \
+    'kind = chain' 'nodes = 3'
 holds "$(cells bytes-sent 'NF > 2' '$3' | xargs | cut -d ' ' -f 1) == 2" "the bytes of the answer are drawn whole, not per delivery"
+
+# The first publication floods the graph, and prunes it to a tree.
+draw learning "${base[@]}" "${news[@]}" '[overlay]' 'kind = random-regular' 'degree = 6' 'nodes = 200' '[protocol]' \
+    'kind = plumtree' '[variant a]' '[variant b]' 'network.latency = 20 ms'
+has overlay "a typical publication is not the first" '1.0 copies/node'
+
+# The source must send 2 copies of 5 kB ten times per second: 800 kbit/s.
+draw short "${base[@]}" 'deadline = 2 s' "${news[@]}" 'publications = 40' 'interval = 100 ms' 'size = 5 kB' "${flood[@]}" \
+    '[overlay]' 'kind = star' 'nodes = 3' '[sweep]' 'network.upload = 200 kbit/s, 700 kbit/s, 900 kbit/s'
+texts nodes-reached | xargs | grep -q 'overloaded with upload = 700 kbit/s, so a longer run'
+outcome $? "a point that passes only in a short run is named"
+xargs < answer | sed 's/\xc2\xa0/ /g' | grep -q 'of 2 s only with upload = 900 kbit/s\.'; outcome $? "and is not the threshold"
 
 draw sizes "${base[@]}" "${news[@]}" 'publications = 1' '[overlay]' 'kind = ring' '[variant a]' 'protocol.kind = flood' \
     '[variant b]' 'protocol.kind = tree' '[variant c]' 'protocol.kind = flood' 'protocol.hop-limit = 20' '[sweep]' \
