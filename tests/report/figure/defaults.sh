@@ -53,8 +53,8 @@ draw volume "${base[@]}" 'answer = bytes' "${news[@]}" 'publications = 1' 'size 
 holds "$(cells bytes-sent 'NF > 2' '$3' | xargs | cut -d ' ' -f 1) == 2" "the bytes of the answer are drawn whole, not per delivery"
 
 # The first publication floods the graph, and prunes it to a tree.
-draw learning "${base[@]}" "${news[@]}" '[overlay]' 'kind = random-regular' 'degree = 6' 'nodes = 200' '[protocol]' \
-    'kind = plumtree' '[variant a]' '[variant b]' 'network.latency = 20 ms'
+draw learning '[network]' 'latency = uniform(10 ms, 80 ms)' '[scenario]' 'replications = 2' "${news[@]}" 'publications = 20' \
+    'start = 5 s' '[overlay]' 'kind = random-regular' 'degree = 12' 'nodes = 150' '[protocol]' 'kind = plumtree'
 has overlay "a typical publication is not the first" '1.0 copies/node'
 
 # The source must send 2 copies of 5 kB ten times per second: 800 kbit/s.
