@@ -425,6 +425,8 @@ static unsigned fetch(const Upcoming *event)
     return event->message && event->message->kind == REQUEST ? 0 : FETCH_RANDOM_SENDS;
 }
 
+static unsigned fetch_stateless(const Upcoming *event) { return FETCH_RANDOM_SENDS; }
+
 /* Returns the share of nodes that receive a publication, if each of them forwards it once to `contacts` nodes that are
  * up. */
 static double reached(double contacts)
@@ -467,8 +469,10 @@ static const Protocol *work(const void *data)
     static const Protocol limited = { LIMITED };
     static const Protocol plain = { GOSSIP, .state_size = sizeof(State), .once = true, .publish = learn,
                                     .receive = receive, .timer = timer, .stop = stop };
+    static const Protocol stateless = { .copies = copies, .idle = idle, .fetch = fetch_stateless, .once = true,
+                                        .publish = learn, .receive = receive };
     const Config *config = data;
-    return config->forget_after >= 0 ? NULL : is_limited(config) ? &limited : &plain;
+    return config->forget_after >= 0 ? NULL : is_limited(config) ? &limited : has_rounds(config) ? &plain : &stateless;
 }
 
 const Protocol protocol_gossip = {
