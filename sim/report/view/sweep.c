@@ -51,6 +51,17 @@ static void tell_overloads(const PlotCurves *chart, PlotSheet *sheet)
                       count > MOST_NAMES ? ", and in more settings" : "");
 }
 
+/* The mean for the data file.  Equal runs get no band, but a share still has an interval, which the answer may print. */
+static const char *words_of(const char *metric, const Estimate *mean, const PlotCurvePoint *point)
+{
+    g_autofree char *text = measure_text(metric, mean);
+    if (!measure_is_share(metric) || point->low < point->high || !(mean->low < mean->high) || !isfinite(mean->low))
+        return g_intern_string(text);
+    g_autofree char *low = digits_format("%.4f", 100 * mean->low), *high = digits_format("%.4f", 100 * mean->high);
+    g_autofree char *whole = g_strdup_printf("%s; interval: %s to %s", text, low, high);
+    return g_intern_string(whole);
+}
+
 PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
 {
     int key = sweep_find(samples, ask->x);
@@ -68,9 +79,9 @@ PlotSheet *plot_sweep(Samples *samples, const PlotAsk *ask)
     for (guint i = 0; i < chart.roles->cells->len; i++) {
         const PlotCell *cell = plot_cell(chart.roles, i);
         Estimate mean = plot_cell_mean(samples, chart.roles, cell);
-        g_autofree char *printed = measure_text(chart.roles->metrics[cell->y], &mean);
-        curve_point(curves_of(&chart, cell), sweep_value(samples, cell->point, (guint)key)->at, &mean)->printed =
-            g_intern_string(printed);
+        double x = sweep_value(samples, cell->point, (guint)key)->at;
+        PlotCurvePoint *point = curve_point(curves_of(&chart, cell), x, &mean);
+        point->printed = words_of(chart.roles->metrics[cell->y], &mean, point);
     }
     chart.y = view_axis(samples, ask, chart.roles, curves_most(&chart), &ask->y_axis);
     PlotSheet *sheet = curves_of_metrics(&chart);
