@@ -26,6 +26,7 @@ typedef struct {
     Line *lines;
     guint count;
     double least;               /* the lowest mean in the good ranges */
+    bool overloaded;            /* a point reaches enough nodes, but is not good because of an overload */
 } Search;
 
 static guint point_of(const Search *search, const Line *line, guint place)
@@ -46,11 +47,13 @@ static bool find_ranges(Search *search, double level)
     g_autofree bool *good = g_new(bool, search->values);
     bool telling = false;
     search->least = 1;
+    search->overloaded = false;
     for (Line *line = search->lines; line < search->lines + search->count; line++) {
         for (guint i = 0; i < search->values; i++) {
             guint point = point_of(search, line, i);
             double mean = samples_mean(search->samples, line->variant, point, search->metric).value;
             good[i] = mean >= level && !doubt_overloaded(search->samples, line->variant, point);
+            search->overloaded |= mean >= level && !good[i];
             if (good[i]) search->least = fmin(search->least, mean);
         }
         if (!sweep_range_find(good, search->values, &line->good)) return false;
@@ -120,7 +123,8 @@ static char *text_of(Search *search)
 {
     const Samples *samples = search->samples;
     g_autofree char *amount = proviso_least(samples, search->least);
-    g_autofree char *deadline = proviso_deadline(samples, ANSWER_NO_POINT);
+    g_autofree char *within = proviso_deadline(samples, ANSWER_NO_POINT);
+    g_autofree char *deadline = g_strconcat(within, search->overloaded ? ", without an overload," : "", NULL);
     if (samples->variants->len > 1) return text_of_variants(search, amount, deadline);
     if (samples->keys->len > 1) return text_of_two_keys(search, amount, deadline);
     g_autofree char *range = range_text(search, search->lines);
@@ -146,7 +150,7 @@ static void search_along(const Samples *samples, guint metric, guint key, double
     g_autofree Line *lines = g_new0(Line, count);
     for (guint i = 0; i < count; i++)
         lines[i] = (Line){ .variant = i / others, .start = i % others * (key ? swept->count : 1), .step = key ? 1 : others };
-    Search search = { samples, metric, key, swept->count, lines, count, 1 };
+    Search search = { samples, metric, key, swept->count, lines, count, 1, false };
     if (find_ranges(&search, level) && (found->text = text_of(&search))) set_points(&search, found);
 }
 
